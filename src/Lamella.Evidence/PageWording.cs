@@ -27,7 +27,7 @@ internal static partial class PageWording
         Phrase("Choose (another folder|a folder|an empty folder or a store) with --out", $"Enter another name under “{StoreName}”"),
         Phrase("(Exclude it|exclude the other) with --overrides", "$1 by removing it from the folder or the table"),
         Phrase("exclude the identifier with --overrides", "remove the identifier from the table"),
-        Phrase("add --regions FOLDER", "ask the administrator to extract it with these outlines"),
+        Phrase("add --regions FOLDER", "upload it under “Check the slides”"),
         Phrase("with --include or the map's 'where'", "with 'where' in the further lines of the matching"),
         Phrase("repeat 'slides extract'", "repeat the extraction"),
         Phrase(" with 'study new'", ""),

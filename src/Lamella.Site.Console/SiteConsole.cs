@@ -13,7 +13,7 @@ public static class SiteConsole
     public static ConsoleKind Kind { get; } = new("site", "Hospital",
         [
             new(Steward, "Decides on studies, and enters withdrawals of consent."),
-            new(Pathologist, "Applies models, and sees slides and case names in the viewer."),
+            new(Pathologist, "Applies models, corrects slides, and sees slides and case names in the viewer."),
             new(Administrator, "Manages the policy, jobs and accounts."),
         ],
         Manager: Administrator, Auditors: [Steward, Administrator],
@@ -28,6 +28,7 @@ public static class SiteConsole
             ("status", "/"), ("health", "/health"), ("resume", "/health"), ("predictions", "/predictions"),
             ("cohort add", "/"), ("cohort exclude", "/patients"), ("slides extract", "/jobs"), ("slides report", "/jobs"),
         ],
+        ReadOtherActs = CorrectionRequests.GetCorrectionsAsync,
         TokenExamples = [$"curl -H \"Authorization: Bearer $LAMELLA_TOKEN\" \\\n  ADDRESS{HospitalApi.Prefix}/studies/STUDY/result"],
     };
 

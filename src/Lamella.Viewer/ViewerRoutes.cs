@@ -25,6 +25,7 @@ internal static class ViewerRoutes
         app.MapGet("/stores/{store}/report", ShowSlideReportAsync).Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
         var inside = app.MapGroup("").Allow(ViewerVisit.Pathologist);
         inside.MapGroup("/predictions/{prediction}").MapPrediction();
+        inside.MapGroup("/stores/{store}").MapMasks();
         var study = inside.MapGroup("/studies/{study}");
         study.MapCases();
         study.MapReview();

@@ -34,6 +34,8 @@ public sealed class JobRunner : IDisposable
                 },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
                 SlideReportJob report => SlideReportJob.Answer.Write(job, SlideReport.Run(report)),
+                MasksJob masks => MasksJob.Answer.Write(job, MaskLister.List(masks)),
+                CorrectionJob correction => CorrectionJob.Answer.Write(job, CorrectionHandler.Save(correction)),
                 TableJob table => JobAnswers.Table.Write(job, TableOutliner.Outline(table)),
                 ViewerJob { Question: SaveLists save } asked =>
                     PredictionCounts.Answer.Write(job, ViewerFor(asked).Save(save.Folder, progress, cancellation)),

@@ -41,7 +41,7 @@ public sealed partial class RouteTests : ConsoleTests
     }
 
     [Theory]
-    [InlineData(GuestSocket.Console, "tile-jobs", "explanations", "cohorts", "exclusions", "viewer/visits")]
+    [InlineData(GuestSocket.Console, "tile-jobs", "explanations", "cohorts", "exclusions", "viewer/visits", "viewer/corrections")]
     [InlineData(GuestSocket.Viewer, "tile-jobs", "answers", "policy", "withdrawals", "viewer/tickets")]
     public async Task A_guests_socket_lacks_the_routes_of_others(string guest, params string[] routes)
     {

@@ -36,6 +36,7 @@ public sealed class StudyExtractionTests : FolderTests
         ExtractionContract[] contracts =
         [
             new(), ExtractionContract.Usual, Unusual with { LeaveOut = [] }, Unusual with { LeaveOut = Enum.GetValues<TileDefect>() },
+            Unusual with { Outlines = ["Tumor: Invasive", "1"], IgnoreOutlines = ["Région*"] },
             .. Enum.GetValues<InputScaling>().Select(scaling => Unusual with { Scaling = scaling }),
             .. Enum.GetValues<EncoderPrecision>().Select(precision => Unusual with { Precision = precision }),
             .. Enum.GetValues<TissueMethod>().Select(method => Unusual with { Tissue = method }),
@@ -94,6 +95,21 @@ public sealed class StudyExtractionTests : FolderTests
 
         StudyProposeVerb.RequireKnownKeys(protocol, LedgerFormat.Current);
         Assert.Contains("bags.extraction", Assert.Throws<LamellaException>(() => StudyProposeVerb.RequireKnownKeys(protocol, null)).Fault);
+    }
+
+    [Fact]
+    public void A_question_with_a_budget_names_its_outlines()
+    {
+        static StudyExtraction Read(string keys) =>
+            QuestionFile.Parse($"{QuestionTests.Question}\nencoder: built-in\n{keys}", "the question").Extraction!;
+        static string Refuse(string keys) => Assert.Throws<LamellaException>(() => Read(keys)).Message;
+
+        var outlined = Read("budget: overnight\noutlines: [Tumor]\nignoreOutlines: [Fold]");
+        Assert.EndsWith("only inside outlines of Tumor, without outlines of Fold", outlined.Describe());
+        Assert.Contains("whole slides", Read("budget: overnight").Describe());
+        Assert.Contains("need a budget", Refuse("outlines: [Tumor]"));
+        Assert.Contains("both read and ignored", Refuse("budget: overnight\noutlines: [Tumor]\nignoreOutlines: [tumor]"));
+        Assert.Contains("without a comma", Refuse("budget: overnight\noutlines: ['a,b']"));
     }
 
     /// <summary>North has not extracted its slides yet, and South has used another contract.</summary>

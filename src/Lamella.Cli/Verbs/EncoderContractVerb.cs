@@ -51,12 +51,24 @@ internal static class EncoderContractVerb
             AllowMultipleArgumentsPerToken = true,
             DefaultValueFactory = _ => [.. ExtractionContract.UsualDefects]
         };
+        var outlines = new Option<string[]>("--outlines")
+        {
+            Description = "Read slides only inside outlines of these classes, such as Tumor. Default: whole slides.",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var ignored = new Option<string[]>("--ignore-outlines")
+        {
+            Description = "Leave out the tissue inside outlines of these classes, such as Artifact.",
+            AllowMultipleArgumentsPerToken = true,
+        };
         var precision = new Option<EncoderPrecision>("--precision")
         {
             Description = "fast8 is the fastest on processors, with slightly different features; 'encoder show' has the figures."
         };
         var command = new Command("contract", "Write an extraction contract: the encoder and settings that all hospitals of a "
             + "study use.") { wanted, output, mpp, tileSize, tissue, minimum, most, budget, seed, normalise, leaveOut, precision };
+        command.Add(outlines);
+        command.Add(ignored);
         command.Validators.Add(result =>
         {
             if (result.GetResult(budget) is not null && result.GetResult(most) is { Implicit: false })
@@ -79,6 +91,8 @@ internal static class EncoderContractVerb
                 Seed = parsed.GetValue(seed),
                 NormaliseTo = parsed.GetValue(normalise) ? StainMatrix.Reference : null,
                 LeaveOut = parsed.GetResult(leaveOut) is { Implicit: false, Tokens.Count: 0 } ? [] : parsed.GetValue(leaveOut),
+                Outlines = parsed.GetResult(outlines) is null ? null : parsed.GetValue(outlines),
+                IgnoreOutlines = parsed.GetResult(ignored) is null ? null : parsed.GetValue(ignored),
             };
             contract = parsed.GetValue(most) is { } maxTiles
                 ? contract with { MaxTiles = maxTiles }

@@ -13,6 +13,9 @@ internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction
     /// <summary>The choice for features that hospitals have made themselves, and the field that names their encoder.</summary>
     public const string InWords = "in words", WordsField = "encoder-words";
 
+    /// <summary>The fields for the classes of outlines.</summary>
+    public const string OutlinesField = "outlines", IgnoredField = "ignored-outlines";
+
     /// <exception cref="LamellaException">The coordinator has no such encoder.</exception>
     public static async Task<SlidesChoice> ReadAsync(Act act)
     {
@@ -31,7 +34,17 @@ internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction
             return new(name, null);
         var chosen = QuestionFile.FindEncoder(name, await act.Client.ListEncodersAsync(CancellationToken.None))
             ?? throw Refuse($"The coordinator does not have the encoder {name} yet.", "Make it available or choose another");
-        return new(chosen.Encoder, chosen.WithBudget(budget));
+        var read = SplitClasses(act[OutlinesField]);
+        var ignored = SplitClasses(act[IgnoredField]);
+        if (OutlineClasses.FindFault(read, ignored) is { } fault)
+            throw Refuse($"Invalid outlines: {fault}.", "Correct the classes").InField(OutlinesField);
+        return new(chosen.Encoder, chosen.WithBudget(budget) with { Outlines = read, IgnoreOutlines = ignored });
+    }
+
+    private static ImmutableArray<string>? SplitClasses(string text)
+    {
+        var classes = text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return classes.Length == 0 ? null : [.. classes];
     }
 
     private static LamellaException Refuse(string fault, string step) =>

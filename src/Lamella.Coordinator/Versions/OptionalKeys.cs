@@ -10,6 +10,7 @@ internal static class OptionalKeys
     {
         ["analyses.exact"] = "its totals have noise",
         ["analyses.countOutliers"] = "outliers are not counted",
+        ["analyses.countCorrections"] = "corrected slides are not counted",
         ["secureAggregation.mergeRareCodes"] = "rare codes are not merged",
     };
 

@@ -104,7 +104,14 @@ internal sealed record FlowCounts(
     /// <summary>Gets the number of slides of each use; null if the study does not count them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableSortedDictionary<SlideUse, double?>? Slides { get; init; }
+
+    /// <summary>Gets the slides that were corrected by hand; null if the study does not count them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CorrectedSlides? Corrections { get; init; }
 }
+
+/// <summary>Counts corrected slides. An exact count below the smallest cell is null.</summary>
+internal sealed record CorrectedSlides(double? Excluded, double? Outlined);
 
 /// <param name="Patients">Null for an exact count below the smallest cell.</param>
 internal sealed record ExcludedCount(string Reason, double? Patients);

@@ -42,6 +42,8 @@ internal static class ContractDifference
         ["at", "most", var tiles, "spread", _, var seed] => [$"up to {tiles} evenly spread tiles a slide", $"the seed {seed}"],
         ["at", "most", var tiles, _, var seed] => [$"up to {tiles} random tiles a slide", $"the seed {seed}"],
         ["tissue", var rule, var share] => [$"the tissue rule '{rule}'", $"a minimum tissue share of {share}"],
+        ["inside", "outlines", .. var classes] => [$"a limit to outlines of {string.Join(' ', classes)}"],
+        ["outside", "outlines", .. var classes] => [$"the exclusion of outlines of {string.Join(' ', classes)}"],
         ["macenko", ..] => [$"stains normalised to the target {Readable.Hash(ProtocolEncoding.HashText(part))}"],
         [var word] when ContractWords.Precisions.Contains(word) => [$"the precision {word}"],
         _ => [$"the setting '{part}'"],

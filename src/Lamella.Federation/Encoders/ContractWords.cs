@@ -39,6 +39,10 @@ internal static class ContractWords
             parts.Add($"without {string.Join(' ', Defects.Intersect(defects))}");
         if (extraction.Precision != StudyExtraction.Float32)
             parts.Add(extraction.Precision);
+        if (extraction.Outlines is { } read)
+            parts.Add($"inside outlines {OutlineClasses.Join(read)}");
+        if (extraction.IgnoreOutlines is { } ignored)
+            parts.Add($"outside outlines {OutlineClasses.Join(ignored)}");
         return string.Join(", ", parts);
     }
 

@@ -63,6 +63,12 @@ internal sealed record StudyExtraction
     /// <summary>Gets the defects for which a tile is left out; null if tiles are not scored.</summary>
     public ImmutableArray<string>? LeaveOut { get; init; }
 
+    /// <summary>Gets the classes of the outlines inside which slides are read; null for whole slides.</summary>
+    public ImmutableArray<string>? Outlines { get; init; }
+
+    /// <summary>Gets the classes of further outlines whose tissue is left out; null for none.</summary>
+    public ImmutableArray<string>? IgnoreOutlines { get; init; }
+
     /// <summary>Gets the features of the reference tile as little-endian float32 in base64; null to skip that check.</summary>
     public string? ReferenceFeatures { get; init; }
 
@@ -104,8 +110,17 @@ internal sealed record StudyExtraction
         return $"{number}, of {TileSize} px at {MicronsPerPixel} µm/px";
     }
 
+    /// <summary>Says which part of a slide is read.</summary>
+    public string DescribeArea()
+    {
+        var area = Outlines is { } read ? $"only inside outlines of {string.Join(" or ", read)}" : "whole slides, unless corrected by hand";
+        return IgnoreOutlines is { } ignored ? $"{area}, without outlines of {string.Join(" or ", ignored)}" : area;
+    }
+
     /// <summary>Describes encoder, licence, precision and tiles in one line.</summary>
-    public string Describe() => $"{Encoder} (licence: {Licence ?? "not stated"}) in {Precision}; {DescribeTiles()}";
+    public string DescribeEncoding() => $"{Encoder} (licence: {Licence ?? "not stated"}) in {Precision}; {DescribeTiles()}";
+
+    public string Describe() => $"{DescribeEncoding()}; {DescribeArea()}";
 }
 
 /// <summary>The two stain vectors of Macenko's normalisation, with the 99th percentiles of their concentrations.</summary>

@@ -37,6 +37,9 @@ public sealed record AnalysesSpec
     /// <summary>Gets whether a private R² is withheld if many patients have extreme errors; null: they are not counted.</summary>
     public bool? CountOutliers { get; init; }
 
+    /// <summary>Gets whether the hospitals count the slides that they have excluded or outlined by hand; null: they do not.</summary>
+    public bool? CountCorrections { get; init; }
+
     /// <summary>Gets whether the tally is that of version 2 or later.</summary>
     internal bool IsFull => Version >= 2;
 

@@ -15,4 +15,7 @@ internal enum SlideUse
 
     /// <summary>Its patient is not in the study.</summary>
     PatientExcluded,
+
+    /// <summary>A pathologist has excluded it.</summary>
+    ExcludedByHand,
 }

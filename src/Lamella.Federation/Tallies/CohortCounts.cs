@@ -20,6 +20,8 @@ internal sealed class CohortCounts(StudyProtocol model)
         yield return characteristics with { IsAboutModel = false, Use = TallyUse.WithNoise };
         if (SlideCounts.IsDeclared(model))
             yield return SlideCounts.Declare();
+        if (CorrectionCounts.IsDeclared(model))
+            yield return CorrectionCounts.Declare();
     }
 
     /// <summary>Reads the included patients, and those whom each reason excludes.</summary>

@@ -40,6 +40,9 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets, for each patient who was found, what the study does with each slide.</summary>
     public IReadOnlyList<SlideUse[]> Slides { get; init; } = [];
 
+    /// <summary>Gets, for each included patient with outlines, the number of used slides that have them.</summary>
+    public IReadOnlyList<int> OutlinedSlides { get; init; } = [];
+
     /// <summary>Gets whether their totals leave without masks, so that small groups must stay out of them.</summary>
     public bool IsAlone { get; init; }
 

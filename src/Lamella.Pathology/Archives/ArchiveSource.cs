@@ -2,17 +2,17 @@ namespace Lamella.Pathology;
 
 /// <summary>Knows the slides of an extraction from an archive, and where those are that have been fetched.</summary>
 /// <param name="name">The archive's name in the policy.</param>
-/// <param name="table">The table with the identifiers.</param>
-internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatients table)
+/// <param name="table">The table with the identifiers; null if only known slides are read again.</param>
+internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatients? table)
 {
     private readonly Dictionary<string, string> fetched = [];
     private readonly Dictionary<string, FetchAnswer> searches = [];
-    private readonly HashSet<string> ids = [.. table.Identifiers];
+    private readonly HashSet<string> ids = [.. table?.Identifiers ?? []];
 
     public FetchFolder Folder => folder;
 
     /// <summary>Lists the identifiers of the table.</summary>
-    public IReadOnlyList<ArchivedSlide> Ids { get; } = [.. table.Identifiers.Select(id => new ArchivedSlide(name, id))];
+    public IReadOnlyList<ArchivedSlide> Ids { get; } = [.. (table?.Identifiers ?? []).Select(id => new ArchivedSlide(name, id))];
 
     /// <summary>Gets the name in the catalogue.</summary>
     /// <param name="file">The result of <see cref="ArchivedSlide.ToRelativePath"/>, as in the other methods.</param>
@@ -56,7 +56,7 @@ internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatien
             numbers.AddRange(SlideOpener.IdsOf(path));
         if (FindPatientId(file) is { } patient)
             numbers.Add(patient);
-        return table.MatchIdentifier(ArchivedSlide.Parse(GetFullName(file))!.Id, numbers);
+        return table?.MatchIdentifier(ArchivedSlide.Parse(GetFullName(file))!.Id, numbers);
     }
 
     /// <summary>Gets where a slide was fetched to; null if it was not.</summary>

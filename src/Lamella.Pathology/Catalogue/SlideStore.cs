@@ -49,6 +49,8 @@ public sealed class SlideStore : IDisposable
 
     public Pseudonyms Pseudonyms { get; }
 
+    internal StoredCorrections Corrections => new(whole ?? Folder);
+
     /// <summary>Gets the path of a slide's bag.</summary>
     public string BagOf(string slide) => Path.Combine(BagFolder, slide + ".h5");
 
@@ -70,7 +72,7 @@ public sealed class SlideStore : IDisposable
     internal void UpdateSlideTable()
     {
         var stored = Catalogue.Slides();
-        var judged = SlideComparison.Judge(stored);
+        var judged = SlideComparison.Judge(stored, Corrections);
         SlideTableFile.Write(SlideTable, judged);
         foreach (var (before, now) in stored.Zip(judged))
         {

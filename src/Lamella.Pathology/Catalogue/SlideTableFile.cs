@@ -4,28 +4,30 @@ namespace Lamella.Pathology;
 
 /// <summary>
 /// Writes the table that links slides (pseudonyms) to patients (the hospital's own ids), and describes them for a study's selection. It
-/// contains only slides that studies can use, never leaves the hospital, and only its owner can read it.
+/// offers only slides that studies can use, never leaves the hospital, and only its owner can read it.
 /// </summary>
 internal static partial class SlideTableFile
 {
-    public const string NameColumn = "name", GlassColumn = "glass";
+    public const string NameColumn = "name", GlassColumn = "glass", OutlinedColumn = "outlined_by_hand";
 
-    private const string Header = $"slide,patient,{NameColumn},{Stains.Column},specimen,{GlassColumn}\n";
+    /// <summary>An excluded slide has its pseudonym here instead of in the first column, so that other readers skip it.</summary>
+    public const string ExcludedColumn = "excluded_by_hand";
+
+    private const string Header = $"slide,patient,{NameColumn},{Stains.Column},specimen,{GlassColumn}";
 
     public static void Write(string path, IEnumerable<SlideRecord> slides)
     {
-        var listed = slides.Where(slide => slide.IsForStudies).DistinctBy(slide => slide.Slide)
+        var listed = slides.Where(slide => slide.IsForStudies || IsExcluded(slide)).DistinctBy(slide => slide.Slide)
             .OrderBy(slide => slide.Slide, StringComparer.Ordinal).ToList();
-        var scans = new RescanCheck(listed);
-        var text = new StringBuilder(Header);
-        foreach (var slide in listed)
-        {
-            var specimen = slide.Description?.Specimen ?? "";
-            string[] cells = [slide.Slide, slide.Patient, NameOf(slide), SlideStain.Of(slide), specimen, scans.BarcodeOf(slide)];
-            text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
-        }
+        var corrected = listed.FindAll(slide => IsExcluded(slide) || slide.Measures.IsOutlined is true);
 
-        DurableFile.ReplacePrivate(path, stream => stream.Write(Encoding.UTF8.GetBytes(text.ToString())));
+        // Approvals cover this file. It therefore gets the columns of corrections only when its rows or an outlined bag change too.
+        var bags = Path.Combine(Path.GetDirectoryName(path)!, SlideStoreFolder.BagsName);
+        var written = File.GetLastWriteTimeUtc(path);
+        bool HasNewBag(SlideRecord slide) => File.GetLastWriteTimeUtc(Path.Combine(bags, slide.Slide + ".h5")) >= written;
+        var isUnchanged = File.Exists(path) && File.ReadAllText(path) == Format(listed, hasCorrections: false);
+        var text = Format(listed, hasCorrections: corrected.Exists(slide => !isUnchanged || HasNewBag(slide)));
+        DurableFile.ReplacePrivate(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 
     /// <summary>Reads the text of such a table with only the columns of slide and patient; null for any other file.</summary>
@@ -40,6 +42,26 @@ internal static partial class SlideTableFile
     /// <summary>Matches a row. Cells in quotation marks may contain commas and line breaks.</summary>
     [GeneratedRegex("""\G(?<link>[^,\n]*,(?>"[^"]*"|[^",\n])*),(?>"[^"]*"|[^"\n])*\n""")]
     private static partial Regex Row();
+
+    private static string Format(List<SlideRecord> listed, bool hasCorrections)
+    {
+        var scans = new RescanCheck(listed);
+        var text = new StringBuilder(Header).Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}\n" : "\n");
+        foreach (var slide in listed)
+        {
+            var offered = IsExcluded(slide) ? "" : slide.Slide;
+            var specimen = slide.Description?.Specimen ?? "";
+            List<string> cells = [offered, slide.Patient, NameOf(slide), SlideStain.Of(slide), specimen, scans.BarcodeOf(slide)];
+            if (hasCorrections)
+                cells.AddRange(IsExcluded(slide) ? slide.Slide : "", slide.Measures.IsOutlined is true ? "yes" : "");
+            text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
+        }
+
+        return text.ToString();
+    }
+
+    private static bool IsExcluded(SlideRecord slide) =>
+        slide is { Width: > 0, Patient.Length: > 0 } && slide.Has(FindingCodes.ExcludedByHand);
 
     private static string NameOf(SlideRecord slide)
     {

@@ -75,6 +75,17 @@ public sealed record ExtractionContract
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<TileDefect>? LeaveOut { get; init; }
 
+    /// <summary>
+    /// Gets the classes of the outlines inside which slides are read, such as <c>Tumor</c>. A slide without such an outline is refused.
+    /// Null for whole slides.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Outlines { get; init; }
+
+    /// <summary>Gets the classes of outlines whose tissue is left out, besides <c>Ignore*</c>; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? IgnoreOutlines { get; init; }
+
     /// <summary>Gets the features of the reference tile; empty to skip the check.</summary>
     public IReadOnlyList<float> ReferenceFeatures { get; init; } = [];
 
@@ -127,6 +138,8 @@ public sealed record ExtractionContract
             faults.Add("referenceFeatures contains a number that is not finite");
         if (NormaliseTo is { } stain && !IsUsable(stain))
             faults.Add("normaliseTo needs two different stain vectors of three numbers, length 1, and positive concentrations");
+        if (OutlineClasses.FindFault(Outlines, IgnoreOutlines) is { } wrongClasses)
+            faults.Add(wrongClasses);
         if (faults.Count > 0)
             throw new LamellaException(ErrorCodes.StoreUnusable, $"Invalid extraction contract ({origin}): "
                 + $"{string.Join("; ", faults)}.", "Correct these values, or ask the study's coordinator for the contract.");

@@ -81,6 +81,17 @@ public sealed record ExtractionJob
     /// <summary>Gets the path from which a slide is read.</summary>
     internal string Locate(string file) => Archive?.Locate(file) ?? GetFullName(file);
 
+    /// <summary>Finds a slide's region file; null without one. If the contract names classes, it may lie beside the slide.</summary>
+    internal string? FindRegions(string file)
+    {
+        if (RegionFolder is not null)
+            return RegionFiles.Find(RegionFolder, file);
+
+        // Scanners leave XML and JSON files of their own beside slides.
+        var namesClasses = (Contract.Outlines ?? Contract.IgnoreOutlines) is not null;
+        return namesClasses && Archive is null ? RegionFiles.FindGeoJson(SlideFolder, file) : null;
+    }
+
     /// <summary>Checks that the table, if there is one, lists any of the slides.</summary>
     /// <param name="slides">Paths relative to the folder of slides.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.SlideTableInvalid"/>: it lists none, so that all links would be

@@ -25,9 +25,9 @@ public static class RegionFiles
     /// <summary>Gets the region file whose path in its folder is that of a slide, with or without the slide's extension.</summary>
     public static string? FindExact(string folder, string slide)
     {
-        string[] stems = [Path.Combine(folder, Path.ChangeExtension(slide, null)), Path.Combine(folder, slide)];
-        if (stems.Select(stem => stem + Ending).FirstOrDefault(File.Exists) is { } usual)
+        if (FindGeoJson(folder, slide) is { } usual)
             return usual;
+        var stems = ListStems(folder, slide);
         var (inner, name) = (Path.Combine(folder, Path.GetDirectoryName(slide) ?? ""), Path.GetFileName(stems[0]));
         if (!Directory.Exists(inner))
             return null;
@@ -77,6 +77,13 @@ public static class RegionFiles
                 + "like the slide: A007.geojson for A007.svs. If these slides have no regions, add --unused-regions.");
         return unused;
     }
+
+    /// <summary>Does the same as <see cref="FindExact"/>, for the usual ending only.</summary>
+    internal static string? FindGeoJson(string folder, string slide) =>
+        ListStems(folder, slide).Select(stem => stem + Ending).FirstOrDefault(File.Exists);
+
+    private static string[] ListStems(string folder, string slide) =>
+        [Path.Combine(folder, Path.ChangeExtension(slide, null)), Path.Combine(folder, slide)];
 
     /// <summary>Lists all files that are not hidden.</summary>
     private static IEnumerable<string> ListFiles(string folder) =>

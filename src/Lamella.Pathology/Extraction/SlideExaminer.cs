@@ -17,6 +17,9 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
 
     private readonly byte[] tile = new byte[job.Encoder.InputSize * job.Encoder.InputSize * 3];
 
+    /// <summary>Gets what finds the uploaded outlines of a slide by its key. They replace its region file.</summary>
+    public Func<string, string?> FindUploaded { get; init; } = _ => null;
+
     /// <summary>Examines a slide. The caller must dispose the result.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
     /// <param name="drawKey">Key for drawing tiles if the slide has too many.</param>
@@ -78,7 +81,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
     {
         var resolution = ResolutionOf(slide.Info, slideOverride);
         var overview = Overview.Read(slide, resolution, cancellationToken);
-        var (regions, regionFinding) = SlideRegions.Read(job, slide.Info, file, slideOverride);
+        var outlines = SlideRegions.Read(job, slide.Info, FindUploaded(drawKey) ?? job.FindRegions(file), slideOverride);
+        var (regions, regionFinding) = outlines;
         var (width, height) = (overview.Image.Width, overview.Image.Height);
         var within = regions is null ? null
             : RegionMask.From(regions, width, height, slide.Info.Width / (double)width, slide.Info.Height / (double)height);
@@ -104,7 +108,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             // Without a resolution, area and tiles are unknown.
             TissueSquareMillimetres = resolution is null ? null : tissue.TissueSquareMillimetres,
             ScannedArea = slide.Info.ScannedArea,
-            IsOutlined = regions is not null && regions.Items.Any(region => region.Use is not RegionUse.Annotation),
+            IsOutlined = outlines.SelectsTissue,
             Cuts = tissue.Mask.CutCount,
             TilesFound = resolution is null ? null : grid.Tiles.Count,
             FocusMedian = sample.Focus,
@@ -119,6 +123,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         var findings = SlideJudge.Judge(measures, job.Quality, encoder).ToList();
         if (regionFinding is not null)
             findings.Add(regionFinding);
+        if (outlines.Missing is { } missing)
+            findings.Add(missing);
         if (FileNameCheck.MayNamePerson(Path.GetFileName(file)))
             findings.Add(
                 new Finding(FindingCodes.NameInFileName, SlideVerdict.Warning, "The file name may contain a person's name. Bags do "

@@ -32,9 +32,12 @@ internal readonly record struct SlideInputs(string Hash, string FirstHash)
     /// <param name="contract">Hash of the job's feature contract.</param>
     /// <param name="slide">The slide's pseudonym, which stands for its content.</param>
     /// <param name="file">Path relative to the folder of slides.</param>
-    public static SlideInputs Of(ExtractionJob job, string contract, string slide, string file)
+    /// <param name="uploaded">The hash of the outlines that replace the slide's region file; null for none.</param>
+    public static SlideInputs Of(ExtractionJob job, string contract, string slide, string file, string? uploaded)
     {
-        var regions = RegionFiles.Find(job.RegionFolder, file) is { } path ? FileDigest.Sha256(path) : "";
+        var regions = job.FindRegions(file) is { } path ? FileDigest.Sha256(path) : "";
+        if (uploaded is not null)
+            regions = $"uploaded {uploaded}";
         return Of(string.Join('\n', slide, contract, Number(job.MicronsPerPixel), Describe(job.Overrides.Find(file)), regions,
             job.TruthClass), job.Quality);
     }

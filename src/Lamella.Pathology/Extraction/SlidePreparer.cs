@@ -27,7 +27,7 @@ internal sealed class SlidePreparer
         known = store.Catalogue.Slides().ToDictionary(slide => slide.File);
         knownInputs = [.. known.Values.Select(slide => slide.Inputs)];
         goneSizes = new(() => [.. known.Values.Where(old => old.BagSha256.Length > 0 && !Exists(old)).Select(old => old.Bytes)]);
-        examiner = new SlideExaminer(job);
+        examiner = new SlideExaminer(job) { FindUploaded = digest => store.Corrections.FindOutlines(store.Pseudonyms.OfSlide(digest)) };
         namesakes = new DuplicateNameCheck(job, files, known.Values);
         contract = job.Contract.ToFeatureContract(job.Encoder.Dimension).Hash();
         Bytes = files.Sum(GetBytes);
@@ -190,7 +190,11 @@ internal sealed class SlidePreparer
             Format = examined.Slide?.Info.Format ?? "",
             Width = examined.Slide?.Info.Width ?? 0,
             Height = examined.Slide?.Info.Height ?? 0,
-            Measures = examined.Measures with { ReaderVersion = EarlierReadings.ReaderVersion },
+            Measures = examined.Measures with
+            {
+                ReaderVersion = EarlierReadings.ReaderVersion,
+                UploadedOutlines = store.Corrections.HashOutlines(record.Slide),
+            },
             Findings = examined.Findings,
         });
         if (examined.Slide?.Info.Device is { Length: > 0 } device && record.Description is { } described)
@@ -271,7 +275,7 @@ internal sealed class SlidePreparer
     /// <summary>Gets the hash of a slide's inputs, in the form that its row or bag has.</summary>
     private string HashInputs(string slide, string file)
     {
-        var (hash, firstHash) = SlideInputs.Of(job, contract, slide, file);
+        var (hash, firstHash) = SlideInputs.Of(job, contract, slide, file, store.Corrections.HashOutlines(slide));
         return knownInputs.Contains(hash) ? hash
             : knownInputs.Contains(firstHash) || ReadHeader(slide)?.SourceSha256 == firstHash ? firstHash : hash;
     }

@@ -105,6 +105,12 @@ public static class FindingCodes
     /// <summary>The slide's region file neither selects tissue nor labels tiles.</summary>
     public const string RegionsUnused = "regions-unused";
 
+    /// <summary>The contract reads only inside outlines, and the slide lacks them.</summary>
+    public const string NoOutline = "no-outline";
+
+    /// <summary>A pathologist has excluded the slide. It keeps its bag.</summary>
+    public const string ExcludedByHand = "excluded-by-hand";
+
     /// <summary>More tiles and features than a bag can contain.</summary>
     public const string TooManyTiles = "too-many-tiles";
 

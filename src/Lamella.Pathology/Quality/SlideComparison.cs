@@ -3,19 +3,28 @@ namespace Lamella.Pathology;
 /// <summary>Gives slides the findings that only a comparison with all others shows. Each run decides them again, and bags stay.</summary>
 internal static class SlideComparison
 {
+    private static readonly Finding Exclusion = new(FindingCodes.ExcludedByHand, SlideVerdict.Warning,
+        "A pathologist has excluded this slide, so studies leave it out.");
+
     /// <summary>Gets the slides in the same order, with their current findings.</summary>
-    public static List<SlideRecord> Judge(IEnumerable<SlideRecord> all)
+    /// <param name="corrections">Those of the slides' store; null without a store.</param>
+    public static List<SlideRecord> Judge(IEnumerable<SlideRecord> all, StoredCorrections? corrections = null)
     {
         var slides = all.Select(slide => WithFindings(slide, slide.Findings.Where(finding => !IsOwn(finding)))).ToList();
+
+        // Exclusions come first, so that another scan of the same glass takes the place of an excluded one.
+        var excluded = slides.Where(slide => corrections?.IsExcluded(slide.Slide) is true);
+        slides = AddFindings(slides, excluded.Select(slide => (slide.File, Exclusion)));
         slides = AddFindings(slides, PatientIdCheck.Find(slides.Where(IsUsable)));
         return AddFindings(slides, new RescanCheck(slides.Where(IsUsable)).Find());
     }
 
     /// <summary>Gets whether such a finding keeps a slide out of studies.</summary>
-    public static bool LeavesOut(SlideRecord slide) =>
-        slide.Has(FindingCodes.Rescan) || (slide.Has(FindingCodes.OtherPatient) && !PatientIdCheck.IsConfirmed(slide));
+    public static bool LeavesOut(SlideRecord slide) => slide.Has(FindingCodes.ExcludedByHand)
+        || slide.Has(FindingCodes.Rescan) || (slide.Has(FindingCodes.OtherPatient) && !PatientIdCheck.IsConfirmed(slide));
 
-    private static bool IsOwn(Finding finding) => finding.Code is FindingCodes.Rescan or FindingCodes.OtherPatient;
+    private static bool IsOwn(Finding finding) =>
+        finding.Code is FindingCodes.Rescan or FindingCodes.OtherPatient or FindingCodes.ExcludedByHand;
 
     private static bool IsUsable(SlideRecord slide) => slide.TilesInBag > 0 && slide.Patient.Length > 0 && !LeavesOut(slide);
 

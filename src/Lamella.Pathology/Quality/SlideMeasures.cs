@@ -29,6 +29,11 @@ public sealed record SlideMeasures
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal bool? IsOutlined { get; init; }
 
+    /// <summary>SHA-256 of the uploaded outlines with which the slide was examined; null without any.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? UploadedOutlines { get; init; }
+
     /// <summary>Number of levels, including level 0.</summary>
     public int Levels { get; init; } = 1;
 

@@ -15,7 +15,10 @@ public sealed record Region(string? ClassName, RegionUse Use, IReadOnlyList<Poly
     internal bool IsHole { get; init; }
 
     /// <summary>Gets whether everything inside is tissue, however pale.</summary>
-    internal bool IsTissue => Use is RegionUse.Include && Regions.PartsOf(ClassName).Select(Regions.StemOf).Contains(Regions.TissueClass);
+    internal bool IsTissue =>
+        Use is not RegionUse.Exclude && Regions.PartsOf(ClassName).Select(Regions.StemOf).Contains(Regions.TissueClass);
+
+    internal bool AffectsMask => Use is not RegionUse.Annotation || IsTissue;
 
     /// <summary>Gets its number among the shapes of its file, from 1.</summary>
     internal int Number { get; init; }

@@ -35,7 +35,11 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Training = models[0].Training,
             Strategies = [.. models.Select(choice.ChooseStrategy)],
             Baselines = new BaselineSpec(),
-            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags),
+            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags) with
+            {
+                // Only slides that Lamella extracts can be corrected in it.
+                CountCorrections = options.Extraction is null ? null : true,
+            },
             SecureAggregation = BuildMasks(),
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = Margin } },
         };

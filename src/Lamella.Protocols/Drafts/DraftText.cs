@@ -120,6 +120,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             $"  version: {analyses.Version}",
             analyses.Exact is true ? "  exact: true   # counts have no noise if all hospitals allow it" : null,
             DescribeOutliers(analyses),
+            DescribeCorrections(analyses),
             analyses.Thresholds is not { } cuts ? null : $"  thresholds: {List(cuts)}   # the probabilities from which a doctor would act",
             analyses.AdjustFor is not { } terms ? null
                 : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
@@ -133,6 +134,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 
     private static string? DescribeOutliers(AnalysesSpec analyses) =>
         analyses.CountOutliers is true ? "  countOutliers: true   # with privacy, R2 is withheld if outliers would distort it" : null;
+
+    private static string? DescribeCorrections(AnalysesSpec analyses) =>
+        analyses.CountCorrections is true ? "  countCorrections: true   # slides that were excluded or outlined by hand" : null;
 
     private string[] Quorum() => study.Quorum.Sites > 0
         ? [$"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, the study runs if so many hospitals remain"]

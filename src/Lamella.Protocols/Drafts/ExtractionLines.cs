@@ -28,6 +28,9 @@ internal static class ExtractionLines
         yield return $"minimumTissue: {extraction.MinimumTissue}";
         if (extraction.LeaveOut is { } defects)
             yield return $"leaveOut: {ListOf(defects)}";
+        yield return extraction.Outlines is { } read ? $"outlines: {ListOf(read)}" : "# Whole slides are read.";
+        if (extraction.IgnoreOutlines is { } ignored)
+            yield return $"ignoreOutlines: {ListOf(ignored)}";
         if (extraction.NormaliseTo is { } stain)
             yield return $"normaliseTo: {WriteStain(stain)}";
         yield return $"scaling: {extraction.Scaling}";

@@ -10,6 +10,7 @@ internal static class QuestionFile
         new("encoder", SharedSchemas.Text, "The encoder with which hospitals are to extract their slides; left out: no slides."),
         new("budget", new ChoiceSchema([.. TileBudget.All.Select(budget => budget.Name)]),
             "How many tiles are read. With it, the coordinator adds the extraction of the encoder, which it must have."),
+        .. ExtractionSchema.AreaKeys,
         ExtractionSchema.Key,
     ]);
 
@@ -80,6 +81,9 @@ internal static class QuestionFile
     /// <summary>Reads the extraction that a question spells out, or that its encoder and budget stand for; null for neither.</summary>
     private static StudyExtraction? ReadExtraction(DocumentNode root, IReadOnlyList<StudyExtraction> shared, FaultList faults)
     {
+        if (root["budget"] is null && (root["outlines"] ?? root["ignoreOutlines"]) is { } classes)
+            faults.Add(classes, "outlines", "Outlines need a budget.", "Allowed: beside encoder and budget, or inside extraction.");
+
         if (root["extraction"] is { } spelt)
         {
             if ((root["encoder"] ?? root["budget"]) is not null)
@@ -91,12 +95,23 @@ internal static class QuestionFile
             return null;
         var name = root["encoder"]?.Text ?? "";
         if (FindEncoder(name, shared) is { } found)
-            return found.WithBudget(budget);
+            return WithOutlines(found.WithBudget(budget), root, faults);
         var available = shared.Select(offer => offer.Encoder).Prepend(StudyExtraction.BuiltInName);
         var fault = name.Length == 0 ? "A budget needs an encoder." : $"The coordinator has no encoder '{name}'.";
         faults.Add(root["encoder"] ?? chosen, "encoder", fault,
             $"Allowed: {string.Join(", ", available)}. To add another: ./lamella encoder share --help");
         return null;
+    }
+
+    private static StudyExtraction WithOutlines(StudyExtraction extraction, DocumentNode root, FaultList faults)
+    {
+        ImmutableArray<string>? ReadClasses(string key) =>
+            !faults.Touches(key) && Root.Json(root, key) is { } list ? ProtocolEncoding.Decode<ImmutableArray<string>>(list) : null;
+
+        var outlined = extraction with { Outlines = ReadClasses("outlines"), IgnoreOutlines = ReadClasses("ignoreOutlines") };
+        foreach (var (wrong, allowed) in ExtractionSchema.FindConflicts(outlined).Except(ExtractionSchema.FindConflicts(extraction)))
+            faults.Add(root["outlines"] ?? root, "outlines", wrong, $"Allowed: {allowed}.");
+        return outlined;
     }
 
     /// <summary>Finds what would stop the draft, before any hospital spends its budget on an answer.</summary>

@@ -14,6 +14,9 @@ internal static class ExtractionSchema
 
     private static readonly SchemaNode Scaling = new ChoiceSchema([.. ContractWords.Scalings.Keys]);
 
+    private static readonly SchemaNode Classes =
+        new ListSchema(new TextSchema(OutlineClasses.Pattern, OutlineClasses.Rule), 1, OutlineClasses.MaxCount);
+
     private static readonly GroupSchema Root = new(
         new("encoder", Name, "The encoder's name.", true),
         new("licence", Line, "The encoder's licence, which each data steward accepts."),
@@ -31,8 +34,13 @@ internal static class ExtractionSchema
         new("seed", Seed, "The seed of the draw of tiles. Default: 1."),
         new("normaliseTo", StainSchema(), "The stains to which tiles are normalised. By default, they stay as they are."),
         new("leaveOut", new ListSchema(new ChoiceSchema(ContractWords.Defects)), "Tiles with these defects are left out. Default: none."),
+        new("outlines", Classes, "Slides are read only inside outlines of these classes, such as Tumor. Default: whole slides."),
+        new("ignoreOutlines", Classes, "Tissue inside outlines of these classes, such as Artifact, is left out."),
         new("weights", WeightsSchema(), "The encoder's published files. By default, each hospital must register the encoder itself."),
         new("referenceFeatures", Text, "The features of a test tile, which each hospital must reproduce: float32 in base64."));
+
+    /// <summary>Gets the keys that choose the part of a slide. A question with a budget has them too.</summary>
+    public static IEnumerable<Field> AreaKeys => Root.Pick("outlines", "ignoreOutlines");
 
     /// <summary>Gets the key that protocols and questions share.</summary>
     public static Field Key { get; } = new("extraction", Root,
@@ -75,12 +83,14 @@ internal static class ExtractionSchema
             yield return ($"The terms of {named.Name} do not let a coordinator pass it on.", $"downloadFrom: {named.DownloadPage}");
     }
 
-    private static IEnumerable<(string Wrong, string Allowed)> FindConflicts(StudyExtraction extraction)
+    public static IEnumerable<(string Wrong, string Allowed)> FindConflicts(StudyExtraction extraction)
     {
         if (extraction.ReferenceFeatures is { } features && !AreFeatures(features, extraction.Dimension))
             yield return ("The reference features are damaged.", $"{extraction.Dimension} finite float32 numbers in base64");
         if (extraction.IsBuiltIn != extraction.Encoder.Equals(StudyExtraction.BuiltInName, StringComparison.OrdinalIgnoreCase))
             yield return ("The encoder's name contradicts its hash.", $"'{StudyExtraction.BuiltInName}' for the built-in encoder only");
+        if (OutlineClasses.FindFault(extraction.Outlines, extraction.IgnoreOutlines) is { } fault)
+            yield return ($"Invalid outlines: {fault}.", "each class in one list");
         if (extraction.Weights is not { } weights)
             yield break;
         if (extraction.IsBuiltIn)

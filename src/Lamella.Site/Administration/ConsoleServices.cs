@@ -57,6 +57,7 @@ internal static class ConsoleServices
             service.SendAsync(study, seen, LocalCaller.AccountOf(call)));
         routes.MapGet("/stores", (StoreService stores) => stores.ListAsync());
         routes.MapPost("/stores/deletion", ([FromBody] string store, StoreService stores) => stores.DeleteAsync(store));
+        routes.MapGet("/corrections", (CorrectionService corrections) => corrections.ReadLog());
         routes.MapGet("/policy", (HospitalService service) => Results.Json(service.ReadPolicy()));
         routes.MapPost("/policy", (PolicyChange change, HospitalService service) => service.ReplacePolicy(change));
         routes.MapGet("/protection", (HospitalService service) => service.ShowProtection());
@@ -76,6 +77,8 @@ internal static class ConsoleServices
             jobs.CreateTilesJobAsync(study, cancellation));
         routes.MapPost("/viewer/rosters", (RosterRequest request, RosterService rosters) => rosters.CreateAsync(request));
         routes.MapPost("/viewer/slide-reports", ([FromBody] string store, StoreService stores) => stores.CreateReport(store));
+        routes.MapPost("/viewer/masks", ([FromBody] string store, CorrectionService service) => service.ShowAsync(store));
+        routes.MapPost("/viewer/corrections", (CorrectionRequest request, CorrectionService service) => service.CorrectAsync(request));
         routes.MapGet("/viewer/predictions/{id}", (string id, PredictionJobs jobs, ViewerFetchers fetchers) =>
             fetchers.ServeAsync(jobs.GetWork(id)));
     }

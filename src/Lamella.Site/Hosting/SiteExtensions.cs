@@ -28,7 +28,7 @@ public static class SiteExtensions
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
         services.AddSingleton<SiteDossiers>().AddSingleton<MatchedCohorts>().AddSingleton<QuestionService>().AddConsoleServices();
         services.AddSingleton<RosterService>();
-        services.AddSingleton<StoreService>();
+        services.AddSingleton<StoreService>().AddSingleton<CorrectionService>();
         services.AddSingleton<StudySlidesService>().AddSingleton<StudyEncoders>().AddSingleton<StudyStores>();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;

@@ -12,6 +12,8 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(CountJob), "count")]
 [JsonDerivedType(typeof(RosterJob), "roster")]
 [JsonDerivedType(typeof(SlideReportJob), "slide-report")]
+[JsonDerivedType(typeof(MasksJob), "masks")]
+[JsonDerivedType(typeof(CorrectionJob), "correction")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
 [JsonDerivedType(typeof(InspectJob), "inspect")]
 [JsonDerivedType(typeof(BagsJob), "bags")]

@@ -80,6 +80,11 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? Withdrawn { get; init; }
 
+    /// <summary>Gets the pseudonym of the one slide of the store that is extracted again; null for all slides of the folder.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? OnlySlide { get; init; }
+
     /// <summary>Gets the file of the given contract, or else that of an existing store; null for the default contract.</summary>
     internal string? ContractFile => Contract
         ?? (Store is { } store && SlideStoreFolder.IsStore(store) ? Path.Combine(store, SlideStoreFolder.ContractName) : null);

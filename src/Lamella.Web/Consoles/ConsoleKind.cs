@@ -25,6 +25,9 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     /// <summary>Gets the route of the API's OpenAPI document; null for none.</summary>
     public string? ApiDescription { get; init; }
 
+    /// <summary>Gets what reads the acts that its host has recorded for other programs; null if it records none.</summary>
+    internal Func<LocalClient, CancellationToken, Task<List<ActivityEntry>>>? ReadOtherActs { get; init; }
+
     /// <summary>Replaces each command that ends a sentence by the page that does the same, if this console has one.</summary>
     internal string NamePages(string text)
     {

@@ -72,11 +72,14 @@ public static class StudyDrafter
             return table;
 
         var slides = DelimitedTable.Read(folder, new TableMap(SlideStoreFolder.SlidesName, "patient"));
+
+        // The row of a slide that a pathologist has excluded names no slide.
+        var offered = slides.Rows.Index().Where(row => slides.Cell(row.Item, "slide").Length > 0).ToList();
         return table with
         {
             Slides = DraftTables.Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)),
-            Store = DraftTables.ColumnsOf(slides),
-            LinkedPatients = slides.Rows.Select(row => slides.Cell(row, slides.Map.Patient)).ToHashSet(),
+            Store = DraftTables.ColumnsOf(slides).WithRows([.. offered.Select(row => row.Index)]),
+            LinkedPatients = offered.Select(row => slides.Cell(row.Item, slides.Map.Patient)).ToHashSet(),
         };
     }
 

@@ -72,13 +72,15 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         var included = isTestSet ? cohort.HeldOut : cohort.Train.UnionBy(cohort.Test, p => p.Id);
         var values = cohort.Test.Concat(cohort.HeldOut).ToDictionary(p => p.Id, p => p.Analysed);
         var members = included.Select(patient => patient.Id).ToHashSet();
-        var slides = cohort.Slides.Where(slide => slide.IsUsed ? members.Contains(slide.Patient) : !isTestSet);
+        var slides = cohort.Slides.Where(slide => slide.IsUsed ? members.Contains(slide.Patient) : !isTestSet).ToList();
+        var outlined = slides.Where(slide => slide.IsUsed && slide.IsOutlined).CountBy(slide => slide.Patient);
         return new(tested.Scored)
         {
             Analysed = [.. tested.Patients.Select(id => values[id])],
             Rows = [.. included.Select(RowOf)],
             Excluded = isTestSet ? [] : cohort.Excluded,
             Slides = [.. slides.GroupBy(slide => slide.Patient, slide => slide.Use).Select(own => own.ToArray())],
+            OutlinedSlides = [.. outlined.Select(own => own.Value)],
             ReportedCount = isTestSet ? cohort.DrawnHeldOut.Length : cohort.DrawnTests.Length,
         };
     }

@@ -18,7 +18,7 @@ internal static class SlidesHandler
             Encoder = encoder,
             MicronsPerPixel = asked.MicronsPerPixel,
             Overrides = asked.Overrides is { } overrides ? OverrideTable.Read(overrides) : OverrideTable.Empty,
-            Patients = ReadTable(asked),
+            Patients = asked.OnlySlide is null ? ReadTable(asked) : null,
             RegionFolder = asked.Regions,
             AllowsUnusedRegions = asked.AllowsUnusedRegions,
             TruthClass = asked.TruthClass,
@@ -27,6 +27,9 @@ internal static class SlidesHandler
             Withdrawn = (asked.Withdrawn ?? []).ToHashSet(ComposedText.Comparer),
             Progress = new Reporter(progress),
         };
+
+        if (asked.OnlySlide is not null)
+            return JobAnswers.Extraction.Write(id, CorrectionHandler.Extract(asked, job, cancellation));
 
         // Without slides, or with a table of others, no store is created or changed.
         if (asked is { Archive: { } name, Scratch: { } scratch })

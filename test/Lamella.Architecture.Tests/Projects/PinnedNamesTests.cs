@@ -25,7 +25,7 @@ public sealed class PinnedNamesTests
         "Worker.TestedPatients", "Coordinator.KnownProgram", "Site.KeyConfirmation",
 
         // Files of a console, and its API.
-        "Web.PeopleFile+Content", "Web.ActivityEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
+        "Web.PeopleFile+Content", "Storage.ActivityEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
         "Federation.QuestionState", "Coordinator.QuestionRequest", "Protocols.DraftChoices", "Protocols.AnsweredDraft", "Site.SiteQuestion",
 
         // A hospital's results and predictions.

@@ -93,6 +93,16 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             CountNoise: totals.Totals.PlainCountNoise)
         {
             Slides = totals.Plan.Cohort.ReadSlides(totals.Totals)?.ToImmutableSortedDictionary(use => use.Key, use => HideSmall(use.Value)),
+            Corrections = ReadCorrections(),
         };
+    }
+
+    private CorrectedSlides? ReadCorrections()
+    {
+        if (!CorrectionCounts.IsDeclared(protocol))
+            return null;
+
+        var (excluded, outlined) = CorrectionCounts.Read(totals.Totals);
+        return new CorrectedSlides(HideSmall(excluded), HideSmall(outlined));
     }
 }

@@ -106,13 +106,20 @@ internal static class PredictorText
         else
             yield return $"Slides were represented by tiles with {bags.Dimension:#,0} features each{limit}.";
         if (bags.Extraction is { } extraction)
-            yield return $"Encoder: {extraction.Describe()}. Its hash is {extraction.EncoderSha256}.";
+            yield return $"Encoder: {DescribeExtraction(p, extraction)}. Its hash is {extraction.EncoderSha256}.";
         else if (view.Model.Features is { } features)
             yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";
         foreach (var sentence in p.Texts.DescribeBagScale())
             yield return sentence;
+    }
+
+    /// <summary>A study that neither names nor counts outlines does not know which part of its slides was read.</summary>
+    private static string DescribeExtraction(StudyProtocol protocol, StudyExtraction extraction)
+    {
+        var knowsArea = (extraction.Outlines ?? extraction.IgnoreOutlines) is not null || CorrectionCounts.IsDeclared(protocol);
+        return knowsArea ? extraction.Describe() : extraction.DescribeEncoding();
     }
 
     public static IEnumerable<string> DescribeNumberScale(StudyProtocol p)

@@ -16,6 +16,7 @@ internal static partial class ParticipationSection
             "Who took part",
             Collapse("Patients at each hospital", hospitals, view.Basis.BuildSites(view)),
             view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
+            CorrectionsNote.Build(view),
             BuildNotes(view),
             BuildCharacteristics(view),
             BuildEndings(view.Model.Endings));

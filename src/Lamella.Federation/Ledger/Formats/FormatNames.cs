@@ -45,7 +45,11 @@ internal static class FormatNames
             "updates", "clinical",
             "task.competingEvents", "stain", "extraction", "bags.extraction",
         ]),
-        (6, ["secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact", "study-proposed.metrics: exact-totals"]),
+        (6,
+        [
+            "secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact", "study-proposed.metrics: exact-totals",
+            "extraction.outlines", "extraction.ignoreOutlines", "analyses.countCorrections",
+        ]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =

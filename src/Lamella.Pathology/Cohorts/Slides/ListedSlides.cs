@@ -16,16 +16,19 @@ internal static class ListedSlides
         var slides = new List<StudySlide>();
         foreach (var row in table?.Rows ?? [])
         {
-            var slide = SlideOwnerTable.NameIn(table!.Cell(row, map.Slides!.Slide));
+            string Stated(string column) => isStore && table!.Has(column) ? table.Cell(row, column) : "";
+            var excluded = Stated(SlideTableFile.ExcludedColumn);
+            var slide = excluded.Length > 0 ? excluded : SlideOwnerTable.NameIn(table!.Cell(row, map.Slides!.Slide));
             if (slide.Length == 0)
                 continue;
-            string Stated(string column) => isStore && table.Has(column) ? table.Cell(row, column) : "";
             var ownName = Stated(SlideTableFile.NameColumn);
-            slides.Add(new StudySlide(table.Cell(row, map.Slides.Patient), slide, bags.FileOf(bags.NameOf(slide)), reading)
+            var listed = new StudySlide(table!.Cell(row, map.Slides!.Patient), slide, bags.FileOf(bags.NameOf(slide)), reading)
             {
                 Name = ownName.Length > 0 ? ownName : slide,
                 Glass = Stated(SlideTableFile.GlassColumn),
-            });
+                IsOutlined = Stated(SlideTableFile.OutlinedColumn).Length > 0,
+            };
+            slides.Add(excluded.Length > 0 ? listed.Mark(SlideUse.ExcludedByHand, "excluded by a pathologist") : listed);
         }
 
         if (slides.Count > 0)

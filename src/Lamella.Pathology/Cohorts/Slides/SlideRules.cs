@@ -31,6 +31,9 @@ internal sealed class SlideRules
 
     public StudySlide Judge(StudySlide slide)
     {
+        if (!slide.IsUsed)
+            return slide;
+
         foreach (var rows in Tables.Where(rows => rows.Conditions.Count > 0 && rows.NamesSlides))
         {
             var own = rows.Of(slide);

@@ -10,6 +10,9 @@ internal sealed record StudySlide(string Patient, string Slide, string BagFile, 
     /// <summary>Gets the barcode of the glass; empty if unknown.</summary>
     public string Glass { get; init; } = "";
 
+    /// <summary>Gets whether outlines decided which of its tissue was read.</summary>
+    public bool IsOutlined { get; init; }
+
     public SlideUse Use { get; private init; }
 
     /// <summary>Gets why it is left out; empty if it is used.</summary>

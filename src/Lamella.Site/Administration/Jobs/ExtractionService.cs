@@ -28,6 +28,33 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
         return Add(new SavedExtraction(job, slides), isTried);
     }
 
+    /// <summary>Starts to extract one slide of a store again.</summary>
+    /// <param name="store">The store's path.</param>
+    /// <param name="slide">The slide's pseudonym.</param>
+    /// <param name="source">Its folder or archive; null if the console does not offer that.</param>
+    public void StartSlide(string store, string slide, string? source, string account)
+    {
+        var name = Path.GetFileName(store);
+        jobs.Start(SubjectOf(name), $"Extract slide {slide} of '{name}' again", account, ExtractAsync);
+
+        async Task<(string, object?)> ExtractAsync(Action<JobProgress> progress, CancellationToken cancellation)
+        {
+            if (source is null)
+                throw new LamellaException(ErrorCodes.FileMissing, "The slide's folder is not in the data folder.",
+                    "Ask the administrator to repeat its extraction. It uses your outlines.");
+
+            // With the settings of the last extraction, its repetition keeps the new bag.
+            var last = saved.List(name).FirstOrDefault()?.Slides ?? new SlidesJob { Slides = source, Encoders = LamellaHome.Encoders };
+            var job = Equip(last with { Slides = source, Store = store, OnlySlide = slide, Table = null, Contract = null });
+            var done = await FetcherProcess.RunAsync(job.Archive is null ? null : folder.Policy, job,
+                (fetching, stop) => CreateWorkers().AskAsync(fetching, JobAnswers.Extraction.Read, progress, stop), cancellation);
+            return (done.Summary.Refused > 0 ? "The slide is refused." : "The slide is ready.", null);
+        }
+    }
+
+    /// <summary>Finds the last job that has extracted into a store; null for none.</summary>
+    public SiteJob? FindJob(string store) => jobs.Find<object>(SubjectOf(store))?.Job;
+
     /// <summary>Lists the last extraction of each store, with its progress.</summary>
     public List<SavedExtraction> List()
     {
@@ -43,6 +70,8 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
     {
         foreach (var extraction in saved.List(store))
             await jobs.RemoveAsync(extraction.Job.Id);
+        if (FindJob(store) is { } ofOneSlide)
+            await jobs.RemoveAsync(ofOneSlide.Id);
         saved.Delete(store);
     }
 
@@ -81,6 +110,8 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
             + (done.Unreachable > 0 ? $" Start it again for {Counted(done.Unreachable, "unreachable slide")}." : "");
     }
 
+    private static string SubjectOf(string store) => $"store {store}";
+
     /// <summary>Gives a job the cores that the policy allows, an encoder that came with a study, and the features that exist.</summary>
     private SlidesJob Equip(SlidesJob job)
     {
@@ -95,7 +126,7 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
     private SiteJob Add(SavedExtraction extraction, bool isTried = false)
     {
         var store = Path.GetFileName(extraction.Slides.Store)!;
-        return jobs.Add($"store {store}", extraction.Job,
+        return jobs.Add(SubjectOf(store), extraction.Job,
             async (progress, stop) => (await RunAsync(extraction.Slides, progress, skipsTrial: isTried, stop), null),
             job => saved.Save(store, extraction with { Job = job }));
     }

@@ -23,22 +23,40 @@ internal sealed class StoreService(SiteHost host, SiteIdentity identity, SiteFol
 
     /// <summary>Creates the job of a slide report. The report goes from a worker to the viewer, never to the site.</summary>
     /// <exception cref="LamellaException">The store does not exist.</exception>
-    public ViewerErrand<SlideReportJob> CreateReport(string name)
+    public ViewerErrand<SlideReportJob> CreateReport(string name) => CreateErrand(new SlideReportJob(Require(name)));
+
+    public ViewerErrand<TJob> CreateErrand<TJob>(TJob job)
+        where TJob : JobSpec
     {
-        var job = new SlideReportJob(Require(name));
         var place = Path.Combine(new GuestSocket(GuestSocket.Viewer, folder.FullName).Folder, "slide-reports");
         DurableFile.CreatePrivateFolder(place);
-        return new ViewerErrand<SlideReportJob>(job, place, policies.AllowsUnconfinedWork());
+        return new ViewerErrand<TJob>(job, place, policies.AllowsUnconfinedWork());
+    }
+
+    /// <summary>Finds an approved study that reads a store and has not ended; null for none.</summary>
+    public async Task<string?> FindOpenStudyAsync(string name)
+    {
+        var bags = SlideStoreFolder.BagsIn(Require(name));
+        var studies = await ListReadersAsync();
+        return studies.Find(study => study.IsOpen && study.Bags == bags)?.Name;
+    }
+
+    /// <summary>Gets the path of a store.</summary>
+    /// <exception cref="LamellaException">The store does not exist.</exception>
+    public string Require(string name)
+    {
+        if (ListNames().Contains(name))
+            return PathOf(name);
+        throw new LamellaException(ErrorCodes.FileMissing, $"This hospital has no store '{name}'.", "Choose one under 'Slides and jobs'.");
     }
 
     /// <exception cref="LamellaException">The store does not exist, or a study that has not ended reads it.</exception>
     public async Task<bool> DeleteAsync(string name)
     {
         var path = Require(name);
-        var studies = await ListReadersAsync();
-        if (studies.Find(study => study.IsOpen && study.Bags == SlideStoreFolder.BagsIn(path)) is { } open)
+        if (await FindOpenStudyAsync(name) is { } open)
         {
-            throw new LamellaException(ErrorCodes.RequestRefused, $"Study {open.Name} still reads '{name}'. Nothing was deleted.",
+            throw new LamellaException(ErrorCodes.RequestRefused, $"Study {open} still reads '{name}'. Nothing was deleted.",
                 "Wait until the study has ended, or revoke its approval.");
         }
 
@@ -88,13 +106,6 @@ internal sealed class StoreService(SiteHost host, SiteIdentity identity, SiteFol
     }
 
     private string PathOf(string name) => Path.GetFullPath(Path.Combine(folder.Stores, name));
-
-    private string Require(string name)
-    {
-        if (ListNames().Contains(name))
-            return PathOf(name);
-        throw new LamellaException(ErrorCodes.FileMissing, $"This hospital has no store '{name}'.", "Choose one under 'Slides and jobs'.");
-    }
 
     private Task<List<Reader>> ListReadersAsync() => host.RunAsync(agent => ListReaders(agent.View).ToList());
 
