@@ -157,7 +157,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             TileTruth = job.TruthClass is { } truth ? Truth(regions, truth, kept) : null,
             UsableLevels = overview.UsableLevels,
             Normaliser = job.Contract.NormaliseTo is { } target && sample.Matrix is { } source ? new StainNormaliser(source, target) : null,
-            CreateScorer = job.Contract.LeaveOut is null ? null : ScorerFor(grid, GlassColour.Of(overview.Image, tissue)),
+            CreateScorer = job.Contract.LeaveOut is null ? null : ScorerFor(grid, MeasureGlass(overview, tissue, within)),
             Sampled = (sample.Tiles, sample.Time),
         };
     }
@@ -179,6 +179,14 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         slideOverride?.MicronsPerPixel is { } own ? new Resolution(own, own, ResolutionSource.Override)
         : info.Resolution is { } claimed && new[] { claimed.X, claimed.Y }.All(side => job.Quality.IsPlausible(side, side)) ? claimed
         : (job.MicronsPerPixel is { } all ? new Resolution(all, all, ResolutionSource.Option) : null);
+
+    /// <summary>Tissue that outlines leave out is no glass. Against its colour, clean tiles would seem to lie under ink.</summary>
+    private GlassColour MeasureGlass(Overview overview, TissueMap tissue, RegionMask? within)
+    {
+        if (within is not null && within.Allowed.Contains(false) && overview.MicronsPerPixel > 0)
+            tissue = TissueFinder.Find(overview.Image, overview.MicronsPerPixel, new TissueOptions { Method = job.Contract.Tissue });
+        return GlassColour.Of(overview.Image, tissue);
+    }
 
     private static byte[] Truth(Regions? regions, string truth, TileGrid grid) =>
         [.. grid.Tiles.Select(

@@ -34,6 +34,17 @@ public sealed class OutlineClassTests : OutlinedSlideTests
     }
 
     [Fact]
+    public void Tissue_outside_the_outlines_is_not_taken_for_the_colour_of_glass()
+    {
+        // Tissue covers all of this slide, which has 4 x 4 tiles.
+        Contract = ExtractionContract.Usual with { Outlines = ["Tumor"] };
+        ArchiveSlides.Write(Slides, number: 1);
+        Draw("1-0.geojson", Strip("Tumor", 0, 448));
+        Extract(job => job with { RegionFolder = RegionFolder });
+        Assert.Equal(6, Assert.Single(Catalogue()).TilesInBag);
+    }
+
+    [Fact]
     public void The_hash_covers_the_classes_in_any_order_and_case()
     {
         static string Hash(string[]? read, string[]? ignored) =>
