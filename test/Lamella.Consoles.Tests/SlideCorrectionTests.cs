@@ -89,7 +89,7 @@ public sealed class SlideCorrectionTests : ConsoleTests
 
         const string Counts = "Slides that a pathologist excluded: 5. Analysed slides with outlines: 1 to 4.";
         await DraftAsync();
-        await Terminal.DoAsync("simulate", PathOf("masks.yaml"), "--data", Environment.CurrentDirectory, "--out", PathOf("simulated"));
+        await Terminal.DoAsync("simulate", PathOf("masks.yaml"), "--data", PathOf("."), "--out", PathOf("simulated"));
         Assert.Contains(Counts, await File.ReadAllTextAsync(PathOf("simulated", "report.html")));
 
         await Terminal.DoAsync("site", "pause", Site.FullName);
@@ -172,6 +172,7 @@ public sealed class SlideCorrectionTests : ConsoleTests
 
     private async Task ApproveAsync()
     {
+        await File.WriteAllTextAsync(PathOf("masks.yaml"), (await File.ReadAllTextAsync(PathOf("masks.yaml"))).Replace("site-1", "north"));
         await Terminal.DoAsync("study", "propose", PathOf("masks.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
         await File.WriteAllTextAsync(PathOf("map.yaml"), "tables: [{file: data/north.csv, patient: patient}]");

@@ -17,6 +17,9 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
     {
         var training = sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).ToHashSet();
         var models = choice.Build();
+
+        // Only slides that Lamella extracts can be corrected in it.
+        bool? countsCorrections = options.Extraction is null ? null : true;
         var study = new StudyProtocol
         {
             Study = options.Study,
@@ -35,11 +38,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Training = models[0].Training,
             Strategies = [.. models.Select(choice.ChooseStrategy)],
             Baselines = new BaselineSpec(),
-            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags) with
-            {
-                // Only slides that Lamella extracts can be corrected in it.
-                CountCorrections = options.Extraction is null ? null : true,
-            },
+            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags) with { CountCorrections = countsCorrections },
             SecureAggregation = BuildMasks(),
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = Margin } },
         };
