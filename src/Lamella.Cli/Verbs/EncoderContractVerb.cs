@@ -26,8 +26,8 @@ internal static class EncoderContractVerb
         };
         var tissue = new Option<TissueMethod>("--tissue")
         {
-            Description = "Method for detecting tissue: adaptive also finds pale tissue, fat and immunostains; otsu and saturation are "
-                + "plain thresholds.",
+            Description = "Method for detecting tissue: structure leaves out pen, haze and edges. Adaptive, which keeps some of them, and "
+                + "the plain thresholds otsu and saturation serve existing stores.",
             DefaultValueFactory = _ => defaults.Tissue
         };
         var minimum = new Option<double>("--minimum-tissue")

@@ -71,6 +71,8 @@ internal static class SlidesExtractVerb
             var slides = store.Catalogue.Slides();
             foreach (var warning in new EncoderRegistry().ListWarnings(store.ReadContract()))
                 Console.Error.WriteLine(warning);
+            if (EarlierTissueRule.IsIn(store.ReadContract().ToFeatureContract(dimension: 1)))
+                Console.Error.WriteLine(EarlierTissueRule.Advice);
             if (parsed.GetValue(json))
                 VerbJson.Write(new Output(report.Summary, store.Folder, report.ContractSha256, slides, trial));
             else

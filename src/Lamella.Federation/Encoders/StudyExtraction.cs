@@ -22,7 +22,7 @@ internal sealed record StudyExtraction
         MaxTiles = TileBudget.Default.MaxTiles,
         Sampling = TileBudget.Default.Sampling,
         Dimension = BuiltInDimension,
-        Tissue = "adaptive",
+        Tissue = "structure",
         LeaveOut = ["blur", "ink"],
     };
 

@@ -84,12 +84,12 @@ internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
         if (slide.Tiles.Count == 0)
             return slide.Record;
         var leaveOut = job.Contract.LeaveOut ?? [];
-        var tiles = slide.Score(leaveOut);
+        var tiles = slide.ListScores();
         var record = SlidePreparer.WithScores(slide.Record, tiles, leaveOut);
         if (record.Verdict == SlideVerdict.Refused)
             return record;
         var path = store.BagOf(record.Slide);
-        var bag = slide.ToBag(job.Contract.ToFeatureContract(job.Encoder.Dimension), leaveOut);
+        var bag = slide.ToBag(job.Contract.ToFeatureContract(job.Encoder.Dimension));
         BagFile.Write(path, bag, tiles);
         return record with
         {

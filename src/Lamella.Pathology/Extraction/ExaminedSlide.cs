@@ -23,13 +23,19 @@ internal sealed class ExaminedSlide : IDisposable
     /// <summary>Gets the tiles to encode; empty if the slide is refused.</summary>
     public IReadOnlyList<GridTile> Tiles { get; init; } = [];
 
+    /// <summary>Gets the tiles beyond the budget, which replace bad ones in this order.</summary>
+    public IReadOnlyList<GridTile> Reserve { get; init; } = [];
+
+    /// <summary>Gets the defects for which a tile is left out.</summary>
+    public IReadOnlyList<TileDefect> LeaveOut { get; init; } = [];
+
     /// <summary>Gets the width of a tile in level-0 pixels.</summary>
     public double TileWidth { get; init; }
 
     /// <summary>Gets the height of a tile in level-0 pixels.</summary>
     public double TileHeight { get; init; }
 
-    /// <summary>Gets the label of each tile; null without labels.</summary>
+    /// <summary>Gets the label of each tile, and then of each in the reserve; null without labels.</summary>
     public byte[]? TileTruth { get; init; }
 
     /// <summary>Gets the number of usable levels.</summary>

@@ -30,7 +30,7 @@ internal sealed class ReusingEncoder(ExtractionJob job)
         var missing = new List<int>();
         for (var i = 0; i < buffer.Count; i++)
         {
-            var tile = slide.Tiles[buffer.First + i];
+            var tile = slide.GetTileRead(buffer.First + i);
             if (known.TryGetValue((tile.X, tile.Y), out var row))
                 row.Span.CopyTo(features[(i * dimension)..]);
             else

@@ -10,6 +10,9 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
 {
     // Enough for a median of focus and for the stains; a few tenths of a second.
     private const int SampleTiles = 24;
+
+    // So many more are tried in place of tiles that show no tissue.
+    private const int MaxSpareTiles = 200;
     private const int TruthShare = 2;
 
     // 2 GB of features.
@@ -86,14 +89,18 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         var (width, height) = (overview.Image.Width, overview.Image.Height);
         var within = regions is null ? null
             : RegionMask.From(regions, width, height, slide.Info.Width / (double)width, slide.Info.Height / (double)height);
+        var showsCells = resolution?.Mean <= TileInspector.MaxMicronsPerPixel;
+        var closeUp = showsCells ? new CloseUp(slide, overview.UsableLevels, resolution!, cancellationToken) : null;
+
         // Without a resolution, the mask is only for display.
         var tissue = TissueFinder.Find(overview.Image, resolution is null ? Overview.Standard : overview.MicronsPerPixel,
-            new TissueOptions { Method = job.Contract.Tissue }, within);
+            new TissueOptions { Method = job.Contract.Tissue }, within, closeUp);
         var grid = resolution is null
             ? new TileGrid(1, 1, [])
             : TileGrid.Lay(slide.Info, resolution, job.Contract.TileSize * job.Contract.MicronsPerPixel, tissue.Mask,
                 job.Contract.MinimumTissue);
-        var sample = Sample(slide, overview.UsableLevels, grid, drawKey, cancellationToken);
+        grid = tissue.Covers?.RemoveInked(grid, slide.Info) ?? grid;
+        var sample = Sample(slide, overview.UsableLevels, grid, CreateInspector(grid, tissue), drawKey, cancellationToken);
         var measures = new SlideMeasures
         {
             MicronsPerPixel = resolution?.Mean,
@@ -120,7 +127,10 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             StainMatrix = sample.Matrix,
         };
         var encoder = job.Contract.Encoder == BuiltInEncoder.Id ? "builtin" : job.Contract.Encoder;
-        var findings = SlideJudge.Judge(measures, job.Quality, encoder).ToList();
+
+        // Where no ink can enter the bag, a slide is judged by the tiles that remain.
+        var quality = tissue.Covers is null ? job.Quality : job.Quality with { PenRefused = 1 };
+        var findings = SlideJudge.Judge(measures, quality, encoder).ToList();
         if (regionFinding is not null)
             findings.Add(regionFinding);
         if (outlines.Missing is { } missing)
@@ -144,6 +154,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
                 + "slide has too little stained tissue to measure its stains. Check that the slide is H&E, or exclude it."));
         var kept = findings.Any(finding => finding.Verdict == SlideVerdict.Refused) ? grid with { Tiles = [] }
             : grid.Draw(job.Contract, drawKey);
+        var reserve = tissue.Covers is null ? [] : grid.ListOthers(kept, drawKey, job.Contract.Seed);
         return new ExaminedSlide
         {
             Slide = slide,
@@ -152,21 +163,25 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             Measures = measures,
             Findings = [.. findings.OrderByDescending(finding => finding.Verdict)],
             Tiles = kept.Tiles,
+            Reserve = reserve,
+            LeaveOut = job.Contract.LeaveOut ?? [],
             TileWidth = grid.Width,
             TileHeight = grid.Height,
-            TileTruth = job.TruthClass is { } truth ? Truth(regions, truth, kept) : null,
+            TileTruth = job.TruthClass is { } truth ? Truth(regions, truth, kept with { Tiles = [.. kept.Tiles, .. reserve] }) : null,
             UsableLevels = overview.UsableLevels,
             Normaliser = job.Contract.NormaliseTo is { } target && sample.Matrix is { } source ? new StainNormaliser(source, target) : null,
-            CreateScorer = job.Contract.LeaveOut is null ? null : ScorerFor(grid, MeasureGlass(overview, tissue, within)),
+            CreateScorer = job.Contract.LeaveOut is null ? null : ScorerFor(grid, tissue, MeasureGlass(overview, tissue, within)),
             Sampled = (sample.Tiles, sample.Time),
         };
     }
 
-    private Func<TileScorer> ScorerFor(TileGrid grid, GlassColour glass)
-    {
-        var side = FocusSideOf(grid);
-        return () => new TileScorer(side, job.Contract.TileSize * job.Contract.MicronsPerPixel / side, glass);
-    }
+    private Func<TileScorer> ScorerFor(TileGrid grid, TissueMap tissue, GlassColour glass) =>
+        () => new TileScorer(FocusSideOf(grid), FocusResolutionOf(grid), glass) { Inspector = CreateInspector(grid, tissue) };
+
+    private TileInspector? CreateInspector(TileGrid grid, TissueMap tissue) =>
+        tissue.Covers is { } covers ? TileInspector.Create(FocusSideOf(grid), FocusResolutionOf(grid), covers.Stains) : null;
+
+    private double FocusResolutionOf(TileGrid grid) => job.Contract.TileSize * job.Contract.MicronsPerPixel / FocusSideOf(grid);
 
     /// <summary>
     /// Gets the side of a tile in pixels for measuring focus. Enlarged tiles look blurred, so those of a coarse slide keep its own pixels.
@@ -193,7 +208,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             t => (byte)((regions?.Coverage(truth, t.X, t.Y, t.X + grid.Width, t.Y + grid.Height) ?? 0) * TruthShare >= 1 ? 1 : 0))];
 
     private (double? Focus, StainClassifier? Colours, StainMatrix? Matrix, int Tiles, TimeSpan Time) Sample(ISlide slide, int levels,
-        TileGrid grid, string drawKey, CancellationToken cancellationToken)
+        TileGrid grid, TileInspector? inspector, string drawKey, CancellationToken cancellationToken)
     {
         if (grid.Tiles.Count == 0)
             return (null, null, null, 0, TimeSpan.Zero);
@@ -201,18 +216,26 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         var (estimator, classifier, side) = (new MacenkoEstimator(), new StainClassifier(), job.Encoder.InputSize);
         var focusSide = FocusSideOf(grid);
         var focus = new List<double>();
-        var chosen = grid.Draw(SampleTiles, drawKey, seed: 0).Tiles;
-        foreach (var at in chosen)
+        var chosen = grid.Draw(SampleTiles, drawKey, seed: 0);
+        var others = inspector is null ? [] : grid.ListOthers(chosen, drawKey, seed: 0).Take(MaxSpareTiles);
+        foreach (var at in chosen.Tiles.Concat(others).TakeWhile(_ => focus.Count < SampleTiles))
         {
             cancellationToken.ThrowIfCancellationRequested();
             var own = tile.AsSpan(0, focusSide * focusSide * 3);
             reader.Read(at.X, at.Y, grid.Width, grid.Height, focusSide, focusSide, own);
+            if (inspector?.IsTissue(own) is false)
+                continue;
+
             focus.Add(Focus.LaplacianVariance(own, focusSide, focusSide));
             if (focusSide != side)
                 reader.Read(at.X, at.Y, grid.Width, grid.Height, side, side, tile);
             estimator.Add(tile);
             classifier.Add(tile);
         }
+
+        // If nothing looks like tissue, the whole slide may be out of focus.
+        if (focus.Count == 0)
+            return Sample(slide, levels, grid, inspector: null, drawKey, cancellationToken);
 
         focus.Sort();
         var (tiles, time) = measureRate ? ReadNeighbours(reader, grid, cancellationToken) : (0, TimeSpan.Zero);

@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, bool kept, int dimension) : IDisposable
 {
     private readonly float[] features = kept || examined is null ? [] : new float[examined.Tiles.Count * dimension];
-    private readonly TileScore[] scores = kept || examined?.CreateScorer is null ? [] : new TileScore[examined.Tiles.Count];
+    private readonly TileChoice? choice = examined is null ? null : new TileChoice(examined);
     private readonly ThreadLocal<(RegionReader Region, TileScorer? Scorer)>? reader = examined?.Slide is { } slide
         ? new(() => (new RegionReader(slide, examined.UsableLevels, Fidelity.Features), examined.CreateScorer?.Invoke())) : null;
     private volatile Exception? fault;
@@ -52,7 +52,7 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
     /// <summary>Gets or sets when its first tile was encoded, as a timestamp.</summary>
     public long Started { get; set; }
 
-    /// <summary>Reads and scores a tile. Thread-safe.</summary>
+    /// <summary>Reads and scores a tile, or the one that replaces it. Thread-safe.</summary>
     /// <param name="index">Its position in <see cref="Tiles"/>.</param>
     public void Read(int index, int side, Span<byte> rgb)
     {
@@ -60,35 +60,40 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
         if (scorer is not null)
         {
             ReadTile(scorer.TileSize, rgb);
-            scores[index] = scorer.Score(rgb);
+            while (choice!.ReplaceIfBad(index, scorer.Score(rgb)))
+                ReadTile(scorer.TileSize, rgb);
         }
 
         if (scorer?.TileSize != side)
             ReadTile(side, rgb);
         Examined!.Normaliser?.Apply(rgb);
 
-        void ReadTile(int pixels, Span<byte> into) => region.Read(Tiles[index].X, Tiles[index].Y, Examined!.TileWidth, Examined.TileHeight,
-            pixels, pixels, into[..(pixels * pixels * 3)]);
+        void ReadTile(int pixels, Span<byte> into)
+        {
+            var tile = GetTileRead(index);
+            region.Read(tile.X, tile.Y, Examined!.TileWidth, Examined.TileHeight, pixels, pixels, into[..(pixels * pixels * 3)]);
+        }
     }
 
-    /// <summary>Gets all tiles with their scores, those in the bag first; empty if the contract does not score tiles.</summary>
-    /// <param name="leaveOut">The defects that leave a tile out.</param>
-    public IReadOnlyList<ScoredTile> Score(IReadOnlyCollection<TileDefect> leaveOut) =>
-        [.. scores.Select((score, i) => new ScoredTile(Tiles[i].X, Tiles[i].Y, score, !leaveOut.Any(score.Has)))
-            .OrderByDescending(tile => tile.IsInBag)];
+    /// <summary>Gets the tile that <see cref="Read"/> has given for a position.</summary>
+    public GridTile GetTileRead(int index) => choice!.GetTileAt(index);
 
-    /// <summary>Creates the finished bag, which contains only pseudonyms.</summary>
-    /// <param name="leaveOut">The defects that leave a tile out; at least one tile must have none.</param>
-    public FeatureBag ToBag(FeatureContract contract, IReadOnlyCollection<TileDefect> leaveOut)
+    /// <summary>Gets all tiles with their scores, those in the bag first; empty if the contract does not score tiles.</summary>
+    public IReadOnlyList<ScoredTile> ListScores() => choice!.ListScores();
+
+    /// <summary>Creates the finished bag, which contains only pseudonyms. At least one tile must be sound.</summary>
+    public FeatureBag ToBag(FeatureContract contract)
     {
-        int[] rows = [.. Enumerable.Range(0, Tiles.Count).Where(i => scores.Length == 0 || !leaveOut.Any(scores[i].Has))];
+        var rows = choice!.ListRows();
+        var places = rows.Select(row => row.Place).ToArray();
+        var isUnchanged = places.SequenceEqual(Enumerable.Range(0, Tiles.Count));
         return new FeatureBag(
             Owner,
-            rows.Length,
-            rows.Length == Tiles.Count ? features : Rows(rows, contract.Dimension),
+            rows.Count,
+            isUnchanged ? features : Rows(places, contract.Dimension),
             contract,
-            [.. rows.SelectMany(i => new[] { Tiles[i].X, Tiles[i].Y })],
-            Examined!.TileTruth is { } truth ? Array.ConvertAll(rows, i => truth[i]) : null,
+            [.. rows.SelectMany(row => new[] { choice[row.Tile].X, choice[row.Tile].Y })],
+            Examined!.TileTruth is { } truth ? [.. rows.Select(row => truth[row.Tile])] : null,
             slides: [Record.Slide],
             sourceSha256: Record.Inputs);
     }

@@ -23,7 +23,7 @@ public sealed record BadTiles(int Blur, int Ink, int Fold, int LeftOut)
     public static BadTiles Sum(IEnumerable<BadTiles?> slides) => slides.OfType<BadTiles>().Aggregate(new BadTiles(0, 0, 0, 0),
         (sum, bad) => new BadTiles(sum.Blur + bad.Blur, sum.Ink + bad.Ink, sum.Fold + bad.Fold, sum.LeftOut + bad.LeftOut));
 
-    /// <summary>Lists the defects in words, e.g. <c>12 out of focus, 3 under ink</c>.</summary>
-    public override string ToString() => string.Join(", ", new[] { (Blur, "out of focus"), (Ink, "under ink"), (Fold, "folded") }
+    /// <summary>Lists the defects in words, e.g. <c>12 empty or out of focus, 3 under ink</c>.</summary>
+    public override string ToString() => string.Join(", ", new[] { (Blur, "empty or out of focus"), (Ink, "under ink"), (Fold, "folded") }
         .Where(defect => defect.Item1 > 0).Select(defect => $"{defect.Item1:N0} {defect.Item2}"));
 }

@@ -6,6 +6,33 @@ internal readonly record struct GlassColour(int Red, int Green, int Blue)
     // Darker pixels outside the tissue mask are dirt, gaps or thin tissue.
     private const int MinGrey = 170;
 
+    // What may be glass while no tissue is known: the least light, and the widest range of a colour's three values.
+    private const int MinLight = 120, MaxTint = 24;
+
+    private const int SampledPixels = 4000;
+
+    private static GlassColour White => new(255, 255, 255);
+
+    /// <summary>Estimates the glass without a mask, as the upper quartile of light pixels that have hardly any hue.</summary>
+    public static GlassColour Estimate(RgbImage overview)
+    {
+        var candidates = new List<GlassColour>();
+        var step = (overview.Width * overview.Height / SampledPixels) | 1;
+        for (var at = 0; at < overview.Pixels.Length; at += 3 * step)
+        {
+            var rgb = overview.Pixels.AsSpan(at, 3);
+            var (lowest, highest) = StainedPixel.Extremes(rgb[0], rgb[1], rgb[2]);
+            if (lowest >= MinLight && highest - lowest <= MaxTint && !StainedPixel.IsWhite(rgb[0], rgb[1], rgb[2]))
+                candidates.Add(new GlassColour(rgb[0], rgb[1], rgb[2]));
+        }
+
+        if (candidates.Count == 0)
+            return White;
+        return new GlassColour(GetQuartile(one => one.Red), GetQuartile(one => one.Green), GetQuartile(one => one.Blue));
+
+        int GetQuartile(Func<GlassColour, int> channel) => candidates.Select(channel).Order().ElementAt(3 * candidates.Count / 4);
+    }
+
     /// <summary>Gets the median of bright pixels without tissue or ink; white if the slide has no such pixel.</summary>
     public static GlassColour Of(RgbImage overview, TissueMap tissue)
     {
@@ -21,8 +48,7 @@ internal readonly record struct GlassColour(int Red, int Green, int Blue)
             count++;
         }
 
-        return count == 0 ? new GlassColour(255, 255, 255)
-            : new GlassColour(Median(red, count), Median(green, count), Median(blue, count));
+        return count == 0 ? White : new GlassColour(Median(red, count), Median(green, count), Median(blue, count));
     }
 
     private static int Median(int[] histogram, int count)

@@ -72,7 +72,7 @@ public static class SlideJudge
         if (slide.TissueSquareMillimetres is not { } area)
             yield break;
         var outlineAdvice = "outline the tissue in QuPath with the class Tissue, and add --regions FOLDER. If the contract has another "
-            + $"method, use one for pale stains: ./lamella encoder contract {encoder} --tissue adaptive --out FILE.";
+            + $"method, use one for pale stains: ./lamella encoder contract {encoder} --tissue structure --out FILE.";
         if (!(area > 0))
         {
             yield return slide.WhiteShare >= options.BlankWhiteShare

@@ -3,10 +3,10 @@ namespace Lamella.Pathology;
 /// <summary>What can be wrong with a tile.</summary>
 public enum TileDefect
 {
-    /// <summary>Out of focus.</summary>
+    /// <summary>Out of focus, or without any structure.</summary>
     Blur,
 
-    /// <summary>Under translucent blue or green ink.</summary>
+    /// <summary>Under ink.</summary>
     Ink,
 
     /// <summary>Folded tissue, which is too thick to see through.</summary>

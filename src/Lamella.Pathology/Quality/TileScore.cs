@@ -2,7 +2,7 @@ namespace Lamella.Pathology;
 
 /// <summary>The quality of a tile, measured by <see cref="TileScorer"/>.</summary>
 /// <param name="Focus">Contrast between neighbouring pixels, relative to that at half the resolution. Smooth pictures have 0.25.</param>
-/// <param name="Ink">Share of the tile under blue or green ink, 0 to 1.</param>
+/// <param name="Ink">Share of the tile under ink, 0 to 1.</param>
 /// <param name="Fold">Share of the tile that lets hardly any light through, 0 to 1.</param>
 public readonly record struct TileScore(float Focus, float Ink, float Fold)
 {

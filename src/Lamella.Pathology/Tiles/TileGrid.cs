@@ -71,4 +71,13 @@ public sealed record TileGrid(double Width, double Height, IReadOnlyList<GridTil
             return Draw(contract.MaxTiles, key, contract.Seed);
         return this with { Tiles = [.. TileSpread.Choose(key, Tiles, contract.MaxTiles, contract.Seed).Select(i => Tiles[i])] };
     }
+
+    /// <summary>Lists the tiles that a draw has left, in a seeded random order.</summary>
+    internal GridTile[] ListOthers(TileGrid drawn, string key, ulong seed)
+    {
+        var others = Tiles.Except(drawn.Tiles).ToArray();
+        var stream = new RandomStream(seed, key, Purposes.Tiles, step: 1);
+        stream.Shuffle(others.AsSpan());
+        return others;
+    }
 }

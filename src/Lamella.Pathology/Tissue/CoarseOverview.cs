@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Lamella.Pathology;
 
@@ -43,29 +44,111 @@ internal sealed class CoarseOverview
         return sum / count;
     }
 
+    /// <summary>Gets the mean colour of every cell.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public RgbImage Average()
+    {
+        if (side == 1)
+            return overview;
+
+        var means = RgbImage.Blank(Width, Height);
+        for (var cell = 0; cell < Width * Height; cell++)
+        {
+            var (row, column) = Math.DivRem(cell, Width);
+            int red = 0, green = 0, blue = 0, count = 0;
+            for (var y = row * side; y < Math.Min(overview.Height, (row + 1) * side); y++)
+            {
+                var pixels = overview.Row(y).Slice(3 * column * side, 3 * GetWidth(column));
+                for (var at = 0; at < pixels.Length; at += 3, count++)
+                {
+                    red += pixels[at];
+                    green += pixels[at + 1];
+                    blue += pixels[at + 2];
+                }
+            }
+
+            means.Pixels[3 * cell] = (byte)(red / count);
+            means.Pixels[(3 * cell) + 1] = (byte)(green / count);
+            means.Pixels[(3 * cell) + 2] = (byte)(blue / count);
+        }
+
+        return means;
+    }
+
     /// <summary>Converts a mask of pixels into one of the cells whose pixels are all set.</summary>
     public bool[] Reduce(bool[] pixels)
     {
+        if (side == 1)
+            return [.. pixels];
+
         var cells = new bool[Width * Height];
         Array.Fill(cells, true);
-        ForEachPixel((pixel, cell) => cells[cell] &= pixels[pixel]);
+        for (var y = 0; y < overview.Height; y++)
+        {
+            for (var column = 0; column < Width; column++)
+                cells[(y / side * Width) + column] &= !Slice(pixels, column, y).Contains(false);
+        }
+
         return cells;
     }
 
-    /// <summary>Converts a mask of cells into one of pixels.</summary>
+    /// <summary>Converts a mask of cells into one of pixels, which may be the same array.</summary>
     public bool[] Enlarge(bool[] cells)
     {
+        if (side == 1)
+            return cells;
+
         var pixels = new bool[overview.Width * overview.Height];
-        ForEachPixel((pixel, cell) => pixels[pixel] = cells[cell]);
+        foreach (var cell in PixelMasks.List(cells))
+        {
+            var (row, column) = Math.DivRem(cell, Width);
+            for (var y = row * side; y < Math.Min(overview.Height, (row + 1) * side); y++)
+                Slice(pixels, column, y).Fill(true);
+        }
+
         return pixels;
     }
 
-    private void ForEachPixel(Action<int, int> visit)
+    /// <summary>Converts a length into cells, at least one.</summary>
+    public int GetRadius(double microns) => (int)Math.Clamp(Math.Round(microns / Microns), 1, Width + Height);
+
+    public int CountCells(double squareMicrons) => (int)Math.Ceiling(squareMicrons / (Microns * Microns));
+
+    /// <summary>Gets the middle of a cell, in shares of the overview's width and height.</summary>
+    public (double X, double Y) Locate(int cell)
     {
-        for (var y = 0; y < overview.Height; y++)
+        var (row, column) = Math.DivRem(cell, Width);
+        return ((column + 0.5) * side / overview.Width, (row + 0.5) * side / overview.Height);
+    }
+
+    /// <summary>Divides cells by the squares of a coarser grid.</summary>
+    public List<List<int>> Divide(IEnumerable<int> cells, int squareSide)
+    {
+        return [.. cells.GroupBy(GetSquare).Select(square => square.ToList())];
+
+        int GetSquare(int cell)
         {
-            for (int x = 0, row = y / side * Width; x < overview.Width; x++)
-                visit((y * overview.Width) + x, row + (x / side));
+            var (row, column) = Math.DivRem(cell, Width);
+            return (row / squareSide * Width) + (column / squareSide);
         }
     }
+
+    /// <summary>Dilates a mask of cells in place.</summary>
+    public bool[] Grow(bool[] mask, int radius)
+    {
+        Dilation.Square(mask, Width, Height, radius);
+        return mask;
+    }
+
+    /// <summary>Erodes a mask of cells in place.</summary>
+    public bool[] Shrink(bool[] mask, int radius)
+    {
+        PixelMasks.Invert(mask);
+        PixelMasks.Invert(Grow(mask, radius));
+        return mask;
+    }
+
+    private int GetWidth(int column) => Math.Min(side, overview.Width - (column * side));
+
+    private Span<bool> Slice(bool[] pixels, int column, int y) => pixels.AsSpan((y * overview.Width) + (column * side), GetWidth(column));
 }

@@ -17,24 +17,19 @@ internal static class Dilation
         }
     }
 
-    /// <summary>By a square of side 2 * <paramref name="radius"/> + 1, in a time that does not grow with it.</summary>
+    /// <summary>By a square of side 2 * <paramref name="radius"/> + 1.</summary>
     public static void Square(bool[] mask, int width, int height, int radius)
     {
+        if (!mask.Contains(true))
+            return;
+
         var across = new bool[mask.Length];
         for (var y = 0; y < height; y++)
             Spread(mask.AsSpan(y * width, width), across.AsSpan(y * width, width), radius);
-        // For each column the last row that is set, and where the spread of earlier ones ends.
-        var until = new int[width];
-        Array.Fill(until, -1);
-        for (var y = 0; y < height + radius; y++)
+        for (var y = 0; y < height; y++)
         {
-            for (var x = 0; x < width; x++)
-            {
-                if (y < height && across[(y * width) + x])
-                    until[x] = y + (2 * radius);
-                if (y >= radius)
-                    mask[((y - radius) * width) + x] = until[x] >= y;
-            }
+            for (var near = Math.Max(0, y - radius); near <= Math.Min(height - 1, y + radius); near++)
+                PixelMasks.Unite(mask.AsSpan(y * width, width), across.AsSpan(near * width, width));
         }
     }
 

@@ -16,30 +16,17 @@ internal static class PaleTissue
     public static bool[] Find(RgbImage overview, PixelKind[] kinds, bool[] found, double micronsPerPixel)
     {
         var cells = new CoarseOverview(overview, micronsPerPixel);
-        var (gap, thin) = (Radius(GapMicrons), Radius(SolidMicrons));
-        var solid = Grow(Shrink(cells.Reduce(found), thin), thin + 1);
-        var pale = Shrink(Grow(Combine(FaintStain.Find(cells, kinds), solid, (stain, dark) => stain && !dark), gap), gap);
-        var wide = Grow(Shrink(Combine(solid, pale, (dark, light) => dark || light), gap), gap);
-        return cells.Enlarge(Combine(Grow(pale, 1), wide, (near, isWide) => near && isWide));
+        var gap = cells.GetRadius(GapMicrons);
+        var thin = cells.GetRadius(SolidMicrons);
+        var solid = cells.Grow(cells.Shrink(cells.Reduce(found), thin), thin + 1);
 
-        int Radius(double microns) => (int)Math.Clamp(Math.Round(microns / cells.Microns), 1, cells.Width + cells.Height);
+        var marks = FaintStain.Find(cells, kinds);
+        PixelMasks.Fill(marks, false, solid);
+        var pale = cells.Shrink(cells.Grow(marks, gap), gap);
 
-        bool[] Grow(bool[] mask, int radius)
-        {
-            Dilation.Square(mask, cells.Width, cells.Height, radius);
-            return mask;
-        }
-
-        bool[] Shrink(bool[] mask, int radius) => Invert(Grow(Invert(mask), radius));
+        PixelMasks.Unite(solid, pale);
+        var wide = cells.Grow(cells.Shrink(solid, gap), gap);
+        PixelMasks.Intersect(wide, cells.Grow(pale, 1));
+        return cells.Enlarge(wide);
     }
-
-    /// <summary>Combines two masks into the first.</summary>
-    private static bool[] Combine(bool[] mask, bool[] other, Func<bool, bool, bool> combine)
-    {
-        for (var i = 0; i < mask.Length; i++)
-            mask[i] = combine(mask[i], other[i]);
-        return mask;
-    }
-
-    private static bool[] Invert(bool[] mask) => Combine(mask, mask, (isSet, _) => !isSet);
 }

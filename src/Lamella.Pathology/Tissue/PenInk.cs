@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -7,7 +9,7 @@ namespace Lamella.Pathology;
 /// </summary>
 /// <remarks>
 /// Stains that are blue or green themselves (Alcian blue, light green) have the hue of ink and are taken for it; the share of ink then says
-/// so.
+/// so. Only the contracts of earlier releases use this rule; <see cref="InkFinder"/> serves new ones.
 /// </remarks>
 internal static class PenInk
 {
@@ -20,6 +22,18 @@ internal static class PenInk
     /// <summary>Whether a colour is that of ink.</summary>
     public static bool IsInk(byte red, byte green, byte blue) =>
         IsGreen(red, green, blue) || IsBlue(red, green, blue) || IsBlack(red, green, blue) || IsRed(red, green, blue);
+
+    /// <summary>Finds the strokes on an overview, with their rim.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static bool[] Find(RgbImage overview, PixelKind[] kinds, double micronsPerPixel)
+    {
+        var pixels = overview.Pixels;
+        var ink = new bool[kinds.Length];
+        for (int i = 0, at = 0; i < kinds.Length; i++, at += 3)
+            ink[i] = kinds[i] is PixelKind.Usable && IsInk(pixels[at], pixels[at + 1], pixels[at + 2]);
+        KeepStrokes(ink, overview.Width, overview.Height, micronsPerPixel);
+        return ink;
+    }
 
     /// <summary>
     /// Blue: red is absorbed most, and the colour is strong. Bluish haematoxylin lets red pass as green does, or is pale.

@@ -15,6 +15,6 @@ internal enum PixelKind : byte
     /// <summary>Pen ink.</summary>
     Pen,
 
-    /// <summary>Inside a region to exclude.</summary>
+    /// <summary>Inside a region to exclude, or on an edge of the glass.</summary>
     Excluded,
 }

@@ -20,6 +20,23 @@ internal static class PixelObjects
         return sizes.Count(size => size >= minPixels);
     }
 
+    /// <summary>Clears the pieces that do not reach the border.</summary>
+    public static void KeepAtBorder(bool[] mask, int width, int height)
+    {
+        var runs = Runs(mask, width, height).Runs;
+        var atBorder = runs.Where(run => run.Row == 0 || run.Row == height - 1 || run.Start == 0 || run.End == width);
+        var kept = atBorder.Select(run => run.Object).ToHashSet();
+        foreach (var run in runs.Where(run => !kept.Contains(run.Object)))
+            mask.AsSpan((run.Row * width) + run.Start, run.End - run.Start).Clear();
+    }
+
+    /// <summary>Lists the pixels of each piece, row by row.</summary>
+    public static IEnumerable<List<int>> ListPieces(bool[] mask, int width, int height)
+    {
+        foreach (var piece in Runs(mask, width, height).Runs.GroupBy(run => run.Object))
+            yield return [.. piece.SelectMany(run => Enumerable.Range((run.Row * width) + run.Start, run.End - run.Start))];
+    }
+
     /// <summary>The mask as runs along rows, each with the number of its piece from 0, in order of first appearance.</summary>
     public static (List<Run> Runs, int Count) Runs(bool[] mask, int width, int height)
     {

@@ -11,6 +11,8 @@ internal static class StainedPixel
 {
     private const int MagentaRange = 20, AnyRange = 40, DarkGrey = 170;
 
+    private const int MaxBlack = 10, MinWhite = 254;
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool IsStained(byte red, byte green, byte blue)
     {
@@ -18,6 +20,12 @@ internal static class StainedPixel
         var range = highest - lowest;
         return (range >= AnyRange) | ((range >= MagentaRange) & (green == lowest)) | (Grey(red, green, blue) < DarkGrey);
     }
+
+    /// <summary>Gets whether a pixel is as black as an area that was not scanned.</summary>
+    public static bool IsBlack(byte red, byte green, byte blue) => green < MaxBlack && red < MaxBlack && blue < MaxBlack;
+
+    /// <summary>Gets whether a pixel is as white as an area that was filled in, or clipped.</summary>
+    public static bool IsWhite(byte red, byte green, byte blue) => green >= MinWhite && red >= MinWhite && blue >= MinWhite;
 
     /// <summary>Gets the lowest and the highest of three values without a branch, which a sensor's noise makes unpredictable.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -7,23 +7,26 @@ public static class TissueFinder
 {
     // An overview has at most this many pixels a side, so that sums over it fit their types.
     private const int MaxSide = 30_000;
-    private const int MaxBlack = 10, SmallestWhite = 254;
 
     /// <summary>
     /// Finds tissue.
-    /// 1. Pure black, pure white and pen ink are told by their colour and taken out, before they can move a threshold.
+    /// 1. Pure black, pure white, pen ink and the edges of glass are taken out, before they can move a threshold.
     /// 2. A border is painted in the mean colour, against the edges of cover glass and label; it is never wider than a fiftieth of the
     /// shorter side.
     /// 3. Otsu's threshold over what is left divides dark (or saturated) from bright; <see cref="TissueRule"/> says which of it is tissue.
     /// 4. The mask is dilated, and what was taken out is cleared again.
-    /// 5. The adaptive method adds <see cref="PaleTissue"/>, and regions add what is outlined as tissue.
+    /// 5. The methods for pale stains add <see cref="PaleTissue"/>, and regions add what is outlined as tissue.
     /// 6. What regions forbid is cleared, and small objects are dropped.
     /// 7. Cuts are told apart by the gaps between them.
     /// </summary>
     /// <param name="overview">The whole slide, small: at about 8 um/px, finer for small specimens.</param>
     /// <param name="options">How.</param>
     /// <param name="regions">Regions that a person drew, on the same pixels; optional.</param>
-    public static TissueMap Find(RgbImage overview, double micronsPerPixel, TissueOptions options, RegionMask? regions = null)
+    public static TissueMap Find(RgbImage overview, double micronsPerPixel, TissueOptions options, RegionMask? regions = null) =>
+        Find(overview, micronsPerPixel, options, regions, closeUp: null);
+
+    /// <param name="closeUp">Reads doubtful places from the slide; null to judge by the overview alone.</param>
+    internal static TissueMap Find(RgbImage overview, double micronsPerPixel, TissueOptions options, RegionMask? regions, CloseUp? closeUp)
     {
         var (width, height) = (overview.Width, overview.Height);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Math.Max(width, height), MaxSide);
@@ -33,12 +36,18 @@ public static class TissueFinder
         if (regions is not null && (regions.Width != width || regions.Height != height))
             throw new ArgumentException("the regions are on another grid than the overview", nameof(regions));
 
-        var (kinds, pen, black, white) = Kinds(overview, micronsPerPixel, regions);
+        var kinds = FindBlackAndWhite(overview);
+        var black = kinds.AsSpan().Count(PixelKind.Black);
+        var white = kinds.AsSpan().Count(PixelKind.White);
+        var covers = options.Method is TissueMethod.Structure ? new SlideCovers(overview, micronsPerPixel, closeUp) : null;
+        var pen = covers?.Pen ?? PenInk.Find(overview, kinds, micronsPerPixel);
+        TakeOut(kinds, pen, covers?.Edges ?? [], regions);
+
         var mask = Threshold(overview, kinds, options);
         Dilation.Disk(mask, width, height, options.Dilation);
         for (var i = 0; i < mask.Length; i++)
             mask[i] &= kinds[i] is PixelKind.Usable;
-        if (options.Method is TissueMethod.Adaptive)
+        if (options.Method is TissueMethod.Adaptive or TissueMethod.Structure)
             Add(mask, kinds, PaleTissue.Find(overview, kinds, mask, micronsPerPixel));
         if (regions is not null && regions.Tissue.Contains(true))
             Add(mask, kinds, regions.Tissue);
@@ -56,38 +65,37 @@ public static class TissueFinder
             white / (double)kinds.Length,
             pen,
             found.Count,
-            found.Count * micronsPerPixel * micronsPerPixel / 1e6);
+            found.Count * micronsPerPixel * micronsPerPixel / 1e6)
+        {
+            Covers = covers,
+        };
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static (PixelKind[] Kinds, bool[] Pen, int Black, int White) Kinds(RgbImage overview, double micronsPerPixel,
-        RegionMask? regions)
+    private static PixelKind[] FindBlackAndWhite(RgbImage overview)
     {
         var pixels = overview.Pixels;
-        var (kinds, pen) = (new PixelKind[overview.Width * overview.Height], new bool[overview.Width * overview.Height]);
-        var (black, white) = (0, 0);
+        var kinds = new PixelKind[overview.Width * overview.Height];
         for (int i = 0, at = 0; i < kinds.Length; i++, at += 3)
         {
-            byte red = pixels[at], green = pixels[at + 1], blue = pixels[at + 2];
-            var (lowest, highest) = StainedPixel.Extremes(red, green, blue);
-            if (highest < MaxBlack)
-                (kinds[i], black) = (PixelKind.Black, black + 1);
-            else if (lowest >= SmallestWhite)
-                (kinds[i], white) = (PixelKind.White, white + 1);
-            else
-                pen[i] = PenInk.IsInk(red, green, blue);
+            if (StainedPixel.IsBlack(pixels[at], pixels[at + 1], pixels[at + 2]))
+                kinds[i] = PixelKind.Black;
+            else if (StainedPixel.IsWhite(pixels[at], pixels[at + 1], pixels[at + 2]))
+                kinds[i] = PixelKind.White;
         }
 
-        PenInk.KeepStrokes(pen, overview.Width, overview.Height, micronsPerPixel);
-        for (var i = 0; i < kinds.Length; i++)
-        {
-            if (pen[i] && kinds[i] is PixelKind.Usable)
-                kinds[i] = PixelKind.Pen;
-        }
+        return kinds;
+    }
 
+    /// <summary>Takes out ink, edges and excluded regions. What a person has outlined as tissue is no edge.</summary>
+    private static void TakeOut(PixelKind[] kinds, bool[] pen, bool[] edges, RegionMask? regions)
+    {
+        foreach (var pixel in PixelMasks.List(pen).Where(pixel => kinds[pixel] is PixelKind.Usable))
+            kinds[pixel] = PixelKind.Pen;
+        foreach (var pixel in PixelMasks.List(edges).Where(pixel => regions?.Tissue[pixel] is not true))
+            kinds[pixel] = PixelKind.Excluded;
         if (regions is not null)
             PixelMasks.Fill(kinds, PixelKind.Excluded, regions.Excluded);
-        return (kinds, pen, black, white);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

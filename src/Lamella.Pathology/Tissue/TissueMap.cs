@@ -10,4 +10,8 @@ namespace Lamella.Pathology;
 /// <param name="PixelsOfTissue">Overview pixels of tissue to be used.</param>
 /// <param name="TissueSquareMillimetres">The same as an area.</param>
 public sealed record TissueMap(TissueMask Mask, double PenShare, double BlackShare, double WhiteShare, bool[] Pen, int PixelsOfTissue,
-    double TissueSquareMillimetres);
+    double TissueSquareMillimetres)
+{
+    /// <summary>Gets the ink and the edges; null unless the method is <see cref="TissueMethod.Structure"/>.</summary>
+    internal SlideCovers? Covers { get; init; }
+}

@@ -9,6 +9,12 @@ public enum TissueMethod
     /// <summary>Colour saturation with Otsu's threshold, for pale stains.</summary>
     Saturation,
 
-    /// <summary>As <see cref="Otsu"/>, and also pale tissue beside dark, fat and immunostains. New contracts use it.</summary>
+    /// <summary>As <see cref="Otsu"/>, and also pale tissue beside dark, fat and immunostains.</summary>
     Adaptive,
+
+    /// <summary>
+    /// As <see cref="Adaptive"/>, but tissue must let light through and have structure. This leaves out pen of any colour, haze, the edges
+    /// of glass and heavy blur, and other tiles take their place in the budget. New contracts use it.
+    /// </summary>
+    Structure,
 }

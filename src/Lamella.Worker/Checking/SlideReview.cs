@@ -19,6 +19,9 @@ internal sealed class SlideReview(StudyProtocol protocol, IEnumerable<Cohort> co
         if (outlined > 0)
             yield return $"Outlines choose the tissue of {Readable.Counted(outlined, "slide")}.";
 
+        if (hospitals.Exists(hospital => hospital.HasEarlierTissueRule))
+            yield return EarlierTissueRule.Advice;
+
         var unlisted = hospitals.Sum(hospital => hospital.UnlistedCount);
         if (unlisted > 0)
             yield return $"Not checked for artefacts or scanners: {Readable.Counted(unlisted, "bag")} without a store's catalogue.";

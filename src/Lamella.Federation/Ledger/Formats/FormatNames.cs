@@ -48,7 +48,7 @@ internal static class FormatNames
         (6,
         [
             "secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact", "study-proposed.metrics: exact-totals",
-            "extraction.outlines", "extraction.ignoreOutlines", "analyses.countCorrections",
+            "extraction.outlines", "extraction.ignoreOutlines", "analyses.countCorrections", "extraction.tissue: structure",
         ]),
     ];
 

@@ -26,6 +26,7 @@ internal sealed class CohortTraits
         bags = slides.ToLookup(slide => slide.Patient, slide => slide.Bag);
         rows = listed.ToLookup(slide => slide.Patient, slide => catalogue[slide.Name]);
         outlines = OutlineUse.Recall(listed.ConvertAll(slide => (catalogue[slide.Name], slide.Bag)));
+        HasEarlierTissueRule = listed.Exists(slide => EarlierTissueRule.IsIn(slide.Bag.Contract));
         UnlistedCount = slides.Count - listed.Count;
         UnknownOutlineCount = listed.Count(slide => !outlines.ContainsKey(slide.Name));
     }
@@ -39,6 +40,8 @@ internal sealed class CohortTraits
     public int UnknownOutlineCount { get; }
 
     public int OutlinedCount => outlines.Count(slide => slide.Value);
+
+    public bool HasEarlierTissueRule { get; }
 
     public HospitalTraits Measure()
     {
