@@ -75,7 +75,12 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
 
         // Naming a hospital as external overrules the marks of its patients.
         var mark = hospital.Name == ShapedHospital.BesideTestSet ? "" : row.GetValueOrDefault("split", "");
-        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete) { Slides = slides, Cells = row });
+        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete)
+        {
+            Slides = slides,
+            Cells = row,
+            HasCopy = ShapedSlides.HasCopy(shape, patients.Count + 1),
+        });
         return row;
     }
 

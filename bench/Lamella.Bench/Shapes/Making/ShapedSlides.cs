@@ -40,12 +40,15 @@ internal sealed class ShapedSlides(StudyShape shape, string folder)
         File.WriteAllLines(table, Array.FindAll(File.ReadAllLines(table), line => line[0] != 'Q'));
     }
 
+    /// <summary>Gets whether a patient, counted from 1, is entered again under another id.</summary>
+    public static bool HasCopy(StudyShape shape, int number) => shape.Has(Trait.CopiedSlides) && number % CopySpacing == 0;
+
     /// <summary>Gets a patient's rows in the table, and writes their bags. The first wanted slide has its bag already.</summary>
     public List<OrderedDictionary<string, string>> Expand(OrderedDictionary<string, string> patient)
     {
         var rows = shape.Has(Trait.OneSlide) ? [patient] : AddSecondSlide(patient);
         count++;
-        if (shape.Has(Trait.CopiedSlides) && count % CopySpacing == 0)
+        if (HasCopy(shape, count))
             rows.AddRange(rows.ConvertAll(Copy));
         return rows;
     }

@@ -85,7 +85,8 @@ internal sealed class ExactRule : IShapeRule
     {
         var stated = group.Group["flow"]!["excluded"]!.AsArray().Select(reason => (double?)reason!["patients"]).ToList();
         var hospitals = group.Rows.Select(row => row.Hospital).ToHashSet();
-        var excluded = trail.Patients.Count(patient => hospitals.Contains(patient.Hospital) && !patient.IsEligible);
+        var found = trail.Patients.Where(patient => hospitals.Contains(patient.Hospital)).ToList();
+        var excluded = found.Count(patient => !patient.IsEligible) + found.Count(patient => patient.HasCopy);
         if (!group.Results.HasTestSet && !stated.Contains(null) && stated.Sum() != excluded)
             yield return $"The flow excludes {stated.Sum()} patients, but {excluded} are not eligible.";
     }

@@ -11,4 +11,7 @@ internal sealed record KnownPatient(string Id, string Hospital, string Mark, boo
 
     /// <summary>Gets the patient's row of the table, by column.</summary>
     public IReadOnlyDictionary<string, string> Cells { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Gets whether the table has the patient again under another id, which a study must exclude.</summary>
+    public bool HasCopy { get; init; }
 }
