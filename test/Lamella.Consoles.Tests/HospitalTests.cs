@@ -126,6 +126,7 @@ public sealed class HospitalTests : ConsoleTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_page_and_the_dossier_follow_the_answer()
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");

@@ -10,6 +10,7 @@ public sealed class PilotStoreTests : ConsoleTests
     private string Store => PathOf("data", "pilot");
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Both_checks_the_report_and_the_predictions_name_the_pen()
     {
         await ExtractAsync(patients: 40);

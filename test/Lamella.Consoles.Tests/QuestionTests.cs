@@ -77,6 +77,7 @@ public sealed class QuestionTests : ConsoleTests
     [InlineData("names: [\"*\"]", "names: [other]", "approval.names")]
     [InlineData("smallestCell", "privacy: {budget: 1}\nsmallestCell", "beyond this hospital's privacy budget")]
     [InlineData("smallestCell", "privacy: {epsilon: 1}\nsmallestCell", "privacy.epsilon")]
+    [Trait("Tier", "long")]
     public async Task What_the_policy_forbids_is_neither_sent_nor_booked_and_can_be_declined(string part, string replacement, string reason)
     {
         await PutQuestionAsync(Question);
@@ -177,6 +178,7 @@ public sealed class QuestionTests : ConsoleTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_console_rehearses_a_draft_with_its_choices()
     {
         await PutQuestionAsync(Question);

@@ -34,6 +34,7 @@ public class PlantedBugTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Tier", "long")]
     public void A_planted_bug_is_found(string name)
     {
         var (pinned, bug) = Bugs[name];

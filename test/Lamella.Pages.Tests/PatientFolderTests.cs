@@ -30,6 +30,7 @@ public sealed class PatientFolderTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Maps_and_regions_count_from_the_corner_of_the_scanned_area()
     {
         using var painted = new PaintedPatients(Folder, count: 2, hasFolders: true);

@@ -25,6 +25,7 @@ public sealed class AnalysesAccuracyTests
     [InlineData(false, false, 0, 3)]
     [InlineData(true, false, 8, 40)]
     [InlineData(false, true, 8, 40)]
+    [Trait("Tier", "long")]
     public void Useless_slides_seem_to_add_only_if_a_rule_is_broken(bool isPooled, bool hasWholeScore, int least, int most) =>
         Assert.InRange(
         Enumerable.Range(1, 40)

@@ -46,6 +46,7 @@ public class SimulateTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_current_folder_is_left_alone()
     {
         using var consortium = new TableConsortium(rounds: 1);

@@ -32,6 +32,7 @@ public sealed class HeldOutDraftTests : TableDraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Each_hospital_reads_its_own_part_and_the_study_runs_as_simulated()
     {
         DraftFrom(WriteWithTestSet(90), "--external h2");

@@ -27,6 +27,7 @@ public sealed class HospitalCheckTests : DraftTests
     [InlineData("deployed", 1, true)]
     [InlineData("~", 0, true)]
     [InlineData("simulated", 0, false)]
+    [Trait("Tier", "long")]
     public void What_only_a_simulation_can_do_fails_only_a_study_for_hospitals(string runs, int exit, bool isNamed)
     {
         var check = Draft(WithSlides(4, 60)).Check("--set", "inputs.bags.standardise=federated", $"runs={runs}");

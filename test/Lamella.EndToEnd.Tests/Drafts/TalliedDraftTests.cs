@@ -112,6 +112,7 @@ public sealed class TalliedDraftTests : DraftTests
         PredictionsCsv.Read(Directory.GetFiles(Path.Combine(folder, PredictionsCsv.FolderName), arm + "*").Single()).Rows;
 
     [Fact]
+    [Trait("Tier", "long")]
     public void The_remedies_for_too_few_hospitals_work_when_pasted()
     {
         var study = Draft(WithSlides(4, 90, 90, 90));
@@ -125,6 +126,7 @@ public sealed class TalliedDraftTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Each_of_three_hospitals_can_be_left_out()
     {
         var study = Draft(new RandomConsortium(4) { Sizes = [40, 40, 40], HasOddHospitals = false });

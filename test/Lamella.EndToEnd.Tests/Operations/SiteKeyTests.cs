@@ -7,6 +7,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class SiteKeyTests : FolderTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_key_that_comes_as_a_credential_joins_and_runs_and_is_never_written()
     {
         await using var hub = await StartCoordinatorAsync();

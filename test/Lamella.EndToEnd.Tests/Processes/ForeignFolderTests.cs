@@ -12,6 +12,7 @@ public sealed class ForeignFolderTests : FolderTests
         + """{"Url": "http://127.0.0.1:0"}}}}""";
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_settings_file_in_the_current_folder_and_variables_open_no_port()
     {
         await File.WriteAllTextAsync(PathOf("appsettings.json"), Settings);
@@ -29,6 +30,7 @@ public sealed class ForeignFolderTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Started_at_the_root_of_the_file_system_they_watch_next_to_nothing()
     {
         const int Few = 10;

@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class SlideDiskTests : FolderTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_full_disk_is_said_and_extraction_goes_on_when_there_is_room()
     {
         var slides = Directory.CreateDirectory(PathOf("slides")).FullName;

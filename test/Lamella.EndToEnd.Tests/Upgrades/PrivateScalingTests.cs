@@ -10,6 +10,7 @@ public sealed class PrivateScalingTests : FolderTests
     [InlineData(Bags, "scale the bags")]
     [InlineData("inputs={bags: {dimension: 8, standardise: federated, pool: [mean, share]}}", "has no 'share'")]
     [InlineData("inputs.standardise=federated", "give age 'typical' and 'spread'")]
+    [Trait("Tier", "long")]
     public async Task The_model_learns_without_exact_sums(string inputs, string warning)
     {
         WriteStudy(patients: 200);

@@ -57,6 +57,7 @@ public sealed class TissueRankingTests
     [InlineData(2, 14, 1, false)]
     [InlineData(12, 30, 3, false)]
     [InlineData(4, 24, 2, true)]
+    [Trait("Tier", "long")]
     public void Random_answers_name_a_tissue_in_at_most_5_percent(int hospitals, int patients, double skew, bool isAlikeInPatient)
     {
         const int Draws = 150;

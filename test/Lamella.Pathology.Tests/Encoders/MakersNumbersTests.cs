@@ -41,6 +41,7 @@ public sealed class MakersNumbersTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Phikon_has_one_hash_by_name_and_by_configuration_and_the_earlier_one_says_that_it_differs()
     {
         var (model, phikon) = (PublishedModel.Dinov2(width: 768, blocks: 1, patches: 196), KnownEncoder.Find("phikon"));

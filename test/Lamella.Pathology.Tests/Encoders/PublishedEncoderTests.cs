@@ -14,6 +14,7 @@ public sealed class PublishedEncoderTests : FolderTests
     [InlineData("gated", 0.85170, 0.92900, -1.52922, 9.02952)]
     [InlineData("dinov2", 0.81709, -1.03033, -1.78319, 8.29523)]
     [InlineData("resnet", 9.26124, 0.00000, 1.42668, 52.90193)]
+    [Trait("Tier", "long")]
     public void A_resized_tile_has_the_features_of_the_library(string kind, double first, double second, double last, double length)
     {
         var model = kind == "resnet" ? PublishedModel.ResNet() : kind == "dinov2" ? PublishedModel.Dinov2()

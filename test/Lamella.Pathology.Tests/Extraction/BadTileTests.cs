@@ -69,6 +69,7 @@ public sealed class BadTileTests : ExtractionTests
 
     /// <summary>All tiles of a fold are found, but so is a tenth of others where the stain is dark: folds are only shown.</summary>
     [Theory, MemberData(nameof(Hospitals))]
+    [Trait("Tier", "long")]
     public void A_fold_is_found_and_stays_in_the_bag(string hospital)
     {
         var tiles = Tiles(hospital, picture => picture.Fold(4 * Tile, 5 * Tile));

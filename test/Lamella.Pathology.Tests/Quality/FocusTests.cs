@@ -24,6 +24,7 @@ public sealed class FocusTests
     [Theory]
     [InlineData("crc_val_he_7k", "*.jpg")]
     [InlineData("camelyon16_patches", "*.png")]
+    [Trait("Tier", "long")]
     public void Real_tiles_and_the_same_blurred_lie_on_either_side_of_the_thresholds(string folder, string pattern)
     {
         var options = new QualityOptions();

@@ -51,6 +51,7 @@ public sealed class StainNormaliserTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Normalising_brings_real_tiles_of_four_slides_nearer()
     {
         var folder = SharedData.Require("camelyon16_patches");

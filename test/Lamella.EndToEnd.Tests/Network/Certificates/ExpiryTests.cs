@@ -52,6 +52,7 @@ public class ExpiryTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Certificates_are_renewed_in_the_middle_of_a_run_and_nobody_notices()
     {
         // Half of 40 minutes, less the slack for clocks, is over after some forty beats: long enough to lie in the middle of the run.

@@ -6,6 +6,7 @@ public sealed class StudyLifeTests : FolderTests
     private static readonly string[] Four = ["east", "north", "south", "west"];
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task An_empty_machine_is_warned_trains_on_and_tests_nobody_whom_the_model_may_have_seen()
     {
         await using var consortium = Create(DeployedConsortium.Sites, "secureAggregation={blur: on}", "training.rounds=4");
@@ -73,6 +74,7 @@ public sealed class StudyLifeTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_hospital_that_approves_after_the_masks_were_agreed_is_told_that_it_does_not_train()
     {
         await using var consortium = Create(Four, "secureAggregation={blur: on}", "quorum.sites=3");
@@ -125,6 +127,7 @@ public sealed class StudyLifeTests : FolderTests
     [Theory]
     [InlineData("quorum.sites=3")]
     [InlineData("secureAggregation={blur: on}")]
+    [Trait("Tier", "long")]
     public async Task Training_that_diverges_everywhere_blames_the_learning_rate(string setting)
     {
         await using var consortium = Create(DeployedConsortium.Sites, setting, "training.rounds=4",
