@@ -7,7 +7,7 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
 {
     private readonly long started = job.Time.GetTimestamp();
     private int made, kept, refused, unreachable, slidesDone;
-    private long tilesDone, tilesCopied, bytesDone, firstTile;
+    private long tilesDone, tilesSkipped, bytesDone, firstTile;
 
     /// <summary>The files' bytes that the encoded tiles stand for: of all slides, and of the unfinished one.</summary>
     private double bytesEncoded, bytesBegun;
@@ -28,8 +28,8 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
         (bytesEncoded, bytesBegun) = (bytesEncoded + bytes, bytesBegun + bytes);
     }
 
-    /// <summary>Counts those of the tiles whose features came from another store.</summary>
-    public void AddCopied(int count) => tilesCopied += count;
+    /// <summary>Counts those of the tiles that were not encoded.</summary>
+    public void AddSkipped(int count) => tilesSkipped += count;
 
     /// <summary>Counts a finished slide.</summary>
     public void AddSlide(SlideWork slide, SlideRecord record)
@@ -69,7 +69,7 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
     /// <summary>Summarises the finished extraction.</summary>
     public ExtractionSummary ToSummary(SlideFolderContent folder, IReadOnlyList<string> unusedRegions, int gone) => new(
         made, kept, refused, unreachable,
-        tilesDone - tilesCopied + collected.Values.Sum(slide => (long)slide.TilesInBag + (slide.Measures.BadTiles?.LeftOut ?? 0)),
+        tilesDone - tilesSkipped + collected.Values.Sum(slide => (long)slide.TilesInBag),
         job.Time.GetElapsedTime(started), folder.OtherFiles, folder.Unreadable,
         job.Overrides.FindUnused(folder.Slides), unusedRegions, gone);
 }

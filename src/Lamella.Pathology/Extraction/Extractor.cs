@@ -232,7 +232,7 @@ public sealed class Extractor : IDisposable
     {
         try
         {
-            tally.AddCopied(encoder.Encode(buffer));
+            tally.AddSkipped(encoder.Encode(buffer));
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.FeatureNotFinite)
         {

@@ -12,7 +12,7 @@ internal sealed class ReusingEncoder(ExtractionJob job)
     private readonly Dictionary<(int X, int Y), ReadOnlyMemory<float>> known = [];
 
     /// <summary>Fills in the features of a batch. The batches of a slide must come in order.</summary>
-    /// <returns>The number of tiles whose features were copied.</returns>
+    /// <returns>The number of tiles that were not encoded, because they were copied or are left out.</returns>
     public int Encode(TileBuffer buffer)
     {
         var slide = buffer.Slide;
@@ -21,16 +21,11 @@ internal sealed class ReusingEncoder(ExtractionJob job)
 
         var dimension = job.Encoder.Dimension;
         var features = slide.Features.AsSpan(buffer.First * dimension, buffer.Count * dimension);
-        if (known.Count == 0)
-        {
-            job.Encoder.Encode(buffer.Filled, features);
-            return 0;
-        }
-
         var missing = new List<int>();
         for (var i = 0; i < buffer.Count; i++)
         {
-            var tile = slide.GetTileRead(buffer.First + i);
+            if (slide.FindSoundTile(buffer.First + i) is not { } tile)
+                continue;
             if (known.TryGetValue((tile.X, tile.Y), out var row))
                 row.Span.CopyTo(features[(i * dimension)..]);
             else
@@ -83,7 +78,7 @@ internal sealed class ReusingEncoder(ExtractionJob job)
     /// <summary>Moves some tiles to the front of their batch, so that one call encodes them.</summary>
     private void EncodeSome(TileBuffer buffer, List<int> tiles, Span<float> features)
     {
-        foreach (var (place, tile) in tiles.Index())
+        foreach (var (place, tile) in tiles.Index().Where(move => move.Index != move.Item))
             buffer.Tile(tile).CopyTo(buffer.Tile(place));
 
         var dimension = job.Encoder.Dimension;

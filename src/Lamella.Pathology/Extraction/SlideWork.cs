@@ -70,13 +70,13 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
 
         void ReadTile(int pixels, Span<byte> into)
         {
-            var tile = GetTileRead(index);
+            var tile = choice!.GetTileAt(index);
             region.Read(tile.X, tile.Y, Examined!.TileWidth, Examined.TileHeight, pixels, pixels, into[..(pixels * pixels * 3)]);
         }
     }
 
-    /// <summary>Gets the tile that <see cref="Read"/> has given for a position.</summary>
-    public GridTile GetTileRead(int index) => choice!.GetTileAt(index);
+    /// <summary>Gets the tile that <see cref="Read"/> has given for a position; null if it is left out of the bag.</summary>
+    public GridTile? FindSoundTile(int index) => choice!.IsFilled(index) ? choice.GetTileAt(index) : null;
 
     /// <summary>Gets all tiles with their scores, those in the bag first; empty if the contract does not score tiles.</summary>
     public IReadOnlyList<ScoredTile> ListScores() => choice!.ListScores();

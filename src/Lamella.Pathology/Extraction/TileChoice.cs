@@ -14,12 +14,14 @@ internal sealed class TileChoice(ExaminedSlide slide)
 
     public GridTile GetTileAt(int place) => this[tileOfPlace[place]];
 
+    public bool IsFilled(int place) => IsSound(tileOfPlace[place]);
+
     /// <summary>Records the score of a place's tile. Thread-safe for different places.</summary>
     /// <returns>Whether the place got another tile, which must be scored in turn.</returns>
     public bool ReplaceIfBad(int place, TileScore score)
     {
         scores[tileOfPlace[place]] = score;
-        if (IsSound(tileOfPlace[place]))
+        if (IsFilled(place))
             return false;
 
         var next = Interlocked.Increment(ref lastTaken);

@@ -113,7 +113,7 @@ public sealed class OnlyTissueTests : ExtractionTests
         Paint((x, y, colour) => IsAltered(x, y) ? new Vector3(230, 200, 225) : colour);
 
         Assert.Equal(16, Bag("slide.png").Count);
-        Assert.True(EarlierTissueRule.IsIn(Bag("slide.png").Contract));
+        Assert.True(EarlierTissueRule.IsIn(Bag("slide.png").Contract!));
         Assert.False(EarlierTissueRule.IsIn(ExtractionContract.Usual.ToFeatureContract(1)));
     }
 

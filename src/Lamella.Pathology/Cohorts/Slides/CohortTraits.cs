@@ -26,7 +26,7 @@ internal sealed class CohortTraits
         bags = slides.ToLookup(slide => slide.Patient, slide => slide.Bag);
         rows = listed.ToLookup(slide => slide.Patient, slide => catalogue[slide.Name]);
         outlines = OutlineUse.Recall(listed.ConvertAll(slide => (catalogue[slide.Name], slide.Bag)));
-        HasEarlierTissueRule = listed.Exists(slide => EarlierTissueRule.IsIn(slide.Bag.Contract));
+        HasEarlierTissueRule = listed.Exists(slide => slide.Bag.Contract is { } contract && EarlierTissueRule.IsIn(contract));
         UnlistedCount = slides.Count - listed.Count;
         UnknownOutlineCount = listed.Count(slide => !outlines.ContainsKey(slide.Name));
     }
