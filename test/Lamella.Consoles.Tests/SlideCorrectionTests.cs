@@ -125,7 +125,7 @@ public sealed class SlideCorrectionTests : ConsoleTests
         await WaitForJobsAsync(steward);
     }
 
-    private static Task WaitForJobsAsync(ConsoleVisitor steward) =>
+    private static Task<TimeSpan> WaitForJobsAsync(ConsoleVisitor steward) =>
         Eventually.HoldsAsync(async () => !(await steward.ReadAsync("/jobs")).Contains("Cancel: "));
 
     private async Task AskForOutlinesAsync(BrowserPerson person, Uri stewardsLink)

@@ -198,6 +198,10 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
     /// <summary>Tissue that outlines leave out is no glass. Against its colour, clean tiles would seem to lie under ink.</summary>
     private GlassColour MeasureGlass(Overview overview, TissueMap tissue, RegionMask? within)
     {
+        // Without any bare glass, the estimate is that of pale tissue, and so must lose its pink.
+        if (tissue.Covers is { Glass: var glass })
+            return glass with { Green = Math.Max(glass.Green, glass.Red) };
+
         if (within is not null && within.Allowed.Contains(false) && overview.MicronsPerPixel > 0)
             tissue = TissueFinder.Find(overview.Image, overview.MicronsPerPixel, new TissueOptions { Method = job.Contract.Tissue });
         return GlassColour.Of(overview.Image, tissue);

@@ -59,6 +59,14 @@ public sealed class OnlyTissueTests : ExtractionTests
         Assert.Equal(16, Bag("slide.png").Count);
     }
 
+    [Fact]
+    public void Tissue_that_fills_the_picture_is_not_taken_for_the_glass()
+    {
+        Paint((x, y, _) => x % 16 < 4 && y % 16 < 4 ? new Vector3(Glass) : GetClean(x, Tile + (y % Tile)));
+
+        Assert.Equal(32, Bag("slide.png").Count);
+    }
+
     [Theory]
     [InlineData(232, 205, 226, 0)]
     [InlineData(150, 150, 146, 0)]

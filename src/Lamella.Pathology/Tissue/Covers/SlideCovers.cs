@@ -17,7 +17,8 @@ internal sealed class SlideCovers
     public SlideCovers(RgbImage overview, double micronsPerPixel, CloseUp? closeUp)
     {
         this.overview = overview;
-        Stains = new StainRange(GlassColour.Estimate(overview));
+        Glass = GlassColour.Estimate(overview);
+        Stains = new StainRange(Glass);
         var cells = new CoarseOverview(overview, micronsPerPixel);
         var colours = cells.Average();
         var signs = Compare(cells, colours);
@@ -28,6 +29,8 @@ internal sealed class SlideCovers
             innerInk = cells.Enlarge(cells.Shrink([.. ink], 1));
         Pen = cells.Enlarge(cells.Grow(ink, cells.GetRadius(RimMicrons)));
     }
+
+    public GlassColour Glass { get; }
 
     public StainRange Stains { get; }
 
