@@ -119,6 +119,8 @@ internal static class SlidesExtractVerb
         Console.WriteLine(
             $"Bags created: {summary.Made}, kept: {summary.Kept}; slides refused: {summary.Refused}; {summary.Tiles:N0} tiles in "
                 + $"{DurationText.Format(summary.Elapsed)}.");
+        if (summary is { Made: > 0, Tiles: 0 })
+            Console.WriteLine("No tile had to be encoded, because another store had them all.");
         if (slides.Where(slide => slide.TilesLeftOut > 0).ToList() is { Count: > 0 } drawn)
         {
             var (taken, left) = (drawn.Sum(slide => (long)slide.TilesInBag), drawn.Sum(slide => (long)slide.TilesLeftOut));

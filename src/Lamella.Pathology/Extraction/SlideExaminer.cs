@@ -134,7 +134,11 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         if (regionFinding is not null)
             findings.Add(regionFinding);
         if (outlines.Missing is { } missing)
+        {
+            findings.RemoveAll(finding => finding.Code == FindingCodes.NoTissue);
             findings.Add(missing);
+        }
+
         if (FileNameCheck.MayNamePerson(Path.GetFileName(file)))
             findings.Add(
                 new Finding(FindingCodes.NameInFileName, SlideVerdict.Warning, "The file name may contain a person's name. Bags do "

@@ -263,7 +263,7 @@ internal sealed class SlidePreparer
             Slide = slide,
             Patient = patient,
             PatientPseudonym = patient.Length > 0 ? store.Pseudonyms.OfPatient(patient) : "",
-            Inputs = digest.Length > 0 ? HashInputs(slide, file) : "",
+            Inputs = digest.Length > 0 ? FindOutlinedInputs(slide, file) ?? HashInputs(slide, file) : "",
             Examined = job.Time.GetUtcNow(),
         };
     }
@@ -278,6 +278,18 @@ internal sealed class SlidePreparer
         var (hash, firstHash) = SlideInputs.Of(job, contract, slide, file, store.Corrections.HashOutlines(slide));
         return knownInputs.Contains(hash) ? hash
             : knownInputs.Contains(firstHash) || ReadHeader(slide)?.SourceSha256 == firstHash ? firstHash : hash;
+    }
+
+    /// <summary>Gets the inputs of a bag whose required outlines this run was not given: a forgotten option must not delete it.</summary>
+    private string? FindOutlinedInputs(string slide, string file)
+    {
+        var lacksOutlines = job is { Contract.Outlines: not null, RegionFolder: null } && store.Corrections.FindOutlines(slide) is null;
+        if (!lacksOutlines || IsExcluded(file))
+            return null;
+
+        var before = known.GetValueOrDefault(FullName(file));
+        var wasFromFolder = before is { BagSha256.Length: > 0, Measures.UploadedOutlines: null } && before.Slide == slide;
+        return wasFromFolder ? before!.Inputs : null;
     }
 
     /// <summary>Gets the header of the existing bag if it is up to date; otherwise null.</summary>

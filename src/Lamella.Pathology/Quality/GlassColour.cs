@@ -7,13 +7,16 @@ internal readonly record struct GlassColour(int Red, int Green, int Blue)
     private const int MinGrey = 170;
 
     // What may be glass while no tissue is known: the least light, and the widest range of a colour's three values.
-    private const int MinLight = 120, MaxTint = 24;
+    private const int MinLight = 120, MaxTint = 60;
+
+    // A pink tint is more likely that of pale tissue.
+    private const int MaxPinkTint = 24;
 
     private const int SampledPixels = 4000;
 
     private static GlassColour White => new(255, 255, 255);
 
-    /// <summary>Estimates the glass without a mask, as the upper quartile of light pixels that have hardly any hue.</summary>
+    /// <summary>Estimates the glass without a mask, as the upper quartile of light pixels that have little hue.</summary>
     public static GlassColour Estimate(RgbImage overview)
     {
         var candidates = new List<GlassColour>();
@@ -22,7 +25,8 @@ internal readonly record struct GlassColour(int Red, int Green, int Blue)
         {
             var rgb = overview.Pixels.AsSpan(at, 3);
             var (lowest, highest) = StainedPixel.Extremes(rgb[0], rgb[1], rgb[2]);
-            if (lowest >= MinLight && highest - lowest <= MaxTint && !StainedPixel.IsWhite(rgb[0], rgb[1], rgb[2]))
+            var maxTint = rgb[1] == lowest ? MaxPinkTint : MaxTint;
+            if (lowest >= MinLight && highest - lowest <= maxTint && !StainedPixel.IsWhite(rgb[0], rgb[1], rgb[2]))
                 candidates.Add(new GlassColour(rgb[0], rgb[1], rgb[2]));
         }
 

@@ -16,6 +16,9 @@ internal sealed class TileInspector
     /// <summary>Tissue has a light spot in every square of so many spots a side.</summary>
     private const int SquareSpots = 16;
 
+    /// <summary>Fewer squares without a light spot may be a clot or a knot of nuclei. The mask finds parts of strokes.</summary>
+    private const float MinCover = 0.5f;
+
     /// <summary>The least mean squared difference between neighbouring spots, in levels of green. Glass and haze have less.</summary>
     private const double MinContrast = 20;
 
@@ -70,7 +73,7 @@ internal sealed class TileInspector
     public bool IsTissue(ReadOnlySpan<byte> rgb)
     {
         var spots = reduction.Reduce(rgb);
-        return MeasureCover(spots) < TileScore.MinShare && HasStructure(spots);
+        return MeasureCover(spots) == 0 && HasStructure(spots);
     }
 
     private float MeasureCover(ReadOnlySpan<byte> spots)
@@ -88,7 +91,8 @@ internal sealed class TileInspector
             }
         }
 
-        return covered / (float)(squares * squares);
+        var share = covered / (float)(squares * squares);
+        return share < MinCover ? 0 : share;
     }
 
     private bool HasStructure(ReadOnlySpan<byte> spots)

@@ -18,6 +18,7 @@ public sealed class OnlyTissueTests : ExtractionTests
     [InlineData(215, 60, 85)]
     [InlineData(235, 140, 40)]
     [InlineData(130, 50, 170)]
+    [InlineData(150, 74, 180)]
     [InlineData(110, 70, 40)]
     [InlineData(60, 150, 110)]
     [InlineData(60, 100, 200)]
@@ -57,6 +58,34 @@ public sealed class OnlyTissueTests : ExtractionTests
         Paint((x, y, colour) => IsAltered(x, y) ? Vector3.Lerp(new Vector3(Glass), colour, 0.25f) : colour);
 
         Assert.Equal(16, Bag("slide.png").Count);
+    }
+
+    [Theory]
+    [InlineData(0.8f, 0.9f, 1f)]
+    [InlineData(0.85f, 0.97f, 0.88f)]
+    [InlineData(0.65f, 0.65f, 0.65f)]
+    public void A_tinted_or_dim_scanner_makes_no_ink(float red, float green, float blue)
+    {
+        Paint((_, _, colour) => colour * new Vector3(red, green, blue));
+
+        Assert.Equal(16, Bag("slide.png").Count);
+    }
+
+    [Fact]
+    public void A_forgotten_folder_of_outlines_costs_no_bag()
+    {
+        Contract = Contract with { Outlines = ["Tumor"] };
+        Paint((_, _, colour) => colour);
+        var regions = Directory.CreateDirectory(PathOf("regions")).FullName;
+        File.WriteAllText(Path.Combine(regions, "slide.geojson"), """
+            {"type": "Feature", "properties": {"classification": {"name": "Tumor"}},
+             "geometry": {"type": "Polygon", "coordinates": [[[0, 0], [448, 0], [448, 448], [0, 448], [0, 0]]]}}
+            """);
+
+        Extract(job => job with { MicronsPerPixel = 1, RegionFolder = regions });
+        Extract(job => job with { MicronsPerPixel = 1 });
+
+        AssertLeftHalf(tiles: 8);
     }
 
     [Fact]

@@ -129,7 +129,11 @@ internal static class ShortcutCheck
         }
 
         var concordance = parts.Sum(part => part.Numerator) / parts.Sum(part => part.Weight);
-        return new SlideShortcut(candidate.Parts[0].Column.Trait, Math.Max(concordance, 1 - concordance), candidate.Hospital);
+
+        // The number of tiles keeps its direction, as in the report's figure from the totals.
+        var trait = candidate.Parts[0].Column.Trait;
+        var shown = trait == SlideTrait.TileCount ? concordance : Math.Max(concordance, 1 - concordance);
+        return new SlideShortcut(trait, shown, candidate.Hospital);
     }
 
     /// <param name="Place">The hospital's position among all.</param>

@@ -83,7 +83,7 @@ internal sealed class InkFinder(CoarseOverview cells, ColourSigns[] signs, Stain
         }
     }
 
-    private bool IsCovered(int cell) => stains.IsCovered(closeUp!.ReadLightest(cells.Locate(cell)));
+    private bool IsCovered(int cell) => stains.IsWidelyCovered(closeUp!.ReadLightest(cells.Locate(cell)));
 
     private void FollowStrokes()
     {

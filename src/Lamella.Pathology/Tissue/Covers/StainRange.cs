@@ -18,6 +18,9 @@ internal sealed class StainRange
     // A third of the light passes.
     private const float Dense = 1.1f;
 
+    // Two fifths of the light pass.
+    private const float WideGap = 0.9f;
+
     // Below this, a colour is that of the glass.
     private const float Visible = 0.1f;
 
@@ -77,6 +80,9 @@ internal sealed class StainRange
             return true;
         return GetDarkness(ofRed[lightest[0]], ofGreen[lightest[1]], blue) > VeiledGap;
     }
+
+    /// <summary>Does the same for the wider area of a close look, in which violet ink differs from the densest nuclei too.</summary>
+    public bool IsWidelyCovered(ReadOnlySpan<byte> lightest) => IsCovered(lightest) || ofGreen[lightest[1]] > WideGap;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ColourSigns CompareHue(float red, float green, float blue)
