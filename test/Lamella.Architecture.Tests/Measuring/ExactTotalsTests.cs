@@ -188,7 +188,7 @@ public sealed class ExactTotalsTests
         var curves = TalliedEffects.List(protocol, figures).Single().Curves;
 
         Assert.All(curves, curve => Assert.Equal(60, curve.Points[^1].Time));
-        Assert.Equal(60, curves.Sum(curve => curve.Points[^1].AtRisk));
+        Assert.Equal(61, curves.Sum(curve => curve.Points[^1].AtRisk));
         Assert.Equal(60, curves.Sum(curve => curve.Points[^1].Survival * curve.Points[0].AtRisk), tolerance: 0.01);
     }
 

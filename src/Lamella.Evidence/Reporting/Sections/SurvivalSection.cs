@@ -40,8 +40,8 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (effects.HasExactCurves)
         {
             return $" Kaplan-Meier curves with 95 % intervals. Each step joins at least {MinAtRisk} patients, so survival is estimated at "
-                + "the marks, and falls halfway between them. At risk: followed to that time without the event; between two marks, a "
-                + "lower limit.";
+                + "the marks, and falls halfway between them. At risk: followed beyond that time, or to the very end; between two marks, "
+                + "a lower limit.";
         }
 
         return " Kaplan-Meier curves by the actuarial method, with 95 % intervals. They are estimated at the marks, and end when "

@@ -7,6 +7,7 @@ namespace Lamella.Federation;
 internal sealed class ExactBins : ScoreBins
 {
     private const string OutcomesName = "outcomes", SeriesName = "rank-series", TimeRanksName = "time-ranks";
+    private const string BeyondName = "time-beyond";
 
     /// <summary>A proposed range has about so many patients; a range of time has so many of each risk group.</summary>
     private const int UsualPatients = 5;
@@ -20,7 +21,8 @@ internal sealed class ExactBins : ScoreBins
     {
         this.model = model;
         ScoreRanges = [.. Enumerable.Range(0, Tables).Select(CreateScoreRanges)];
-        TimeRanges = new RangeTally("time-ranges", "time", MaxTimeRanges + AnalysesSpec.MaxTimes, ProposeTimes, ListExits);
+        TimeRanges = new RangeTally("time-ranges", "time", MaxTimeRanges + AnalysesSpec.MaxTimes, ProposeTimes,
+            patients => patients.Time.Select(time => (double)time));
     }
 
     public override int TableRound => RangeTally.Round + 1;
@@ -39,18 +41,13 @@ internal sealed class ExactBins : ScoreBins
 
     private int Classes => Math.Max(2, Tables);
 
+    private RiskGroups RiskGroups => model.Plan.Methods[0].Tally!.Effects.RiskGroups!;
+
     /// <summary>Gets the fewest patients to whom an outcome is tied. It is never one, whatever the protocol says.</summary>
     public static int GetSmallestCell(StudyProtocol model) => Math.Max(2, model.Reporting.MinimumCell);
 
     /// <summary>Reads the patients of each class, or without and with the event.</summary>
     public static int[] ReadOutcomes(TallyTotals totals) => [.. totals[OutcomesName].Select(count => (int)count)];
-
-    /// <summary>
-    /// Lists when each patient leaves follow-up. As for Kaplan and Meier, a censored patient leaves just after the events of the same
-    /// time, so that follow-up which is cut at five years gives an estimate at five years.
-    /// </summary>
-    public static double[] ListExits(ScoredPatients patients) =>
-        [.. patients.Time.Zip(patients.Outcome, (time, outcome) => outcome == 0 ? MathF.BitIncrement(time) : time)];
 
     public override PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
     {
@@ -75,7 +72,8 @@ internal sealed class ExactBins : ScoreBins
             return tallies;
 
         var histogram = Tally.OfCounts(TimeRanksName, round: 1, RankScale.Ranges, "1 at a narrow range of the time", CountTimes);
-        var ofTime = TimeRanges.Declare().Prepend(histogram);
+        var beyond = Tally.OfExactCounts(BeyondName, round: 1, AnalysesSpec.MaxTimes, "1 at each stated time that has passed", CountBeyond);
+        var ofTime = TimeRanges.Declare().Prepend(beyond).Prepend(histogram);
         tallies.AddRange(ofTime.Select(tally => tally with { Use = TallyUse.Exact, IsAboutModel = false }));
         return tallies;
     }
@@ -117,12 +115,13 @@ internal sealed class ExactBins : ScoreBins
 
     private ProposedRanges ProposeTimes(TallyTotals totals)
     {
-        var groups = model.Plan.Methods[0].Tally!.Effects.RiskGroups!;
+        var groups = RiskGroups;
         var scale = new RankScale(GetFineTimeScale(totals), totals[TimeRanksName].AsSpan(), bins: 1);
         var ends = ListShares(totals, groups.Count, MaxTimeRanges).Select(share => FirstTable.Short(RestoreTime(scale.ValueAt(share))));
         return new ProposedRanges([.. ends.Where(end => end > 0)], groups.Times, time => scale.PlaceOf(TransformTime((float)time)))
         {
             IsClosedAbove = true,
+            Cut = groups.Times.Where((_, stated) => totals[BeyondName][stated] == 0).Min(time => (double?)time),
         };
     }
 
@@ -147,6 +146,14 @@ internal sealed class ExactBins : ScoreBins
     {
         var scale = GetFineTimeScale(earlier);
         return Tally.Count(patients.Scored.Time.Select(time => (int)scale.PlaceOf(TransformTime(time))), RankScale.Ranges);
+    }
+
+    private double[] CountBeyond(TalliedPatients patients, TallyTotals earlier)
+    {
+        var counts = new double[AnalysesSpec.MaxTimes];
+        foreach (var (cell, stated) in RiskGroups.Times.Index())
+            counts[cell] = patients.Scored.Time.Count(time => time > (float)stated);
+        return counts;
     }
 
     private double[] CountOutcomes(TalliedPatients patients, TallyTotals earlier) =>

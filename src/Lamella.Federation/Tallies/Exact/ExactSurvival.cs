@@ -52,7 +52,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         {
             var events = totals[EventsName].Slice(group * width, width);
             var order = totals[OrderName].Slice(group * width, width);
-            tables.Add(new StepTable(plan.Times.Edges, leaving, plan.Borders[group], events, order, totals.CountNoise));
+            tables.Add(new StepTable(plan.Times, leaving, plan.Borders[group], events, order, totals.CountNoise));
         }
 
         return tables;
@@ -126,10 +126,9 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
 
     private IEnumerable<Place> Locate(TalliedPatients patients, TallyTotals totals, Intervals plan)
     {
-        var exits = ExactBins.ListExits(patients.Scored);
         foreach (var (row, group) in AssignGroups(patients, totals).Index())
         {
-            var time = exits[row];
+            var time = patients.Scored.Time[row];
             var leaving = plan.Leaving[group];
             var borders = plan.Borders[group];
             var range = plan.Times.RangeOf(time);

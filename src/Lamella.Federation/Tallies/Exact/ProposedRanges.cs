@@ -27,10 +27,21 @@ internal sealed class ProposedRanges
     /// <summary>Gets whether a value on an edge belongs to the range below, as an event belongs to the interval that it ends.</summary>
     public bool IsClosedAbove { get; init; }
 
+    /// <summary>
+    /// Gets the first declared time beyond which nobody is followed; null for none. Those who reach it have a range of their own, so that
+    /// follow-up which is cut at five years gives an estimate at five years.
+    /// </summary>
+    public double? Cut { get; init; }
+
     public int BorderAt(double edge) => Edges.IndexOf(edge) + 1;
 
     /// <summary>Gets the range of a value. Times are stored in single precision, and so are compared in it.</summary>
-    public int RangeOf(double value) => IsClosedAbove ? Edges.Count(edge => value > (float)edge) : Edges.Count(edge => value >= edge);
+    public int RangeOf(double value)
+    {
+        if (value >= (float?)Cut)
+            return BorderAt(Cut!.Value);
+        return IsClosedAbove ? Edges.Count(edge => value > (float)edge) : Edges.Count(edge => value >= edge);
+    }
 
     /// <summary>Gets where a value lies in its range, from -1 to 1.</summary>
     public double OffsetOf(double value)

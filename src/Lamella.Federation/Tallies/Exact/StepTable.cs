@@ -5,9 +5,9 @@ namespace Lamella.Federation;
 /// factor <c>1 - d / (n - s c)</c>. Here s is the share of pairs in which the censored patient leaves before the event. The actuarial
 /// method takes s = 1/2, while the measured s comes close to the estimate of Kaplan and Meier (1958).
 /// </summary>
-/// <param name="ends">The ends of the narrow ranges.</param>
+/// <param name="times">The narrow ranges.</param>
 /// <param name="order">The noisy sum of <see cref="GetOrderShare"/> in each interval.</param>
-internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving, ImmutableArray<int> borders,
+internal sealed class StepTable(ProposedRanges times, RangeCounts leaving, ImmutableArray<int> borders,
     ImmutableArray<double> events, ImmutableArray<double> order, double orderNoise)
 {
     public int Patients => leaving.Patients;
@@ -32,10 +32,13 @@ internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving
         List<SurvivalPoint> points = [steps[0]];
         for (var border = 1; border < leaving.Ranges; border++)
         {
-            var time = ends[border - 1];
+            var time = times.Edges[border - 1];
             var isWanted = borders.Contains(border) || statedTimes.Contains(time);
-            if (isWanted && leaving.FindEqual(borders, border) is { } step && step < steps.Count)
-                points.Add(steps[step] with { Time = time });
+            if (!isWanted || leaving.FindEqual(borders, border) is not { } step || step >= steps.Count)
+                continue;
+
+            var point = steps[step] with { Time = time };
+            points.Add(time == times.Cut ? AddLastEvents(point, events[step], varianceFactor) : point);
         }
 
         return points;
@@ -51,6 +54,20 @@ internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving
     }
 
     private static double GetOrderScale(double events, double censored) => 2 * Math.Min(events, censored);
+
+    /// <summary>Adds the events at the very time at which follow-up is cut. All who have reached it are at risk of them.</summary>
+    private static SurvivalPoint AddLastEvents(SurvivalPoint before, double lastEvents, double varianceFactor)
+    {
+        var survivors = before.AtRisk - lastEvents;
+        if (survivors == 0)
+            return before with { Survival = 0, Low = 0 };
+
+        // Greenwood's variances add on the logarithmic scale.
+        var addedMargin = Interval.Z95 * Math.Sqrt(varianceFactor * lastEvents / (before.AtRisk * survivors));
+        var margin = Math.Exp(double.Hypot(Math.Log(before.Survival / before.Low), addedMargin));
+        var survival = before.Survival * survivors / before.AtRisk;
+        return before with { Survival = survival, Low = survival / margin, High = Math.Min(1, survival * margin) };
+    }
 
     /// <summary>Shrinks the noisy s towards 1/2. In a random order it has the variance <c>(d + c + 1) / (12 d c)</c>.</summary>
     private double EstimateCensoredFirst(double orderSum, double withEvent, double censored)
@@ -82,7 +99,7 @@ internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving
             greenwoodVariance += events[interval] / (exposed * survivors);
 
             var margin = Math.Exp(Interval.Z95 * Math.Sqrt(varianceFactor * greenwoodVariance));
-            var end = ends[borders[interval + 1] - 1];
+            var end = times.Edges[borders[interval + 1] - 1];
             steps.Add(new SurvivalPoint(end, before.AtRisk - size, survival, survival / margin, Math.Min(1, survival * margin)));
         }
 

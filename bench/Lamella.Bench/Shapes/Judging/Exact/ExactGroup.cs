@@ -69,8 +69,12 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
 
     private static int Predict(TestedPatient patient) => patient.Scores.Index().MaxBy(score => score.Item).Index;
 
-    private static bool IsAtRisk(TestedPatient patient, float time) =>
-        patient.Outcome == 1 ? (float)patient.Time! > time : (float)patient.Time! >= time;
+    /// <summary>At the end of all follow-up, those who have reached it count.</summary>
+    private bool IsAtRisk(TestedPatient patient, float time)
+    {
+        var own = (float)patient.Time!;
+        return own > time || (own == time && patients.TrueForAll(other => (float)other.Time! <= time));
+    }
 
     private int CountOutcome(int outcome) => patients.Count(patient => patient.Outcome == outcome);
 
