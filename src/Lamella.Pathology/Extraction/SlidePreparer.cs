@@ -283,8 +283,9 @@ internal sealed class SlidePreparer
     /// <summary>Gets the inputs of a bag whose required outlines this run was not given: a forgotten option must not delete it.</summary>
     private string? FindOutlinedInputs(string slide, string file)
     {
-        var lacksOutlines = job is { Contract.Outlines: not null, RegionFolder: null } && store.Corrections.FindOutlines(slide) is null;
-        if (!lacksOutlines || IsExcluded(file))
+        if (job.Contract.Outlines is null || job.RegionFolder is not null || IsExcluded(file))
+            return null;
+        if (store.Corrections.FindOutlines(slide) is not null || job.FindRegions(file) is not null)
             return null;
 
         var before = known.GetValueOrDefault(FullName(file));

@@ -84,8 +84,12 @@ public sealed class OnlyTissueTests : ExtractionTests
 
         Extract(job => job with { MicronsPerPixel = 1, RegionFolder = regions });
         Extract(job => job with { MicronsPerPixel = 1 });
-
         AssertLeftHalf(tiles: 8);
+
+        // A file beside the slide needs no option, and so still applies.
+        File.WriteAllText(SlideOf("slide.geojson"), File.ReadAllText(Path.Combine(regions, "slide.geojson")).Replace("[448,", "[224,"));
+        Extract(job => job with { MicronsPerPixel = 1 });
+        AssertLeftHalf(tiles: 4);
     }
 
     [Fact]
