@@ -83,6 +83,10 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
         if (!await terminal.TypeAsync(["study", "new", "--force", "--out", Protocol, .. ListOptions()]))
             return false;
         Replace("^(title|question):.*", "$1: A made-up study");
+
+        // Among few patients, a strong predictor can look like a leak. A user who names it corrects that guess, as the draft asks.
+        if (shape.HasAny(Trait.AdjustFor, Trait.FewerPredictors))
+            Replace($@"(name: ({string.Join('|', Chosen)}),.*knownAt:) later", "$1 diagnosis");
         if (shape.Has(Trait.FilteredBiopsies))
             FilterMaps();
         if (shape.Has(Trait.FromTable))
