@@ -73,7 +73,7 @@ public sealed class SlideStore : IDisposable
     {
         var stored = Catalogue.Slides();
         var judged = SlideComparison.Judge(stored, Corrections);
-        SlideTableFile.Write(SlideTable, judged);
+        SlideTableFile.Write(SlideTable, judged, hasEarlierContract: ReadContract().Tissue != TissueMethod.Structure);
         foreach (var (before, now) in stored.Zip(judged))
         {
             if (!before.Findings.SequenceEqual(now.Findings))

@@ -15,18 +15,17 @@ internal static partial class SlideTableFile
 
     private const string Header = $"slide,patient,{NameColumn},{Stains.Column},specimen,{GlassColumn}";
 
-    public static void Write(string path, IEnumerable<SlideRecord> slides)
+    public static void Write(string path, IEnumerable<SlideRecord> slides, bool hasEarlierContract)
     {
         var listed = slides.Where(slide => slide.IsForStudies || IsExcluded(slide)).DistinctBy(slide => slide.Slide)
             .OrderBy(slide => slide.Slide, StringComparer.Ordinal).ToList();
         var corrected = listed.FindAll(slide => IsExcluded(slide) || slide.Measures.IsOutlined is true);
 
-        // Approvals cover this file. It therefore gets the columns of corrections only when its rows or an outlined bag change too.
-        var bags = Path.Combine(Path.GetDirectoryName(path)!, SlideStoreFolder.BagsName);
-        var written = File.GetLastWriteTimeUtc(path);
-        bool HasNewBag(SlideRecord slide) => File.GetLastWriteTimeUtc(Path.Combine(bags, slide.Slide + ".h5")) >= written;
+        // Approvals cover this file. An earlier release's store therefore gets the columns of corrections only when its rows change, or
+        // a pathologist uploads outlines.
         var isUnchanged = File.Exists(path) && File.ReadAllText(path) == Format(listed, hasCorrections: false);
-        var text = Format(listed, hasCorrections: corrected.Exists(slide => !isUnchanged || HasNewBag(slide)));
+        var keepsColumns = isUnchanged && hasEarlierContract && corrected.TrueForAll(slide => slide.Measures.UploadedOutlines is null);
+        var text = Format(listed, hasCorrections: corrected.Count > 0 && !keepsColumns);
         DurableFile.ReplacePrivate(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 

@@ -106,7 +106,7 @@ public sealed class SlideTableTests : ExtractionTests
     public void The_links_of_a_table_are_its_first_two_columns_byte_for_byte()
     {
         var slide = new SlideRecord { File = "a,\n\"b\".tif", Slide = "s-1", Patient = "P,\"1", BagSha256 = "0" };
-        SlideTableFile.Write(PathOf("slides.csv"), [slide, slide with { Slide = "s-2", Patient = "P2" }]);
+        SlideTableFile.Write(PathOf("slides.csv"), [slide, slide with { Slide = "s-2", Patient = "P2" }], hasEarlierContract: false);
 
         Assert.Equal("slide,patient\ns-1,\"P,\"\"1\"\ns-2,P2\n", SlideTableFile.ReadLinks(PathOf("slides.csv")));
     }
