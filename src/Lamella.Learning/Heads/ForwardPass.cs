@@ -24,4 +24,21 @@ internal sealed class ForwardPass
 
     /// <summary>Gets or sets the scores per tile [n] or [n, columns]: attention, or the score that selects top and bottom tiles.</summary>
     public Tensor? TileScores { get; set; }
+
+    /// <summary>Gets this training pass for joined bags with these numbers of tiles.</summary>
+    public ForwardPass Join(int[] tileCounts)
+    {
+        var tiles = tileCounts.Sum();
+        var owners = empty(tileCounts.Length, tiles);
+        var mask = TensorMemory.Floats(owners);
+        mask.Fill(float.NegativeInfinity);
+        var at = 0;
+        foreach (var count in tileCounts)
+        {
+            mask.Slice(at, count).Clear();
+            at += tiles + count;
+        }
+
+        return new ForwardPass { Masks = Masks, Owners = owners };
+    }
 }

@@ -10,8 +10,6 @@ internal sealed class HeadNetwork
     private readonly int covariatesAt;
     private readonly Tensor? lateFusion;
     private readonly Device? device;
-    private readonly bool joinsInputs;
-
     /// <summary>Builds the layers from tensors in the manifest's order.</summary>
     /// <param name="device">The card that has the tensors; null: the processor.</param>
     public HeadNetwork(ModelShape shape, IReadOnlyList<Tensor> parameters, Device? device = null)
@@ -30,30 +28,17 @@ internal sealed class HeadNetwork
 
         // Joined bags round their sums differently, and the models of other heads are fixed to the bit.
         JoinsBags = device is null && shape.Spec is { Head: "attention", Blocks: [LinearBlock, ActivationBlock, GatedAttentionBlock, ..] };
-        joinsInputs = shape.Members > 1;
+        JoinsInputs = shape.Members > 1;
     }
 
-    /// <summary>Gets whether <see cref="ForwardJoined"/> may be used.</summary>
+    /// <summary>Gets whether the bags of a batch go through the head in one pass, which saves calls of the engine.</summary>
     public bool JoinsBags { get; }
 
-    /// <summary>
-    /// Computes the raw outputs of several bags in one pass. A small head spends most of its time on starting operations, not in them.
-    /// </summary>
-    public Tensor ForwardJoined(IEnumerable<Tensor> bags, Tensor? covariates, ForwardPass pass)
-    {
-        var parts = bags.Select(bag => joinsInputs ? bag : layers[0].Forward(bag, pass)).ToList();
-        var (tiles, at) = ((int)parts.Sum(e => e.shape[0]), 0);
-        var owners = empty(parts.Count, tiles);
-        var mask = TensorMemory.Floats(owners);
-        mask.Fill(float.NegativeInfinity);
-        foreach (var count in parts.Select(e => (int)e.shape[0]))
-        {
-            mask.Slice(at, count).Clear();
-            at += tiles + count;
-        }
+    /// <summary>Gets whether joined bags are also embedded together. Otherwise <see cref="Embed"/> takes them one by one.</summary>
+    public bool JoinsInputs { get; }
 
-        return Run(cat(parts, 0), covariates, new ForwardPass { Masks = pass.Masks, Owners = owners }, first: joinsInputs ? 0 : 1);
-    }
+    /// <summary>Applies the first block to a bag.</summary>
+    public Tensor Embed(Tensor bag, ForwardPass pass) => layers[0].Forward(bag, pass);
 
     /// <summary>Computes the raw outputs [patients, outputs].</summary>
     /// <param name="x">

@@ -1,5 +1,5 @@
 using System.Numerics;
-using System.Runtime.InteropServices;
+using System.Runtime.CompilerServices;
 
 namespace Lamella.Learning;
 
@@ -14,6 +14,7 @@ internal sealed class Adam(OptimiserSpec spec, OptimiserState state) : IOptimise
 
     public OptimiserState State() => state with { Steps = steps };
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Step(Span<float> weights, Span<float> gradient, double rate)
     {
         steps++;
@@ -25,10 +26,10 @@ internal sealed class Adam(OptimiserSpec spec, OptimiserState state) : IOptimise
         var first = state.First.AsSpan();
         var second = state.Second.AsSpan();
         var head = weights.Length - weights.Length % Vector<float>.Count;
-        var w = Vectors(weights[..head]);
-        var g = Vectors(gradient[..head]);
-        var m = Vectors(first[..head]);
-        var v = Vectors(second[..head]);
+        var w = Elementwise.AsVectors(weights[..head]);
+        var g = Elementwise.AsVectors(gradient[..head]);
+        var m = Elementwise.AsVectors(first[..head]);
+        var v = Elementwise.AsVectors(second[..head]);
         var epsilons = new Vector<float>(epsilon);
         for (var i = 0; i < w.Length; i++)
         {
@@ -48,6 +49,4 @@ internal sealed class Adam(OptimiserSpec spec, OptimiserState state) : IOptimise
             weights[i] = weight - size * first[i] / (MathF.Sqrt(second[i]) / root + epsilon);
         }
     }
-
-    private static Span<Vector<float>> Vectors(Span<float> values) => MemoryMarshal.Cast<float, Vector<float>>(values);
 }

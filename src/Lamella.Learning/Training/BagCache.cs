@@ -8,6 +8,9 @@ namespace Lamella.Learning;
 /// <param name="megabytes">Maximum size.</param>
 public sealed class BagCache(int megabytes) : IDisposable
 {
+    /// <summary>A larger bag is cached only if it cannot seek. Few would fit, so they would cost all the memory and save little.</summary>
+    private const long MaxSeekingBytes = 16 << 20;
+
     private readonly Lock gate = new();
     private readonly Dictionary<IBagSource, BagRequest> held = new(ReferenceEqualityComparer.Instance);
     private readonly HashSet<IBagSource> seen = new(ReferenceEqualityComparer.Instance);
@@ -47,6 +50,8 @@ public sealed class BagCache(int megabytes) : IDisposable
             if (held.TryGetValue(bag, out var found) && !found.HasFailed)
                 return found;
             var bytes = (long)bag.Count * bag.Dimension * sizeof(float);
+            if (canSeek && bytes > MaxSeekingBytes)
+                return null;
             if (found is null && (bytes > left || (canSeek && seen.Add(bag))))
                 return null;
             if (found is null)

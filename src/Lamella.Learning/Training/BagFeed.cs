@@ -8,6 +8,9 @@ namespace Lamella.Learning;
 /// </summary>
 internal sealed class BagFeed : IDisposable
 {
+    /// <summary>Bags with more features, 32 MiB of them, are read only one ahead.</summary>
+    private const long LargeBagElements = 8 << 20;
+
     private readonly BagCache cache;
     private readonly IReadOnlyList<IBagSource> order;
     private readonly int readAhead;
@@ -21,8 +24,10 @@ internal sealed class BagFeed : IDisposable
 
     public BagFeed(IReadOnlyList<IBagSource> order, BagCache cache, int readAhead)
     {
-        (this.order, this.cache, this.readAhead) = (order, cache, readAhead);
+        this.order = order;
+        this.cache = cache;
         maxElements = order.Count == 0 ? 0 : order.Max(b => (long)b.Count * b.Dimension);
+        this.readAhead = maxElements > LargeBagElements ? 1 : readAhead;
     }
 
     /// <summary>Gets the next bag [count, dimension]; valid until <see cref="Release"/>.</summary>

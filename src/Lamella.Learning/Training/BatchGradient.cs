@@ -19,6 +19,9 @@ internal sealed class BatchGradient : IDisposable
         outputGradient = empty(largestBatch, outputs).DetachFromDisposeScope();
     }
 
+    /// <summary>Gets a faster form of the network, for losses that need only one forward pass; null if there is none.</summary>
+    public DirectNetwork? Direct { get; init; }
+
     /// <summary>Adds the gradient of <paramref name="share"/> times the loss of these rows.</summary>
     public double Add(ReadOnlySpan<int> rows, double share, CancellationToken cancellation)
     {
@@ -27,6 +30,8 @@ internal sealed class BatchGradient : IDisposable
         var normaliser = loss.Normaliser(observed);
         if (!inputs.UsesBags)
             return AddVectors(rows, observed, normaliser, share);
+        if (Joins && network.JoinsInputs)
+            return AddJoinedBags(rows, observed, normaliser, share, cancellation);
         return loss.IsSeparable && !Joins ? AddBagByBag(rows, observed, normaliser, share, cancellation)
             : AddBagsTogether(rows, observed, normaliser, share, cancellation);
     }
@@ -50,8 +55,8 @@ internal sealed class BatchGradient : IDisposable
         for (var i = 0; i < rows.Length; i++)
         {
             using var scope = NewDisposeScope();
-            var output = network.Forward(inputs.NextBag(cancellation), inputs.Covariates(rows.Slice(i, 1)), pass);
-            sum += Backward(output, observed.Slice(i, 1), normaliser, share);
+            var bag = inputs.NextBag(cancellation);
+            sum += AddPass(bag, inputs.Covariates(rows.Slice(i, 1)), pass, observed.Slice(i, 1), normaliser, share);
             inputs.Release();
         }
 
@@ -65,14 +70,53 @@ internal sealed class BatchGradient : IDisposable
         using var scope = NewDisposeScope();
         var covariates = inputs.Covariates(rows);
         var bags = Enumerable.Range(0, rows.Length).Select(_ => inputs.NextBag(cancellation));
-        var scores = Joins ? network.ForwardJoined(bags, covariates, pass)
-            : cat([.. bags.Select((bag, i) => network.Forward(bag, covariates?.narrow(0, i, 1), pass))], 0);
+        Tensor scores;
+        if (Joins)
+        {
+            var joined = pass.Join(inputs.CountDrawnTiles(rows.Length));
+            var embedded = cat([.. bags.Select(bag => network.Embed(bag, pass))], 0);
+            scores = network.Forward(embedded, covariates, joined, first: 1);
+        }
+        else
+        {
+            scores = cat([.. bags.Select((bag, i) => network.Forward(bag, covariates?.narrow(0, i, 1), pass))], 0);
+        }
+
         var sum = Backward(scores, observed, normaliser, share);
         inputs.Release();
         return sum;
     }
 
+    /// <summary>Processes the drawn tiles of all bags as one matrix.</summary>
+    private double AddJoinedBags(ReadOnlySpan<int> rows, ReadOnlySpan<Outcome> observed, double normaliser, double share,
+        CancellationToken cancellation)
+    {
+        using var scope = NewDisposeScope();
+        var joined = pass.Join(inputs.CountDrawnTiles(rows.Length));
+        var tiles = inputs.DrawTiles(rows.Length, cancellation);
+        return AddPass(tiles, inputs.Covariates(rows), joined, observed, normaliser, share);
+    }
+
+    private double AddPass(Tensor tiles, Tensor? covariates, ForwardPass options, ReadOnlySpan<Outcome> observed, double normaliser,
+        double share)
+    {
+        if (Direct is null)
+            return Backward(network.Forward(tiles, covariates, options), observed, normaliser, share);
+
+        var (value, gradient) = Evaluate(Direct.Forward(tiles, covariates, options), observed, normaliser, share);
+        Direct.Backward(gradient);
+        return value;
+    }
+
     private double Backward(Tensor output, ReadOnlySpan<Outcome> observed, double normaliser, double share)
+    {
+        var (value, gradient) = Evaluate(output, observed, normaliser, share);
+        autograd.backward(output, gradient);
+        return value;
+    }
+
+    /// <summary>Computes the share of the loss, and its gradient with respect to the outputs.</summary>
+    private (double Loss, Tensor Gradient) Evaluate(Tensor output, ReadOnlySpan<Outcome> observed, double normaliser, double share)
     {
         var gradient = TensorMemory.Floats(outputGradient)[..(observed.Length * outputs)];
         var value = loss.Evaluate(TensorMemory.Floats(output), observed, normaliser, gradient);
@@ -82,8 +126,7 @@ internal sealed class BatchGradient : IDisposable
                 slope = (float)(slope * share);
         }
 
-        var seed = observed.Length == outputGradient.shape[0] ? outputGradient : outputGradient.narrow(0, 0, observed.Length);
-        autograd.backward(output, seed);
-        return value * share;
+        var seed = observed.Length == outcomes.Length ? outputGradient : outputGradient.narrow(0, 0, observed.Length);
+        return (value * share, seed);
     }
 }

@@ -47,11 +47,36 @@ internal sealed class ExampleTensors : IDisposable
     public Tensor NextBag(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var source = bags.Dequeue();
-        if (tiles?.CanRead(source) is true)
-            return tiles.Read(source);
-        var bag = feed!.Next(cancellation);
-        return tiles?.Draw(bag) ?? bag;
+        if (tiles is not null)
+            return DrawTiles(bagCount: 1, cancellation);
+        return feed!.Next(cancellation);
+    }
+
+    /// <summary>Gets how many tiles are drawn from each of the next bags.</summary>
+    public int[] CountDrawnTiles(int bagCount) => [.. bags.Take(bagCount).Select(tiles!.CountDrawn)];
+
+    /// <summary>Gets the tiles drawn from the next bags, one bag below the other.</summary>
+    public Tensor DrawTiles(int bagCount, CancellationToken cancellation)
+    {
+        var counts = CountDrawnTiles(bagCount);
+        var drawn = empty(counts.Sum(), bags.Peek().Dimension);
+        var unfilled = TensorMemory.Floats(drawn);
+        foreach (var count in counts)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            var bag = bags.Dequeue();
+            var destination = unfilled[..(count * bag.Dimension)];
+            if (tiles!.CanRead(bag))
+                tiles.Read(bag, destination);
+            else
+                tiles.Copy(TensorMemory.Floats(feed!.Next(cancellation)), bag.Dimension, destination);
+            unfilled = unfilled[destination.Length..];
+
+            // The tiles are copied, so the next bag can use this one's buffer.
+            Release();
+        }
+
+        return drawn;
     }
 
     /// <summary>Releases the bags taken.</summary>

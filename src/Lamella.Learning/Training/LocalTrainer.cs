@@ -18,6 +18,7 @@ public sealed class LocalTrainer : IDisposable
     private readonly ITaskLoss loss;
     private readonly ParameterTensors parameters;
     private readonly HeadNetwork network;
+    private readonly DirectNetwork? direct;
     private readonly BagCache bags;
     private readonly bool ownsBags;
     private (IReadOnlyList<Example> Examples, RegressionGradient Gradient)? regression;
@@ -38,6 +39,7 @@ public sealed class LocalTrainer : IDisposable
         var device = this.options.Card ?? TorchEngine.Card;
         parameters = new ParameterTensors(shape.Manifest, device);
         network = new HeadNetwork(shape, parameters.Leaves, device);
+        direct = device is null ? DirectNetwork.TryCreate(shape, parameters) : null;
         ownsBags = bags is null;
         this.bags = bags ?? new BagCache(this.options.CacheMegabytes);
     }
@@ -60,7 +62,7 @@ public sealed class LocalTrainer : IDisposable
         var masks = new DropoutMasks(job.Draws.KeyOf(job.Seed, Purposes.Dropout));
         var tiles = training.TilesPerStep is { } most ? new TileDraws(job.Draws.KeyOf(job.Seed, Purposes.StepTiles), most) : null;
         using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead, tiles);
-        using var gradient = new BatchGradient(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, plan.LargestBatch);
+        using var gradient = CreateGradient(inputs, masks, plan.LargestBatch);
         var lossSum = 0.0;
         for (var done = 0; done < job.Steps; done++)
         {
@@ -84,7 +86,7 @@ public sealed class LocalTrainer : IDisposable
         }
 
         var weights = parameters.Weights.ToArray();
-        if (Array.Exists(weights, w => !float.IsFinite(w)))
+        if (!double.IsFinite(SquaredDistance.Of(weights)))
             throw Diverged(job.FirstStep + job.Steps - 1, "weights are not finite");
         return new TrainingResult(weights, optimiser.State(), job.Steps == 0 ? 0 : lossSum / job.Steps, job.Steps);
     }
@@ -105,7 +107,8 @@ public sealed class LocalTrainer : IDisposable
             using var scope = NewDisposeScope();
             var rows = order.AsSpan(at, Math.Min(size, order.Length - at));
             var x = inputs.UsesBags ? inputs.NextBag(cancellation) : inputs.Vectors(rows);
-            var outputs = network.Forward(x, inputs.Covariates(rows), ForwardPass.Prediction);
+            var covariates = inputs.Covariates(rows);
+            var outputs = direct?.Forward(x, covariates, ForwardPass.Prediction) ?? network.Forward(x, covariates, ForwardPass.Prediction);
             TensorMemory.Floats(outputs).CopyTo(results.AsSpan(at * shape.Outputs));
             inputs.Release();
         }
@@ -179,7 +182,7 @@ public sealed class LocalTrainer : IDisposable
         var masks = new DropoutMasks(draws.KeyOf(seed, Purposes.Dropout));
         var tiles = training.TilesPerStep is { } most ? new TileDraws(draws.KeyOf(seed, Purposes.StepTiles), most) : null;
         using var inputs = new ExampleTensors(examples, [.. Enumerable.Range(0, examples.Count)], 1, shape, bags, options.ReadAhead, tiles);
-        using var gradient = new BatchGradient(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, 1);
+        using var gradient = CreateGradient(inputs, masks, largestBatch: 1);
         masks.Begin(step);
         tiles?.Begin(step);
         var sum = new double[weights.Length];
@@ -238,6 +241,9 @@ public sealed class LocalTrainer : IDisposable
     private ModelMembers? MembersOf(ReadOnlySpan<float> weights) =>
         shape.Members > 1 && weights.Length == shape.Members * shape.Manifest.TotalCount
             ? new ModelMembers(weights.ToArray(), shape.Manifest.TotalCount) : null;
+
+    private BatchGradient CreateGradient(ExampleTensors inputs, DropoutMasks masks, int largestBatch) =>
+        new(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, largestBatch) { Direct = direct };
 
     private void Load(ReadOnlySpan<float> weights)
     {

@@ -10,25 +10,31 @@ internal sealed class TileDraws(DrawKey key, int max)
     /// <summary>Starts the draws of a step.</summary>
     public void Begin(long step) => stream = key.Open((ulong)step);
 
-    /// <summary>Gets some tiles of a bag, in their order; all if there are no more than the maximum.</summary>
-    public Tensor Draw(Tensor bag)
+    /// <summary>Gets how many tiles are drawn from a bag.</summary>
+    public int CountDrawn(IBagSource bag) => Math.Min(bag.Count, max);
+
+    /// <summary>Copies some tiles of a bag, in their order; all if there are no more than the maximum.</summary>
+    public void Copy(ReadOnlySpan<float> bag, int dimension, Span<float> destination)
     {
-        if (bag.shape[0] <= max)
-            return bag;
-        using var drawn = tensor(Array.ConvertAll(Choose((int)bag.shape[0]), tile => (long)tile));
-        return bag.index_select(0, drawn);
+        var count = bag.Length / dimension;
+        if (count <= max)
+        {
+            bag.CopyTo(destination);
+            return;
+        }
+
+        foreach (var tile in Choose(count))
+        {
+            bag.Slice(tile * dimension, dimension).CopyTo(destination);
+            destination = destination[dimension..];
+        }
     }
 
     /// <summary>Returns true if a step needs only some tiles of a bag, and these can be read without the others.</summary>
     public bool CanRead(IBagSource bag) => bag.Count > max && bag.CanSeek;
 
-    /// <summary>Reads the tiles that <see cref="Draw"/> would select.</summary>
-    public Tensor Read(IBagSource bag)
-    {
-        var drawn = empty(max, bag.Dimension);
-        bag.ReadRows(Choose(bag.Count), TensorMemory.Floats(drawn));
-        return drawn;
-    }
+    /// <summary>Reads the tiles that <see cref="Copy"/> would select.</summary>
+    public void Read(IBagSource bag, Span<float> destination) => bag.ReadRows(Choose(bag.Count), destination);
 
     private int[] Choose(int count)
     {

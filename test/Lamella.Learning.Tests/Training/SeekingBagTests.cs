@@ -1,5 +1,3 @@
-using TorchSharp;
-
 namespace Lamella.Learning.Tests;
 
 public sealed class SeekingBagTests
@@ -11,13 +9,15 @@ public sealed class SeekingBagTests
     [Fact]
     public void A_step_reads_only_the_tiles_that_it_would_draw_from_the_whole_bag()
     {
-        using var scope = torch.NewDisposeScope();
+        var expected = new float[8];
+        var read = new float[8];
         var draws = new TileDraws(new DrawSource("site", null).KeyOf(1, Purposes.StepTiles), 8);
         draws.Begin(3);
-        var expected = draws.Draw(torch.tensor(Enumerable.Range(0, bag.Count).Select(i => (float)i).ToArray()));
+        draws.Copy([.. Enumerable.Range(0, bag.Count)], dimension: 1, expected);
         draws.Begin(3);
         Assert.True(draws.CanRead(bag));
-        Assert.Equal(TensorMemory.Floats(expected).ToArray(), TensorMemory.Floats(draws.Read(bag)).ToArray());
+        draws.Read(bag, read);
+        Assert.Equal(expected, read);
         Assert.Equal(8, bag.RowsRead);
     }
 
@@ -33,10 +33,20 @@ public sealed class SeekingBagTests
         }
     }
 
+    [Fact]
+    public void A_large_bag_is_never_cached()
+    {
+        using var cache = new BagCache(1024);
+        var large = new SeekingBag { Count = 5_000_000 };
+
+        Assert.Null(cache.Find(large, out _));
+        Assert.Null(cache.Find(large, out _));
+    }
+
     /// <summary>A bag whose rows contain their numbers.</summary>
     private sealed class SeekingBag : IBagSource
     {
-        public int Count => 100;
+        public int Count { get; init; } = 100;
 
         public int Dimension => 1;
 

@@ -1,0 +1,46 @@
+namespace Lamella.Learning;
+
+/// <summary>Computes y = x W' + b.</summary>
+/// <param name="bias">Null for none.</param>
+internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias) : IDirectLayer
+{
+    private Matrix input;
+
+    /// <summary>Gets W [outputs, inputs].</summary>
+    public Matrix Weight => weight.Value;
+
+    public Matrix Forward(Matrix x, ForwardPass pass)
+    {
+        input = x;
+        if (bias is null)
+            return Blas.Multiply(x, Weight.Transpose());
+
+        var output = Matrix.Allocate(x.Rows, Weight.Rows);
+        Elementwise.FillRows(output.Values, bias.Value.Values);
+        Blas.Multiply(x, Weight.Transpose(), output, kept: 1);
+        return output;
+    }
+
+    public Matrix Backward(Matrix outputGradient)
+    {
+        AddParameterGradients(outputGradient);
+        return Blas.Multiply(outputGradient, Weight);
+    }
+
+    /// <summary>Adds dy' x to the gradient of W, and the rows of dy to that of b.</summary>
+    public void AddParameterGradients(Matrix outputGradient)
+    {
+        // Adding inside the product would round differently.
+        var product = Blas.Multiply(outputGradient.Transpose(), input);
+        Elementwise.Add(weight.Gradient.Values, product.Values);
+        if (bias is not null)
+            Elementwise.Add(bias.Gradient.Values, SumRows(outputGradient));
+    }
+
+    private static Span<float> SumRows(Matrix matrix)
+    {
+        if (matrix.Rows == 1)
+            return matrix.Values;
+        return TensorMemory.Floats(matrix.Stored.sum(0, keepdim: true));
+    }
+}

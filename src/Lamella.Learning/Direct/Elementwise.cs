@@ -1,0 +1,47 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
+namespace Lamella.Learning;
+
+/// <summary>Operations on each value by itself, which round alike on every processor.</summary>
+internal static class Elementwise
+{
+    /// <summary>Gets the values that fill whole vectors.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Span<Vector<float>> AsVectors(Span<float> values) => MemoryMarshal.Cast<float, Vector<float>>(values);
+
+    /// <summary>Adds each term to the sum at its place.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void Add(Span<float> sums, Span<float> terms)
+    {
+        var sumVectors = AsVectors(sums);
+        var termVectors = AsVectors(terms);
+        for (var i = 0; i < sumVectors.Length; i++)
+            sumVectors[i] += termVectors[i];
+        for (var i = sumVectors.Length * Vector<float>.Count; i < sums.Length; i++)
+            sums[i] += terms[i];
+    }
+
+    /// <summary>Sets each value to 0 whose sign is at most 0. NaN is kept, so that divergence is noticed.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void KeepWherePositive(Span<float> values, Span<float> signs)
+    {
+        var valueVectors = AsVectors(values);
+        var signVectors = AsVectors(signs);
+        for (var i = 0; i < valueVectors.Length; i++)
+            valueVectors[i] = Vector.AndNot(valueVectors[i], Vector.LessThanOrEqual<float>(signVectors[i], Vector<float>.Zero));
+        for (var i = valueVectors.Length * Vector<float>.Count; i < values.Length; i++)
+            values[i] = signs[i] <= 0 ? 0 : values[i];
+    }
+
+    /// <summary>Repeats a row.</summary>
+    public static void FillRows(Span<float> rows, ReadOnlySpan<float> row)
+    {
+        row.CopyTo(rows);
+
+        // Each copy doubles the rows that are filled.
+        for (var filled = row.Length; filled < rows.Length; filled *= 2)
+            rows[..Math.Min(filled, rows.Length - filled)].CopyTo(rows[filled..]);
+    }
+}
