@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Numerics.Tensors;
 using PureHDF;
 
 namespace Lamella.Pathology;
@@ -66,10 +67,15 @@ public static class BagFile
     /// <exception cref="LamellaException">The file is missing or corrupt.</exception>
     public static IReadOnlyList<ScoredTile> ReadScores(string path) => Open(path, options: null, source => source.ReadScores());
 
-    /// <summary>Reads a bag's features alone, without validating them.</summary>
-    internal static void ReadFeatures(string path, BagReadOptions options, Scratch<float> into) => Open(path, options, source =>
+    /// <summary>Reads a bag's features alone, rounded to float16, without validating them.</summary>
+    internal static void ReadHalves(string path, BagReadOptions options, Scratch<Half> into) => Open(path, options, source =>
     {
-        source.ReadFeatures(into.Span);
+        if (source.TryReadHalves(into.Span))
+            return true;
+
+        using var features = new Scratch<float>(into.Span.Length);
+        source.ReadFeatures(features.Span);
+        TensorPrimitives.ConvertToHalf(features.Span, into.Span);
         return true;
     });
 

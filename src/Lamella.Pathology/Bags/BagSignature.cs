@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using System.Numerics.Tensors;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Lamella.Pathology;
@@ -50,37 +50,36 @@ internal sealed class BagSignature
 
     private static string? Compute(BagHeader header, BagReadOptions reading)
     {
-        using var features = new Scratch<float>(header.Count * header.Dimension);
-        BagFile.ReadFeatures(header.Path, reading, features);
-
-        // A tile is hashed in words of four values, of which the last may be padded with zeros.
-        var words = new ulong[(header.Dimension + 3) / 4];
-        var tile = MemoryMarshal.Cast<ulong, Half>(words.AsSpan())[..header.Dimension];
+        using var features = new Scratch<Half>(header.Count * header.Dimension);
+        BagFile.ReadHalves(header.Path, reading, features);
         var values = new HashSet<Half>();
-        var sum = 0UL;
-        for (var row = 0; row < header.Count; row++)
-        {
-            TensorPrimitives.ConvertToHalf(features.Span.Slice(row * tile.Length, tile.Length), tile);
-            for (var i = 0; i < tile.Length && values.Count < MinDifferentValues; i++)
-                values.Add(tile[i]);
-
-            // A sum does not depend on the order of the tiles.
-            sum = unchecked(sum + HashTile(words));
-        }
-
-        return values.Count < MinDifferentValues ? null : $"{sum:x16}";
+        for (var i = 0; i < features.Span.Length && values.Count < MinDifferentValues; i++)
+            values.Add(features.Span[i]);
+        return values.Count < MinDifferentValues ? null : $"{HashTiles(features.Span, header.Dimension):x16}";
     }
 
-    private static ulong HashTile(ulong[] words)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static ulong HashTiles(ReadOnlySpan<Half> tiles, int dimension)
     {
-        var state = Multiplier;
-        foreach (var word in words)
+        // A tile is hashed in words of four values, of which the last may be padded with zeros.
+        var words = new ulong[(dimension + 3) / 4];
+        var sum = 0UL;
+        for (; !tiles.IsEmpty; tiles = tiles[dimension..])
         {
-            var high = Math.BigMul(state ^ word, Multiplier, out var low);
-            state = high ^ low;
+            tiles[..dimension].CopyTo(MemoryMarshal.Cast<ulong, Half>(words.AsSpan()));
+            var state = Multiplier;
+            foreach (var word in words)
+            {
+                // Multiplying again is faster than taking the low half from BigMul, which returns it through memory.
+                var mixed = state ^ word;
+                state = Math.BigMul(mixed, Multiplier, out _) ^ unchecked(mixed * Multiplier);
+            }
+
+            // A sum does not depend on the order of the tiles.
+            sum = unchecked(sum + state);
         }
 
-        return state;
+        return sum;
     }
 
     /// <summary>Gets null for a missing or invalid bag. The study reports that when it opens its bags.</summary>

@@ -12,6 +12,7 @@ public sealed class BagStore
     private readonly BagStoreOptions options;
     private readonly SortedDictionary<string, string[]> filesOf;
     private readonly ConcurrentDictionary<string, FeatureBag> cache = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<(string File, FileStatus? Status), BagHeader> headers = new();
     private readonly ConcurrentStack<float[]> spare = new();
     private long cachedBytes;
     private volatile bool full;
@@ -78,7 +79,7 @@ public sealed class BagStore
         BagHeader? first = null, named = null;
         foreach (var file in patientIds.SelectMany(patient => filesOf[patient]))
         {
-            var header = BagFile.ReadHeader(file, options.Reading);
+            var header = ReadHeader(file);
             var contract = header.Contract ?? throw BagErrors.NotDeclared(file, header.Layout);
             first ??= header;
             if (first.Contract!.FirstDifference(contract) is { } field)
@@ -96,7 +97,7 @@ public sealed class BagStore
     public IReadOnlyList<BagHeader> Headers(string patientId)
     {
         Require([patientId]);
-        return [.. filesOf[patientId].Select(file => BagFile.ReadHeader(file, options.Reading))];
+        return [.. filesOf[patientId].Select(ReadHeader)];
     }
 
     /// <summary>
@@ -182,6 +183,10 @@ public sealed class BagStore
             return Task.Run(() => ReadInto(patient, ref buffers[slot]), cancellationToken);
         }
     }
+
+    /// <summary>Reads a header once, and again if its file has changed.</summary>
+    private BagHeader ReadHeader(string file) =>
+        headers.GetOrAdd((file, FileStatus.Of(file)), _ => BagFile.ReadHeader(file, options.Reading));
 
     private FeatureBag ReadInto(string patientId, ref float[]? buffer)
     {

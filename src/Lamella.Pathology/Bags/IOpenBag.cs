@@ -10,11 +10,14 @@ internal interface IOpenBag
 
     void ReadFeatures(Span<float> into);
 
+    /// <summary>Reads features that are stored as float16 without converting them; false if it cannot.</summary>
+    bool TryReadHalves(Span<Half> into) => false;
+
     /// <summary>Reads everything else, and makes a bag of it and the features.</summary>
     FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract);
 
     /// <summary>Validates the whole bag and finds its rows; null if they cannot be read one by one.</summary>
-    RowIndex? TryIndex() => null;
+    RowIndex? TryIndex();
 
     /// <summary>Reads the quality of the tiles; empty if the bag does not contain it.</summary>
     ScoredTile[] ReadScores() => [];

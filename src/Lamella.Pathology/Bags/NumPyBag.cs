@@ -8,12 +8,12 @@ internal sealed partial class NumPyBag : IOpenBag
     /// <summary>The description of an array of numbers takes about a hundred bytes.</summary>
     private const int MaxDescriptionBytes = 10_000;
 
-    private readonly Stream file;
+    private readonly FileStream file;
     private readonly TensorType type;
     private readonly ForeignContract stated;
     private readonly bool isColumnMajor;
 
-    public NumPyBag(Stream file, string path, BagReadOptions options)
+    public NumPyBag(FileStream file, string path, BagReadOptions options)
     {
         this.file = file;
         var description = ReadDescription(file, path);
@@ -65,6 +65,8 @@ internal sealed partial class NumPyBag : IOpenBag
                 into[(tile * Header.Dimension) + feature] = column[tile];
         }
     }
+
+    public RowIndex? TryIndex() => isColumnMajor ? null : RowIndexer.TryCreate(this, type, file);
 
     public FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract) =>
         new(Header.PatientId, Header.Count, features, contract);

@@ -21,6 +21,28 @@ internal static class RowIndexer
         _ => null,
     };
 
+    /// <summary>Does the same for a bag that stores its rows as one array.</summary>
+    /// <param name="file">The stream from which the bag reads.</param>
+    public static RowIndex? TryCreate(IOpenBag bag, TensorType type, FileStream file)
+    {
+        var header = bag.Header;
+        if (header.Contract is null || type.Name is not ("Half" or "Float"))
+            return null;
+
+        var written = File.GetLastWriteTimeUtc(file.SafeFileHandle);
+        using var values = new Scratch<float>(header.Count * header.Dimension);
+        bag.ReadFeatures(values.Span);
+
+        // The reader has stopped behind the last value.
+        var start = file.Position - ((long)values.Span.Length * type.Bytes);
+        if (start < 0 || !BagErrors.AllFinite(values.Span))
+            return null;
+
+        var index = new RowIndex(header, type.Bytes, header.Count, [start], written);
+        var firstRow = new float[header.Dimension];
+        return index.TryRead([0], firstRow) && values.Span.StartsWith(firstRow) ? index : null;
+    }
+
     private static RowIndex? TryCreate<T>(NativeDataset features, BagHeader header, FiniteStream stream,
         Func<ReadOnlySpan<T>, bool> areFinite) where T : unmanaged
     {

@@ -30,6 +30,8 @@ internal sealed class TorchBag : IOpenBag
 
     public void ReadFeatures(Span<float> into) => file.Read(tensor, into);
 
+    public RowIndex? TryIndex() => file.IsPlain(tensor) ? RowIndexer.TryCreate(this, tensor.Type, file.Stream) : null;
+
     public FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract) =>
         new(Header.PatientId, Header.Count, features, contract);
 }

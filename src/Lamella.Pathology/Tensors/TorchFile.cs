@@ -25,6 +25,9 @@ internal sealed class TorchFile : IDisposable
     /// <summary>Gets the tensors, named as by <see cref="StoredTensor.FindAll"/>.</summary>
     public IReadOnlyDictionary<string, StoredTensor> Tensors { get; private set; } = ImmutableDictionary<string, StoredTensor>.Empty;
 
+    /// <summary>Gets the stream of the whole file.</summary>
+    public FileStream Stream => file;
+
     /// <summary>Opens a file, and checks that every tensor lies inside it.</summary>
     /// <param name="createError">Creates the error for an invalid file, from the words that follow the file's name.</param>
     public static TorchFile Open(string path, Func<string, Exception, LamellaException> createError)
@@ -63,6 +66,13 @@ internal sealed class TorchFile : IDisposable
         {
             throw ToError(fault);
         }
+    }
+
+    /// <summary>Gets whether a tensor is stored row by row, and uncompressed.</summary>
+    public bool IsPlain(StoredTensor tensor)
+    {
+        var entry = storages[tensor.Storage].Entry;
+        return tensor.IsContiguous && entry?.CompressedLength == entry?.Length;
     }
 
     public void Dispose()

@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 using static System.Runtime.InteropServices.MemoryMarshal;
 
 namespace Lamella.Worker;
@@ -16,13 +17,20 @@ internal static class ColumnArithmetic
     {
         var means = Cast<double, Wide>(scale.Mean.AsSpan());
         var deviations = Cast<double, Wide>(scale.Deviation.AsSpan());
+        using var memory = new Scratch<Wide>(deviations.Length);
+        var reciprocals = memory.Span;
+        for (var i = 0; i < deviations.Length; i++)
+            reciprocals[i] = new Wide { Low = Vector<double>.One / deviations[i].Low, High = Vector<double>.One / deviations[i].High };
+
         for (; !rows.IsEmpty; rows = rows[width..])
         {
             var row = Cast<float, Vector<float>>(rows);
             for (var i = 0; i < means.Length; i++)
             {
                 Vector.Widen(row[i], out var low, out var high);
-                row[i] = Vector.Narrow((low - means[i].Low) / deviations[i].Low, (high - means[i].High) / deviations[i].High);
+                low = Divide(low - means[i].Low, deviations[i].Low, reciprocals[i].Low);
+                high = Divide(high - means[i].High, deviations[i].High, reciprocals[i].High);
+                row[i] = Vector.Narrow(low, high);
             }
 
             for (var c = means.Length * Vector<float>.Count; c < scale.Mean.Length; c++)
@@ -52,14 +60,15 @@ internal static class ColumnArithmetic
         var first = Cast<double, Wide>(sum);
         var second = Cast<double, Wide>(squares);
         var counts = new Vector<double>(count);
+        var reciprocals = new Vector<double>(1 / count);
         for (; !rows.IsEmpty; rows = rows[sum.Length..])
         {
             var row = Cast<float, Vector<float>>(rows);
             for (var i = 0; i < first.Length; i++)
             {
                 Vector.Widen(row[i], out var low, out var high);
-                first[i].Add(low / counts, high / counts);
-                second[i].Add(low * low / counts, high * high / counts);
+                first[i].Add(Divide(low, counts, reciprocals), Divide(high, counts, reciprocals));
+                second[i].Add(Divide(low * low, counts, reciprocals), Divide(high * high, counts, reciprocals));
             }
 
             for (var c = first.Length * Vector<float>.Count; c < sum.Length; c++)
@@ -84,6 +93,21 @@ internal static class ColumnArithmetic
             for (var c = cuts.Length * Vector<float>.Count; c < cut.Length; c++)
                 count[c] += rows[c] > cut[c] ? 1 : 0;
         }
+    }
+
+    /// <summary>
+    /// Divides faster than the processor does, with the same bits (Brisebarre, Muller and Raina 2004, "Accelerating correctly rounded
+    /// floating-point division when the divisor is known in advance"). The remainder corrects the product with the reciprocal.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector<double> Divide(Vector<double> value, Vector<double> divisor, Vector<double> reciprocal)
+    {
+        if (!Fma.IsSupported)
+            return value / divisor;
+
+        var estimate = value * reciprocal;
+        var excess = Vector.FusedMultiplyAdd(estimate, divisor, -value);
+        return Vector.FusedMultiplyAdd(-excess, reciprocal, estimate);
     }
 
     /// <summary>As many doubles as a vector has floats.</summary>

@@ -9,14 +9,30 @@ public sealed class NumPyBagTests : FolderTests
     public void An_array_is_read_tile_by_tile(byte version, string type, bool isColumnMajor)
     {
         var file = Write(version, type, isColumnMajor, "2, 3");
-        using var features = new Scratch<float>(6);
+        var options = new BagReadOptions { Declared = BagExamples.Contract(3) };
 
-        BagFile.ReadFeatures(file, new BagReadOptions(), features);
+        var features = BagFile.Read(file, options).Features;
 
         float[] expected = isColumnMajor ? [1, 3, 5, 2, 4, 6] : [1, 2, 3, 4, 5, 6];
-        Assert.Equal(expected, features.Span.ToArray());
+        Assert.Equal(expected, features.ToArray());
         Assert.Equal(3, BagFile.ReadHeader(file).Dimension);
         Assert.Equal(["P1"], BagStore.Open(Folder).Patients);
+    }
+
+    [Theory]
+    [InlineData("<f4", false, true)]
+    [InlineData("<f2", false, true)]
+    [InlineData("<f8", false, false)]
+    [InlineData("<f4", true, false)]
+    public void Single_tiles_are_read_from_plain_rows(string type, bool isColumnMajor, bool canSeek)
+    {
+        var file = Write(1, type, isColumnMajor, "2, 3");
+        var tile = new float[3];
+
+        var index = BagFile.TryIndex(file, new BagReadOptions { Declared = BagExamples.Contract(3) });
+
+        Assert.Equal(canSeek, index is not null);
+        Assert.Equal(canSeek, index?.TryRead([1], tile) is true && tile is [4, 5, 6]);
     }
 
     [Theory]

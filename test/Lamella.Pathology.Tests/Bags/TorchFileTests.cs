@@ -15,7 +15,22 @@ public sealed class TorchFileTests : FolderTests
             new BagStoreOptions { Slides = [new("s1.svs", "p")], Reading = new BagReadOptions { Declared = BagExamples.Contract(3) } });
         Assert.Equal(Values, store.Load("p").Features.ToArray());
         Assert.Equal((2, BagLayout.Clam), (store.Load("p").Count, store.Headers("p")[0].Layout));
-        Assert.Null(store.TryIndex("p"));
+        var tile = new float[3];
+        Assert.True(store.TryIndex("p")!.TryRead([1], tile));
+        Assert.Equal(Values[3..], tile);
+    }
+
+    [Fact]
+    public void Single_tiles_are_read_from_a_view_unless_it_is_turned()
+    {
+        var options = new BagReadOptions { Declared = BagExamples.Contract(2) };
+        File.WriteAllBytes(PathOf("inner.pt"), OldFormat(Tensor(1, [2, 2], [2, 1])));
+        File.WriteAllBytes(PathOf("turned.pt"), OldFormat(Tensor(0, [3, 2], [1, 3])));
+        var tile = new float[2];
+
+        Assert.True(BagFile.TryIndex(PathOf("inner.pt"), options)!.TryRead([1], tile));
+        Assert.Equal([0.75f, 1], tile);
+        Assert.Null(BagFile.TryIndex(PathOf("turned.pt"), options));
     }
 
     [Theory]

@@ -39,6 +39,23 @@ public class VectorisedColumnTests
         Assert.Equal(rows[(5 * Width)..].Select((x, i) => (float)((x - sum[i % Width]) / squares[i % Width])), read);
     }
 
+    [Fact]
+    public void Quotients_have_the_bits_of_a_division_for_every_number_of_tiles()
+    {
+        for (var count = 1; count <= 20_000; count++)
+        {
+            var random = new RandomStream(key: 1, (ulong)count);
+            var row = Array.ConvertAll(new float[Width], _ => (float)Math.ScaleB(random.NextGaussian(), random.NextInt(200) - 100));
+            var sum = new double[Width];
+            var squares = new double[Width];
+
+            ColumnArithmetic.AddMoments(row, count, sum, squares);
+
+            Assert.True(row.Select(x => (double)x / count).SequenceEqual(sum));
+            Assert.True(row.Select(x => (double)x * x / count).SequenceEqual(squares));
+        }
+    }
+
     private static IEnumerable<float> Column(float[] rows, int column) => rows.Where((_, i) => i % Width == column);
 
     private static float[] Draw(int count)
