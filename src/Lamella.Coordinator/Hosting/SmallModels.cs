@@ -9,7 +9,12 @@ internal sealed class SmallModels(IBlobStore blobs, SiteConnections connections,
     {
         if (!isNew || e is not ModelPublished { Bytes: <= ProtocolVersion.MaxSmallFileBytes } published)
             return;
-        var round = state.RunOf(published.Run).CurrentRound!;
+        var run = state.RunOf(published.Run);
+
+        // Sites compute the models of a masked regression themselves, and the rounds of a tally share one model.
+        if (state.StudyOf(run.Run).Plan[run.Run.Strategy].RepeatsSteps || run.Masks?.TallyRounds > 0)
+            return;
+        var round = run.CurrentRound!;
         if (Read(round.Base, published.Bytes) is not { } model)
             return;
         foreach (var site in round.Sites.Values.Where(s => s.Stage == SiteStage.Invited))

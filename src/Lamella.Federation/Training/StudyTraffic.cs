@@ -33,34 +33,26 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
     /// <summary>Gets what some bytes of one attempt can become under one approval.</summary>
     internal long OverAllAttempts(long bytes) => long.CreateSaturating((Int128)bytes * Attempts);
 
-    /// <summary>A site keeps only the files of its last order, which may be of another run. So each order counts in full.</summary>
+    /// <summary>A site keeps a run's files for as long as the run needs them, so it downloads each at most once.</summary>
     private static double SumDownloads(TrainingMethod method)
     {
-        var published = GetPublishedBytes(method);
-        var ofRun = method.Releases.Sum(release => release.Count * (published + GetCheckedBytes(method, release)));
+        double model = new VectorFormat(method.Shape.Finished.Shared(), [""]).Length;
+        var control = method.Layout?.Fits?.WeightsBytes ?? (method.Strategy.HasControl ? model : 0);
+        var published = model + control + RunLength.SumsBytes(method.Model);
+
+        // A site that repeats the steps computes these files, but a coordinator of 0.4.0 sends small models unasked.
+        var ofOrder = method.RepeatsSteps ? model : model + control;
+        var ofRun = published + method.Releases.Sum(release => release.Count * (ofOrder + GetCheckedBytes(method, release)));
 
         // Each seed's finished model is fetched once more, to be tested.
         return (method.TrainedRuns * ofRun) + (method.Plan.Study.Seeds.Length * published);
     }
 
-    /// <summary>Gets the size of an order's own files: the model, the strategy's control or the fits, and the scale.</summary>
-    private static double GetPublishedBytes(TrainingMethod method)
-    {
-        double model = new VectorFormat(method.Shape.Finished.Shared(), [""]).Length;
-        var control = method.Layout?.Fits?.WeightsBytes ?? (method.Strategy.HasControl ? model : 0);
-        return model + control + RunLength.SumsBytes(method.Model);
-    }
-
-    /// <summary>Gets the size of the files from which a site repeats a round's step (<see cref="MaskedRun.GetPreviousFiles"/>).</summary>
+    /// <summary>Gets the size of the updates from which a site repeats a round's step (<see cref="MaskedRun.GetPreviousFiles"/>).</summary>
     private static double GetCheckedBytes(TrainingMethod method, Release release)
     {
         if (release.Kind == RoundKind.Tally)
             return (double)method.Plan.Recipe.SummingSites.Length * release.Bytes;
-        if (!method.RepeatsSteps)
-            return 0;
-
-        var fits = method.Layout!.Fits!;
-        var updates = (double)method.Plan.Study.MainSites.Length * release.Bytes;
-        return updates + fits.WeightsBytes + fits.MemoryBytes;
+        return method.RepeatsSteps ? (double)method.Plan.Study.MainSites.Length * release.Bytes : 0;
     }
 }

@@ -1,12 +1,8 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
 namespace Lamella.Site;
 
-/// <summary>
-/// Adds cohorts, excludes patients, and describes cohorts. A new worker process reads the tables for each request; the site itself opens
-/// none.
-/// </summary>
+/// <summary>Adds cohorts, excludes patients, and describes cohorts. Workers read the tables; the site itself opens none.</summary>
 public sealed class CohortService(SiteFolder folder, IExecutor executor)
 {
     /// <summary>Protocols as JSON; the job of every round contains one.</summary>
@@ -15,13 +11,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     private readonly CohortStore store = new(folder);
     private readonly StudyCohorts bindings = new(folder);
     private readonly StudyRosters rosters = new(folder);
-    private readonly ConcurrentDictionary<string, (string Stamp, string Fingerprint)> fingerprints = new(StringComparer.Ordinal);
-
-    /// <summary>The last review: whoever approves it does not wait for the same work again.</summary>
-    private Review? reviewed;
-
-    /// <summary>The last other description for a study: each of its runs asks for the same.</summary>
-    private Review? described;
+    private readonly CohortDescriptions descriptions = new(folder, executor);
 
     private WorkerQuestions Questions => new(executor, folder.RequirePrivateJobs());
 
@@ -114,30 +104,12 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         var all = new List<(SiteCohort, bool?, LamellaException?)>();
         foreach (var cohort in store.List().Where(c => c.Exclusions.All(e => e.Patient != patient)))
         {
-            var (found, fault) = await TryAsync(DescribeTableAsync(cohort, cancellation));
+            var (found, fault) = await TryAsync(descriptions.GetTableAsync(cohort, cancellation));
             all.Add((cohort, Contains(cohort, found, patient), fault));
         }
 
         return all;
     }
-
-    /// <summary>Describes only a cohort's first table, so that a patient can withdraw even if the slides' store is gone.</summary>
-    private async Task<CohortDescription> DescribeTableAsync(SiteCohort cohort, CancellationToken cancellation)
-    {
-        var map = cohort.ToMap();
-        var job = new DescribeJob
-        {
-            Map = map with { Tables = [map.Tables[0]], Slides = null, Bags = "" },
-            MapText = cohort.MapText,
-            MapFile = cohort.MapFile,
-            Salt = cohort.Salt,
-            NameKey = cohort.NameKey,
-        };
-        return await AskAsync(job, cancellation);
-    }
-
-    private Task<CohortDescription> AskAsync(DescribeJob job, CancellationToken cancellation) => Questions.AskAsync(job,
-        result => result.Cohort is { } c && WorkerResultValidator.IsValid(c, job.Study?.ReadProtocol()) ? c : null, null, cancellation);
 
     /// <summary>Gets whether a patient is in a cohort's table, or was when a study used it; null if the table is unreadable.</summary>
     private bool? Contains(SiteCohort cohort, CohortDescription? found, string patient)
@@ -150,31 +122,24 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <param name="nameKey">Key for the patients' pseudonyms; null for none.</param>
     /// <param name="use">The study that uses the cohort; null for none.</param>
     /// <exception cref="LamellaException">A file is missing, or the data do not fit the study.</exception>
-    public async Task<CohortDescription> DescribeAsync(SiteCohort cohort, byte[]? nameKey, StudyUse? use, CancellationToken cancellation)
+    public Task<CohortDescription> DescribeAsync(SiteCohort cohort, byte[]? nameKey, StudyUse? use, CancellationToken cancellation) =>
+        descriptions.GetAsync(cohort, nameKey, use, running: null, cancellation);
+
+    /// <summary>Describes a cohort as a study's rounds use it. After a review, this needs no worker.</summary>
+    internal Task<CohortDescription> DescribeAsync(SiteCohort cohort, byte[] nameKey, StudyState study, SiteId site,
+        CancellationToken cancellation)
     {
-        var stamp = FileStamp.Of(cohort);
-        var asked = new DescribeJob
-        {
-            Map = cohort.ToMap(),
-            MapText = cohort.MapText,
-            MapFile = cohort.MapFile,
-            Salt = cohort.Salt,
-            CoversBags = cohort.CoversBags,
-            CoversSlideKinds = cohort.CoversSlideKinds,
-            NameKey = nameKey,
-            MakesRoster = use is not null && cohort.NameKey.SequenceEqual(nameKey),
-            Study = use
-        };
-        var question = stamp + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(asked)));
-        if ((use is { TriesLeak: true } ? reviewed : described) is { } before && before.Question == question)
-            return before.Description;
-        var found = await AskAsync(asked, cancellation);
-        fingerprints[cohort.Name] = (stamp, found.Fingerprint);
-        if (use is { TriesLeak: true })
-            reviewed = new Review(question, found);
-        else if (use is not null)
-            described = new Review(question, found);
-        return found;
+        var running = UseOf(study, site);
+        return descriptions.GetAsync(cohort, nameKey, running, running, cancellation);
+    }
+
+    /// <summary>Describes a cohort for an approval, with the attacks on the study's updates.</summary>
+    /// <param name="running">The study as it will run.</param>
+    internal Task<CohortDescription> ReviewAsync(SiteCohort cohort, StudyState study, StudyUse running, CancellationToken cancellation)
+    {
+        // Under differential privacy the sizes of the sets, and their noise, depend on the site's secret.
+        var secret = study.Plan.Guarantee is null ? null : running.Secret;
+        return descriptions.GetAsync(cohort, nameKey: null, running with { Secret = secret, TriesLeak = true }, running, cancellation);
     }
 
     /// <exception cref="LamellaException">The worker cannot run.</exception>
@@ -295,20 +260,29 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <summary>Gets the current fingerprint of a cohort; files are hashed again only after a change.</summary>
     /// <exception cref="LamellaException">A file is missing (<see cref="ErrorCodes.CohortChanged"/>).</exception>
-    public async Task<string> FingerprintAsync(SiteCohort cohort, CancellationToken cancellation)
-    {
-        var stamp = FileStamp.Of(cohort);
-        return fingerprints.TryGetValue(cohort.Name, out var known) && known.Stamp == stamp
-            ? known.Fingerprint
-            : (await DescribeAsync(cohort, null, null, cancellation)).Fingerprint;
-    }
+    public async Task<string> FingerprintAsync(SiteCohort cohort, CancellationToken cancellation) =>
+        descriptions.FindFingerprint(cohort) ?? (await DescribeAsync(cohort, null, null, cancellation)).Fingerprint;
 
     /// <summary>Gets the cohort that a study was approved with, and its unchanged fingerprint.</summary>
     /// <param name="approved">The fingerprint in the ledger's approval; null when the approval names none.</param>
     /// <exception cref="LamellaException">The study was never approved here, or the cohort's files have changed
     /// (<see cref="ErrorCodes.CohortChanged"/>).</exception>
-    public async Task<(SiteCohort Cohort, string Fingerprint)> ApprovedAsync(StudyState study, string? approved,
+    public Task<(SiteCohort Cohort, string Fingerprint)> ApprovedAsync(StudyState study, string? approved,
+        CancellationToken cancellation) => RequireApprovedAsync(study, approved, cohort => FingerprintAsync(cohort, cancellation));
+
+    /// <summary>Gets the approved cohort for an order. A worker that must hash its files also describes it for the rounds.</summary>
+    internal Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(StudyState study, SiteId site,
         CancellationToken cancellation)
+    {
+        var approval = study.Answers.GetValueOrDefault(site) as StudyApproved;
+        return RequireApprovedAsync(study, approval?.Cohort, GetFingerprintAsync);
+
+        async Task<string> GetFingerprintAsync(SiteCohort cohort) => descriptions.FindFingerprint(cohort)
+            ?? (await descriptions.GetAsync(cohort, nameKey: null, use: null, UseOf(study, site), cancellation)).Fingerprint;
+    }
+
+    private async Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(StudyState study, string? approved,
+        Func<SiteCohort, Task<string>> getFingerprint)
     {
         // A crash between binding a cohort and signing its approval leaves another cohort than the approved one.
         if (bindings.Find(study.Study) is not { } binding || (approved is not null && approved != binding.Fingerprint))
@@ -319,7 +293,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         }
 
         var cohort = store.Require(binding.Cohort);
-        return await FingerprintAsync(cohort, cancellation) == binding.Fingerprint ? (cohort, binding.Fingerprint)
+        return await getFingerprint(cohort) == binding.Fingerprint ? (cohort, binding.Fingerprint)
             : throw new LamellaException(
             ErrorCodes.CohortChanged,
                 $"The map, a table or the bags of cohort '{cohort.Name}' have changed since study {study.Protocol.Study} was approved.",
@@ -360,7 +334,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         CohortDescription description;
         try
         {
-            description = await DescribeAsync(cohort, cohort.NameKey, UseOf(study, site), cancellation);
+            description = await DescribeAsync(cohort, cohort.NameKey, study, site, cancellation);
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.MapInvalid && !bindings.Find(study.Study)!.SelectsSlides)
         {
@@ -377,7 +351,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <summary>Creates what compares a study's totals on a cohort with those that have left.</summary>
     internal ExactTotalsGuard CreateGuard(FederationState view, StudyState study, SiteId site, SiteCohort cohort,
         CancellationToken cancellation) =>
-        new(new ReleaseRegister(folder), view, study, site, key => DescribeAsync(cohort, key, UseOf(study, site), cancellation));
+        new(new ReleaseRegister(folder), view, study, site, key => DescribeAsync(cohort, key, study, site, cancellation));
 
     /// <summary>Gets a study with the site's own draws, for a job.</summary>
     internal StudyUse UseOf(StudyState study, SiteId site) =>
@@ -399,6 +373,4 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <summary>Gets a study's protocol as JSON for a job.</summary>
     internal static JsonElement JsonOf(StudyProtocol protocol) =>
         Encoded.GetValue(protocol, _ => new(JsonElement.Parse(ProtocolEncoding.Encode(protocol)))).Value;
-
-    private sealed record Review(string Question, CohortDescription Description);
 }

@@ -2,18 +2,19 @@ namespace Lamella.Site;
 
 /// <summary>
 /// Stores the site's secret for each study, <c>PROTOCOLHASH.secret</c>. Splits, batches and dropout depend on it, so that nobody else can
-/// compute which patient was in which set. It is created when the site first works for the study, and never sent. Studies that started
+/// compute which patient was in which set. It is created when the site first reviews the study, and never sent. Studies that started
 /// before secrets existed continue without one.
 /// </summary>
 public sealed class StudySecrets(SiteFolder folder)
 {
-    private readonly Lock making = new();
+    /// <summary>Reviews and orders arrive on different threads.</summary>
+    private static readonly Lock Making = new();
 
     /// <summary>Gets or creates the secret of a study; null when the study started without one.</summary>
     public byte[]? Of(string protocolSha256)
     {
         var file = FileOf(folder.Studies, protocolSha256);
-        lock (making)
+        lock (Making)
         {
             if (!File.Exists(file))
             {

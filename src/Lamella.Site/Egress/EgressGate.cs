@@ -48,7 +48,13 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
     internal ProtocolVersion? CoordinatorVersions => line.CoordinatorVersions;
 
     /// <summary>Gets whether small files can travel with their statement. Under a bandwidth limit they are uploaded at its pace.</summary>
-    internal bool CanCarryFiles => line.HasBodies && blobs.GetMaxBytesPerSecond() is null;
+    internal bool CanCarryFiles => line.HasBodies && !HasBandwidthLimit;
+
+    /// <summary>Gets whether the policy limits the speed of a transfer.</summary>
+    internal bool HasBandwidthLimit => blobs.GetMaxBytesPerSecond() is not null;
+
+    /// <summary>Gets the federation as of the last <see cref="UpdateApprovals"/>.</summary>
+    internal FederationState View => Volatile.Read(ref allowed);
 
     /// <summary>Joins a federation, and logs it.</summary>
     public static Task<SiteIdentity> JoinAsync(JoinCode code, string folder, EgressLog log, IWebProxy? proxy,
@@ -151,7 +157,7 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
 
     public void Dispose() => blobs.Dispose();
 
-    private string? GetBlockingReason(SiteStatement statement) => rules.GetBlockingReason(Volatile.Read(ref allowed), statement)?.Reason;
+    private string? GetBlockingReason(SiteStatement statement) => rules.GetBlockingReason(View, statement)?.Reason;
 
     /// <summary>
     /// Gets the reason why an update's file may not leave: it may contain only the numbers that the protocol requests, and no other byte.
@@ -161,7 +167,7 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         using var file = File.OpenRead(path);
         if (file.Length != update.Bytes)
             return $"the file has {file.Length} bytes instead of {update.Bytes}";
-        var method = Volatile.Read(ref allowed).StudyOf(update.Run).Plan[update.Run.Strategy];
+        var method = View.StudyOf(update.Run).Plan[update.Run.Strategy];
         if (method.Layout is { } masked)
             return file.Length == masked.LengthOf(method.KindOf(update.Round)) ? null : "it is not a masked file of its round";
         if (update.Round > 0)

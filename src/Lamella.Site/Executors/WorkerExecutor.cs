@@ -12,6 +12,9 @@ public abstract class WorkerExecutor : IExecutor
     private readonly CancellationTokenSource closing = new();
     private readonly ConcurrentDictionary<string, WorkerClient> workers = [];
 
+    /// <summary>Does something at a moment when the workers of all other studies are idle, and keeps them so meanwhile.</summary>
+    private protected delegate Task WhileIdle(Func<Task> act, CancellationToken cancellation);
+
     /// <summary>Gets the maximum number of processors of a new worker; null for all.</summary>
     public Func<int?> Cores { get; init; } = () => null;
 
@@ -41,7 +44,7 @@ public abstract class WorkerExecutor : IExecutor
         if (job.ReadJob().Session is not { } session)
         {
             await using var alone = await StartAsync(job);
-            return await alone.RunAsync(job, progress, cancellation);
+            return await RunInAsync(alone, job, progress, BetweenTurnsAsync, cancellation);
         }
 
         await turn.WaitAsync(cancellation);
@@ -54,7 +57,7 @@ public abstract class WorkerExecutor : IExecutor
                 workers[job.FullName] = worker = await StartAsync(job);
             }
 
-            var end = await worker.RunAsync(job, progress, cancellation);
+            var end = await RunInAsync(worker, job, progress, (act, _) => act(), cancellation);
             if (end is WorkerCrashed)
             {
                 await EndWorkersAsync(job);
@@ -90,6 +93,23 @@ public abstract class WorkerExecutor : IExecutor
 
     /// <summary>Starts a worker for a job.</summary>
     private protected abstract Task<WorkerClient> StartAsync(JobFolder job);
+
+    /// <summary>Runs a job in its worker.</summary>
+    private protected virtual Task<JobOutcome> RunInAsync(WorkerClient worker, JobFolder job, Action<JobProgress> progress,
+        WhileIdle whileIdle, CancellationToken cancellation) => worker.RunAsync(job, progress, cancellation);
+
+    private async Task BetweenTurnsAsync(Func<Task> act, CancellationToken cancellation)
+    {
+        await turn.WaitAsync(cancellation);
+        try
+        {
+            await act();
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
 
     /// <summary>Ends the worker for a job folder; null: all workers.</summary>
     private async Task EndWorkersAsync(JobFolder? job)

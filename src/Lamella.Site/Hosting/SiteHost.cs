@@ -58,9 +58,9 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
             IsPaused = folder.IsPaused,
         };
         components.Worker.Pipeline.Budget!.GetLimit = () => components.Policies.Read().Budget;
-        var inbox = new Inbox(folder.Inbox, gate);
+        var inbox = new Inbox(folder, gate, components.Worker.Pipeline.Steps);
         runner = new OrderRunner(components.Worker.Pipeline,
-            async (order, study, stop) => components.Worker.Prepare(order, study, await inbox.FetchAsync(order, study.Protocol, stop)),
+            async (order, study, stop) => components.Worker.Prepare(order, study, await inbox.FetchAsync(order, study, stop)),
             Post, (_, fault) => Faults.Record(SiteFaults.Worker, fault), log);
         runner.Serve(agent);
         StudyPurger = new StudyPurger(this, identity.Site, folder, components.Worker, time);
@@ -221,7 +221,7 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
             components.Log.ProxyIgnored(ignored);
         using var stopping = stoppingToken.Register(() => components.Log.Stopping(site));
         await Task.WhenAll(RunConnectionAsync(stoppingToken), RepeatAsync(TickAsync, stoppingToken),
-            RepeatAsync(() => upkeep.RunAsync(stoppingToken), stoppingToken));
+            RepeatAsync(() => upkeep.RunAsync(stoppingToken), stoppingToken), RepeatAsync(ReleaseWorkersAsync, stoppingToken));
     }
 
     private async Task RunConnectionAsync(CancellationToken cancellation)
@@ -263,6 +263,25 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
         Tick(a);
         return true;
     }));
+
+    /// <summary>Frees the memory, or the place on the cluster, that the workers of finished studies hold.</summary>
+    private async Task ReleaseWorkersAsync()
+    {
+        try
+        {
+            await components.Worker.ReleaseFinishedAsync(() => mailbox.RunAsync(ListUnfinishedStudies));
+        }
+        catch (Exception fault) when (fault is IOException or LamellaException)
+        {
+            Faults.Report(SiteFaults.Program, fault);
+        }
+    }
+
+    private List<string> ListUnfinishedStudies()
+    {
+        var unscored = SiteRules.GetScoreOrders(agent.View, components.Identity.Site, agent.View.Time).Select(order => order.Run);
+        return [.. agent.View.OpenRuns.Concat(unscored).Select(run => run.ProtocolSha256)];
+    }
 
     /// <summary>Sends unanswered messages again.</summary>
     private void Tick(SiteAgent a)

@@ -14,7 +14,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     public async Task<SummedPatients> DescribeSumsAsync(byte[] nameKey, CancellationToken cancellation)
     {
         var (cohort, _) = await RequireApprovedAsync(cancellation);
-        var description = await cohorts.DescribeAsync(cohort, nameKey, cohorts.UseOf(study, site), cancellation);
+        var description = await cohorts.DescribeAsync(cohort, nameKey, study, site, cancellation);
         var split = description.Splits.Single(s => s.Seed == asked.Run.Seed);
         return new SummedPatients(cohort.ToMap(), [.. split.Summed.Select(p => description.Patients[p])], split.Trained)
         {
@@ -114,7 +114,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         if (approved is { } known)
             return known;
         _ = folder.RequirePrivateJobs();
-        approved = await cohorts.ApprovedAsync(study, (study.Answers.GetValueOrDefault(site) as StudyApproved)?.Cohort, cancellation);
+        approved = await cohorts.RequireApprovedAsync(study, site, cancellation);
         return approved.Value;
     }
 }

@@ -64,6 +64,9 @@ public sealed class SiteWorker : IDisposable
 
     public void Dispose() => jobs.Dispose();
 
+    /// <inheritdoc cref="WorkerJobs.ReleaseFinishedAsync"/>
+    internal Task ReleaseFinishedAsync(Func<Task<List<string>>> listUnfinished) => jobs.ReleaseFinishedAsync(listUnfinished);
+
     /// <summary>Gets the work of an order whose files were checked.</summary>
     internal IOrderWork Prepare(SiteOrder order, StudyState study, RoundFiles files) =>
         new HospitalWork(folder, site, cohorts, jobs, order, study, files) { CudaRuntime = CudaRuntime };

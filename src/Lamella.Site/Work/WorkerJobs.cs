@@ -10,6 +10,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
 
     private readonly SemaphoreSlim turn = new(1);
     private readonly ConcurrentDictionary<RunId, (int Round, int Deaths)> deaths = [];
+    private readonly HashSet<string> served = [];
     private JobFolder? last;
 
     public WorkerIncidentLog Log { get; } = new(folder.WorkerLog);
@@ -25,6 +26,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
         {
             // U3 work
             var job = last = last?.FullName == place ? last : new JobFolder(place);
+            served.Add(spec.Run.ProtocolSha256);
             job.LinkJob(spec, files);
             return await executor.RunAsync(job, progress, cancellation) switch
             {
@@ -69,6 +71,28 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
         foreach (var run in deaths.Keys.Where(r => r.ProtocolSha256 == study))
             RecordSuccess(run);
         await executor.ReleaseAsync(new JobFolder(folder.JobsOf(study)));
+    }
+
+    /// <summary>Ends the workers of the studies that have no work left. While a job runs, this waits for the next call.</summary>
+    /// <param name="listUnfinished">Lists the other studies.</param>
+    public async Task ReleaseFinishedAsync(Func<Task<List<string>>> listUnfinished)
+    {
+        if (!await turn.WaitAsync(TimeSpan.Zero))
+            return;
+        try
+        {
+            if (served.Count == 0)
+                return;
+            foreach (var study in served.Except(await listUnfinished()).ToList())
+            {
+                await ReleaseAsync(study);
+                served.Remove(study);
+            }
+        }
+        finally
+        {
+            turn.Release();
+        }
     }
 
     public void Dispose() => turn.Dispose();

@@ -28,6 +28,11 @@ public sealed record CohortDescription(string Fingerprint, ImmutableArray<string
     /// <summary>Gets the patients of each group's totals; null unless the study permits exact ones, and patients are named.</summary>
     [JsonInclude]
     internal ImmutableArray<StampedPatients>? Groups { get; init; }
+
+    /// <summary>Gets the answers to <see cref="DescribeJob.Further"/>; null if there are none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableArray<CohortDescription>? Further { get; init; }
 }
 
 /// <summary>

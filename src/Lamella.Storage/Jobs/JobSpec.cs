@@ -166,10 +166,29 @@ public sealed record DescribeJob : JobSpec
     /// <summary>Gets the study that would use it; null: none.</summary>
     public StudyUse? Study { get; init; }
 
-    [JsonIgnore]
+    /// <summary>Gets what the study's rounds will need to know, so that they need no job for it; null for nothing.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal FurtherQuestions? Further { get; init; }
 
+    [JsonIgnore]
     public override IEnumerable<string> Reads => FilesOf(Map);
+
+    /// <summary>Creates another question about the same cohort. A study's roster is made under the cohort's own key.</summary>
+    internal DescribeJob For(byte[]? nameKey, StudyUse? study) => this with
+    {
+        NameKey = nameKey,
+        Study = study,
+        MakesRoster = study is not null && Convert.FromHexString(Salt).SequenceEqual(nameKey),
+        Further = null,
+    };
+
+    /// <summary>Lists the further questions, each as the job that would ask it alone.</summary>
+    internal IEnumerable<DescribeJob> ListFurther() => Further?.NameKeys.Select(key => For(key, Further.Study)) ?? [];
 }
+
+/// <summary>Asks how a study uses a cohort, with the patients named under each of several keys.</summary>
+internal sealed record FurtherQuestions(StudyUse Study, ImmutableArray<byte[]> NameKeys);
 
 /// <summary>A study that would use a cohort.</summary>
 /// <param name="Protocol">The study as its canonical JSON.</param>

@@ -8,60 +8,31 @@ internal static class CohortDescriber
     public static CohortDescription Describe(DescribeJob job)
     {
         var fingerprint = CohortFingerprint.Of(job);
-        var ids = job.NameKey is null ? [] : PatientsOf(job.Map);
-        var places = ids.Index().ToDictionary(p => p.Item, p => p.Index);
-        ImmutableArray<int> PlacesOf(IEnumerable<string> patients) => job.NameKey is null ? [] : [.. patients.Select(p => places[p])];
-        var (splits, leak, membership) = (ImmutableArray.CreateBuilder<SplitDescription>(), (UpdateLeak?)null, (MembershipRisk?)null);
-        int? remaining = null;
-        Roster? roster = null;
-        string? contract = null;
-        ImmutableArray<StampedPatients>? groups = null;
-        if (job.Study is { } use)
-        {
-            var protocol = use.ReadProtocol();
-            var site = protocol.Sites.First(s => s.Id == use.Site);
-            var source = SiteSource.Of(use, job.Map, job.MapFile).Shared();
-            var loader = new SiteDataLoader(protocol, site, source);
-            foreach (var seed in protocol.Seeds)
-            {
-                var cohort = loader.ReadCohort(seed);
-                if (!job.Map.Without.IsEmpty)
-                    remaining ??= cohort.Patients.Count();
-
-                // Only the review before an approval refuses: a study that is approved keeps running.
-                if (use.TriesLeak)
-                    cohort.RequireNoDoubts();
-                if (job.NameKey is not null && protocol.Inputs.HasNoisySums && !cohort.Summed.IsEmpty)
-                    contract ??= ReadContract(loader, cohort);
-                if (job is { NameKey: { } key, MakesRoster: false } && protocol.Plan.Recipe.PermitsExactTotals)
-                    groups ??= [.. new PatientStamper(protocol, job.Map, source.Folder, cohort, key).StampGroups()];
-                var tested = cohort.DrawnTests.AddRange(cohort.DrawnHeldOut);
-                splits.Add(new SplitDescription(
-                    seed, cohort.Drawn.Length, tested.Length, loader.GetReportedCounts(cohort).Train, PlacesOf(cohort.Drawn),
-                    PlacesOf(tested), PlacesOf(cohort.Summed.Select(p => p.Id).Distinct())));
-            }
-
-            if (job.MakesRoster)
-                roster = loader.CreateRoster(job.NameKey!, protocol.Seeds) with { Fingerprint = fingerprint };
-            if (use.TriesLeak)
-                (leak, membership) =
-                    (UpdateAttack.TryMeasure(protocol, site, source), PrivacyAudit.MeasureMembership(protocol, [(site, source)]));
-        }
-
-        return new CohortDescription(fingerprint, [.. ids.Select(id => PatientPseudonym.Of(job.NameKey!, id))], splits.ToImmutable(), leak)
-        {
-            Membership = membership,
-            Remaining = remaining,
-            Roster = roster,
-            Groups = groups,
-            Contract = contract,
-        };
+        var study = job.Study is null ? null : new StudyDescriber(job.Study, job.Map, job.MapFile);
+        return Describe(job, fingerprint, study) with { Further = AnswerFurther(job, fingerprint) };
     }
 
-    private static string ReadContract(SiteDataLoader loader, Cohort cohort)
+    private static CohortDescription Describe(DescribeJob job, string fingerprint, StudyDescriber? study)
     {
-        loader.OpenBags(cohort);
-        return loader.Contract!.Hash();
+        var ids = job.NameKey is null ? [] : PatientsOf(job.Map);
+        var table = new CohortDescription(fingerprint, [.. ids.Select(id => PatientPseudonym.Of(job.NameKey!, id))], [], Leak: null);
+        return study?.Complete(table, job, ids) ?? table;
+    }
+
+    private static ImmutableArray<CohortDescription>? AnswerFurther(DescribeJob job, string fingerprint)
+    {
+        if (job.Further is null)
+            return null;
+        try
+        {
+            var study = new StudyDescriber(job.Further.Study, job.Map, job.MapFile);
+            return [.. job.ListFurther().Select(question => Describe(question, fingerprint, study))];
+        }
+        catch (LamellaException)
+        {
+            // The main answer still holds. Whoever needs a further one asks for it, and gets the error then.
+            return null;
+        }
     }
 
     /// <summary>Reads the patients' ids from the first table.</summary>

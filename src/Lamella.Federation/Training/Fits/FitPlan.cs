@@ -43,9 +43,6 @@ public abstract class FitPlan
     /// <summary>Gets the size of the file with the weights of all fits, in bytes.</summary>
     internal long WeightsBytes => new VectorFormat(weights, [""]).Length;
 
-    /// <summary>Gets the size of the file with the optimiser's memory, in bytes.</summary>
-    internal long MemoryBytes => new VectorFormat(memory, [""]).Length;
-
     /// <summary>Gets a numeric outcome; null for other tasks.</summary>
     private protected Variable? Outcome { get; }
 

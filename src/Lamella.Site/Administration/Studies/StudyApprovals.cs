@@ -38,12 +38,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     {
         var own = all.Require(cohort);
 
-        // Under differential privacy the sizes of the sets, and their noise, depend on the site's secret.
-        var secret = study.Plan.Guarantee is null ? null : new StudySecrets(folder).Of(study);
-        var trained = cohortService.GetTrained(study, site);
-        var use = await cohortService.DescribeAsync(own, null,
-            new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = trained },
-            cancellation);
+        var running = cohortService.UseOf(study, site);
+        var use = await cohortService.ReviewAsync(own, study, running, cancellation);
         return new StudyReview
         {
             Study = study.Study,
@@ -54,7 +50,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             Patients = [.. use.Splits.Select(s => new SplitSize(s.Seed, s.Train, s.Test))],
             Withdrawn = own.Exclusions.Length,
             Remaining = use.Remaining,
-            Uncounted = trained?.Withdrawn ?? [],
+            Uncounted = running.Trained?.Withdrawn ?? [],
             Leak = use.Leak,
             Membership = use.Membership,
             MinTrained = use.Splits.Min(s => s.Trained),
@@ -178,7 +174,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             if (!IsCharged(study) && !(study.Protocol is { NeedsSums: true, Inputs.HasExactSums: true } && releases.HasSums))
                 return null;
 
-            var found = await cohortService.DescribeAsync(cohort, releases.NameKey, cohortService.UseOf(study, site), cancellation);
+            var found = await cohortService.DescribeAsync(cohort, releases.NameKey, study, site, cancellation);
             var patients = found.Splits[0].Summed.Select(p => found.Patients[p]);
             foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums && m.Inputs.HasExactSums))
                 releases.Find(model, cohort.ToMap(), patients);

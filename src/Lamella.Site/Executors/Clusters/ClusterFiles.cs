@@ -4,11 +4,24 @@ namespace Lamella.Site;
 /// <param name="folder">The folder of one job of the cluster; its name is the job's.</param>
 internal sealed class ClusterFiles(string folder)
 {
+    /// <summary>Name of the file that is written when an idle worker gives way to this job.</summary>
+    private const string WayMade = "way-made";
+
     /// <summary>Gets what the cluster runs.</summary>
     public string Script => PathOf("run.sh");
 
     /// <summary>Gets whether the job has left the queue.</summary>
     public bool HasStarted => Directory.Exists(PathOf(ClusterScript.Started));
+
+    /// <summary>Gets whether an idle worker gave way to this job.</summary>
+    public bool HadWayMade => File.Exists(PathOf(WayMade));
+
+    /// <summary>Gets how long a job that has started was queued, without the time behind the site's own workers.</summary>
+    public TimeSpan QueueTime =>
+        Directory.GetLastWriteTimeUtc(PathOf(ClusterScript.Started)) - File.GetLastWriteTimeUtc(HadWayMade ? PathOf(WayMade) : Script);
+
+    /// <summary>Gets when the site last wanted the worker.</summary>
+    public DateTime LastUse => File.GetLastWriteTimeUtc(PathOf(ClusterScript.Alive));
 
     /// <summary>Gets whether the worker has ended.</summary>
     public bool HasEnded => File.Exists(PathOf(ClusterScript.Exit));
@@ -42,6 +55,9 @@ internal sealed class ClusterFiles(string folder)
 
     /// <summary>Tells the worker that its site still wants it.</summary>
     public void KeepAlive() => File.WriteAllText(PathOf(ClusterScript.Alive), "");
+
+    /// <summary>Records that an idle worker gives way to this job now.</summary>
+    public void RecordWayMade() => File.WriteAllText(PathOf(WayMade), "");
 
     /// <summary>Reads what the worker has written; 0 if there is no more yet.</summary>
     /// <param name="from">Position of the first byte.</param>

@@ -33,7 +33,28 @@ internal sealed class ClusterWorker(Scheduler scheduler, JobFolder job, string? 
     /// <summary>Gets the scheduler's word for the job while the worker is silent, such as PENDING; null while it answers.</summary>
     public string? State { get; private set; }
 
-    private string CurrentFile => Path.Combine(folder, ClusterScript.Current);
+    private string CurrentFile => RecordOf(job);
+
+    /// <summary>Finds the files of the worker that a job folder has on record; null for none, or while they are unreadable.</summary>
+    public static ClusterFiles? FindFiles(JobFolder job)
+    {
+        try
+        {
+            return ReadRecord(job) is { } asked ? new ClusterFiles(Path.Combine(job.FullName, FolderName, asked.Name)) : null;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or LamellaException)
+        {
+            // The folder's own job reports this. It must not stop the jobs of other folders.
+            return null;
+        }
+    }
+
+    /// <summary>Ends the worker that a job folder has on record, such as one from before the site was killed.</summary>
+    public static async Task EndRecordedAsync(Scheduler scheduler, JobFolder job)
+    {
+        if (ReadRecord(job) is { } asked && await scheduler.CancelAsync(asked.Name, MaxClosing, default))
+            DurableFile.Delete(RecordOf(job));
+    }
 
     public async Task SendAsync(string folder, CancellationToken cancellation)
     {
@@ -75,11 +96,15 @@ internal sealed class ClusterWorker(Scheduler scheduler, JobFolder job, string? 
             DurableFile.Delete(CurrentFile);
     }
 
+    private static string RecordOf(JobFolder job) => Path.Combine(job.FullName, FolderName, ClusterScript.Current);
+
+    private static Asked? ReadRecord(JobFolder job) => JsonFile.Read<Asked>(RecordOf(job), JsonSerializerOptions.Web);
+
     /// <summary>Finds a worker that this site had before it was killed, if it can do this job; ends it if not.</summary>
     /// <exception cref="IOException">It does not end, and could write into the same folder as the next.</exception>
     private async Task<bool> FindAsync(string id, CancellationToken cancellation)
     {
-        if (JsonFile.Read<Asked>(CurrentFile, JsonSerializerOptions.Web) is not { } before)
+        if (ReadRecord(job) is not { } before)
             return false;
 
         // A worker that is still queued will read whichever job of the study is in the folder by then, so it keeps its place.
