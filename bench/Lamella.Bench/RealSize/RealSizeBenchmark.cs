@@ -9,7 +9,7 @@ internal sealed class RealSizeBenchmark(RealSizeOptions options) : IBenchmark
 
     private static readonly RealSizeStudy[] Studies = [Network, Regression];
 
-    private static readonly string Own =
+    public static readonly string Own =
         $"{ShellWord.Quote(Environment.ProcessPath!)} exec {ShellWord.Quote(Path.Combine(AppContext.BaseDirectory, "Lamella.Cli.dll"))}";
 
     public string Name => "real-size";

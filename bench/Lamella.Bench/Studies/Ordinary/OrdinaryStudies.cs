@@ -6,7 +6,7 @@ internal static class OrdinaryStudies
     private const string MamaMia = "tabular/mama-mia", MamaMiaTable = "clinical_and_imaging_info.csv";
 
     /// <summary>The hospitals with the most ductal and lobular carcinomas, the largest first.</summary>
-    private static readonly string[] BreastHospitals = ["University of Pittsburgh", "Walter Reed", "Roswell Park", "Mayo Clinic"];
+    public static readonly string[] BreastHospitals = ["University of Pittsburgh", "Walter Reed", "Roswell Park", "Mayo Clinic"];
 
     public static IReadOnlyList<StudySeries> All { get; } =
     [
