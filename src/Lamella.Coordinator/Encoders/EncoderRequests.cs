@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -9,10 +8,10 @@ internal static class EncoderRequests
 {
     public static void MapEncoders(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/encoders", (SharedEncoders encoders) => encoders.List());
-        routes.MapPost("/encoders", (StudyExtraction shared, SharedEncoders encoders, HttpContext call) =>
+        routes.OnGet("/encoders", (SharedEncoders encoders) => encoders.List());
+        routes.OnPost("/encoders", (StudyExtraction shared, SharedEncoders encoders, HttpContext call) =>
             encoders.Announce(shared, LocalCaller.AccountOf(call)));
-        routes.MapPost("/encoders/files/{sha256}", (string sha256, Stream file, SharedEncoders encoders, CancellationToken stop) =>
+        routes.OnPost("/encoders/files/{sha256}", (string sha256, Stream file, SharedEncoders encoders, CancellationToken stop) =>
             encoders.ReceiveAsync(sha256, file, stop));
     }
 

@@ -33,9 +33,9 @@ public static class CoordinatorExtensions
     public static void MapCoordinator(this IEndpointRouteBuilder routes)
     {
         routes.MapHealthChecks("/health");
-        routes.MapGet("/health/findings", async (CoordinatorHealth health, CoordinatorSettings settings) =>
+        routes.OnGet("/health/findings", async (CoordinatorHealth health, CoordinatorSettings settings) =>
             new HealthReport(settings.Federation, await health.CheckAsync()));
-        routes.MapPost("/formats", (FormatRequest request, CoordinatorAdministration people, HttpContext call) =>
+        routes.OnPost("/formats", (FormatRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.AssumeFormat(request, LocalCaller.AccountOf(call)));
         routes.MapForGuest(GuestSocket.Console).MapShared();
     }
@@ -45,37 +45,37 @@ public static class CoordinatorExtensions
     {
         routes.MapQuestions();
         routes.MapEncoders();
-        routes.MapGet("/name", (CoordinatorSettings settings) => Results.Json(settings.Federation));
-        routes.MapGet("/studies/{study}/progress", (string study, FederationViews views) => views.ShowProgressAsync(study));
-        routes.MapGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>
+        routes.OnGet("/name", (CoordinatorSettings settings) => Results.Json(settings.Federation));
+        routes.OnGet("/studies/{study}/progress", (string study, FederationViews views) => views.ShowProgressAsync(study));
+        routes.OnGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>
             views.SearchLedgerAsync(study, site, before));
-        routes.MapGet("/status", (FederationViews views) => views.ShowAsync());
-        routes.MapGet("/studies", (FederationViews views) => views.ListStudiesAsync());
-        routes.MapGet("/studies/{study}", (string study, FederationViews views) => views.ShowStudyAsync(study));
-        routes.MapGet("/studies/{study}/proposal", (string study, FederationViews views) => views.ShowProposal(study));
-        routes.MapGet("/studies/{study}/changes", (string study, FederationViews views, HttpContext call) =>
+        routes.OnGet("/status", (FederationViews views) => views.ShowAsync());
+        routes.OnGet("/studies", (FederationViews views) => views.ListStudiesAsync());
+        routes.OnGet("/studies/{study}", (string study, FederationViews views) => views.ShowStudyAsync(study));
+        routes.OnGet("/studies/{study}/proposal", (string study, FederationViews views) => views.ShowProposal(study));
+        routes.OnGet("/studies/{study}/changes", (string study, FederationViews views, HttpContext call) =>
             WriteLinesAsync(views.FollowStudyAsync(study, call.RequestAborted), call));
-        routes.MapPost("/invitations", (InviteRequest request, CoordinatorAdministration people, HttpContext call) =>
+        routes.OnPost("/invitations", (InviteRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.Invite(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/admissions", (AdmissionRequest request, CoordinatorAdministration people, HttpContext call) =>
+        routes.OnPost("/admissions", (AdmissionRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.AdmitAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/removals", (RemovalRequest request, CoordinatorAdministration people, HttpContext call) =>
+        routes.OnPost("/removals", (RemovalRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.RevokeAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/studies", (ProposalRequest request, CoordinatorAdministration people, HttpContext call) =>
+        routes.OnPost("/studies", (ProposalRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.ProposeAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/studies/{study}/cancellation",
+        routes.OnPost("/studies/{study}/cancellation",
             (string study, CancelRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.CancelAsync(study, request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/studies/{study}/tissue",
+        routes.OnPost("/studies/{study}/tissue",
             (string study, TissueRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.AskTissueAsync(study, request, LocalCaller.AccountOf(call)));
-        routes.MapGet("/ledger",
+        routes.OnGet("/ledger",
             async (CoordinatorAdministration people) => Results.Stream(await people.ExportLedgerAsync()));
-        routes.MapGet("/studies/{study}/passport",
+        routes.OnGet("/studies/{study}/passport",
             async (string study, string? model, CoordinatorAdministration people) =>
                 Results.Stream(await people.ExportPassportAsync(study, model)));
-        routes.MapPost("/models", (Stream file, CoordinatorAdministration people) => people.ImportAsync(file));
-        routes.MapGet("/models/{sha256}", (string sha256, CoordinatorAdministration people) => Results.Stream(people.OpenModel(sha256)));
+        routes.OnPost("/models", (Stream file, CoordinatorAdministration people) => people.ImportAsync(file));
+        routes.OnGet("/models/{sha256}", (string sha256, CoordinatorAdministration people) => Results.Stream(people.OpenModel(sha256)));
     }
 
     /// <summary>Adds the coordinator's folder, keys, ledger and files, and the ledger's listeners.</summary>

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -9,15 +8,15 @@ internal static class QuestionRequests
 {
     public static void MapQuestions(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/questions", (QuestionAdministration questions) => questions.List());
-        routes.MapPost("/questions", (QuestionRequest request, QuestionAdministration questions, HttpContext call) =>
+        routes.OnGet("/questions", (QuestionAdministration questions) => questions.List());
+        routes.OnPost("/questions", (QuestionRequest request, QuestionAdministration questions, HttpContext call) =>
             questions.AskAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/studies/{study}/update",
+        routes.OnPost("/studies/{study}/update",
             (string study, UpdateRequest request, QuestionAdministration questions, HttpContext call) =>
             questions.AskForUpdateAsync(study, request, LocalCaller.AccountOf(call)));
-        routes.MapGet("/questions/{name}", (string name, QuestionAdministration questions) => questions.Find(name));
-        routes.MapGet("/questions/{name}/copy", (string name, QuestionAdministration questions) => questions.Copy(name));
-        routes.MapPost("/questions/{name}/draft", (string name, DraftChoices choices, QuestionAdministration questions) =>
+        routes.OnGet("/questions/{name}", (string name, QuestionAdministration questions) => questions.Find(name));
+        routes.OnGet("/questions/{name}/copy", (string name, QuestionAdministration questions) => questions.Copy(name));
+        routes.OnPost("/questions/{name}/draft", (string name, DraftChoices choices, QuestionAdministration questions) =>
             questions.Draft(name, choices));
     }
 

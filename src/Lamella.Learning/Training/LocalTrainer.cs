@@ -217,7 +217,11 @@ public sealed class LocalTrainer : IDisposable
                 parameters.ClearGradients();
                 outputs[0, output].backward(retain_graph: true);
                 parameters.CollectGradients();
-                gradients.Add(Array.ConvertAll(places, place => (double)parameters.Gradients[place]));
+                var all = parameters.Gradients;
+                var chosen = new double[places.Length];
+                for (var i = 0; i < places.Length; i++)
+                    chosen[i] = all[places[i]];
+                gradients.Add(chosen);
             }
 
             inputs.Release();

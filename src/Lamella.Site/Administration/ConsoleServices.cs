@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
@@ -29,74 +28,74 @@ internal static class ConsoleServices
 
     public static void MapConsoleServices(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/name", (SiteIdentity identity) => Results.Json(identity.Site.Value));
-        routes.MapGet("/studies/{study}", (string study, StudyService service) => service.ShowAsync(study));
-        routes.MapGet("/studies/{study}/dossier", (string study, StudyService service, CancellationToken cancellation) =>
+        routes.OnGet("/name", (SiteIdentity identity) => Results.Json(identity.Site.Value));
+        routes.OnGet("/studies/{study}", (string study, StudyService service) => service.ShowAsync(study));
+        routes.OnGet("/studies/{study}/dossier", (string study, StudyService service, CancellationToken cancellation) =>
             service.GetDossierAsync(study, cancellation));
-        routes.MapGet("/data", (DataFolder data) => data.List());
+        routes.OnGet("/data", (DataFolder data) => data.List());
         routes.MapTables();
-        routes.MapGet("/data/outline", (string table, TableOutlines outlines, CancellationToken cancellation) =>
+        routes.OnGet("/data/outline", (string table, TableOutlines outlines, CancellationToken cancellation) =>
             outlines.GetAsync(table, cancellation));
-        routes.MapPost("/data/outline", (TableOutlines outlines) =>
+        routes.OnPost("/data/outline", (TableOutlines outlines) =>
         {
             outlines.Prepare();
             return true;
         });
-        routes.MapGet("/jobs", (SiteJobs jobs) => jobs.List());
-        routes.MapPost("/jobs/{id}/cancellation", (string id, SiteJobs jobs) => jobs.CancelAsync(id));
-        routes.MapPost("/jobs/mappings", (MappingRequest request, StudyService service, HttpContext call) =>
+        routes.OnGet("/jobs", (SiteJobs jobs) => jobs.List());
+        routes.OnPost("/jobs/{id}/cancellation", (string id, SiteJobs jobs) => jobs.CancelAsync(id));
+        routes.OnPost("/jobs/mappings", (MappingRequest request, StudyService service, HttpContext call) =>
             service.MapAsync(request, LocalCaller.AccountOf(call), CancellationToken.None));
-        routes.MapPost("/jobs/checks", (ReviewRequest request, StudyService service, HttpContext call) =>
+        routes.OnPost("/jobs/checks", (ReviewRequest request, StudyService service, HttpContext call) =>
             service.CheckAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/jobs/extractions", (ExtractionRequest request, ExtractionService service, HttpContext call) =>
+        routes.OnPost("/jobs/extractions", (ExtractionRequest request, ExtractionService service, HttpContext call) =>
             service.Extract(request, LocalCaller.AccountOf(call)));
-        routes.MapGet("/studies/{study}/tissue", (string study, TissueService service) => service.CountAsync(study));
-        routes.MapPost("/studies/{study}/tissue", (string study, TissueService service, HttpContext call) =>
+        routes.OnGet("/studies/{study}/tissue", (string study, TissueService service) => service.CountAsync(study));
+        routes.OnPost("/studies/{study}/tissue", (string study, TissueService service, HttpContext call) =>
             service.StartCount(study, LocalCaller.AccountOf(call)));
-        routes.MapPost("/studies/{study}/tissue/release", (string study, TileCounts seen, TissueService service, HttpContext call) =>
+        routes.OnPost("/studies/{study}/tissue/release", (string study, TileCounts seen, TissueService service, HttpContext call) =>
             service.SendAsync(study, seen, LocalCaller.AccountOf(call)));
-        routes.MapGet("/stores", (StoreService stores) => stores.ListAsync());
-        routes.MapPost("/stores/deletion", ([FromBody] string store, StoreService stores) => stores.DeleteAsync(store));
-        routes.MapGet("/corrections", (CorrectionService corrections) => corrections.ReadLog());
-        routes.MapGet("/policy", (HospitalService service) => Results.Json(service.ReadPolicy()));
-        routes.MapPost("/policy", (PolicyChange change, HospitalService service) => service.ReplacePolicy(change));
-        routes.MapGet("/protection", (HospitalService service) => service.ShowProtection());
-        routes.MapPost("/withdrawals", (Withdrawal request, SiteAdministration people) =>
+        routes.OnGet("/stores", (StoreService stores) => stores.ListAsync());
+        routes.OnPost("/stores/deletion", ([FromBody] string store, StoreService stores) => stores.DeleteAsync(store));
+        routes.OnGet("/corrections", (CorrectionService corrections) => corrections.ReadLog());
+        routes.OnGet("/policy", (HospitalService service) => Results.Json(service.ReadPolicy()));
+        routes.OnPost("/policy", (PolicyChange change, HospitalService service) => service.ReplacePolicy(change));
+        routes.OnGet("/protection", (HospitalService service) => service.ShowProtection());
+        routes.OnPost("/withdrawals", (Withdrawal request, SiteAdministration people) =>
             people.WithdrawAsync(request, CancellationToken.None));
-        routes.MapGet("/egress/lines", (HospitalService service) => service.ReadEgress());
-        routes.MapPost("/viewer/tickets", (ViewerVisit visit, ViewerTickets tickets) => tickets.Issue(visit));
+        routes.OnGet("/egress/lines", (HospitalService service) => service.ReadEgress());
+        routes.OnPost("/viewer/tickets", (ViewerVisit visit, ViewerTickets tickets) => tickets.Issue(visit));
         routes.MapResults();
     }
 
     public static void MapViewer(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/viewer/visits", ([FromBody] string ticket, ViewerTickets tickets) => tickets.Redeem(ticket));
-        routes.MapGet("/viewer/studies/{study}", async (string study, ViewerJobs jobs, ViewerFetchers fetchers, CancellationToken stop) =>
+        routes.OnPost("/viewer/visits", ([FromBody] string ticket, ViewerTickets tickets) => tickets.Redeem(ticket));
+        routes.OnGet("/viewer/studies/{study}", async (string study, ViewerJobs jobs, ViewerFetchers fetchers, CancellationToken stop) =>
             await fetchers.ServeAsync(await jobs.CreateAsync(study, stop)));
-        routes.MapGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
+        routes.OnGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
             jobs.CreateTilesJobAsync(study, cancellation));
-        routes.MapPost("/viewer/rosters", (RosterRequest request, RosterService rosters) => rosters.CreateAsync(request));
-        routes.MapPost("/viewer/slide-reports", ([FromBody] string store, StoreService stores) => stores.CreateReport(store));
-        routes.MapPost("/viewer/masks", ([FromBody] string store, CorrectionService service) => service.ShowAsync(store));
-        routes.MapPost("/viewer/corrections", (CorrectionRequest request, CorrectionService service) => service.CorrectAsync(request));
-        routes.MapGet("/viewer/predictions/{id}", (string id, PredictionJobs jobs, ViewerFetchers fetchers) =>
+        routes.OnPost("/viewer/rosters", (RosterRequest request, RosterService rosters) => rosters.CreateAsync(request));
+        routes.OnPost("/viewer/slide-reports", ([FromBody] string store, StoreService stores) => stores.CreateReport(store));
+        routes.OnPost("/viewer/masks", ([FromBody] string store, CorrectionService service) => service.ShowAsync(store));
+        routes.OnPost("/viewer/corrections", (CorrectionRequest request, CorrectionService service) => service.CorrectAsync(request));
+        routes.OnGet("/viewer/predictions/{id}", (string id, PredictionJobs jobs, ViewerFetchers fetchers) =>
             fetchers.ServeAsync(jobs.GetWork(id)));
     }
 
     private static void MapResults(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/studies/{study}/result", (string study, ResultService service) => service.GetAsync(study));
-        routes.MapGet("/studies/{study}/result/preview", (string study, ResultService service) => service.PreviewAsync(study));
-        routes.MapGet("/studies/{study}/result/file", async (string study, string path, ResultService service) =>
+        routes.OnGet("/studies/{study}/result", (string study, ResultService service) => service.GetAsync(study));
+        routes.OnGet("/studies/{study}/result/preview", (string study, ResultService service) => service.PreviewAsync(study));
+        routes.OnGet("/studies/{study}/result/file", async (string study, string path, ResultService service) =>
             Results.Stream(await service.OpenFileAsync(study, path)));
-        routes.MapGet("/studies/{study}/passport", async (string study, string? model, ResultService service, CancellationToken stop) =>
+        routes.OnGet("/studies/{study}/passport", async (string study, string? model, ResultService service, CancellationToken stop) =>
             Results.Stream(await service.OpenPassportAsync(study, model, stop)));
-        routes.MapGet("/studies/{study}/models", (string study, PredictionService service) => service.ListModelsAsync(study));
-        routes.MapGet("/predictions", (PredictionJobs jobs) => jobs.List());
-        routes.MapPost("/predictions", (PredictionRequest request, PredictionService service, HttpContext call) =>
+        routes.OnGet("/studies/{study}/models", (string study, PredictionService service) => service.ListModelsAsync(study));
+        routes.OnGet("/predictions", (PredictionJobs jobs) => jobs.List());
+        routes.OnPost("/predictions", (PredictionRequest request, PredictionService service, HttpContext call) =>
             service.StartAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
-        routes.MapPost("/predictions/repetition", ([FromBody] string id, PredictionJobs jobs, HttpContext call) =>
+        routes.OnPost("/predictions/repetition", ([FromBody] string id, PredictionJobs jobs, HttpContext call) =>
             jobs.Repeat(id, LocalCaller.AccountOf(call)));
-        routes.MapPost("/predictions/deletion", ([FromBody] string id, PredictionJobs jobs) => jobs.DeleteAsync(id));
+        routes.OnPost("/predictions/deletion", ([FromBody] string id, PredictionJobs jobs) => jobs.DeleteAsync(id));
     }
 }

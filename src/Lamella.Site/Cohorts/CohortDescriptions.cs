@@ -67,7 +67,7 @@ internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
     };
 
     private static string NameOf(string stamp, DescribeJob question) =>
-        stamp + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes<JobSpec>(question, JobFolder.Json)));
+        stamp + Convert.ToHexStringLower(SHA256.HashData(JobEncoding.Encode(question)));
 
     private static CohortDescription? ReadValid(JobResult result, DescribeJob job)
     {

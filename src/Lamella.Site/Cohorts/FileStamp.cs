@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Lamella.Site;
 
 /// <summary>
@@ -13,7 +15,17 @@ internal static class FileStamp
         hash.AppendData(Encoding.UTF8.GetBytes(cohort.Salt + cohort.MapText));
         var bags = map.Bags.Length > 0 && Directory.Exists(map.Bags) ? SlideStoreFolder.ListBags(map.Bags) : [];
         foreach (var file in map.Tables.Select(t => t.File).Concat(map.Slides is { } slides ? [slides.File] : []).Concat(bags))
-            hash.AppendData(Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{file}\n{FileStatus.Of(file)}\n")));
+            Append(hash, file);
         return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+
+    /// <summary>This runs for every bag in every round, so it formats no text.</summary>
+    private static void Append(IncrementalHash hash, string file)
+    {
+        var status = FileStatus.Of(file).GetValueOrDefault();
+        ReadOnlySpan<long> numbers =
+            [file.Length, status.Owner, unchecked((long)status.Place), status.Length, status.Changed.Seconds, status.Changed.Nanoseconds];
+        hash.AppendData(MemoryMarshal.AsBytes(numbers));
+        hash.AppendData(MemoryMarshal.AsBytes(file.AsSpan()));
     }
 }

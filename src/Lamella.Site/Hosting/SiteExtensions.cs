@@ -48,37 +48,37 @@ public static class SiteExtensions
         console.MapSiteQuestions();
         console.MapStudySlides();
         routes.MapForGuest(GuestSocket.Viewer).MapViewer();
-        console.MapGet("/status", (SiteHost site) => site.GetStatusAsync());
-        routes.MapGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));
-        console.MapGet("/egress", (SiteHost site) => site.CheckEgressAsync());
-        routes.MapGet("/metrics", (SiteHost site) => Results.Text(site.Metrics.Write(), PrometheusPage.ContentType));
+        console.OnGet("/status", (SiteHost site) => site.GetStatusAsync());
+        routes.OnGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));
+        console.OnGet("/egress", (SiteHost site) => site.CheckEgressAsync());
+        routes.OnGet("/metrics", (SiteHost site) => Results.Text(site.Metrics.Write(), PrometheusPage.ContentType));
         routes.MapHealthChecks("/health");
-        console.MapPost("/pause", (PauseRequest request, SiteAdministration people) => people.PauseAsync(request));
-        routes.MapPost("/reviews", (ReviewRequest request, SiteAdministration people, CancellationToken cancellation) =>
+        console.OnPost("/pause", (PauseRequest request, SiteAdministration people) => people.PauseAsync(request));
+        routes.OnPost("/reviews", (ReviewRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.ReviewAsync(request, cancellation));
-        routes.MapPost("/dossiers", (ReviewRequest request, SiteDossiers dossiers, CancellationToken cancellation) =>
+        routes.OnPost("/dossiers", (ReviewRequest request, SiteDossiers dossiers, CancellationToken cancellation) =>
             dossiers.CreateAsync(request, cancellation));
-        routes.MapPost("/rosters", (RosterRequest request, RosterService rosters, CancellationToken cancellation) =>
+        routes.OnPost("/rosters", (RosterRequest request, RosterService rosters, CancellationToken cancellation) =>
             rosters.WriteAsync(request, cancellation));
-        routes.MapPost("/checks",
+        routes.OnPost("/checks",
             (CheckRequest request, SiteAdministration people, CancellationToken cancellation) => people.CheckAsync(request, cancellation));
-        console.MapPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>
+        console.OnPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>
             people.AnswerAsync(answer, LocalCaller.AccountOf(call), call.RequestAborted));
-        routes.MapPost("/explanations", (ExplainRequest request, SiteAdministration people, HttpContext call) =>
+        routes.OnPost("/explanations", (ExplainRequest request, SiteAdministration people, HttpContext call) =>
             people.ExplainAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
-        routes.MapPost("/tile-jobs", (TileReviewRequest request, SiteAdministration people) => people.CreateTilesJobAsync(request));
-        routes.MapPost("/tile-counts", (TileCountsRequest request, SiteAdministration people) => people.GetTileCountsAsync(request));
-        routes.MapPost("/tile-releases", (TileCountsRequest request, SiteAdministration people, HttpContext call) =>
+        routes.OnPost("/tile-jobs", (TileReviewRequest request, SiteAdministration people) => people.CreateTilesJobAsync(request));
+        routes.OnPost("/tile-counts", (TileCountsRequest request, SiteAdministration people) => people.GetTileCountsAsync(request));
+        routes.OnPost("/tile-releases", (TileCountsRequest request, SiteAdministration people, HttpContext call) =>
             people.SendTileCountsAsync(request, LocalCaller.AccountOf(call)));
-        console.MapPost("/purges", (PurgeRequest request, SiteAdministration people, HttpContext call) =>
+        console.OnPost("/purges", (PurgeRequest request, SiteAdministration people, HttpContext call) =>
             people.PurgeAsync(request, LocalCaller.AccountOf(call), CancellationToken.None));
-        console.MapPost("/roll-calls", (RollCallRequest request, SiteRollCalls calls, HttpContext call) =>
+        console.OnPost("/roll-calls", (RollCallRequest request, SiteRollCalls calls, HttpContext call) =>
             calls.CallAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/cohorts", (CohortRequest request, SiteAdministration people, CancellationToken cancellation) =>
+        routes.OnPost("/cohorts", (CohortRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.AddCohortAsync(request, cancellation));
-        routes.MapPost("/exclusions", (ExclusionRequest request, SiteAdministration people, CancellationToken cancellation) =>
+        routes.OnPost("/exclusions", (ExclusionRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.ExcludePatientAsync(request, cancellation));
-        routes.MapPost("/withdrawals/confirmation", ([FromBody] string person, SiteAdministration people) =>
+        routes.OnPost("/withdrawals/confirmation", ([FromBody] string person, SiteAdministration people) =>
             people.ConfirmWithdrawalsAsync(person));
     }
 

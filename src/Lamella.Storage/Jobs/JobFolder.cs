@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Storage;
@@ -50,6 +51,7 @@ public sealed partial class JobFolder(string folder)
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         RespectNullableAnnotations = true,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { JobEncoding.DeferParts } },
     };
 
     private WrittenJob? written;
@@ -114,7 +116,7 @@ public sealed partial class JobFolder(string folder)
         DurableFile.CreatePrivateFolder(OutFolder);
 
         // A worker on a cluster outlives its site, and may be reading this very job.
-        var json = JsonSerializer.SerializeToUtf8Bytes(spec, Json);
+        var json = JobEncoding.Encode(spec);
         if (HasHash(SpecFile, Convert.ToHexStringLower(SHA256.HashData(json)))
             && spec.Inputs.All(input => HasHash(GetInputFile(input.Name), input.Sha256)))
             return;
@@ -145,8 +147,7 @@ public sealed partial class JobFolder(string folder)
     public JobSpec ReadJob()
     {
         var json = File.ReadAllBytes(SpecFile);
-        return written is { } own && own.Json.AsSpan().SequenceEqual(json) ? own.Spec
-            : FormatVersion.Deserialize<JobSpec>(SpecFile, json, Json);
+        return written is { } own && own.Json.AsSpan().SequenceEqual(json) ? own.Spec : JobEncoding.Decode(SpecFile, json);
     }
 
     /// <summary>Writes the worker's result of a job. It needs no flush: without it, the job is repeated.</summary>

@@ -18,7 +18,7 @@ public sealed class ConnectionLimits(TimeProvider time, long? maxHandles = null)
     /// <summary>Maximum number of strangers from one address.</summary>
     public const int MaxPerAddress = 256;
 
-    /// <summary>Maximum number of connections of an enrolled site; it needs three.</summary>
+    /// <summary>Maximum number of connections of an enrolled site; it needs up to a dozen.</summary>
     public const int MaxPerSite = 64;
 
     /// <summary>How long a stranger's connection may last: enough to join over a slow connection.</summary>

@@ -78,15 +78,30 @@ internal sealed class NetworkAttack
     /// <summary>Explains a change as a weighted sum of gradients. There are few of these, so their Gram matrix is solved.</summary>
     private static double[] Solve(double[][] gradients, double[] change)
     {
-        var gram = Array.ConvertAll(gradients, Project);
+        var gram = ComputeGram(gradients);
         var noise = NoiseShare * gram.Select((row, i) => row[i]).Average();
         if (noise is not > 0)
             return new double[gradients.Length];
         foreach (var row in gram)
             TensorPrimitives.Divide(row, noise, row);
-        return Array.ConvertAll(new RowSolver(gram, ridge: 1).Solve(Project(change)), weight => weight / noise);
+        var projected = Array.ConvertAll(gradients, gradient => TensorPrimitives.Dot<double>(gradient, change));
+        return Array.ConvertAll(new RowSolver(gram, ridge: 1).Solve(projected), weight => weight / noise);
+    }
 
-        double[] Project(double[] vector) => Array.ConvertAll(gradients, gradient => TensorPrimitives.Dot<double>(gradient, vector));
+    /// <summary>Computes the inner products of all rows, each pair once.</summary>
+    private static double[][] ComputeGram(double[][] rows)
+    {
+        var gram = Array.ConvertAll(rows, _ => new double[rows.Length]);
+        for (var i = 0; i < rows.Length; i++)
+        {
+            for (var j = 0; j <= i; j++)
+            {
+                gram[i][j] = TensorPrimitives.Dot<double>(rows[i], rows[j]);
+                gram[j][i] = gram[i][j];
+            }
+        }
+
+        return gram;
     }
 
     private void AddScores(int trainingHalf, MemberScores scores, OutcomeGuesses guesses)

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -9,19 +8,19 @@ internal static class SiteQuestionRequests
 {
     public static void MapSiteQuestions(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/questions", (QuestionService questions) => questions.ListAsync());
-        routes.MapGet("/questions/{name}", (string name, QuestionService questions) => questions.ShowAsync(name));
-        routes.MapPost("/question-counts", (ReviewRequest request, QuestionService questions, CancellationToken stop) =>
+        routes.OnGet("/questions", (QuestionService questions) => questions.ListAsync());
+        routes.OnGet("/questions/{name}", (string name, QuestionService questions) => questions.ShowAsync(name));
+        routes.OnPost("/question-counts", (ReviewRequest request, QuestionService questions, CancellationToken stop) =>
             questions.CountAsync(request.Study, request.Cohort, stop));
-        routes.MapPost("/question-mappings", async (MappingRequest request, QuestionService questions, MatchedCohorts matched) =>
+        routes.OnPost("/question-mappings", async (MappingRequest request, QuestionService questions, MatchedCohorts matched) =>
         {
             var asked = await questions.ShowAsync(request.Study);
             var cohort = await matched.AddAsync(request, asked.Question.Study, asked.Hash, CancellationToken.None);
             return await questions.CountAsync(asked.Hash, cohort, CancellationToken.None);
         });
-        routes.MapPost("/question-replies", (QuestionReply reply, QuestionService questions, HttpContext call) =>
+        routes.OnPost("/question-replies", (QuestionReply reply, QuestionService questions, HttpContext call) =>
             questions.ReplyAsync(reply, LocalCaller.AccountOf(call), call.RequestAborted));
-        routes.MapPost("/jobs/reuses", (ReuseRequest request, StudyService studies, HttpContext call) =>
+        routes.OnPost("/jobs/reuses", (ReuseRequest request, StudyService studies, HttpContext call) =>
             studies.ReuseAsync(request, LocalCaller.AccountOf(call), CancellationToken.None));
     }
 

@@ -11,11 +11,11 @@ internal static class StudySlidesRequests
     public static void MapStudySlides(this IEndpointRouteBuilder routes)
     {
         var slides = routes.MapGroup("/slides/{kind}/{name}");
-        slides.MapGet("", (string kind, string name, StudySlidesService service) => service.ShowAsync(new(kind, name)));
-        slides.MapPost("/weights", ReceiveAsync);
-        slides.MapPost("/estimate", (string kind, string name, EstimateRequest request, StudySlidesService service, HttpContext call) =>
+        slides.OnGet("", (string kind, string name, StudySlidesService service) => service.ShowAsync(new(kind, name)));
+        slides.OnPost("/weights", ReceiveAsync);
+        slides.OnPost("/estimate", (string kind, string name, EstimateRequest request, StudySlidesService service, HttpContext call) =>
             service.EstimateAsync(new(kind, name), request, LocalCaller.AccountOf(call)));
-        slides.MapPost("/extraction", (string kind, string name, [FromBody] string job, StudySlidesService service, HttpContext call) =>
+        slides.OnPost("/extraction", (string kind, string name, [FromBody] string job, StudySlidesService service, HttpContext call) =>
             service.ExtractAsync(new(kind, name), job, LocalCaller.AccountOf(call)));
     }
 

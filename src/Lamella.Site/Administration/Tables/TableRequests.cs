@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -9,9 +8,9 @@ internal static class TableRequests
 {
     public static void MapTables(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/data/matchings", (TableHistory history) => history.ListMatchingsAsync());
-        routes.MapGet("/data/table", async (TableHistory history) => Results.Json(await history.SuggestTableAsync()));
-        routes.MapGet("/data/columns", (string table, bool waits, TableHistory history, CancellationToken cancellation) =>
+        routes.OnGet("/data/matchings", (TableHistory history) => history.ListMatchingsAsync());
+        routes.OnGet("/data/table", async (TableHistory history) => Results.Json(await history.SuggestTableAsync()));
+        routes.OnGet("/data/columns", (string table, bool waits, TableHistory history, CancellationToken cancellation) =>
             history.ListColumnsAsync(table, waits, cancellation));
     }
 
