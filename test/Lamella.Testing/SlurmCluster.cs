@@ -9,6 +9,9 @@ namespace Lamella.Testing;
 /// </summary>
 public sealed class SlurmCluster : IDisposable
 {
+    /// <summary>The number of cores of its node.</summary>
+    public const int Cores = 8;
+
     private static readonly string[] Programs = ["/usr/sbin/munged", "/usr/sbin/slurmctld", "/usr/sbin/slurmd", "/usr/bin/sbatch"];
     private readonly string folder = Directory.CreateTempSubdirectory("lamella-test-slurm-").FullName;
     private readonly Process? guard;
@@ -43,7 +46,7 @@ public sealed class SlurmCluster : IDisposable
             ReturnToService=1
             MpiDefault=none
             KillWait=1
-            NodeName={node} NodeAddr=127.0.0.1 CPUs=8 State=UNKNOWN
+            NodeName={node} NodeAddr=127.0.0.1 CPUs={Cores} State=UNKNOWN
             PartitionName=main Nodes={node} Default=YES State=UP
             PartitionName=hidden Nodes={node} Hidden=YES State=UP
 

@@ -44,6 +44,32 @@ public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
         Assert.Equal(2, JobsOf("north").Length);
     }
 
+    [Fact]
+    public async Task A_draft_completes_with_one_slot_in_one_job_after_the_review_and_then_frees_the_slot()
+    {
+        // Each job takes all cores of the only node.
+        var oneSlot = cluster.Settings with { Slurm = cluster.Settings.Slurm! with { Cores = SlurmCluster.Cores } };
+        foreach (var site in DeployedConsortium.Sites)
+            TrainingWays.WriteHospital(PathOf("data"), site, 40);
+        await File.WriteAllTextAsync(PathOf("study.yaml"), DeclaredReleaseTests.Shorten(TrainingWays.TextOf("drafted")));
+        DeployedConsortium? consortium = null;
+        await using var own = consortium = new DeployedConsortium(PathOf("study.yaml"), PathOf("data"))
+        {
+            Processes = ["north"],
+            Set = [.. TrainingWays.Settings["drafted"], "reporting.bootstrap=20"],
+            Joined = _ => new SiteSettings { Cluster = oneSlot }.Write(new SiteFolder(consortium!.PlaceOf("north")).Settings),
+        };
+        var earlier = cluster.JobNames();
+
+        await consortium.BeginAsync();
+        Assert.NotEmpty(await consortium.FetchAsync());
+
+        // One job adds the cohort, one reviews it, and one serves the study.
+        var jobs = cluster.JobNames().Except(earlier).ToList();
+        Assert.Equal(3, jobs.Count);
+        await Eventually.HoldsAsync(() => jobs.TrueForAll(job => cluster.GetState(job) != "RUNNING"));
+    }
+
     /// <summary>Gets settings that record a site's jobs for the study and hold the first. Questions about its data just run.</summary>
     private ClusterSettings HoldFirstJob(string site) => cluster.HoldJobsIf(
         $"echo {{script}} | grep -qv /{WorkerQuestions.Prefix} && echo {{name}} >> '{PathOf(site)}' && mkdir '{PathOf(site)}.held'");

@@ -114,7 +114,7 @@ public sealed class DeclaredReleaseTests : FolderTests
     }
 
     /// <summary>Two rounds end before a fit converges, so that the number of files is the declared one.</summary>
-    private static string Shorten(string protocol) => Regex.Replace(protocol, @"\b(rounds|minRounds): \d+", "$1: 2");
+    internal static string Shorten(string protocol) => Regex.Replace(protocol, @"\b(rounds|minRounds): \d+", "$1: 2");
 
     private async Task<DeployedConsortium> ProposeAsync(string way, params string[] settings)
     {
