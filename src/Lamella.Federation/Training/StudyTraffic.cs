@@ -42,7 +42,8 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
 
         // A site that repeats the steps computes these files, but a coordinator of 0.4.0 sends small models unasked.
         var ofOrder = method.RepeatsSteps ? model : model + control;
-        var ofRun = published + method.Releases.Sum(release => release.Count * (ofOrder + GetCheckedBytes(method, release)));
+        var once = published - ofOrder;
+        var ofRun = once + method.Releases.Sum(release => release.Count * (ofOrder + GetCheckedBytes(method, release)));
 
         // Each seed's finished model is fetched once more, to be tested.
         return (method.TrainedRuns * ofRun) + (method.Plan.Study.Seeds.Length * published);

@@ -101,7 +101,7 @@ public sealed class OneSlotTests : FolderTests
         Protocol = CohortService.JsonOf(PolicedSite.Protocol),
         Site = EgressStudy.Me,
         Run = new RunId(ProtocolEncoding.Hash(PolicedSite.Protocol), "fedavg", 1),
-        Map = MapReader.ParseOrThrow("tables: [{file: none.csv, patient: id}]", "map.yaml"),
+        Map = Protocols.MapReader.ParseOrThrow("tables: [{file: none.csv, patient: id}]", "map.yaml"),
         MapFile = "map.yaml",
         Data = "data",
         Cohort = "cohort",
