@@ -5,6 +5,7 @@ namespace Lamella.Learning;
 internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias) : IDirectLayer
 {
     private Matrix input;
+    private Matrix? turned;
 
     /// <summary>Gets W [outputs, inputs].</summary>
     public Matrix Weight => weight.Value;
@@ -17,7 +18,7 @@ internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias
 
         var output = Matrix.Allocate(x.Rows, Weight.Rows);
         Elementwise.FillRows(output.Values, bias.Value.Values);
-        Blas.Multiply(x, Weight.Transpose(), output, kept: 1);
+        Blas.Multiply(x, TransposeWeight(x), output, kept: 1);
         return output;
     }
 
@@ -35,6 +36,28 @@ internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias
         Elementwise.Add(weight.Gradient.Values, product.Values);
         if (bias is not null)
             Elementwise.Add(bias.Gradient.Values, SumRows(outputGradient));
+    }
+
+    /// <inheritdoc cref="DirectNetwork.ForgetWeights"/>
+    public void ForgetWeight()
+    {
+        turned?.Stored.Dispose();
+        turned = null;
+    }
+
+    private Matrix TransposeWeight(Matrix x)
+    {
+        if (!TurnedProduct.IsAllowed(x, Weight))
+            return Weight.Transpose();
+
+        // All bags of a step use one copy.
+        if (turned is null)
+        {
+            turned = Weight.CopyTurned();
+            turned.Value.Stored.DetachFromDisposeScope();
+        }
+
+        return turned.Value;
     }
 
     private static Span<float> SumRows(Matrix matrix)

@@ -11,6 +11,7 @@ internal sealed class DirectNetwork
     private readonly DirectLinear embedding;
     private readonly IDirectLayer[] layers;
     private readonly DirectLinear? lateFusion;
+    private readonly List<DirectLinear> linears = [];
     private readonly int outputs;
 
     private DirectNetwork(ModelShape shape, ParameterTensors parameters)
@@ -28,7 +29,12 @@ internal sealed class DirectNetwork
             _ => new DirectAttention(CreateLinear($"{plan.Name}.v"), CreateLinear($"{plan.Name}.u"), CreateLinear($"{plan.Name}.w")),
         };
 
-        DirectLinear CreateLinear(string name) => new(Find($"{name}.weight"), Find($"{name}.bias"));
+        DirectLinear CreateLinear(string name)
+        {
+            var linear = new DirectLinear(Find($"{name}.weight"), Find($"{name}.bias"));
+            linears.Add(linear);
+            return linear;
+        }
 
         DirectParameter Find(string name)
         {
@@ -74,6 +80,9 @@ internal sealed class DirectNetwork
             gradient = layers[i].Backward(gradient);
         embedding.AddParameterGradients(gradient);
     }
+
+    /// <summary>Frees the copies of weights. It must follow each change of the weights, and the last pass.</summary>
+    public void ForgetWeights() => linears.ForEach(linear => linear.ForgetWeight());
 
     private static bool IsSupported(BlockPlan plan)
     {

@@ -31,9 +31,27 @@ internal readonly unsafe struct Matrix
 
     public Span<float> Values => new(Start, Rows * Columns);
 
+    /// <summary>Gets whether the values begin at a multiple of 64 bytes, as those of a new tensor do.</summary>
+    public bool IsAligned => (nuint)Start % 64 == 0;
+
     /// <summary>Allocates uninitialised values in the current dispose scope.</summary>
     public static Matrix Allocate(int rows, int columns) => new(empty(rows, columns), columns);
 
     /// <summary>Exchanges rows and columns, without a copy.</summary>
     public Matrix Transpose() => this with { Rows = Columns, Columns = Rows, IsTransposed = !IsTransposed };
+
+    /// <summary>Exchanges the rows and columns of a matrix that is stored by rows, in a copy that is stored by rows too.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public Matrix CopyTurned()
+    {
+        var copy = Allocate(Columns, Rows);
+        var next = copy.Start;
+        for (var column = 0; column < Columns; column++)
+        {
+            for (var row = 0; row < Rows; row++)
+                *next++ = Start[(row * Columns) + column];
+        }
+
+        return copy;
+    }
 }

@@ -80,7 +80,7 @@ public sealed class LocalTrainer : IDisposable
             GradientRules.Clip(parameters.Gradients, training.ClipGradient);
             GradientRules.Correct(parameters.Gradients, parameters.Weights, job.Correction);
             optimiser.Step(parameters.Weights, parameters.Gradients, RateAt(step, total));
-            parameters.UpdateLeaves();
+            OnWeightsChanged();
             lossSum += batchLoss;
             progress?.Invoke(new StepProgress(done + 1, job.Steps, batchLoss));
         }
@@ -232,6 +232,7 @@ public sealed class LocalTrainer : IDisposable
 
     public void Dispose()
     {
+        direct?.ForgetWeights();
         parameters.Dispose();
         if (ownsBags)
             bags.Dispose();
@@ -260,7 +261,13 @@ public sealed class LocalTrainer : IDisposable
 
         TorchEngine.UseThreads(options.Threads);
         weights.CopyTo(parameters.Weights);
+        OnWeightsChanged();
+    }
+
+    private void OnWeightsChanged()
+    {
         parameters.UpdateLeaves();
+        direct?.ForgetWeights();
     }
 
     private void Check(TrainingJob job)

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Learning;
 
 /// <summary>Draws the tiles of a patient that a training step sees. The draws depend only on the step and the patients before.</summary>
@@ -36,6 +38,7 @@ internal sealed class TileDraws(DrawKey key, int max)
     /// <summary>Reads the tiles that <see cref="Copy"/> would select.</summary>
     public void Read(IBagSource bag, Span<float> destination) => bag.ReadRows(Choose(bag.Count), destination);
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private int[] Choose(int count)
     {
         using var memory = new Scratch<int>(count);

@@ -62,25 +62,37 @@ internal sealed class BagSignature
     private static ulong HashTiles(ReadOnlySpan<Half> tiles, int dimension)
     {
         // A tile is hashed in words of four values, of which the last may be padded with zeros.
-        var words = new ulong[(dimension + 3) / 4];
+        var firstWords = new ulong[(dimension + 3) / 4];
+        var secondWords = new ulong[firstWords.Length];
         var sum = 0UL;
-        for (; !tiles.IsEmpty; tiles = tiles[dimension..])
+
+        // Each step waits for the one before, so two tiles take as long as one.
+        while (!tiles.IsEmpty)
         {
-            tiles[..dimension].CopyTo(MemoryMarshal.Cast<ulong, Half>(words.AsSpan()));
-            var state = Multiplier;
-            foreach (var word in words)
+            var pair = tiles[..Math.Min(2 * dimension, tiles.Length)];
+            pair[..dimension].CopyTo(MemoryMarshal.Cast<ulong, Half>(firstWords.AsSpan()));
+            pair[dimension..].CopyTo(MemoryMarshal.Cast<ulong, Half>(secondWords.AsSpan()));
+            var first = Multiplier;
+            var second = Multiplier;
+            for (var i = 0; i < firstWords.Length; i++)
             {
-                // Multiplying again is faster than taking the low half from BigMul, which returns it through memory.
-                var mixed = state ^ word;
-                state = Math.BigMul(mixed, Multiplier, out _) ^ unchecked(mixed * Multiplier);
+                first = Mix(first ^ firstWords[i]);
+                second = Mix(second ^ secondWords[i]);
             }
 
             // A sum does not depend on the order of the tiles.
-            sum = unchecked(sum + state);
+            sum = unchecked(sum + first);
+            if (pair.Length > dimension)
+                sum = unchecked(sum + second);
+            tiles = tiles[pair.Length..];
         }
 
         return sum;
     }
+
+    /// <summary>Folds a product of 128 bits. BigMul returns its low half through memory, so multiplying again is faster.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ulong Mix(ulong value) => Math.BigMul(value, Multiplier, out _) ^ unchecked(value * Multiplier);
 
     /// <summary>Gets null for a missing or invalid bag. The study reports that when it opens its bags.</summary>
     private static T? TryRead<T>(Func<T?> read) where T : class

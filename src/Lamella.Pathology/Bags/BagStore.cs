@@ -105,7 +105,10 @@ public sealed class BagStore
     /// values or contracts that <see cref="Load"/> rejects.
     /// </summary>
     /// <exception cref="LamellaException">The bag is missing or corrupt.</exception>
-    public IndexedBag? TryIndex(string patientId)
+    public IndexedBag? TryIndex(string patientId) => TryLocateTiles(patientId) is { } bag && bag.Validate() ? bag : null;
+
+    /// <summary>Does the same, but may leave the validation of values to the first reading, which saves a pass over the files.</summary>
+    internal IndexedBag? TryLocateTiles(string patientId)
     {
         Require([patientId]);
         RowIndex[] slides = [.. filesOf[patientId].Select(file => BagFile.TryIndex(file, options.Reading)).OfType<RowIndex>()];

@@ -1,6 +1,6 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 
 namespace Lamella.Pathology;
 
@@ -11,12 +11,13 @@ internal static class HalfFloats
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static bool AreFinite(ReadOnlySpan<Half> values)
     {
-        var (exponent, highest) = (new Vector<short>(0x7C00), Vector<short>.Zero);
-        var vectors = MemoryMarshal.Cast<Half, Vector<short>>(values);
+        var exponent = Vector512.Create<short>(0x7C00);
+        var highest = Vector512<short>.Zero;
+        var vectors = MemoryMarshal.Cast<Half, Vector512<short>>(values);
         foreach (var vector in vectors)
-            highest = Vector.Max(highest, vector & exponent);
-        var areFinite = !Vector.EqualsAny(highest, exponent);
-        foreach (var value in values[(vectors.Length * Vector<short>.Count)..])
+            highest = Vector512.Max(highest, vector & exponent);
+        var areFinite = !Vector512.EqualsAny(highest, exponent);
+        foreach (var value in values[(vectors.Length * Vector512<short>.Count)..])
             areFinite &= Half.IsFinite(value);
         return areFinite;
     }
@@ -26,17 +27,19 @@ internal static class HalfFloats
     public static void Widen(ReadOnlySpan<Half> values, Span<float> destination)
     {
         // The shift puts exponent and fraction in place. The factor 2^112 corrects the exponent's bias, also of subnormal values.
-        var (fields, factor) = (new Vector<int>(int.MinValue | (0x7FFF << 13)), Vector.AsVectorSingle(new Vector<int>((127 + 112) << 23)));
-        var vectors = MemoryMarshal.Cast<Half, Vector<short>>(values);
-        var wide = MemoryMarshal.Cast<float, Vector<float>>(destination);
+        var fields = Vector512.Create(int.MinValue | (0x7FFF << 13));
+        var factor = Vector512.Create((127 + 112) << 23).AsSingle();
+        var vectors = MemoryMarshal.Cast<Half, Vector512<short>>(values);
+        var wide = MemoryMarshal.Cast<float, Vector512<float>>(destination);
         for (var i = 0; i < vectors.Length; i++)
         {
-            Vector.Widen(vectors[i], out var low, out var high);
-            wide[2 * i] = Vector.AsVectorSingle((low << 13) & fields) * factor;
-            wide[(2 * i) + 1] = Vector.AsVectorSingle((high << 13) & fields) * factor;
+            var low = Vector512.WidenLower(vectors[i]);
+            var high = Vector512.WidenUpper(vectors[i]);
+            wide[2 * i] = ((low << 13) & fields).AsSingle() * factor;
+            wide[(2 * i) + 1] = ((high << 13) & fields).AsSingle() * factor;
         }
 
-        for (var i = vectors.Length * Vector<short>.Count; i < values.Length; i++)
+        for (var i = vectors.Length * Vector512<short>.Count; i < values.Length; i++)
             destination[i] = (float)values[i];
     }
 }

@@ -16,7 +16,7 @@ internal interface IOpenBag
     /// <summary>Reads everything else, and makes a bag of it and the features.</summary>
     FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract);
 
-    /// <summary>Validates the whole bag and finds its rows; null if they cannot be read one by one.</summary>
+    /// <summary>Finds the bag's rows; null if they cannot be read one by one.</summary>
     RowIndex? TryIndex();
 
     /// <summary>Reads the quality of the tiles; empty if the bag does not contain it.</summary>

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using PureHDF;
+using PureHDF.Selections;
 using PureHDF.VOL.Native;
 
 namespace Lamella.Pathology;
@@ -10,14 +11,11 @@ namespace Lamella.Pathology;
 /// </summary>
 internal static class RowIndexer
 {
-    /// <summary>Bytes that show the byte order, which is all that can differ in a contiguous dataset.</summary>
-    private const int SampleBytes = 64 << 10;
-
-    /// <summary>Reads and validates all features; returns null unless they are finite, plain float16 or float32 rows.</summary>
+    /// <summary>Finds the rows; returns null unless they are plain float16 or float32.</summary>
     public static RowIndex? TryCreate(NativeDataset features, BagHeader header, FiniteStream stream) => features.Type.Size switch
     {
-        2 => TryCreate<Half>(features, header, stream, HalfFloats.AreFinite),
-        4 => TryCreate<float>(features, header, stream, BagErrors.AllFinite),
+        2 => TryFromFirstRow<Half>(features, header, stream) ?? TryCreate<Half>(features, header, stream, HalfFloats.AreFinite),
+        4 => TryFromFirstRow<float>(features, header, stream) ?? TryCreate<float>(features, header, stream, BagErrors.AllFinite),
         _ => null,
     };
 
@@ -38,11 +36,30 @@ internal static class RowIndexer
         if (start < 0 || !BagErrors.AllFinite(values.Span))
             return null;
 
-        var index = new RowIndex(header, type.Bytes, header.Count, [start], written);
+        var index = new RowIndex(header, type.Bytes, header.Count, [start], written) { ValidRows = header.Count };
         var firstRow = new float[header.Dimension];
         return index.TryRead([0], firstRow) && values.Span.StartsWith(firstRow) ? index : null;
     }
 
+    /// <summary>In a contiguous dataset only the byte order can differ, and a row of unequal bytes shows it.</summary>
+    private static RowIndex? TryFromFirstRow<T>(NativeDataset features, BagHeader header, FiniteStream stream) where T : unmanaged
+    {
+        if (features.Layout.Class is not H5DataLayoutClass.Contiguous || features.Space.Dimensions is not [_, var columns])
+            return null;
+
+        var written = stream.LastWriteTime;
+        var row = new T[header.Dimension];
+        var bytes = MemoryMarshal.AsBytes(row.AsSpan());
+        var first = new HyperslabSelection(rank: 2, starts: [0, 0], blocks: [1, columns]);
+        var starts = stream.RecordReads(bytes.Length, () => features.Read(row.AsSpan(), fileSelection: first));
+        if (starts.Length != 1 || !bytes.ContainsAnyExcept(bytes[0]))
+            return null;
+
+        var index = new RowIndex(header, features.Type.Size, header.Count, starts, written);
+        return index.StartsWith(bytes) ? index : null;
+    }
+
+    /// <summary>Reads and validates all features, and compares them all with the file.</summary>
     private static RowIndex? TryCreate<T>(NativeDataset features, BagHeader header, FiniteStream stream,
         Func<ReadOnlySpan<T>, bool> areFinite) where T : unmanaged
     {
@@ -56,9 +73,7 @@ internal static class RowIndexer
         var blocks = stream.RecordReads(blockRows * rowBytes, () => features.Read(values.Span));
         if (blocks.Length != ((header.Count - 1) / blockRows) + 1 || !areFinite(values.Span))
             return null;
-        var bytes = MemoryMarshal.AsBytes(values.Span);
-        var sample = bytes[..Math.Min(bytes.Length, SampleBytes)];
-        var index = new RowIndex(header, features.Type.Size, blockRows, blocks, written);
-        return index.StartsWith(isChunked || !sample.ContainsAnyExcept(sample[0]) ? bytes : sample) ? index : null;
+        var index = new RowIndex(header, features.Type.Size, blockRows, blocks, written) { ValidRows = header.Count };
+        return index.StartsWith(MemoryMarshal.AsBytes(values.Span)) ? index : null;
     }
 }

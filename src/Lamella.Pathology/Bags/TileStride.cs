@@ -10,21 +10,28 @@ internal static class TileStride
     /// <returns>Null if the tiles are not on a grid.</returns>
     public static long? Find(int[] places)
     {
-        var tiles = places.Chunk(2).ToList();
-        List<long> gaps = [.. ListGaps(tiles, axis: 0), .. ListGaps(tiles, axis: 1)];
-        if (2 * gaps.Count < tiles.Count)
+        List<long> gaps = [.. ListGaps(places, axis: 0), .. ListGaps(places, axis: 1)];
+        if (2 * gaps.Count < places.Length / 2)
             return null;
         var frequent = gaps.CountBy(gap => gap).Where(same => same.Value > 1 && same.Value >= MinShare * gaps.Count);
         return frequent.Min(same => (long?)same.Key);
     }
 
-    private static IEnumerable<long> ListGaps(List<int[]> tiles, int axis)
+    private static List<long> ListGaps(int[] places, int axis)
     {
-        foreach (var line in tiles.GroupBy(tile => tile[1 - axis], tile => (long)tile[axis]))
+        // The high half of a key is the tile's line, and the low half its place in the line, shifted so that it is not negative.
+        var keys = new long[places.Length / 2];
+        for (var i = 0; i < keys.Length; i++)
+            keys[i] = ((long)places[(2 * i) + 1 - axis] << 32) | ((long)places[(2 * i) + axis] - int.MinValue);
+        Array.Sort(keys);
+
+        var gaps = new List<long>();
+        for (var i = 1; i < keys.Length; i++)
         {
-            var sorted = line.Distinct().Order().ToList();
-            for (var i = 1; i < sorted.Count; i++)
-                yield return sorted[i] - sorted[i - 1];
+            if (keys[i] >> 32 == keys[i - 1] >> 32 && keys[i] != keys[i - 1])
+                gaps.Add(keys[i] - keys[i - 1]);
         }
+
+        return gaps;
     }
 }

@@ -5,19 +5,22 @@ internal static class BagBlocks
 {
     private const int BlockValues = 1 << 16;
 
-    /// <summary>Visits all rows in their order. A bag that cannot seek is one block.</summary>
+    /// <summary>Visits all rows in their order. A bag that cannot seek is read at once.</summary>
     public static void ForEachBlock(this IBagSource bag, Action<ReadOnlySpan<float>> visit)
     {
-        var blockRows = bag.CanSeek ? Math.Clamp(BlockValues / bag.Dimension, 1, bag.Count) : bag.Count;
-        using var buffer = new Scratch<float>(blockRows * bag.Dimension);
-        foreach (var rows in Enumerable.Range(0, bag.Count).Chunk(blockRows))
+        var blockRows = Math.Clamp(BlockValues / bag.Dimension, 1, bag.Count);
+        var blockLength = blockRows * bag.Dimension;
+        var readRows = bag.CanSeek ? blockRows : bag.Count;
+        using var buffer = new Scratch<float>(readRows * bag.Dimension);
+        foreach (var rows in Enumerable.Range(0, bag.Count).Chunk(readRows))
         {
-            var block = buffer.Span[..(rows.Length * bag.Dimension)];
+            var values = buffer.Span[..(rows.Length * bag.Dimension)];
             if (rows.Length == bag.Count)
-                bag.Read(block);
+                bag.Read(values);
             else
-                bag.ReadRows(rows, block);
-            visit(block);
+                bag.ReadRows(rows, values);
+            for (var at = 0; at < values.Length; at += blockLength)
+                visit(values.Slice(at, Math.Min(blockLength, values.Length - at)));
         }
     }
 

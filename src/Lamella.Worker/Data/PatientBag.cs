@@ -13,16 +13,18 @@ public sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSourc
 
     public void Read(Span<float> destination)
     {
+        if (TryReadScaled([.. Enumerable.Range(0, Count)], destination))
+            return;
         rows.Read(destination);
-        if (scale is not null)
-            ColumnArithmetic.Scale(destination, Dimension, scale);
+        ScaleInPlace(destination);
     }
 
     void IBagSource.ReadRows(ReadOnlySpan<int> numbers, Span<float> destination)
     {
+        if (TryReadScaled(numbers, destination))
+            return;
         rows.ReadRows(numbers, destination);
-        if (scale is not null)
-            ColumnArithmetic.Scale(destination, Dimension, scale);
+        ScaleInPlace(destination);
     }
 
     /// <summary>Gets the mean of each scaled column. Stored tiles are read for it at most once, whatever the scale.</summary>
@@ -52,4 +54,26 @@ public sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSourc
 
     /// <summary>Gets the label of each tile; null if the bag has none, or if the model does not receive tiles.</summary>
     public byte[]? TileLabels() => (rows as StoredBag)?.Load().TileLabels;
+
+    private static RowConversion CreateScaling(Standardiser scale)
+    {
+        var reciprocals = new double[scale.Deviation.Length];
+        for (var c = 0; c < reciprocals.Length; c++)
+            reciprocals[c] = 1 / scale.Deviation[c];
+        return (row, destination) => ColumnArithmetic.Scale(row, scale, reciprocals, destination);
+    }
+
+    /// <summary>Scales each tile as it comes from its file, which saves a pass through memory.</summary>
+    private bool TryReadScaled(ReadOnlySpan<int> numbers, Span<float> destination) =>
+        scale is not null && rows is StoredBag stored && stored.TryReadRows(numbers, destination, CreateScaling(scale));
+
+    private void ScaleInPlace(Span<float> values)
+    {
+        if (scale is null)
+            return;
+
+        var scaleRow = CreateScaling(scale);
+        for (var width = Dimension; !values.IsEmpty; values = values[width..])
+            scaleRow(values[..width], values);
+    }
 }

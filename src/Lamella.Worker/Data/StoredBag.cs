@@ -3,7 +3,7 @@ namespace Lamella.Worker;
 /// <summary>A patient's bag in the site's store, read on demand.</summary>
 public sealed class StoredBag(BagStore store, string patient, int count, int dimension) : IBagSource
 {
-    private readonly Lazy<IndexedBag?> index = new(() => store.TryIndex(patient), LazyThreadSafetyMode.PublicationOnly);
+    private readonly Lazy<IndexedBag?> index = new(() => store.TryLocateTiles(patient), LazyThreadSafetyMode.PublicationOnly);
 
     public int Count => count;
 
@@ -28,6 +28,10 @@ public sealed class StoredBag(BagStore store, string patient, int count, int dim
 
     /// <summary>Reads the bag with the tiles' positions and labels.</summary>
     public FeatureBag Load() => store.Load(patient);
+
+    /// <summary>Reads and converts some rows; false if they cannot be read by themselves.</summary>
+    internal bool TryReadRows(ReadOnlySpan<int> rows, Span<float> destination, RowConversion convert) =>
+        index.Value?.TryRead(rows, destination, convert) is true;
 
     /// <summary>Gets the files of the patient's slides.</summary>
     internal IReadOnlyList<string> Files => store.GetFiles(patient);

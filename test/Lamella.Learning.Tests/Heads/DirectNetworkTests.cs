@@ -23,10 +23,10 @@ public sealed class DirectNetworkTests
         Assert.SkipWhen(!OperatingSystem.IsLinux() || !Avx2.IsSupported, "This platform always uses the engine.");
         Assert.NotNull(direct);
         var random = new RandomStream(1, head, Purposes.Synthetic, 0);
-        Fill(parameters.Weights, deviation: 0.1);
 
-        foreach (var tiles in new[] { 1, 2, 17, 256, 1001 })
+        foreach (var tiles in new[] { 1, 2, 17, 256, 512, 601 })
         {
+            Fill(parameters.Weights, deviation: 0.1);
             Compare([tiles], isJoined: false);
             Compare([tiles], isJoined: true);
             Compare([1, tiles], isJoined: true);
@@ -48,6 +48,7 @@ public sealed class DirectNetworkTests
             earlierGradients.CopyTo(parameters.Gradients);
             var actual = direct.Forward(bags, clinical, pass);
             direct.Backward(slopes);
+            direct.ForgetWeights();
 
             Assert.Equal(expected.bytes, actual.bytes);
             var equalBytes = MemoryMarshal.AsBytes(parameters.Gradients).CommonPrefixLength(expectedGradients);

@@ -55,6 +55,20 @@ public sealed class IndexedBagTests : IDisposable
     }
 
     [Fact]
+    public void An_invalid_tile_fails_every_draw_and_the_pass_that_reaches_it()
+    {
+        var values = BagExamples.Values(Count * Dimension);
+        values[100 * Dimension] = float.PositiveInfinity;
+        Write("p", Array.ConvertAll(values, x => (Half)x));
+        var bag = Open(new BagStoreOptions()).TryLocateTiles("p")!;
+
+        Assert.True(bag.TryRead([0, 1], values));
+        Assert.False(bag.TryRead([0, 2], values));
+        Assert.False(bag.TryRead([200], values));
+        Assert.False(bag.TryRead([.. Enumerable.Range(0, Count)], values));
+    }
+
+    [Fact]
     public void A_changed_or_deleted_file_is_not_read_by_position()
     {
         var file = Write("p", BagExamples.Values(Count * Dimension));
