@@ -26,8 +26,8 @@ public sealed class JobRunner : IDisposable
                 InspectJob slide =>
                     WorkerAnswers.Inspection.Write(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
                 BagsJob bags => WorkerAnswers.Bags.Write(job, BagsHandler.Run(bags, progress, cancellation)),
-                EncoderJob encoder => WorkerAnswers.Encoder.Write(job, Import(encoder)),
-                WeightsJob weights => WeightsJob.Answer.Write(job, WeightsHandler.Run(weights)),
+                EncoderJob encoder => WorkerAnswers.Encoder.Write(job, WeightsHandler.Import(encoder, progress)),
+                WeightsJob weights => WeightsJob.Answer.Write(job, WeightsHandler.Run(weights, progress)),
                 CasesJob cases => new JobResult(job)
                 {
                     Applied = ExplainHandler.Run(cases as ExplainJob ?? ExplainJobBuilder.From(cases).Build(), progress, cancellation),
@@ -60,14 +60,6 @@ public sealed class JobRunner : IDisposable
         session?.Dispose();
         viewer?.Dispose();
     }
-
-    private static RegisteredEncoder Import(EncoderJob job) => EncoderImport.Run(job.Source, job.Output,
-        new EncoderChoices(job.Scaling is null ? null : Enum.Parse<InputScaling>(job.Scaling), job.Like is null ? null
-            : KnownEncoder.Find(job.Like))
-        {
-            InputSide = job.InputSide,
-            IsLegacy = job.IsLegacy,
-        });
 
     private StudySession SessionFor(JobFolder folder, RunJob spec)
     {

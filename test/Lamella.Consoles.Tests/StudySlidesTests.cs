@@ -51,7 +51,11 @@ public sealed class StudySlidesTests : ConsoleTests
         await steward.SendAsync(study, $"{study}/slides/extraction");
         await WaitAsync(steward, study);
         Assert.Contains("are accepted, with their licence: MIT", console.ReadActs());
-        Assert.Equal(Site.FindRegistry(extraction.EncoderSha256), Assert.Single(Directory.GetFileSystemEntries(Site.Encoders)));
+        var registry = Assert.Single(Directory.GetFileSystemEntries(Site.Encoders));
+        Assert.Equal(registry, Site.FindRegistry(extraction));
+        Assert.Equal(registry, Site.FindRegistry(extraction with { Precision = StudyExtraction.Float32 }));
+        Assert.Null(Site.FindRegistry(extraction with { Precision = "int8" }));
+        Assert.Empty(Directory.GetFiles(registry, "int8.*", SearchOption.AllDirectories));
         var folder = SlideStoreFolder.BagsIn(Assert.Single(Directory.GetDirectories(Site.Stores)));
         var bags = BagStore.Open(folder);
         Assert.Equal(2, SlideStoreFolder.ListBags(folder).Count);
@@ -164,7 +168,7 @@ public sealed class StudySlidesTests : ConsoleTests
         Assert.Contains("--send-weights", await ShareAsync());
         Assert.Empty(ListCopies());
 
-        await ShareAsync("--send-weights");
+        Assert.Contains("GPUs idle", await ShareAsync("--send-weights"));
         Assert.Single(ListCopies());
     }
 

@@ -15,6 +15,13 @@ internal static class BareEncoder
         return ContractEncoder.Open(contract, threads: null, cardRuntime: null, registry.Folder);
     }
 
+    /// <summary>Resizes and encodes tiles on this thread.</summary>
+    public static List<float[]> EncodeAll(this ITileEncoder encoder, IEnumerable<byte[]> tiles)
+    {
+        var feed = new EncoderFeed(encoder);
+        return feed.EncodeAll(tiles.Select(tile => feed.Prepare(rgb => tile.CopyTo(rgb))));
+    }
+
     /// <summary>Measures its tiles a second, from memory.</summary>
     public static double MeasureRate(ITileEncoder encoder, int tiles)
     {

@@ -28,10 +28,11 @@ internal static class EncoderAddVerb
             Description = "Side in pixels at which a vision transformer from published weights runs. Default: as its files say."
         };
         var legacy = new Option<bool>("--legacy") { Description = "Convert the weights as release 0.2 did, for a contract that it wrote." };
+        var precision = CreatePrecisionOption();
         var (json, unconfined) = (EncoderVerb.Json(), ConfinedWorker.CreateOption());
         var command = new Command("add", "Check an encoder, run it once, and store a copy with its licence.")
         {
-            file, licence, name, like, scaling, side, legacy, json, unconfined,
+            file, licence, name, like, scaling, side, precision, legacy, json, unconfined,
         };
         command.Validators.Add(result =>
         {
@@ -45,13 +46,19 @@ internal static class EncoderAddVerb
                 parsed.GetValue(name), new EncoderChoices(parsed.GetValue(scaling), known)
                 {
                     InputSide = parsed.GetValue(side),
-                    IsLegacy = parsed.GetValue(legacy)
+                    IsLegacy = parsed.GetValue(legacy),
+                    Precision = parsed.GetValue(precision),
                 },
                 parsed.GetValue(unconfined));
             Print(parsed.InvocationConfiguration.Output, Add(new EncoderRegistry(folder), request, cancellation), parsed.GetValue(json));
         }, cancellation));
         return command;
     }
+
+    public static Option<EncoderPrecision?> CreatePrecisionOption() => new("--precision")
+    {
+        Description = "Build only what contracts in this precision need, which saves time and disk. Default: all precisions.",
+    };
 
     public static EncoderAddition Add(EncoderRegistry registry, Request request, CancellationToken cancellation) =>
         registry.Add(request.Source, request.Licence, request.Name, output => ConfinedWorker.AskAsync(
@@ -64,14 +71,16 @@ internal static class EncoderAddVerb
                 Scaling = request.Choices.Scaling?.ToString(),
                 InputSide = request.Choices.InputSide,
                 IsLegacy = request.Choices.IsLegacy,
+                Precision = request.Choices.Precision?.ToString(),
             },
-            WorkerAnswers.Encoder, "encoder", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
+            WorkerAnswers.Encoder, "tensors converted", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
 
     public static void Print(TextWriter output, EncoderAddition addition, bool asJson)
     {
+        var gained = string.Join(" and ", addition.Gained.Select(Int8Variant.GetName));
         var outcome = addition switch
         {
-            { WasCompleted: true } => "Already registered; added the precision fast8.",
+            { Gained.IsEmpty: false } => $"Already registered; added the precision {gained}.",
             { WasVerified: true } => "Already registered; verified its weights.",
             { WasThere: true } => "Already registered; nothing changed.",
             _ => "Added.",

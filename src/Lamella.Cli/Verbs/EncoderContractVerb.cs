@@ -63,7 +63,8 @@ internal static class EncoderContractVerb
         };
         var precision = new Option<EncoderPrecision>("--precision")
         {
-            Description = "fast8 is the fastest on processors, with slightly different features; 'encoder show' has the figures."
+            Description = "fast8 is the fastest on processors, but leaves GPUs idle and changes features slightly; "
+                + "'encoder show' has the figures."
         };
         var command = new Command("contract", "Write an extraction contract: the encoder and settings that all hospitals of a "
             + "study use.") { wanted, output, mpp, tileSize, tissue, minimum, most, budget, seed, normalise, leaveOut, precision };
@@ -105,11 +106,20 @@ internal static class EncoderContractVerb
             contract = ContractEncoder.AddReference(contract, folder);
             var dimension = contract.ReferenceFeatures.Count;
             contract.Write(path);
-            foreach (var warning in new EncoderRegistry(folder).ListWarnings(contract))
-                parsed.InvocationConfiguration.Error.WriteLine(warning);
+            PrintWarnings(new EncoderRegistry(folder), contract, parsed.InvocationConfiguration.Error);
             Console.WriteLine($"Contract: {path}\nFeature contract (inputs.bags.contractSha256 of a protocol): "
                 + $"{contract.ToFeatureContract(dimension).Hash()}, {dimension} features");
         });
         return command;
+    }
+
+    /// <summary>Prints what the author of a new contract should know about its encoder and its precision.</summary>
+    public static void PrintWarnings(EncoderRegistry registry, ExtractionContract contract, TextWriter output)
+    {
+        foreach (var warning in registry.ListWarnings(contract))
+            output.WriteLine(warning);
+        if (contract.Precision != EncoderPrecision.Float32)
+            output.WriteLine($"Note: {Int8Variant.GetName(contract.Precision)} runs only on processors, and leaves every hospital's GPUs "
+                + "idle. To use GPUs, choose --precision float32.");
     }
 }

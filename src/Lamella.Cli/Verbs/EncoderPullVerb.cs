@@ -23,6 +23,8 @@ internal static class EncoderPullVerb
         var endpoint = new Option<string?>("--endpoint") { Description = "Address of a mirror. Default: HF_ENDPOINT, or huggingface.co." };
         var command = new Command("pull", "Download an encoder from huggingface.co, and add it. The token is read from HF_TOKEN, "
             + "or else from where hf auth login stores it. Repeating the command resumes it.") { model, revision, output, name, endpoint };
+        var precision = EncoderAddVerb.CreatePrecisionOption();
+        command.Add(precision);
         command.SetAction(async (parsed, cancellation) =>
         {
             var (known, repository) = Find(parsed.GetRequiredValue(model));
@@ -44,8 +46,8 @@ internal static class EncoderPullVerb
                     said.WriteLine($"Warning: {mirror.Address.Host} states no hash of {file.Name}. Compare this one with the publisher's.");
             }
 
-            var request = new EncoderAddVerb.Request(target, licence, parsed.GetValue(name), new EncoderChoices(null, known),
-                IsUnconfined: false);
+            var choices = new EncoderChoices(null, known) { Precision = parsed.GetValue(precision) };
+            var request = new EncoderAddVerb.Request(target, licence, parsed.GetValue(name), choices, IsUnconfined: false);
             EncoderAddVerb.Print(said, EncoderAddVerb.Add(registry, request, cancellation), asJson: false);
             if (parsed.GetValue(output) is null)
                 Directory.Delete(target, recursive: true);

@@ -35,7 +35,11 @@ internal static class EncoderShareVerb
             var known = parsed.GetValue(like) is { } model ? KnownEncoder.Find(model) : null;
             var terms = parsed.GetValue(licence) ?? known?.Licence ?? throw new LamellaException(ErrorCodes.UsageWrong,
                 "The encoder's licence is missing.", "Add --license with its name, or --like for a named encoder.");
-            var choices = new EncoderChoices(parsed.GetValue(scaling), known) { InputSide = parsed.GetValue(side) };
+            var choices = new EncoderChoices(parsed.GetValue(scaling), known)
+            {
+                InputSide = parsed.GetValue(side),
+                Precision = parsed.GetValue(precision) ?? EncoderPrecision.Fast8,
+            };
             var request = new EncoderAddVerb.Request(parsed.GetRequiredValue(source), terms, parsed.GetValue(name), choices,
                 parsed.GetValue(unconfined));
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
@@ -83,8 +87,7 @@ internal static class EncoderShareVerb
                 Precision = precision ?? built.FastestPrecision,
                 TileSize = request.Choices.Like?.TileSize ?? ExtractionContract.Usual.TileSize,
             };
-            foreach (var warning in registry.ListWarnings(contract))
-                warnings.WriteLine(warning);
+            EncoderContractVerb.PrintWarnings(registry, contract, warnings);
             contract = ContractEncoder.AddReference(contract, registry.Folder);
             return contract.ToStudy(built.Dimension) with { Encoder = request.Name ?? built.Like ?? built.Name, Licence = built.Licence };
         }

@@ -18,7 +18,6 @@ public sealed class OnnxEncoder : ITileEncoder
     private readonly float[] pixels;
     private readonly bool takesHalves;
     private readonly float[][] scale;
-    private readonly TileResizer? resizer;
     private readonly int runsAtOnce;
     private int tilesPerRun;
 
@@ -55,8 +54,8 @@ public sealed class OnnxEncoder : ITileEncoder
             AcceptsAnySide = side is null;
             ModelSide = side ?? options.TileSize;
             var filter = TileResizer.Find(session.ModelMetadata.CustomMetadataMap);
-            resizer = ModelSide == options.TileSize || filter is null ? null : new TileResizer(filter.Value, options.TileSize, ModelSide);
-            InputSize = resizer is null ? ModelSide : options.TileSize;
+            Resizer = ModelSide == options.TileSize || filter is null ? null : new TileResizer(filter.Value, options.TileSize, ModelSide);
+            InputSize = Resizer is null ? ModelSide : options.TileSize;
             if (OnnxSides.Fault(model, input, ModelSide) is { } fault)
                 throw Refused(path, $"does not take tiles of {ModelSide} px: {fault}");
             Batch = single ? 1 : (BatchOf(path, ModelSide, options) + runsAtOnce - 1) / runsAtOnce * runsAtOnce;
@@ -102,6 +101,9 @@ public sealed class OnnxEncoder : ITileEncoder
     /// <summary>Gets the side of the model's input. If the file names a filter, <see cref="Encode"/> resizes tiles to it.</summary>
     internal int ModelSide { get; }
 
+    /// <summary>Gets what brings tiles from <see cref="InputSize"/> to <see cref="ModelSide"/>; null if these are equal.</summary>
+    internal TileResizer? Resizer { get; }
+
     public int Batch { get; }
 
     public string Device { get; }
@@ -112,6 +114,23 @@ public sealed class OnnxEncoder : ITileEncoder
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, Batch);
         ArgumentOutOfRangeException.ThrowIfNotEqual(rgb.Length, count * InputSize * InputSize * 3);
         ArgumentOutOfRangeException.ThrowIfNotEqual(features.Length, count * Dimension);
+        if (Resizer is null)
+        {
+            EncodeResized(rgb, features);
+            return;
+        }
+
+        var resizedBytes = ModelSide * ModelSide * 3;
+        using var resized = new Scratch<byte>(count * resizedBytes);
+        for (var tile = 0; tile < count; tile++)
+            Resizer.Resize(rgb[(tile * InputSize * InputSize * 3)..], resized.Span[(tile * resizedBytes)..]);
+        EncodeResized(resized.Span, features);
+    }
+
+    /// <summary>Encodes tiles that already have the <see cref="ModelSide"/>.</summary>
+    internal void EncodeResized(ReadOnlySpan<byte> rgb, Span<float> features)
+    {
+        var count = rgb.Length / (ModelSide * ModelSide * 3);
         ToPlanes(rgb, count);
         EncodePlanes(pixels.AsMemory(0, count * 3 * ModelSide * ModelSide), count, features);
     }
@@ -287,8 +306,7 @@ public sealed class OnnxEncoder : ITileEncoder
         float[] red = scale[0], green = scale[1], blue = scale[2];
         for (var tile = 0; tile < count; tile++)
         {
-            var from = rgb.Slice(tile * InputSize * InputSize * 3, InputSize * InputSize * 3);
-            from = resizer is null ? from : resizer.Resize(from);
+            var from = rgb.Slice(tile * area * 3, area * 3);
             var to = pixels.AsSpan(tile * area * 3, area * 3);
             Span<float> r = to[..area], g = to.Slice(area, area), b = to[(2 * area)..];
             for (int i = 0, at = 0; i < area; i++, at += 3)

@@ -10,7 +10,7 @@ internal enum TileFilter
 
 /// <summary>
 /// Resizes square RGB tiles to the bytes that torchvision gives for a Pillow image, which is how published encoders are used: rows first,
-/// then columns, each rounded to 8 bits, with a filter that widens when it shrinks. Not thread-safe.
+/// then columns, each rounded to 8 bits, with a filter that widens when it shrinks. Thread-safe.
 /// </summary>
 internal sealed class TileResizer
 {
@@ -22,13 +22,12 @@ internal sealed class TileResizer
 
     private readonly int from, to;
     private readonly (int First, int[] Weights)[] taps;
-    private readonly byte[] narrowed, resized;
-
     /// <param name="from">Side of the given tiles.</param>
     /// <param name="to">Side of the results.</param>
     public TileResizer(TileFilter filter, int from, int to)
     {
-        (this.from, this.to, narrowed, resized) = (from, to, new byte[from * to * 3], new byte[to * to * 3]);
+        this.from = from;
+        this.to = to;
         taps = [.. Enumerable.Range(0, to).Select(pixel => TapsOf(filter, pixel))];
     }
 
@@ -42,9 +41,10 @@ internal sealed class TileResizer
     /// <summary>Gets whether a model's bytes name a filter, as those of every graph that Lamella writes do.</summary>
     public static bool IsNamedIn(ReadOnlySpan<byte> model) => model.IndexOf(Encoding.UTF8.GetBytes(Key)) >= 0;
 
-    /// <returns>The resized tile, valid until the next call.</returns>
-    public ReadOnlySpan<byte> Resize(ReadOnlySpan<byte> rgb)
+    public void Resize(ReadOnlySpan<byte> rgb, Span<byte> resized)
     {
+        using var memory = new Scratch<byte>(from * to * 3);
+        var narrowed = memory.Span;
         for (var y = 0; y < from; y++)
         {
             for (var at = 0; at < to * 3; at++)
@@ -54,10 +54,8 @@ internal sealed class TileResizer
         for (var y = 0; y < to; y++)
         {
             for (var at = 0; at < to * 3; at++)
-                resized[(y * to * 3) + at] = Sum(narrowed.AsSpan(at), taps[y], step: to * 3);
+                resized[(y * to * 3) + at] = Sum(narrowed[at..], taps[y], step: to * 3);
         }
-
-        return resized;
     }
 
     private static byte Sum(ReadOnlySpan<byte> values, (int First, int[] Weights) tap, int step)

@@ -106,6 +106,9 @@ public sealed record ExtractionJob
 
     /// <summary>Gets the number of reading threads in use.</summary>
     internal int ReaderCount => Math.Clamp(Readers ?? Environment.ProcessorCount, 1, 16);
+
+    /// <summary>Gets the way in which tiles reach the encoder.</summary>
+    internal EncoderFeed Feed => new(Encoder);
 }
 
 /// <param name="SlidesDone">Slides with a verdict and, if usable, a bag.</param>

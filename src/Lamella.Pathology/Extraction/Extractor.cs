@@ -80,7 +80,7 @@ public sealed class Extractor : IDisposable
 
     private void Extract(IEnumerable<SlideWork> slides)
     {
-        var tileBytes = job.Encoder.InputSize * job.Encoder.InputSize * 3;
+        var tileBytes = job.Feed.TileBytes;
         var batch = Math.Clamp(MaxBufferBytes / tileBytes, 1, job.Encoder.Batch);
         var buffers = Enumerable.Range(0, (2 * job.ReaderCount) + 2).Select(_ => new TileBuffer(batch, tileBytes)).ToArray();
         Array.ForEach(buffers, free.Add);
@@ -187,7 +187,7 @@ public sealed class Extractor : IDisposable
             for (var i = 0; i < buffer.Count && slide.Fault is null; i++)
             {
                 stop.Token.ThrowIfCancellationRequested();
-                slide.Read(buffer.First + i, job.Encoder.InputSize, buffer.Tile(i));
+                job.Feed.Prepare(rgb => slide.Read(buffer.First + i, job.Encoder.InputSize, rgb), buffer.Tile(i));
             }
 
             buffer.Complete(fault: null);

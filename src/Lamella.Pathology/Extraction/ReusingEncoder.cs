@@ -83,7 +83,7 @@ internal sealed class ReusingEncoder(ExtractionJob job)
 
         var dimension = job.Encoder.Dimension;
         var encoded = new float[tiles.Count * dimension];
-        job.Encoder.Encode(buffer.Filled[..(tiles.Count * buffer.Tile(0).Length)], encoded);
+        job.Feed.Encode(buffer.Filled[..(tiles.Count * buffer.Tile(0).Length)], encoded);
         foreach (var (place, tile) in tiles.Index())
             encoded.AsSpan(place * dimension, dimension).CopyTo(features[(tile * dimension)..]);
     }

@@ -257,7 +257,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         foreach (var at in grid.Tiles.Skip((grid.Tiles.Count - count) / 2).Take(count))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            reader.Read(at.X, at.Y, grid.Width, grid.Height, side, side, tile);
+            job.Feed.Prepare(rgb => reader.Read(at.X, at.Y, grid.Width, grid.Height, side, side, rgb));
         }
 
         return (count, job.Time.GetElapsedTime(start));

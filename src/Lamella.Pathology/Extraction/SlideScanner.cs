@@ -148,16 +148,16 @@ public static class SlideScanner
     private static double EncodeRate(ExtractionJob job)
     {
         var encoder = job.Encoder;
-        var pixels = new byte[encoder.Batch * encoder.InputSize * encoder.InputSize * 3];
+        var pixels = new byte[encoder.Batch * job.Feed.TileBytes];
         for (var i = 0; i < pixels.Length; i++)
             pixels[i] = (byte)(i * 31 % 251);
         var features = new float[encoder.Batch * encoder.Dimension];
-        encoder.Encode(pixels, features);
+        job.Feed.Encode(pixels, features);
         var start = job.Time.GetTimestamp();
         var calls = 0;
         do
         {
-            encoder.Encode(pixels, features);
+            job.Feed.Encode(pixels, features);
             calls++;
         }
         while (calls < 100 && job.Time.GetElapsedTime(start) < TimeSpan.FromSeconds(0.2));

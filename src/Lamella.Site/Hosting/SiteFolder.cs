@@ -114,11 +114,21 @@ public sealed class SiteFolder
     /// <summary>Gets the folder of the encoders that came with questions and studies.</summary>
     internal string Encoders => Path.Combine(folder, "encoders");
 
-    /// <summary>Finds the registry of such an encoder by its hash; null for any other encoder.</summary>
-    internal string? FindRegistry(string encoderSha256)
+    /// <summary>Gets the registry in which such an encoder is built for a precision.</summary>
+    internal string GetRegistry(string encoderSha256, string precision) => Path.Combine(Encoders, $"{encoderSha256}-{precision}");
+
+    /// <summary>Finds a registry that has an extraction's encoder in its precision; null if there is none.</summary>
+    internal string? FindRegistry(StudyExtraction extraction)
     {
-        var registry = Path.Combine(Encoders, encoderSha256);
-        return BlobName.IsValid(encoderSha256) && Directory.Exists(registry) ? registry : null;
+        if (!BlobName.IsValid(extraction.EncoderSha256))
+            return null;
+
+        // Every registry has float32. One of release 0.4 has all precisions, and only the hash as its name.
+        return ContractWords.Precisions
+            .Where(precision => precision == extraction.Precision || extraction.Precision == StudyExtraction.Float32)
+            .Select(precision => GetRegistry(extraction.EncoderSha256, precision))
+            .Prepend(Path.Combine(Encoders, extraction.EncoderSha256))
+            .FirstOrDefault(Directory.Exists);
     }
 
     /// <summary>Gets the folder in which the viewer has everything of a study.</summary>

@@ -26,6 +26,9 @@ public sealed record EncoderJob : JobSpec
     /// <summary>Gets whether published weights are converted as release 0.2 did it.</summary>
     public bool IsLegacy { get; init; }
 
+    /// <summary>Gets the name of the only precision that is built besides float32; null for all.</summary>
+    public string? Precision { get; init; }
+
     [JsonIgnore]
     public override IEnumerable<string> Reads => Files;
 

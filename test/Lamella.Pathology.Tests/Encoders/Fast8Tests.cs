@@ -48,15 +48,37 @@ public sealed class Fast8Tests : FolderTests
         var source = PublishedModel.Timm(isGated: true).Save(PathOf("model"));
         var old = Registry.Add(source, "MIT", "old", folder => EncoderImport.Run(source, folder, null, null) with { Fast8 = null }).Encoder;
         var fault = Assert.Throws<LamellaException>(() => Registry.FindVariant("old", EncoderPrecision.Fast8));
-        Assert.EndsWith("encoder add WEIGHTS --license MIT --input-size 32", fault.Remedy);
+        Assert.EndsWith("encoder add WEIGHTS --precision fast8 --license MIT --input-size 32", fault.Remedy);
         Assert.Equal(EncoderPrecision.Float32, old.FastestPrecision);
 
         var again = Registry.Add(source, "MIT", null, folder => EncoderImport.Run(source, folder, new(null, null) { InputSide = 32 }));
 
-        Assert.True(again.WasCompleted);
+        Assert.Equal(EncoderPrecision.Fast8, Assert.Single(again.Gained));
         Assert.Equal(old.ToJson(), (Registry.Find("old") with { Fast8 = null }).ToJson());
         Assert.InRange(Registry.FindVariant("old", EncoderPrecision.Fast8).Variant.Cosine, 0.999, 0.999999);
         Assert.Equal("2d84f879f59b8661", FileDigest.Sha256(Registry.FindVariant("old", EncoderPrecision.Fast8).File)[..16]);
+    }
+
+    [Fact]
+    public void Only_the_chosen_precision_is_built_and_its_progress_is_reported()
+    {
+        var source = PublishedModel.Timm().Save(PathOf("model"));
+        var steps = new List<JobProgress>();
+
+        Assert.Equal(["weights.bin"], Add(EncoderPrecision.Float32));
+        Assert.Equal(["fast8.bin", "weights.bin"], Add(EncoderPrecision.Fast8));
+        Assert.Equal(["fast8.bin", "int8.bin", "weights.bin"], Add(EncoderPrecision.Int8));
+        Assert.True(Assert.Single(Registry.List()) is { Int8: not null, Fast8: not null });
+        Assert.Equal(steps.OrderBy(step => step.Done), steps);
+        Assert.InRange(steps[^1].Done, 0.9 * steps[0].Steps, steps[0].Steps);
+
+        IEnumerable<string?> Add(EncoderPrecision precision)
+        {
+            steps.Clear();
+            var choices = new EncoderChoices(null, null) { Precision = precision };
+            Registry.Add(source, "MIT", null, folder => EncoderImport.Build(source, folder, choices, steps.Add));
+            return Directory.GetFiles(Registry.Folder, "*.bin", SearchOption.AllDirectories).Select(Path.GetFileName).Order();
+        }
     }
 
     private float[] ApplyLayer(EncoderPrecision precision)

@@ -80,7 +80,9 @@ public sealed class NamedEncoderTests : FolderTests
         var side = TileDecoder.CommonSize(SharedData.Folder, [new TileRecord(file, null, null, null)]);
         var pixels = new byte[side * side * 3];
         new TileDecoder(SharedData.Folder, side, side).Decode(file, pixels);
-        return new TileResizer(TileFilter.Bicubic, side, Side).Resize(pixels).ToArray();
+        var resized = new byte[Side * Side * 3];
+        new TileResizer(TileFilter.Bicubic, side, Side).Resize(pixels, resized);
+        return resized;
     }
 
     private List<float[]> Encode(string weights, string name, EncoderPrecision precision, List<byte[]> tiles)
@@ -88,6 +90,7 @@ public sealed class NamedEncoderTests : FolderTests
         var written = PublishedEncoder.Write(PublishedFiles.Find(weights), new(null, KnownEncoder.Find(name)), precision, Folder);
         using var encoder = new OnnxEncoder(written.Model, PathOf("model.onnx"),
             new() { TileSize = Side, MicronsPerPixel = 0.5, Scaling = written.Scaling, Batch = 1, Threads = 1 });
-        return encoder.EncodeAll(tiles);
+        var feed = new EncoderFeed(encoder);
+        return feed.EncodeAll(tiles.Select(tile => feed.Prepare(rgb => tile.CopyTo(rgb))));
     }
 }

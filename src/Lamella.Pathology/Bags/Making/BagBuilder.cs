@@ -89,17 +89,18 @@ public static class BagBuilder
             if (pending.Count == 0)
                 return;
             var encoder = options.Encoder;
+            var feed = new EncoderFeed(encoder);
             var decoder = new TileDecoder(options.TileFolder, encoder.Contract.TileSize, encoder.InputSize);
             var tiles = pending.SelectMany(patient => patient.Tiles.Tiles.Select(tile => (Patient: patient, Tile: tile))).ToArray();
             var features = new float[encoder.Batch * encoder.Dimension];
-            using var batches = new TileBatches(decoder, Array.ConvertAll(tiles, tile => tile.Tile.File), encoder.Batch,
+            using var batches = new TileBatches(decoder, feed, Array.ConvertAll(tiles, tile => tile.Tile.File), encoder.Batch,
                 options.DecodeThreads, cancellationToken);
             try
             {
                 foreach (var batch in batches.All())
                 {
                     cancellationToken.ThrowIfCancellationRequested();
-                    encoder.Encode(batch.Pixels.AsSpan(0, batch.KeptCount * decoder.TileBytes),
+                    feed.Encode(batch.Pixels.AsSpan(0, batch.KeptCount * feed.TileBytes),
                         features.AsSpan(0, batch.KeptCount * encoder.Dimension));
                     for (int i = 0, row = 0; i < batch.Count; i++)
                     {

@@ -21,19 +21,22 @@ internal sealed class TileBatch(int capacity, int tileBytes)
     public int KeptCount { get; set; }
 }
 
-/// <summary>Decodes tiles on background threads, several batches ahead of the encoder.</summary>
+/// <summary>Decodes and resizes tiles on background threads, several batches ahead of the encoder.</summary>
 internal sealed class TileBatches : IDisposable
 {
     private const int Depth = 5;
     private readonly BlockingCollection<TileBatch> free = [], full = [];
     private readonly CancellationTokenSource stop;
     private readonly Task decoding;
+    private readonly EncoderFeed feed;
 
-    public TileBatches(TileDecoder decoder, IReadOnlyList<string> files, int batch, int threads, CancellationToken cancellationToken)
+    public TileBatches(TileDecoder decoder, EncoderFeed feed, IReadOnlyList<string> files, int batch, int threads,
+        CancellationToken cancellationToken)
     {
+        this.feed = feed;
         stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         for (var i = 0; i < Depth; i++)
-            free.Add(new TileBatch(batch, decoder.TileBytes), CancellationToken.None);
+            free.Add(new TileBatch(batch, feed.TileBytes), CancellationToken.None);
         decoding = Task.Factory.StartNew(() => DecodeAll(decoder, files, batch, threads), CancellationToken.None,
             TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
@@ -80,11 +83,11 @@ internal sealed class TileBatches : IDisposable
 
     private void Decode(TileDecoder decoder, IReadOnlyList<string> files, TileBatch batch, int threads)
     {
-        var bytes = decoder.TileBytes;
+        var bytes = feed.TileBytes;
         try
         {
             Parallel.For(0, batch.Count, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop.Token }, i =>
-                batch.IsKept[i] = decoder.Decode(files[batch.First + i], batch.Pixels.AsSpan(i * bytes, bytes)));
+                feed.Prepare(rgb => batch.IsKept[i] = decoder.Decode(files[batch.First + i], rgb), batch.Pixels.AsSpan(i * bytes, bytes)));
         }
         catch (AggregateException faults)
         {

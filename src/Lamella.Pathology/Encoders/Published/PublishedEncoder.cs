@@ -11,14 +11,14 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Converts published weights. Nothing in them is executed.</summary>
-
     /// <param name="folder">Receives the file of weights that the graph names.</param>
     /// <exception cref="LamellaException">The files are invalid, or not of a known architecture.</exception>
     public static PublishedEncoder Write(PublishedFiles files, EncoderChoices choices, EncoderPrecision precision,
-        string folder)
+        string folder, Action<JobProgress>? progress = null)
     {
         var (scaling, like) = choices;
         using var tensors = PublishedTensors.Open(files.Weights);
+        tensors.Progress = progress;
         var weightsName = precision == EncoderPrecision.Float32 ? "weights.bin" : Int8Variant.GetWeightsName(precision);
         using var weights = File.Create(Path.Combine(folder, weightsName));
         var encoder = new EncoderGraph(weights, precision);

@@ -13,6 +13,9 @@ internal sealed partial class PublishedTensors : IDisposable
 
     private PublishedTensors(string origin) => this.origin = origin;
 
+    /// <summary>Gets or sets what receives the number of tensors that were taken.</summary>
+    public Action<JobProgress>? Progress { get; set; }
+
     /// <exception cref="LamellaException">A file is damaged, or of another kind.</exception>
     public static PublishedTensors Open(IReadOnlyList<string> paths)
     {
@@ -64,6 +67,7 @@ internal sealed partial class PublishedTensors : IDisposable
         var values = count <= Array.MaxLength / sizeof(float) ? new float[count] : throw Refused($"its tensor {Describe(name)}");
         read(values);
         taken.Add(prefix + name);
+        Progress?.Invoke(new JobProgress(taken.Count, tensors.Count));
         return Array.TrueForAll(values, float.IsFinite) ? values : throw Refused($"its tensor {prefix}{name} is not finite");
     }
 

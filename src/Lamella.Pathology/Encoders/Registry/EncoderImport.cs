@@ -10,6 +10,8 @@ public static class EncoderImport
 {
     private const int ProbeSide = 224, TestTiles = 4;
 
+    private static readonly EncoderPrecision[] EightBits = [EncoderPrecision.Int8, EncoderPrecision.Fast8];
+
     /// <summary>Gets the files and folders that an import reads; it opens none of them.</summary>
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <exception cref="LamellaException">The path has no encoder.</exception>
@@ -38,13 +40,17 @@ public static class EncoderImport
 
     /// <summary>Imports an encoder as the other overload does, with all choices.</summary>
     /// <exception cref="LamellaException">The file is refused.</exception>
-    public static RegisteredEncoder Run(string path, string folder, EncoderChoices choices)
+    public static RegisteredEncoder Run(string path, string folder, EncoderChoices choices) => Build(path, folder, choices, _ => { });
+
+    /// <summary>Imports an encoder, and reports how many tensors are converted, over all its precisions.</summary>
+    internal static RegisteredEncoder Build(string path, string folder, EncoderChoices choices, Action<JobProgress> progress)
     {
+        var variants = Array.FindAll(EightBits, precision => choices.Precision is null || choices.Precision == precision);
         var (scaling, like) = choices;
         var files = PublishedFiles.Is(path) ? PublishedFiles.Find(path) : null;
         var sourceSha256 = files?.Weights is [var only] ? FileDigest.Sha256(only) : null;
         like?.RequireNoOtherModel(sourceSha256, path);
-        var published = files is null ? null : PublishedEncoder.Write(files, choices, EncoderPrecision.Float32, folder);
+        var published = files is null ? null : Convert(EncoderPrecision.Float32, pass: 0);
         var (model, source) = published is null ? (OnnxGuard.Read(path), path) : (published.Model, Path.Combine(folder, "model"));
         var options = new OnnxEncoderOptions
         {
@@ -70,7 +76,7 @@ public static class EncoderImport
                 Blocks = published?.Blocks,
                 Notes = published?.Notes
             };
-            exact = published is { HasInt8: true } ? Measure(encoder) : null;
+            exact = published is { HasInt8: true } && variants.Length > 0 ? Measure(encoder) : null;
         }
 
         foreach (var name in published is null ? added.WeightFiles ?? [] : [])
@@ -82,11 +88,17 @@ public static class EncoderImport
         DurableFile.Replace(Path.Combine(folder, added.FileNames.First()), stream => stream.Write(model));
         if (exact is null)
             return added;
-        return added with
+
+        foreach (var (place, precision) in variants.Index())
         {
-            Int8 = AddVariant(files!, choices, EncoderPrecision.Int8, folder, options, exact.Value),
-            Fast8 = AddVariant(files!, choices, EncoderPrecision.Fast8, folder, options, exact.Value),
-        };
+            var variant = AddVariant(Convert(precision, pass: place + 1).Model, precision, folder, options, exact.Value);
+            added = precision == EncoderPrecision.Int8 ? added with { Int8 = variant } : added with { Fast8 = variant };
+        }
+
+        return added;
+
+        PublishedEncoder Convert(EncoderPrecision precision, int pass) => PublishedEncoder.Write(files!, choices, precision, folder,
+            tensors => progress(new JobProgress((pass * tensors.Steps) + tensors.Done, (1 + variants.Length) * tensors.Steps)));
     }
 
     private static RegisteredEncoder Describe(OnnxEncoder encoder, byte[] model, string source) => new()
@@ -104,10 +116,9 @@ public static class EncoderImport
         AddedAt = default,
     };
 
-    private static Int8Variant AddVariant(PublishedFiles files, EncoderChoices choices, EncoderPrecision precision, string folder,
+    private static Int8Variant AddVariant(byte[] model, EncoderPrecision precision, string folder,
         OnnxEncoderOptions options, (float[][] Features, TimeSpan Time) exact)
     {
-        var model = PublishedEncoder.Write(files, choices, precision, folder).Model;
         var path = Path.Combine(folder, Int8Variant.GetModelName(precision));
         DurableFile.Replace(path, stream => stream.Write(model));
         using var encoder = new OnnxEncoder(model, path, options);

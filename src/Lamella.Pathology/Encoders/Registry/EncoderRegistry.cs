@@ -97,7 +97,7 @@ public sealed class EncoderRegistry
     {
         var found = FindRecord(wanted);
         var variant = found.FindVariant(precision)
-            ?? throw Usage($"The encoder '{found.Name}' has no {Int8Variant.GetName(precision)} variant.", GetVariantRemedy(found));
+            ?? throw Usage($"The encoder '{found.Name}' has no {Int8Variant.GetName(precision)} variant.", GetRemedy(found, precision));
         var file = Path.Combine(OnnxWeights.FolderOf(found.File), Int8Variant.GetModelName(precision));
         RequireUnchanged(found with { File = file, Sha256 = variant.Sha256, WeightFiles = [Int8Variant.GetWeightsName(precision)] });
         return (file, variant);
@@ -116,17 +116,17 @@ public sealed class EncoderRegistry
         return warnings.Select(warning => $"Warning for the encoder '{encoder.Name}': {warning}.");
     }
 
-    private static string GetVariantRemedy(RegisteredEncoder encoder)
+    private static string GetRemedy(RegisteredEncoder encoder, EncoderPrecision precision)
     {
-        if (encoder.Int8 is null)
+        if (encoder.Blocks is null)
             return "Add a vision transformer from its published weights, or use the precision float32.";
 
         // Only the records of release 0.2 have no notes.
         var legacy = encoder.Notes is null ? " --legacy" : "";
         var like = encoder.Like is null ? "" : $" --like {encoder.Like}";
-        return "An earlier release added it. Add its weights again, with --scaling or --legacy if it was added so; it keeps its name and "
-            + $"hash: ./lamella encoder add WEIGHTS --license {ShellWord.Quote(encoder.Licence)} --input-size {encoder.InputSide}"
-            + like + legacy;
+        return "Use the precision float32. Or, for a vision transformer, add its weights again, with --scaling or --legacy if it was "
+            + $"added so; it keeps its name and hash: ./lamella encoder add WEIGHTS --precision {Int8Variant.GetName(precision)} "
+            + $"--license {ShellWord.Quote(encoder.Licence)} --input-size {encoder.InputSide}{like}{legacy}";
     }
 
     private RegisteredEncoder FindRecord(string wanted)
@@ -179,9 +179,8 @@ public sealed class EncoderRegistry
         foreach (var file in made.FileNames)
             File.Move(Path.Combine(imported, file), Path.Combine(OnnxWeights.FolderOf(added.File), file), overwrite: true);
 
-        // The record of an earlier release gains its missing variant.
-        if (added.Fast8 is null)
-            added = added with { Fast8 = made.Fast8 };
+        // An existing record gains the variants that it lacks.
+        added = added with { Int8 = added.Int8 ?? made.Int8, Fast8 = added.Fast8 ?? made.Fast8 };
 
         // Equal weights can come from several files, and the published one verifies them.
         if (EncoderCatalogue.Recognise(made.SourceSha256) is not null)
@@ -194,7 +193,7 @@ public sealed class EncoderRegistry
             return new EncoderAddition(added, WasThere: false);
         return new EncoderAddition(added, WasThere: true)
         {
-            WasCompleted = added.Fast8 != there.Fast8,
+            Gained = [.. Enum.GetValues<EncoderPrecision>().Where(one => added.FindVariant(one) != there.FindVariant(one))],
             WasVerified = added.SourceSha256 != there.SourceSha256,
         };
     }

@@ -33,7 +33,7 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
         var tiles = TakeEvenly([.. samples.SelectMany(sample => sample)]);
         var encoding = TimeEncoder(tiles, out var features);
         using var exact = openExact?.Invoke();
-        var cosine = exact is null ? null : CentredCosine.Mean(features, exact.EncodeAll(tiles));
+        var cosine = exact is null ? null : CentredCosine.Mean(features, new EncoderFeed(exact).EncodeAll(tiles));
         return new ExtractionTrial(slideCount, (long)Math.Round(tileCount), EstimateTime(encoding), cosine);
     }
 
@@ -64,7 +64,7 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
         try
         {
             var positions = Enumerable.Range(0, work.Tiles.Count).ToArray();
-            samples.Add([.. TakeEvenly(positions).Select(position => ReadTile(work, position, CreateTile()))]);
+            samples.Add([.. TakeEvenly(positions).Select(position => ReadTile(work, position))]);
             reading += TimeReading(work) * expectedTiles;
         }
         catch (SlideException)
@@ -77,20 +77,16 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     private WorkCost TimeReading(SlideWork work)
     {
         var count = Math.Min(SampleTiles, work.Tiles.Count);
-        var pixels = CreateTile();
         var start = WorkCost.Read(job.Time);
         foreach (var position in Enumerable.Range((work.Tiles.Count - count) / 2, count))
-            ReadTile(work, position, pixels);
+            ReadTile(work, position);
         return (WorkCost.Read(job.Time) - start) * (1.0 / count);
     }
 
-    private byte[] CreateTile() => new byte[job.Encoder.InputSize * job.Encoder.InputSize * 3];
-
-    private byte[] ReadTile(SlideWork work, int position, byte[] pixels)
+    private byte[] ReadTile(SlideWork work, int position)
     {
         cancellation.ThrowIfCancellationRequested();
-        work.Read(position, job.Encoder.InputSize, pixels);
-        return pixels;
+        return job.Feed.Prepare(rgb => work.Read(position, job.Encoder.InputSize, rgb));
     }
 
     /// <summary>Estimates the cost of encoding all tiles, from the median of some passes over the sample.</summary>
@@ -102,7 +98,7 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
         {
             cancellation.ThrowIfCancellationRequested();
             var start = WorkCost.Read(job.Time);
-            features = job.Encoder.EncodeAll(tiles);
+            features = job.Feed.EncodeAll(tiles);
             passes.Add(WorkCost.Read(job.Time) - start);
         }
         while (passes.Count < TimingShare * passesInExtraction && passes.Sum(pass => pass.Seconds) < MaxTimingSeconds);

@@ -116,7 +116,7 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
     private SlidesJob Equip(SlidesJob job)
     {
         var contract = job.ContractFile is { } file ? SlideStoreFolder.ReadContract(file, dimension: 0) : null;
-        var registry = contract is null ? null : folder.FindRegistry(contract.EncoderSha256);
+        var registry = contract is null ? null : folder.FindRegistry(contract);
         var cores = policies.GetMaxCores();
         var others = data.List().Bags.Select(data.PathOf).Where(store => store != job.Store);
         var reused = others.Where(store => SlideStoreFolder.CanReuse(store, contract ?? StudyExtraction.BuiltIn));

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// </summary>
 internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvider time) : IDisposable
 {
-    /// <summary>Room for the weights, and for the encoder in all precisions, as a multiple of weights that have 16 bits.</summary>
+    /// <summary>Room for the weights, and for the encoder in two precisions, as a multiple of weights that have 16 bits.</summary>
     private const int DiskFactor = 4;
 
     private const int Megabyte = 1_000_000;
@@ -18,7 +18,7 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
     /// <summary>Gets whether the hospital can extract without further files.</summary>
     public bool Has(StudyExtraction extraction)
     {
-        if (extraction.IsBuiltIn || folder.FindRegistry(extraction.EncoderSha256) is not null)
+        if (extraction.IsBuiltIn || folder.FindRegistry(extraction) is not null)
             return true;
 
         // The machine's registry may lack the study's precision, so it serves only where the weights do not come by themselves.
@@ -69,8 +69,8 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
                 begin("Downloading the weights, in MB");
                 foreach (var file in place.ListMissing())
                     await DownloadAsync(place, file, progress, cancellation);
-                begin("Building the encoder");
-                await BuildAsync(extraction, place, workers, cancellation);
+                begin("Building the encoder, in tensors");
+                await BuildAsync(extraction, place, workers, progress, cancellation);
             }
             catch (Exception) when (extraction.Weights!.Travels && !cancellation.IsCancellationRequested)
             {
@@ -124,19 +124,20 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
         place.Commit(file);
     }
 
-    private async Task BuildAsync(StudyExtraction extraction, WeightsFolder place, ConfinedJobs workers, CancellationToken cancellation)
+    private async Task BuildAsync(StudyExtraction extraction, WeightsFolder place, ConfinedJobs workers, Action<JobProgress> progress,
+        CancellationToken cancellation)
     {
         var job = new WeightsJob(extraction, place.FullName, Path.Combine(folder.Encoders, "building"));
         DurableFile.Delete(job.Output);
         try
         {
-            var built = await workers.AskAsync(job, WeightsJob.Answer.Read, _ => { }, cancellation);
+            var built = await workers.AskAsync(job, WeightsJob.Answer.Read, progress, cancellation);
 
             // Later workers see this folder, so it must not be a link to another.
             if (built != extraction.EncoderSha256 || new DirectoryInfo(job.Registry) is not { Exists: true, LinkTarget: null })
                 throw new LamellaException(ErrorCodes.EncoderRefused, "The weights give another encoder than the study states.",
                     "They were deleted. Ask the researcher to share the encoder again with this hospital's version of Lamella.");
-            DurableFile.PlaceFolder(job.Registry, Path.Combine(folder.Encoders, built));
+            DurableFile.PlaceFolder(job.Registry, folder.GetRegistry(built, extraction.Precision));
         }
         finally
         {
