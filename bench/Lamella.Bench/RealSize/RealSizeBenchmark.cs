@@ -9,12 +9,14 @@ internal sealed class RealSizeBenchmark(RealSizeOptions options) : IBenchmark
 
     private static readonly RealSizeStudy[] Studies = [Network, Regression];
 
-    public static readonly string Own =
+    /// <summary>Gets the command of this Lamella.</summary>
+    public static string Own { get; } =
         $"{ShellWord.Quote(Environment.ProcessPath!)} exec {ShellWord.Quote(Path.Combine(AppContext.BaseDirectory, "Lamella.Cli.dll"))}";
 
     public string Name => "real-size";
 
-    public string Summary => "an attention network and a regression on 650 patients with 768 features a tile, from loading to report";
+    public string Summary => "an attention network and a regression on 650 patients with 768 features a tile, from loading to report; "
+        + "rounds of the drafted network on small and large slides";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
@@ -23,6 +25,7 @@ internal sealed class RealSizeBenchmark(RealSizeOptions options) : IBenchmark
             return [BenchmarkRow.Plain($"{Name}/bags written", SyntheticConsortium.Hospitals.Sum(h => h.Patients), "patients")];
         var rows = new List<BenchmarkRow>();
         var seconds = Array.ConvertAll(Studies, study => Compare(study, data, scratch, rows));
+        rows.AddRange(RoundGrowth.Measure($"{Name}/drafted round", options, scratch));
         if (options.Times == 1)
             return rows;
         var larger = Write(Path.Combine(scratch, "larger"), options.Tiles * options.Times);
@@ -85,7 +88,7 @@ internal sealed class RealSizeBenchmark(RealSizeOptions options) : IBenchmark
 
     private string Write(string folder, int tiles)
     {
-        new SyntheticConsortium((ulong)options.Seed, tiles).Write(folder);
+        new SyntheticConsortium((ulong)options.Seed, tiles).Write(folder, SyntheticConsortium.Hospitals);
         Array.ForEach(Studies, study => study.Write(folder));
         return folder;
     }

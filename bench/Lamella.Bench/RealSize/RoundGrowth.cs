@@ -1,0 +1,92 @@
+using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
+
+namespace Lamella.Bench;
+
+/// <summary>
+/// Measures how a round of the network that <c>study new</c> drafts grows with the slide. By default, the slides have 1,000 and 10,000
+/// tiles, and the large ones are more than twice the cache.
+/// </summary>
+internal static partial class RoundGrowth
+{
+    private const int Dimension = 1536, TileFactor = 10, Rounds = 4;
+
+    private const double MaxGrowth = 1.5, MaxMebibytes = 1536;
+
+    /// <summary>The fewest hospitals that a draft gives masks, with enough patients for a whole batch in most folds.</summary>
+    private static readonly (string Name, int Patients)[] Hospitals = [("alder", 22), ("birch", 22), ("cedar", 22)];
+
+    public static BenchmarkRow[] Measure(string name, RealSizeOptions options, string scratch)
+    {
+        var tiles = options.Tiles / 2;
+        var small = Simulate(options.Seed, tiles, scratch);
+        var large = Simulate(options.Seed, tiles * TileFactor, scratch);
+        return
+        [
+            .. Describe($"{name}, {tiles} tiles", small),
+            .. Describe($"{name}, {tiles * TileFactor} tiles", large),
+            BenchmarkRow.AtMost($"{name}: growth of processor time", large.ProcessorSeconds / small.ProcessorSeconds, "times", MaxGrowth),
+        ];
+    }
+
+    private static BenchmarkRow[] Describe(string name, ProcessCost round) =>
+    [
+        BenchmarkRow.Plain($"{name}: processor time", round.ProcessorSeconds, "s"),
+        BenchmarkRow.Plain($"{name}: elapsed time", round.Seconds, "s"),
+        BenchmarkRow.AtMost($"{name}: peak memory", round.Mebibytes, "MiB", MaxMebibytes),
+    ];
+
+    /// <summary>Gets the mean time of a round at all hospitals together, and the peak memory from loading to report.</summary>
+    private static ProcessCost Simulate(int seed, int tiles, string scratch)
+    {
+        var data = Path.Combine(scratch, "rounds");
+        new SyntheticConsortium((ulong)seed, tiles, Dimension).Write(data, Hospitals);
+        var study = Study.Load(Draft(data), data);
+        var clock = new RoundClock();
+        var options = new SimulationOptions { Output = Path.Combine(data, "results"), Parallel = 2, Progress = clock };
+
+        // The memory that writing the bags took is not the study's.
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive);
+        PeakMemory.TryReset();
+        Lamella.Simulation.Simulation.RunAsync(study, options).GetAwaiter().GetResult();
+        Directory.Delete(data, recursive: true);
+
+        // The first round also compiles the code.
+        var round = (clock.Ends[Rounds] - clock.Ends[1]) * (1.0 / (Rounds - 1));
+        return new ProcessCost(round.ProcessorSeconds, round.Seconds, PeakMemory.Mebibytes()!.Value);
+    }
+
+    /// <summary>Drafts a study, and keeps only some federated rounds of its network.</summary>
+    private static string Draft(string data)
+    {
+        var file = Path.Combine(data, "rounds.yaml");
+        List<string> arguments = ["study", "new", "--outcome", "response", "--encoder", "synthetic", "--out", file];
+        foreach (var (hospital, _) in Hospitals)
+            arguments.AddRange("--table", Path.Combine(data, hospital, "clinical.csv"), "--bags", Path.Combine(data, hospital, "bags"));
+        ProcessCost.Measure(RealSizeBenchmark.Own, [.. arguments]);
+
+        var text = OtherModels().Replace(File.ReadAllText(file), "");
+        text = Placeholder().Replace(text, "Rounds at real size");
+        text = RoundCount().Replace(text, $"{Rounds}");
+        text = Regex.Replace(text, @"\n *earlyStopping.*", "");
+        File.WriteAllText(file, text + "baselines: {local: false, ensemble: false, pooled: false}\n");
+        return file;
+    }
+
+    [GeneratedRegex(@"^  - name: (?!network).*\n(    .*\n)*", RegexOptions.Multiline)]
+    private static partial Regex OtherModels();
+
+    [GeneratedRegex("(?<=^(title|question): ).*", RegexOptions.Multiline)]
+    private static partial Regex Placeholder();
+
+    [GeneratedRegex(@"(?<=\brounds: )\d+")]
+    private static partial Regex RoundCount();
+
+    private sealed class RoundClock : ISimulationProgress
+    {
+        /// <summary>Gets the clocks of this process at the end of each round.</summary>
+        public ConcurrentDictionary<int, WorkCost> Ends { get; } = new();
+
+        public void OnUnitFinished(string arm, int done, int total) => Ends.TryAdd(done, WorkCost.Read(TimeProvider.System));
+    }
+}
