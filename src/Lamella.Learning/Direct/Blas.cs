@@ -13,14 +13,6 @@ internal static unsafe class Blas
     /// <summary>Gets whether this platform's libtorch multiplies with a routine that others can call.</summary>
     public static bool IsAvailable => Sgemm != 0;
 
-    /// <summary>Computes a b in a new matrix.</summary>
-    public static Matrix Multiply(Matrix a, Matrix b)
-    {
-        var product = Matrix.Allocate(a.Rows, b.Columns);
-        Multiply(a, b, product, kept: 0);
-        return product;
-    }
-
     /// <summary>Computes result = a b + kept * result.</summary>
     public static void Multiply(Matrix a, Matrix b, Matrix result, float kept)
     {

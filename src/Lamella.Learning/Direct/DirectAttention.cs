@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace Lamella.Learning;
 
 /// <summary>Computes y = softmax(w (tanh(v x) * sigmoid(u x))) x, as <see cref="GatedAttentionLayer"/> does.</summary>
-internal sealed class DirectAttention(DirectLinear v, DirectLinear u, DirectLinear w) : IDirectLayer
+internal sealed class DirectAttention(DirectLinear v, DirectLinear u, DirectLinear w, MatrixPool pool) : IDirectLayer
 {
     /// <summary>The hidden width must be a multiple of this, so that its rows fill whole vectors here and in the engine.</summary>
     public const int WidthStep = 32;
@@ -34,7 +34,7 @@ internal sealed class DirectAttention(DirectLinear v, DirectLinear u, DirectLine
             attention = new Matrix(owners.Plus(leaf.t()).softmax(-1), x.Rows);
         else
             attention = new Matrix(leaf.softmax(-2), 1).Transpose();
-        return Blas.Multiply(attention, x);
+        return pool.Multiply(attention, x);
     }
 
     public Matrix Backward(Matrix outputGradient)
@@ -43,9 +43,9 @@ internal sealed class DirectAttention(DirectLinear v, DirectLinear u, DirectLine
         w.AddParameterGradients(scoreGradient);
         ReplaceBranchesByGradients(scoreGradient.Values);
 
-        // The tiles were used three times. Their gradients are added from the last use to the first.
-        var gradient = Blas.Multiply(attention.Transpose(), outputGradient);
-        Elementwise.Add(gradient.Values, u.Backward(gate).Values);
+        // The tiles were used three times. As in the engine, the gradient through v is added last.
+        var gradient = u.Backward(gate);
+        AddPoolingGradient(gradient, outputGradient);
         Elementwise.Add(gradient.Values, v.Backward(content).Values);
         return gradient;
     }
@@ -53,7 +53,7 @@ internal sealed class DirectAttention(DirectLinear v, DirectLinear u, DirectLine
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Matrix ApplyGate()
     {
-        var gated = Matrix.Allocate(gate.Rows, gate.Columns);
+        var gated = pool.Take(gate.Rows, gate.Columns);
         var products = Elementwise.AsVectors(gated.Values);
         var contents = Elementwise.AsVectors(content.Values);
         var gates = Elementwise.AsVectors(gate.Values);
@@ -66,10 +66,19 @@ internal sealed class DirectAttention(DirectLinear v, DirectLinear u, DirectLine
     private Matrix DifferentiateScores(Matrix outputGradient)
     {
         var attentionGradient = isJoined
-            ? Blas.Multiply(outputGradient, tiles.Transpose())
-            : Blas.Multiply(tiles, outputGradient.Transpose());
+            ? pool.Multiply(outputGradient, tiles.Transpose())
+            : pool.Multiply(tiles, outputGradient.Transpose());
         var gradient = autograd.grad([attention.Stored], [scores.Stored], [attentionGradient.Stored])[0];
         return isJoined ? new Matrix(gradient, tiles.Rows).Transpose() : new Matrix(gradient, 1);
+    }
+
+    /// <summary>Adds to each tile's gradient that of its bag, times its attention.</summary>
+    private void AddPoolingGradient(Matrix gradient, Matrix outputGradient)
+    {
+        if (isJoined)
+            Elementwise.Add(gradient.Values, pool.Multiply(attention.Transpose(), outputGradient).Values);
+        else
+            Elementwise.AddOuterProduct(gradient.Values, attention.Values, outputGradient.Values);
     }
 
     /// <summary>Overwrites content and gate with the gradients of v x and u x.</summary>

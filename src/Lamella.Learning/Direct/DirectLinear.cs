@@ -2,7 +2,7 @@ namespace Lamella.Learning;
 
 /// <summary>Computes y = x W' + b.</summary>
 /// <param name="bias">Null for none.</param>
-internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias) : IDirectLayer
+internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias, MatrixPool pool) : IDirectLayer
 {
     private Matrix input;
     private Matrix? turned;
@@ -14,9 +14,9 @@ internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias
     {
         input = x;
         if (bias is null)
-            return Blas.Multiply(x, Weight.Transpose());
+            return pool.Multiply(x, Weight.Transpose());
 
-        var output = Matrix.Allocate(x.Rows, Weight.Rows);
+        var output = pool.Take(x.Rows, Weight.Rows);
         Elementwise.FillRows(output.Values, bias.Value.Values);
         Blas.Multiply(x, TransposeWeight(x), output, kept: 1);
         return output;
@@ -25,15 +25,17 @@ internal sealed class DirectLinear(DirectParameter weight, DirectParameter? bias
     public Matrix Backward(Matrix outputGradient)
     {
         AddParameterGradients(outputGradient);
-        return Blas.Multiply(outputGradient, Weight);
+        return pool.Multiply(outputGradient, Weight);
     }
 
     /// <summary>Adds dy' x to the gradient of W, and the rows of dy to that of b.</summary>
     public void AddParameterGradients(Matrix outputGradient)
     {
-        // Adding inside the product would round differently.
-        var product = Blas.Multiply(outputGradient.Transpose(), input);
-        Elementwise.Add(weight.Gradient.Values, product.Values);
+        // Adding inside the product would round differently, unless each of its sums has one term.
+        if (input.Rows == 1)
+            Elementwise.AddOuterProduct(weight.Gradient.Values, outputGradient.Values, input.Values);
+        else
+            Elementwise.Add(weight.Gradient.Values, pool.Multiply(outputGradient.Transpose(), input).Values);
         if (bias is not null)
             Elementwise.Add(bias.Gradient.Values, SumRows(outputGradient));
     }

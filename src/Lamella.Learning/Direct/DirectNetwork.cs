@@ -12,6 +12,7 @@ internal sealed class DirectNetwork
     private readonly IDirectLayer[] layers;
     private readonly DirectLinear? lateFusion;
     private readonly List<DirectLinear> linears = [];
+    private readonly MatrixPool pool = new();
     private readonly int outputs;
 
     private DirectNetwork(ModelShape shape, ParameterTensors parameters)
@@ -20,18 +21,18 @@ internal sealed class DirectNetwork
         embedding = CreateLinear(shape.Blocks[0].Name);
         layers = [.. shape.Blocks.Skip(1).Select(CreateLayer)];
         if (shape.Fusion == Fusion.Late)
-            lateFusion = new DirectLinear(Find(ModelShape.LateFusionWeight), bias: null);
+            lateFusion = new DirectLinear(Find(ModelShape.LateFusionWeight), bias: null, pool);
 
         IDirectLayer CreateLayer(BlockPlan plan) => plan.Block switch
         {
             LinearBlock => CreateLinear(plan.Name),
             ActivationBlock => new DirectRelu(),
-            _ => new DirectAttention(CreateLinear($"{plan.Name}.v"), CreateLinear($"{plan.Name}.u"), CreateLinear($"{plan.Name}.w")),
+            _ => new DirectAttention(CreateLinear($"{plan.Name}.v"), CreateLinear($"{plan.Name}.u"), CreateLinear($"{plan.Name}.w"), pool),
         };
 
         DirectLinear CreateLinear(string name)
         {
-            var linear = new DirectLinear(Find($"{name}.weight"), Find($"{name}.bias"));
+            var linear = new DirectLinear(Find($"{name}.weight"), Find($"{name}.bias"), pool);
             linears.Add(linear);
             return linear;
         }
@@ -59,6 +60,7 @@ internal sealed class DirectNetwork
     /// <summary>Computes the raw outputs [bags, outputs] of one bag, or of those in <see cref="ForwardPass.Owners"/>.</summary>
     public Tensor Forward(Tensor tiles, Tensor? covariates, ForwardPass pass)
     {
+        pool.BeginPass();
         var x = embedding.Forward(new Matrix(tiles, embedding.Weight.Columns), pass);
         foreach (var layer in layers)
             x = layer.Forward(x, pass);
@@ -81,8 +83,15 @@ internal sealed class DirectNetwork
         embedding.AddParameterGradients(gradient);
     }
 
-    /// <summary>Frees the copies of weights. It must follow each change of the weights, and the last pass.</summary>
+    /// <summary>Frees the copies of weights. It must follow each change of the weights.</summary>
     public void ForgetWeights() => linears.ForEach(linear => linear.ForgetWeight());
+
+    /// <summary>Frees all memory that passes have kept. It must follow the last pass; further ones remain possible.</summary>
+    public void Release()
+    {
+        ForgetWeights();
+        pool.Clear();
+    }
 
     private static bool IsSupported(BlockPlan plan)
     {

@@ -23,6 +23,22 @@ internal static class Elementwise
             sums[i] += terms[i];
     }
 
+    /// <summary>Adds a multiple of one row to each row of sums, with one factor for each.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void AddOuterProduct(Span<float> sums, ReadOnlySpan<float> factors, Span<float> row)
+    {
+        var rowVectors = AsVectors(row);
+        foreach (var factor in factors)
+        {
+            var sumVectors = AsVectors(sums);
+            for (var i = 0; i < rowVectors.Length; i++)
+                sumVectors[i] += rowVectors[i] * factor;
+            for (var i = rowVectors.Length * Vector<float>.Count; i < row.Length; i++)
+                sums[i] += row[i] * factor;
+            sums = sums[row.Length..];
+        }
+    }
+
     /// <summary>Sets each value to 0 whose sign is at most 0. NaN is kept, so that divergence is noticed.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void KeepWherePositive(Span<float> values, Span<float> signs)

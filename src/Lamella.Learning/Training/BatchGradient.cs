@@ -36,7 +36,11 @@ internal sealed class BatchGradient : IDisposable
             : AddBagsTogether(rows, observed, normaliser, share, cancellation);
     }
 
-    public void Dispose() => outputGradient.Dispose();
+    public void Dispose()
+    {
+        outputGradient.Dispose();
+        Direct?.Release();
+    }
 
     private bool Joins => network.JoinsBags && inputs.DrawsTiles;
 

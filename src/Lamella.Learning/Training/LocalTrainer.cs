@@ -113,6 +113,7 @@ public sealed class LocalTrainer : IDisposable
             inputs.Release();
         }
 
+        direct?.Release();
         return results;
     }
 
@@ -232,7 +233,7 @@ public sealed class LocalTrainer : IDisposable
 
     public void Dispose()
     {
-        direct?.ForgetWeights();
+        direct?.Release();
         parameters.Dispose();
         if (ownsBags)
             bags.Dispose();

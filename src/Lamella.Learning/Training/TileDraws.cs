@@ -51,7 +51,18 @@ internal sealed class TileDraws(DrawKey key, int max)
             (tiles[i], tiles[j]) = (tiles[j], tiles[i]);
         }
 
-        tiles[..max].Sort();
-        return tiles[..max].ToArray();
+        // Marking the drawn tiles and finding the marks is faster than sorting.
+        var isDrawn = new bool[count];
+        foreach (var tile in tiles[..max])
+            isDrawn[tile] = true;
+        var ascending = new int[max];
+        var next = 0;
+        foreach (ref var tile in ascending.AsSpan())
+        {
+            tile = Array.IndexOf(isDrawn, true, next);
+            next = tile + 1;
+        }
+
+        return ascending;
     }
 }

@@ -133,5 +133,10 @@ internal sealed class RowIndex(BagHeader header, int valueBytes, int blockRows, 
         return buffer;
     }
 
-    private long PositionOf(int row) => blocks[row / blockRows] + ((long)(row % blockRows) * rowBytes);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private long PositionOf(int row)
+    {
+        var block = blocks.Length == 1 ? 0 : row / blockRows;
+        return blocks[block] + ((long)(row - (block * blockRows)) * rowBytes);
+    }
 }

@@ -5,22 +5,19 @@ internal static class BagBlocks
 {
     private const int BlockValues = 1 << 16;
 
-    /// <summary>Visits all rows in their order. A bag that cannot seek is read at once.</summary>
+    /// <summary>Visits all rows in their order. A bag that cannot seek is one block.</summary>
     public static void ForEachBlock(this IBagSource bag, Action<ReadOnlySpan<float>> visit)
     {
-        var blockRows = Math.Clamp(BlockValues / bag.Dimension, 1, bag.Count);
-        var blockLength = blockRows * bag.Dimension;
-        var readRows = bag.CanSeek ? blockRows : bag.Count;
-        using var buffer = new Scratch<float>(readRows * bag.Dimension);
-        foreach (var rows in Enumerable.Range(0, bag.Count).Chunk(readRows))
+        var blockRows = bag.CanSeek ? Math.Clamp(BlockValues / bag.Dimension, 1, bag.Count) : bag.Count;
+        using var buffer = new Scratch<float>(blockRows * bag.Dimension);
+        foreach (var rows in Enumerable.Range(0, bag.Count).Chunk(blockRows))
         {
-            var values = buffer.Span[..(rows.Length * bag.Dimension)];
+            var block = buffer.Span[..(rows.Length * bag.Dimension)];
             if (rows.Length == bag.Count)
-                bag.Read(values);
+                bag.Read(block);
             else
-                bag.ReadRows(rows, values);
-            for (var at = 0; at < values.Length; at += blockLength)
-                visit(values.Slice(at, Math.Min(blockLength, values.Length - at)));
+                bag.ReadRows(rows, block);
+            visit(block);
         }
     }
 

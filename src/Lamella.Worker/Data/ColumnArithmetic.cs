@@ -37,24 +37,14 @@ internal static class ColumnArithmetic
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Add(ReadOnlySpan<float> rows, Span<double> sum)
     {
-        // Going down the columns keeps their sums in registers.
         var sums = Cast<double, Wide>(sum);
-        for (var i = 0; i < sums.Length; i++)
+        for (; !rows.IsEmpty; rows = rows[sum.Length..])
         {
-            var total = sums[i];
-            for (var at = i * Vector512<float>.Count; at < rows.Length; at += sum.Length)
-            {
-                var values = Vector512.Create(rows[at..]);
-                total.Add(Vector512.WidenLower(values), Vector512.WidenUpper(values));
-            }
-
-            sums[i] = total;
-        }
-
-        for (var c = sums.Length * Vector512<float>.Count; c < sum.Length; c++)
-        {
-            for (var at = c; at < rows.Length; at += sum.Length)
-                sum[c] += rows[at];
+            var row = Cast<float, Vector512<float>>(rows);
+            for (var i = 0; i < sums.Length; i++)
+                sums[i].Add(Vector512.WidenLower(row[i]), Vector512.WidenUpper(row[i]));
+            for (var c = sums.Length * Vector512<float>.Count; c < sum.Length; c++)
+                sum[c] += rows[c];
         }
     }
 
@@ -66,29 +56,21 @@ internal static class ColumnArithmetic
         var second = Cast<double, Wide>(squares);
         var counts = Vector512.Create(count);
         var reciprocals = Vector512.Create(1 / count);
-        for (var i = 0; i < first.Length; i++)
+        for (; !rows.IsEmpty; rows = rows[sum.Length..])
         {
-            var ofValues = first[i];
-            var ofSquares = second[i];
-            for (var at = i * Vector512<float>.Count; at < rows.Length; at += sum.Length)
+            var row = Cast<float, Vector512<float>>(rows);
+            for (var i = 0; i < first.Length; i++)
             {
-                var values = Vector512.Create(rows[at..]);
-                var low = Vector512.WidenLower(values);
-                var high = Vector512.WidenUpper(values);
-                ofValues.Add(Divide(low, counts, reciprocals), Divide(high, counts, reciprocals));
-                ofSquares.Add(Divide(low * low, counts, reciprocals), Divide(high * high, counts, reciprocals));
+                var low = Vector512.WidenLower(row[i]);
+                var high = Vector512.WidenUpper(row[i]);
+                first[i].Add(Divide(low, counts, reciprocals), Divide(high, counts, reciprocals));
+                second[i].Add(Divide(low * low, counts, reciprocals), Divide(high * high, counts, reciprocals));
             }
 
-            first[i] = ofValues;
-            second[i] = ofSquares;
-        }
-
-        for (var c = first.Length * Vector512<float>.Count; c < sum.Length; c++)
-        {
-            for (var at = c; at < rows.Length; at += sum.Length)
+            for (var c = first.Length * Vector512<float>.Count; c < sum.Length; c++)
             {
-                sum[c] += rows[at] / count;
-                squares[c] += (double)rows[at] * rows[at] / count;
+                sum[c] += rows[c] / count;
+                squares[c] += (double)rows[c] * rows[c] / count;
             }
         }
     }
@@ -116,12 +98,12 @@ internal static class ColumnArithmetic
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector512<double> Divide(Vector512<double> value, Vector512<double> divisor, Vector512<double> reciprocal)
     {
-        if (!Fma.IsSupported)
+        if (!Avx512F.IsSupported)
             return value / divisor;
 
         var estimate = value * reciprocal;
-        var excess = Vector512.FusedMultiplyAdd(estimate, divisor, -value);
-        return Vector512.FusedMultiplyAdd(-excess, reciprocal, estimate);
+        var excess = Avx512F.FusedMultiplySubtract(estimate, divisor, value);
+        return Avx512F.FusedMultiplyAddNegated(excess, reciprocal, estimate);
     }
 
     /// <summary>As many doubles as a vector has floats.</summary>

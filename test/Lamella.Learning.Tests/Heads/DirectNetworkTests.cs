@@ -33,6 +33,8 @@ public sealed class DirectNetworkTests
             Compare([tiles, .. Enumerable.Range(1, 15)], isJoined: true);
         }
 
+        direct.Release();
+
         void Compare(int[] tileCounts, bool isJoined)
         {
             using var scope = torch.NewDisposeScope();
