@@ -19,25 +19,22 @@ internal static partial class RoundGrowth
     public static BenchmarkRow[] Measure(string name, RealSizeOptions options, string scratch)
     {
         var tiles = options.Tiles / 2;
-        var small = Simulate(options.Seed, tiles, scratch);
+
+        // The large slides come first, because the process keeps the memory in which it has cached the small ones.
         var large = Simulate(options.Seed, tiles * TileFactor, scratch);
+        var peak = PeakMemory.Mebibytes();
+        var small = Simulate(options.Seed, tiles, scratch);
         return
         [
-            .. Describe($"{name}, {tiles} tiles", small),
-            .. Describe($"{name}, {tiles * TileFactor} tiles", large),
-            BenchmarkRow.AtMost($"{name}: growth of processor time", large.ProcessorSeconds / small.ProcessorSeconds, "times", MaxGrowth),
+            BenchmarkRow.Plain($"{name}/processor time, {tiles} tiles", small, "s"),
+            BenchmarkRow.Plain($"{name}/processor time, {tiles * TileFactor} tiles", large, "s"),
+            BenchmarkRow.AtMost($"{name}/growth", large / small, "times", MaxGrowth),
+            BenchmarkRow.AtMost($"{name}/peak memory, from loading to report", peak, "MiB", MaxMebibytes),
         ];
     }
 
-    private static BenchmarkRow[] Describe(string name, ProcessCost round) =>
-    [
-        BenchmarkRow.Plain($"{name}: processor time", round.ProcessorSeconds, "s"),
-        BenchmarkRow.Plain($"{name}: elapsed time", round.Seconds, "s"),
-        BenchmarkRow.AtMost($"{name}: peak memory", round.Mebibytes, "MiB", MaxMebibytes),
-    ];
-
-    /// <summary>Gets the mean time of a round at all hospitals together, and the peak memory from loading to report.</summary>
-    private static ProcessCost Simulate(int seed, int tiles, string scratch)
+    /// <summary>Gets the mean processor seconds of a round at all hospitals together.</summary>
+    private static double Simulate(int seed, int tiles, string scratch)
     {
         var data = Path.Combine(scratch, "rounds");
         new SyntheticConsortium((ulong)seed, tiles, Dimension).Write(data, Hospitals);
@@ -52,8 +49,7 @@ internal static partial class RoundGrowth
         Directory.Delete(data, recursive: true);
 
         // The first round also compiles the code.
-        var round = (clock.Ends[Rounds] - clock.Ends[1]) * (1.0 / (Rounds - 1));
-        return new ProcessCost(round.ProcessorSeconds, round.Seconds, PeakMemory.Mebibytes()!.Value);
+        return (clock.Ends[Rounds] - clock.Ends[1]).TotalSeconds / (Rounds - 1);
     }
 
     /// <summary>Drafts a study, and keeps only some federated rounds of its network.</summary>
@@ -84,9 +80,9 @@ internal static partial class RoundGrowth
 
     private sealed class RoundClock : ISimulationProgress
     {
-        /// <summary>Gets the clocks of this process at the end of each round.</summary>
-        public ConcurrentDictionary<int, WorkCost> Ends { get; } = new();
+        /// <summary>Gets the processor time of this process at the end of each round.</summary>
+        public ConcurrentDictionary<int, TimeSpan> Ends { get; } = new();
 
-        public void OnUnitFinished(string arm, int done, int total) => Ends.TryAdd(done, WorkCost.Read(TimeProvider.System));
+        public void OnUnitFinished(string arm, int done, int total) => Ends.TryAdd(done, Environment.CpuUsage.TotalTime);
     }
 }
