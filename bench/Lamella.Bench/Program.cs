@@ -45,6 +45,7 @@ try
 
     Console.WriteLine(
         $"{Environment.ProcessorCount} processors, OMP_NUM_THREADS={Environment.GetEnvironmentVariable("OMP_NUM_THREADS") ?? "not set"}");
+    Console.WriteLine($"Processor: {ProcessorName.Read()}");
     var rows = new List<BenchmarkRow>();
     foreach (var name in options.Names)
     {
