@@ -19,8 +19,6 @@ internal sealed class DeployedBenchmark(bool isNetworkOnly, string? other) : IBe
     {
         if (RealData.Find("tcga", "breast") is not { } source)
             return [BenchmarkRow.Plain($"{Name}/needs tcga/breast in LAMELLA_DATA", null, "")];
-        var processor = File.ReadLines("/proc/cpuinfo").FirstOrDefault(line => line.StartsWith("model name", StringComparison.Ordinal));
-        Console.WriteLine($"Processor: {processor?.Split(": ")[^1] ?? "unknown"}");
 
         var costs = MeasureAsync(source, scratch).GetAwaiter().GetResult();
         if (costs is not [var own, var theirs])

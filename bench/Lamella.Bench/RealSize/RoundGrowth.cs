@@ -64,7 +64,6 @@ internal static partial class RoundGrowth
         var text = OtherModels().Replace(File.ReadAllText(file), "");
         text = Placeholder().Replace(text, "Rounds at real size");
         text = RoundCount().Replace(text, $"{Rounds}");
-        text = Regex.Replace(text, @"\n *earlyStopping.*", "");
         File.WriteAllText(file, text + "baselines: {local: false, ensemble: false, pooled: false}\n");
         return file;
     }
