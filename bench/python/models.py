@@ -1,6 +1,6 @@
 """Two usual models for bags of features. Each trains on a cohort, and returns its outputs for other bags."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 import torch
 from torch import Tensor, nn
@@ -15,10 +15,10 @@ EPOCHS = 20
 BATCH = 32
 
 
-def cross_validate(model: Model, cohort: Cohort) -> float:
+def cross_validate(model: Model, cohort: Cohort, folds: Iterable[tuple[Tensor, Tensor]]) -> float:
     """Returns the measure over all patients, each predicted by a model that has not seen that patient."""
     outputs = torch.empty(len(cohort.bags), cohort.outputs)
-    for training, test in cohort.draw_folds():
+    for training, test in folds:
         outputs[test] = model(cohort.select(training), cohort.select(test).bags)
     return cohort.measure(outputs)
 
@@ -34,32 +34,39 @@ def average_tiles(bags: list[Tensor]) -> Tensor:
 
 
 def fit_linear(features: Tensor, cohort: Cohort, penalty: float) -> nn.Linear:
+    # The search sees each weight in a unit that evens out the curvature, about a tenth of the variance plus the penalty.
+    units = (features.var(0) + 10 * penalty).rsqrt()
+    evened = features * units
     layer = nn.Linear(features.shape[1], cohort.outputs, bias=cohort.times is None)
     nn.init.zeros_(layer.weight)
     optimiser = torch.optim.LBFGS(layer.parameters(), max_iter=200, history_size=10, tolerance_change=1e-7, line_search_fn="strong_wolfe")
 
     def evaluate() -> Tensor:
         optimiser.zero_grad()
-        loss = cohort.loss(layer(features)) + penalty / 2 * layer.weight.square().sum()
+        loss = cohort.loss(layer(evened)) + penalty / 2 * (layer.weight * units).square().sum()
         loss.backward()
         return loss.detach()
 
     optimiser.step(evaluate)
-    return layer.requires_grad_(False)
+    layer.requires_grad_(False).weight.mul_(units)
+    return layer
 
 
 def ridge(training: Cohort, bags: list[Tensor]) -> Tensor:
     """A logistic or Cox regression on each feature's mean. Cross-validation within the training patients chooses its penalty."""
     means = average_tiles(training.bags)
     scale = fit_scaler(means)
-    features = scale(means)
+
+    # Turning the features to their principal axes leaves the penalty as it is, and lets a fit converge sooner.
+    axes = torch.linalg.svd(scale(means), full_matrices=False).Vh.T
+    features = scale(means) @ axes
     losses = torch.zeros(len(PENALTIES))
     for fitted, held_out in training.draw_folds():
         for index, penalty in enumerate(PENALTIES):
             layer = fit_linear(features[fitted], training.select(fitted), penalty)
             losses[index] += training.select(held_out).loss(layer(features[held_out]))
     layer = fit_linear(features, training, PENALTIES[int(losses.argmin())])
-    return layer(scale(average_tiles(bags)))
+    return layer(scale(average_tiles(bags)) @ axes)
 
 
 class GatedAttention(nn.Module):

@@ -61,7 +61,7 @@ def measure(model: models.Model, cohort: Cohort) -> list[float]:
     figures = []
     for seed in SEEDS:
         torch.manual_seed(seed)
-        figures.append(models.cross_validate(model, cohort))
+        figures.append(models.cross_validate(model, cohort, cohort.draw_folds()))
     return figures
 
 

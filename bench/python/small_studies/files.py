@@ -9,6 +9,7 @@ from pathlib import Path
 import torch
 from torch import Tensor
 
+from cohort import Cohort
 from small_studies.draws import Patient
 
 TABLE = "patients.csv"
@@ -36,6 +37,17 @@ def encode_predictors(patients: list[Patient]) -> Tensor:
             numbers = torch.tensor(cells)
             columns.append((numbers - numbers.mean()) / numbers.std())
     return torch.stack(columns, 1)
+
+
+def build_cohort(patients: list[Patient]) -> Cohort:
+    """Appends a patient's predictors to each of her tiles, so that the baselines read them too."""
+    bags: list[Tensor] = []
+    for patient, predictors in zip(patients, encode_predictors(patients), strict=True):
+        tiles = read_bag(patient)
+        bags.append(torch.cat([tiles, predictors.expand(len(tiles), -1)], 1))
+    labels = torch.tensor([patient.label for patient in patients])
+    times = None if patients[0].months is None else torch.tensor([patient.months for patient in patients])
+    return Cohort(bags, labels, times)
 
 
 def write_study(patients: list[Patient], folder: Path) -> None:

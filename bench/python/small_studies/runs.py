@@ -1,0 +1,95 @@
+"""Measures one study under one seed. Lamella runs first, and the baselines take its folds."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import torch
+
+import models
+from cohort import FOLDS, Cohort
+from small_studies import files
+from small_studies.draws import Patient, read_rows
+
+LAMELLA_MODELS = ("clinical", "regression", "network")
+BASELINES = {"ridge": models.ridge, "pytorch": models.attention}
+
+# The AUC or C-index of each model.
+Figures = dict[str, float]
+
+
+class Study:
+    def __init__(self, patients: list[Patient], folder: Path, program: Path) -> None:
+        self.patients = patients
+        self.folder = folder
+        self.program = program
+        self.protocol = folder / "study.yaml"
+        self.cohort = files.build_cohort(patients)
+
+    def measure(self, seed: int, has_baselines: bool) -> Figures:
+        """Returns the figures, and keeps them, so that an interrupted benchmark resumes."""
+        kept = self.folder / f"seed-{seed}.json"
+        if kept.exists():
+            return json.loads(kept.read_text())
+
+        results = self.simulate(seed)
+        predictions = {model: self.read_predictions(results, model, seed) for model in LAMELLA_MODELS}
+        figures = {model: judge(self.cohort, rows) for model, rows in predictions.items()}
+        primary = json.loads((results / "comparisons.json").read_text())["model"]
+        figures["primary"] = figures[primary]
+        if has_baselines:
+            figures |= self.measure_baselines([int(row["fold"]) for row in predictions[primary]], seed)
+        kept.write_text(json.dumps(figures))
+        return figures
+
+    def measure_baselines(self, fold_numbers: list[int], seed: int) -> Figures:
+        numbers = torch.tensor(fold_numbers)
+        rows = torch.arange(len(numbers))
+        folds = [(rows[numbers != fold], rows[numbers == fold]) for fold in range(FOLDS)]
+        torch.manual_seed(seed)
+        return {name: models.cross_validate(model, self.cohort, folds) for name, model in BASELINES.items()}
+
+    def simulate(self, seed: int) -> Path:
+        if not self.protocol.exists():
+            self.draft()
+        results = self.folder / f"seed-{seed}"
+        settings = ["title=A small study", "question=Do slides predict?", "baselines={local: false, ensemble: false, pooled: false}"]
+        self.run("simulate", self.protocol, "--data", self.folder, "--out", results, "--seed", str(seed), "--set", *settings)
+        return results
+
+    def draft(self) -> None:
+        files.write_study(self.patients, self.folder)
+        inputs = ["--table", self.folder / files.TABLE, "--bags", self.folder / files.BAGS, "--encoder", "hipt-vit4k"]
+        self.run("study", "new", *inputs, "--site", "hospital", *self.name_outcome(), "--out", self.protocol)
+
+    def name_outcome(self) -> list[str]:
+        if self.cohort.times is not None:
+            return ["--time", "months", "--event", "died"]
+        if self.cohort.outputs == 2:
+            return ["--outcome", "outcome", "--positive", "class1"]
+        return ["--outcome", "outcome"]
+
+    def run(self, *arguments: str | Path) -> None:
+        ended = subprocess.run([self.program, *arguments], capture_output=True, text=True, check=False)
+        if ended.returncode != 0:
+            sys.exit(f"{self.folder.name} failed:\n{ended.stdout}{ended.stderr}")
+
+    def read_predictions(self, results: Path, model: str, seed: int) -> list[dict[str, str]]:
+        """Returns the cross-validated row of each drawn patient. It fails if Lamella has left one out."""
+        rows = read_rows(results / "by-model" / model / "predictions" / f"federated-{model}-seed{seed}.csv")
+        tested = {row["id"]: row for row in rows if row["split"] == "test"}
+        return [tested[patient.name] for patient in self.patients]
+
+
+def judge(cohort: Cohort, rows: list[dict[str, str]]) -> float:
+    columns = [name for name in rows[0] if name.startswith("score")]
+    scores = torch.tensor([[float(row[name]) for name in columns] for row in rows], dtype=torch.float64)
+    if cohort.times is not None:
+        return cohort.measure(scores)
+
+    # Lamella writes probabilities, and of two classes only the second.
+    probabilities = scores if len(columns) > 1 else torch.cat([1 - scores, scores], 1)
+    return cohort.measure(probabilities.log())
