@@ -32,6 +32,33 @@ public sealed class DraftRecipeTests
     }
 
     [Theory]
+    [InlineData(60, 192, 21.4, 0.36)]
+    [InlineData(200, 192, 15, 0.25)]
+    [InlineData(500, 1536, 12, 0.1)]
+    [InlineData(50_000, 192, 3, 0.05)]
+    public void Fewer_patients_give_the_network_stronger_penalties_and_all_train(int patients, int features, double decay, double clinical)
+    {
+        var network = NetworkRecipe.Build(new DraftOptions { BagDimension = features }, outcome: null, isFused: true, patients);
+
+        Assert.Null(network.Training.EarlyStopping);
+        Assert.Equal(decay, network.Training.Optimiser.WeightDecay);
+        Assert.Equal(clinical, network.Model.ClinicalPenalty);
+    }
+
+    [Theory]
+    [InlineData(122)]
+    [InlineData(4096)]
+    public void No_drafted_step_forgets_more_than_a_policy_allows(int features)
+    {
+        var optimiser = NetworkRecipe.Build(new DraftOptions { BagDimension = features }, null, true, patients: 30).Training.Optimiser;
+
+        var largest = Enumerable.Range(0, 192)
+            .Max(step => optimiser.LearningRate * (1 + Math.Cos(Math.PI * step / 192)) / 2 * optimiser.GetDecay(step, 192));
+
+        Assert.InRange(optimiser.MaxDecayedShare, largest, PolicyObjections.MaxForgottenShare);
+    }
+
+    [Theory]
     [InlineData(14, true)]
     [InlineData(15, false)]
     public void A_single_hospital_keeps_a_code_that_fifteen_patients_have(int carriers, bool isDropped)

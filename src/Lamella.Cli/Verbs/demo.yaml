@@ -40,17 +40,16 @@ models:
     fusion: early
     model: {head: logistic}
     training: {rounds: 40, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
-    strategy: {kind: lbfgs, chooseRidge: true}
+    strategy: {kind: lbfgs, chooseRidge: true, blendRidge: true}
   - name: network
     fusion: late
-    model: {head: attention, clinicalSpeed: 6.7, clinicalSteps: 16}
+    model: {head: attention, leaky: true, clinicalSpeed: 6.7, clinicalSteps: 16, clinicalPenalty: 0.18}
     training:
       rounds: 24
       roundSteps: 8
       batch: 16
       tilesPerStep: 256
-      optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 1, schedule: cosine, keepState: true}
-      earlyStopping: {share: 0.15, minRounds: 14, patience: 5}
+      optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 7.4, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
 primary: result               # the model on slides with the best figure answers the study
 secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read

@@ -137,7 +137,11 @@ public static partial class ProtocolYaml
         {
             var options = JsonSerializer.SerializeToNode(OptionsOf(spec), Options)!.AsObject();
             foreach (var option in HeadPresets.OptionsOf(spec.Head).Select(JsonNamingPolicy.CamelCase.ConvertName))
-                model[option] = options[option]?.DeepClone();
+            {
+                if (options[option] is { } value)
+                    model[option] = value.DeepClone();
+            }
+
             model.Remove("blocks");
             model.Remove("endsInBlocks");
             return model;
@@ -165,6 +169,7 @@ public static partial class ProtocolYaml
             Hidden = [.. linear.Where(b => HiddenLayer().IsMatch(b.Name)).Select(b => b.Out)],
             Attention = gated?.Hidden,
             Gated = gated?.Gated,
+            Leaky = spec.Blocks.Any(block => block is ActivationBlock { Function: ActivationKind.LeakyRelu }) ? true : null,
             Top = extremes?.Top,
             Bottom = extremes?.Bottom,
             Layers = own.Count + nystrom.Count,

@@ -17,6 +17,9 @@ public sealed record HeadOptions
     /// <summary>Gets whether the attention is gated: deepmil true.</summary>
     public bool? Gated { get; init; }
 
+    /// <summary>Gets whether the tile embedding has a leaky ReLU: attention false.</summary>
+    public bool? Leaky { get; init; }
+
     /// <summary>Gets the number of highest tile scores: weldon and chowder 10.</summary>
     public int? Top { get; init; }
 

@@ -37,7 +37,8 @@ public static class HeadPresets
                 nameof(HeadOptions.Bottom), nameof(HeadOptions.Dropout)]),
             ["deepmil"] = (DeepMil, [nameof(HeadOptions.Width), nameof(HeadOptions.Hidden), nameof(HeadOptions.Attention),
                 nameof(HeadOptions.Gated), nameof(HeadOptions.Dropout)]),
-            ["attention"] = (Attention, [nameof(HeadOptions.Width), nameof(HeadOptions.Attention), nameof(HeadOptions.Dropout)]),
+            ["attention"] = (Attention,
+                [nameof(HeadOptions.Width), nameof(HeadOptions.Attention), nameof(HeadOptions.Dropout), nameof(HeadOptions.Leaky)]),
             ["transmil"] = (TransMil,
                 [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads), nameof(HeadOptions.Landmarks)]),
             ["transformer"] = (Transformer, [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads),
@@ -75,6 +76,7 @@ public static class HeadPresets
             (nameof(o.Width), o.Width), (nameof(o.Hidden), o.Hidden), (nameof(o.Attention), o.Attention), (nameof(o.Gated), o.Gated),
             (nameof(o.Top), o.Top), (nameof(o.Bottom), o.Bottom), (nameof(o.Layers), o.Layers), (nameof(o.Heads), o.Heads),
             (nameof(o.FeedForward), o.FeedForward), (nameof(o.Landmarks), o.Landmarks), (nameof(o.Dropout), o.Dropout),
+            (nameof(o.Leaky), o.Leaky),
         ];
         return all.Where(x => x.Value is not null).Select(x => x.Name);
     }
@@ -104,7 +106,7 @@ public static class HeadPresets
     private static ModelSpec Attention(HeadOptions o) => Chain("attention",
     [
         new LinearBlock(o.Width ?? 32) { Name = "embed" },
-        new ActivationBlock(ActivationKind.Relu) { Name = "embed-relu" },
+        new ActivationBlock(o.Leaky is true ? ActivationKind.LeakyRelu : ActivationKind.Relu) { Name = "embed-relu" },
         new GatedAttentionBlock(o.Attention ?? 32) { Name = "attention" },
         .. o.Dropout > 0 ? [new DropoutBlock(o.Dropout.Value) { Name = "dropout" }] : Array.Empty<Block>(),
     ]);

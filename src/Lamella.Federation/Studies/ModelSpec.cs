@@ -7,6 +7,9 @@ namespace Lamella.Federation;
 /// </summary>
 public sealed record ModelSpec
 {
+    /// <summary>The clinical weight beyond which <see cref="ClinicalPenalty"/> pulls less and less.</summary>
+    internal const double SmallClinicalWeight = 0.2;
+
     /// <summary>Gets the name of the preset, or <c>composed</c>.</summary>
     public required string Head { get; init; }
 
@@ -31,10 +34,16 @@ public sealed record ModelSpec
     public int? Members { get; init; }
 
     /// <summary>
-    /// Gets the first steps of training, in which the slides' part of a late fusion is held at 0. Early stopping can then keep a model
-    /// on clinical variables alone, whose weights AdamW does not decay. Null: none.
+    /// Gets the first steps of training, in which the slides' part of the output is held at 0. Only the last bias and the clinical weights
+    /// of a late fusion then learn, and AdamW never decays these. Null: none.
     /// </summary>
     public int? ClinicalSteps { get; init; }
+
+    /// <summary>
+    /// Gets the penalty on the clinical weights of a late fusion, beside the mean loss. It acts on small weights like a ridge penalty of
+    /// this size, and hardly on large ones. Null: none.
+    /// </summary>
+    public double? ClinicalPenalty { get; init; }
 
     /// <summary>Gets the maximum number of parameters.</summary>
     public long MaxParameters { get; init; } = 50_000_000;

@@ -165,6 +165,9 @@ public sealed record LbfgsSpec : StrategySpec
     /// </summary>
     public bool? ChooseRidge { get; init; }
 
+    /// <summary>Gets whether <see cref="ChooseRidge"/> averages the penalties by their losses. Null: it takes the best one.</summary>
+    public bool? BlendRidge { get; init; }
+
     /// <summary>Gets the penalty for a model.</summary>
     public double RidgeFor(ModelShape shape) => Ridge ?? ColumnRidge * (shape.Covariates + (shape.UsesBags ? shape.Input.Width : 0));
 

@@ -38,6 +38,9 @@ public sealed record OptimiserSpec
     /// <summary>Gets the weight decay, at least 0.</summary>
     public double WeightDecay { get; init; }
 
+    /// <summary>Gets whether the decay rises evenly from 0 to <see cref="WeightDecay"/> over all steps. Null: it is constant.</summary>
+    public bool? RisingDecay { get; init; }
+
     /// <summary>Gets the decay of the first moment (Adam).</summary>
     public double Beta1 { get; init; } = 0.9;
 
@@ -52,6 +55,21 @@ public sealed record OptimiserSpec
 
     /// <summary>Gets whether momentum and moments are kept at the site between rounds; otherwise each round starts without them.</summary>
     public bool KeepState { get; init; }
+
+    /// <summary>Gets the largest share of a weight that the decay removes in one step.</summary>
+    internal double MaxDecayedShare
+    {
+        get
+        {
+            // The decay is highest when the rate has fallen: t (1 + cos(pi t)) / 2 stays below this between 0 and 1.
+            const double Peak = 0.263;
+            var factor = RisingDecay is true && Schedule == Schedule.Cosine ? Peak : 1;
+            return factor * LearningRate * WeightDecay;
+        }
+    }
+
+    /// <summary>Gets the weight decay in one of a run's steps, counted from 0.</summary>
+    internal double GetDecay(long step, long total) => RisingDecay is true ? WeightDecay * step / total : WeightDecay;
 }
 
 /// <summary>The data that decide about early stopping.</summary>

@@ -80,7 +80,7 @@ public static class MaskRequirements
         (folds.ValidationShare is not null || (p.Plan.HasRegression && p.Training.EarlyStopping is not null), new("split",
             "A cross-validation sets no patients aside.", "without validationShare, and regressions without earlyStopping")),
         (p.Plan.Methods.Any(m => m.Spec is not (LbfgsSpec or FedAvgSpec or FedProxSpec)) || !p.Training.KeepLocal.IsEmpty
-            || p.Start is not null || p.Plan.Methods.DistinctBy(m => (m.IsRegression, m.ChoosesRidge)).Count() > 1, new("split",
+            || p.Start is not null || p.Plan.Methods.DistinctBy(m => (m.IsRegression, m.RidgeChoice?.FitCount)).Count() > 1, new("split",
             "This kind of split needs a model that trains with lbfgs alone, or with fedavg or fedprox, and without start or keepLocal.",
             $"{SingleSplit(p)}, without chooseRidge")),
         (p.Plan.Methods.Any(m => m.ChoosesRidge) && folds.Folds is < RidgeChoice.MinFolds or > MaxChoosingFolds, new("split.folds",

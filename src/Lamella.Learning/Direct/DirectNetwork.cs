@@ -26,7 +26,8 @@ internal sealed class DirectNetwork
         IDirectLayer CreateLayer(BlockPlan plan) => plan.Block switch
         {
             LinearBlock => CreateLinear(plan.Name),
-            ActivationBlock => new DirectRelu(),
+            ActivationBlock { Function: ActivationKind.LeakyRelu } => new DirectRelu(ActivationBlock.Leak),
+            ActivationBlock => new DirectRelu(leak: 0),
             _ => new DirectAttention(CreateLinear($"{plan.Name}.v"), CreateLinear($"{plan.Name}.u"), CreateLinear($"{plan.Name}.w"), pool),
         };
 
@@ -100,6 +101,6 @@ internal sealed class DirectNetwork
             return false;
         if (plan.Block is GatedAttentionBlock attention)
             return attention.Gated && attention.Hidden % DirectAttention.WidthStep == 0;
-        return plan.Block is LinearBlock or ActivationBlock { Function: ActivationKind.Relu };
+        return plan.Block is LinearBlock or ActivationBlock { Function: ActivationKind.Relu or ActivationKind.LeakyRelu };
     }
 }

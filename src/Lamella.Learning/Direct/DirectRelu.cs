@@ -1,20 +1,20 @@
 namespace Lamella.Learning;
 
-/// <summary>Computes y = max(x, 0), in place.</summary>
-internal sealed class DirectRelu : IDirectLayer
+/// <summary>Computes y = max(x, leak x), in place.</summary>
+internal sealed class DirectRelu(float leak) : IDirectLayer
 {
     private Matrix output;
 
     public Matrix Forward(Matrix x, ForwardPass pass)
     {
         output = x;
-        Elementwise.KeepWherePositive(x.Values, x.Values);
+        Elementwise.ScaleUnlessPositive(x.Values, x.Values, leak);
         return x;
     }
 
     public Matrix Backward(Matrix outputGradient)
     {
-        Elementwise.KeepWherePositive(outputGradient.Values, output.Values);
+        Elementwise.ScaleUnlessPositive(outputGradient.Values, output.Values, leak);
         return outputGradient;
     }
 }

@@ -39,16 +39,22 @@ internal static class Elementwise
         }
     }
 
-    /// <summary>Sets each value to 0 whose sign is at most 0. NaN is kept, so that divergence is noticed.</summary>
+    /// <summary>Multiplies each value whose sign is at most 0. NaN is kept, so that divergence is noticed.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public static void KeepWherePositive(Span<float> values, Span<float> signs)
+    public static void ScaleUnlessPositive(Span<float> values, Span<float> signs, float factor)
     {
         var valueVectors = AsVectors(values);
         var signVectors = AsVectors(signs);
+
+        // Adding 0 turns -0 into the +0 that the engine's ReLU gives.
         for (var i = 0; i < valueVectors.Length; i++)
-            valueVectors[i] = Vector.AndNot(valueVectors[i], Vector.LessThanOrEqual<float>(signVectors[i], Vector<float>.Zero));
+        {
+            var isScaled = Vector.LessThanOrEqual(signVectors[i], Vector<float>.Zero);
+            valueVectors[i] = Vector.ConditionalSelect(isScaled, (valueVectors[i] * factor) + Vector<float>.Zero, valueVectors[i]);
+        }
+
         for (var i = valueVectors.Length * Vector<float>.Count; i < values.Length; i++)
-            values[i] = signs[i] <= 0 ? 0 : values[i];
+            values[i] = signs[i] <= 0 ? (values[i] * factor) + 0f : values[i];
     }
 
     /// <summary>Repeats a row.</summary>

@@ -15,14 +15,14 @@ internal sealed class Adam(OptimiserSpec spec, OptimiserState state) : IOptimise
     public OptimiserState State() => state with { Steps = steps };
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Step(Span<float> weights, Span<float> gradient, double rate)
+    public void Step(Span<float> weights, Span<float> gradient, double rate, double weightDecay)
     {
         steps++;
         var size = (float)(rate / (1 - Math.Pow(spec.Beta1, steps)));
         var root = (float)Math.Sqrt(1 - Math.Pow(spec.Beta2, steps));
         float b1 = (float)spec.Beta1, c1 = (float)(1 - spec.Beta1), b2 = (float)spec.Beta2, c2 = (float)(1 - spec.Beta2);
-        float epsilon = (float)spec.Epsilon, coupledDecay = decoupled ? 0 : (float)spec.WeightDecay,
-            shrink = decoupled ? (float)(1 - rate * spec.WeightDecay) : 1;
+        float epsilon = (float)spec.Epsilon, coupledDecay = decoupled ? 0 : (float)weightDecay,
+            shrink = decoupled ? (float)(1 - rate * weightDecay) : 1;
         var first = state.First.AsSpan();
         var second = state.Second.AsSpan();
         var head = weights.Length - weights.Length % Vector<float>.Count;

@@ -7,5 +7,5 @@ internal interface IOptimiser
     OptimiserState State();
 
     /// <summary>Takes a step at rate <paramref name="rate"/>. Both arrays [total count]; the gradient may be overwritten.</summary>
-    void Step(Span<float> weights, Span<float> gradient, double rate);
+    void Step(Span<float> weights, Span<float> gradient, double rate, double weightDecay);
 }

@@ -79,7 +79,7 @@ public sealed class LocalTrainer : IDisposable
             parameters.CollectGradients();
             GradientRules.Clip(parameters.Gradients, training.ClipGradient);
             GradientRules.Correct(parameters.Gradients, parameters.Weights, job.Correction);
-            optimiser.Step(parameters.Weights, parameters.Gradients, RateAt(step, total));
+            optimiser.Step(parameters.Weights, parameters.Gradients, RateAt(step, total), optimiserSpec.GetDecay(step, total));
             OnWeightsChanged();
             lossSum += batchLoss;
             progress?.Invoke(new StepProgress(done + 1, job.Steps, batchLoss));

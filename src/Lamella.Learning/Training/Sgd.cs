@@ -10,10 +10,10 @@ internal sealed class Sgd(OptimiserSpec spec, OptimiserState state) : IOptimiser
 
     public OptimiserState State() => state with { Steps = steps };
 
-    public void Step(Span<float> weights, Span<float> gradient, double rate)
+    public void Step(Span<float> weights, Span<float> gradient, double rate, double weightDecay)
     {
         steps++;
-        float decay = (float)spec.WeightDecay, momentum = (float)spec.Momentum, step = (float)rate;
+        float decay = (float)weightDecay, momentum = (float)spec.Momentum, step = (float)rate;
         var velocity = state.First.AsSpan();
         var head = weights.Length - weights.Length % Vector<float>.Count;
         var w = Vectors(weights[..head]);

@@ -16,7 +16,8 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
     public StudyProtocol Build(ImmutableArray<SiteSpec> sites)
     {
         var training = sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).ToHashSet();
-        var models = choice.Build();
+        var patients = basis.Hospitals.Where(hospital => training.Contains(hospital.Id)).Sum(hospital => hospital.ForTraining);
+        var models = choice.Build(patients);
 
         // Only slides that Lamella extracts can be corrected in it.
         bool? countsCorrections = options.Extraction is null ? null : true;

@@ -40,7 +40,8 @@ internal sealed class DraftModels
     /// <summary>Gets whether a model without the slides shows what they add.</summary>
     private bool HasClinicalModel => IsFused && !IsRegressionOnly;
 
-    public ImmutableArray<StudyModel> Build()
+    /// <param name="patients">The patients who may train, at all hospitals together.</param>
+    public ImmutableArray<StudyModel> Build(int patients)
     {
         var models = new List<StudyModel>();
         if (HasClinicalModel)
@@ -53,7 +54,7 @@ internal sealed class DraftModels
         });
 
         if (HasNetwork)
-            models.Add(NetworkRecipe.Build(options, GetOutcomeScale(), IsFused));
+            models.Add(NetworkRecipe.Build(options, GetOutcomeScale(), IsFused, patients));
         return [.. models];
     }
 
@@ -69,6 +70,7 @@ internal sealed class DraftModels
         {
             Name = IsSingle ? StrategySchemas.PublishedNames["lbfgs"] : model.Name,
             ChooseRidge = readsSlides ? true : null,
+            BlendRidge = readsSlides ? true : null,
         };
     }
 

@@ -18,13 +18,14 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
 
     private static string Strategy(TrainingMethod method) =>
-        MapOf($"kind: {(method.IsRegression ? "lbfgs" : "fedavg")}", method.ChoosesRidge ? "chooseRidge: true" : "");
+        MapOf($"kind: {(method.IsRegression ? "lbfgs" : "fedavg")}", method.ChoosesRidge ? "chooseRidge: true, blendRidge: true" : "");
 
     private static string Fuse(Fusion fusion) => fusion == Fusion.None ? "" : $"fusion: {Of(fusion)}";
 
     private static string Model(ModelSpec model) => "model: " + MapOf([$"head: {model.Head}{NetworkRecipe.OptionsOf(model.Head)}",
         model.ClinicalSpeed is { } speed ? $"clinicalSpeed: {speed}" : "",
         model.ClinicalSteps is { } steps ? $"clinicalSteps: {steps}" : "",
+        model.ClinicalPenalty is { } penalty ? $"clinicalPenalty: {penalty}" : "",
         model.OutcomeScale is { } scale ? $"outcomeScale: {{typical: {scale.Typical}, spread: {scale.Spread}}}" : ""]);
 
     /// <summary>A regression reads little of its training, which so takes one line.</summary>
@@ -34,10 +35,10 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         string[] keys = [$"rounds: {t.Rounds}", length, $"batch: {t.Batch}", t.TilesPerStep is { } tiles ? $"tilesPerStep: {tiles}" : "",
             "optimiser: " + MapOf([$"kind: {Of(optimiser.Kind)}", $"learningRate: {optimiser.LearningRate}",
                 optimiser.WeightDecay > 0 ? $"weightDecay: {optimiser.WeightDecay}" : "",
+                optimiser.RisingDecay is true ? "risingDecay: true" : "",
                 optimiser.Schedule == Schedule.Constant ? "" : $"schedule: {Of(optimiser.Schedule)}",
                 optimiser.KeepState ? "keepState: true" : ""])];
-        return t.EarlyStopping is not { } stop ? [$"training: {MapOf(keys)}"] : ["training:", .. keys.Select(key => "  " + key),
-            $"  earlyStopping: {{share: {stop.Share}, minRounds: {stop.MinRounds}, patience: {stop.Patience}}}"];
+        return t.RoundSteps > 0 ? ["training:", .. Indent(keys)] : [$"training: {MapOf(keys)}"];
     }
 
     private IEnumerable<string> Head() =>

@@ -1,34 +1,44 @@
 namespace Lamella.Protocols;
 
-/// <summary>The settings with which drafts train a network on tiles. How they were chosen: docs/results.md.</summary>
+/// <summary>
+/// The settings with which drafts train a network on tiles. Penalties limit overfitting, because a small study has too few events for
+/// early stopping (ADR 62).
+/// </summary>
 internal static class NetworkRecipe
 {
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>
-    private const double ClinicalRate = 0.03, FusedClinicalRate = 0.1;
+    private const double ClinicalRate = 0.1;
 
-    /// <summary>The steps in which the clinical part of a late fusion learns alone: two rounds.</summary>
+    /// <summary>The steps in which these learn alone, so that the slides only add what they lack: two rounds.</summary>
     private const int ClinicalSteps = 16;
 
-    /// <summary>
-    /// Weight decay for features of an encoder, and their usual number. Fewer features need larger weights, and longer steps.
-    /// </summary>
-    private const double Decay = 2, UsualDimension = 768;
+    /// <summary>The last weight decay, times the training patients. Like a prior, it matters less as patients are added.</summary>
+    private const double DecayOfAll = 3000;
 
-    /// <summary>
-    /// The factor on the rate, and the decay, for few features. With more, it keeps the usual ones: unequal
-    /// hospitals drift apart at a higher rate, and at a lower one attention misses a rare pattern.
-    /// </summary>
-    private const double FewSpeed = 5, FewDecay = 1, MaxFactor = 3;
+    /// <summary>The penalty on clinical weights, times the training patients.</summary>
+    private const double ClinicalPenaltyOfAll = 50;
 
-    private static readonly (string Head, HeadOptions Options, double Rate)[] Recipes =
+    /// <summary>Smaller studies get the penalties of this size, since stronger ones would leave nothing of the slides.</summary>
+    private const int MinPatients = 140;
+
+    /// <summary>Larger studies get the penalties of this size, since the number of steps then limits overfitting.</summary>
+    private const int MaxPatients = 1000;
+
+    /// <summary>The number of features for which <see cref="DecayOfAll"/> holds.</summary>
+    private const double UsualFeatures = 192;
+
+    /// <summary>Up to this many features need larger weights, and so a higher learning rate.</summary>
+    private const int FewFeatures = 122;
+
+    private static readonly (string Head, HeadOptions Options, double Rate, double RateForFew)[] Recipes =
     [
-        ("attention", new(), 0.003),
-        ("deepmil", new(), 0.001),
-        ("chowder", new() { Width = 32, Hidden = [] }, 0.003),
-        ("weldon", new(), 0.001),
-        ("meanpool", new(), 0.001),
-        ("transformer", new() { Width = 64, Heads = 4, Layers = 1, FeedForward = 64 }, 0.001),
-        ("transmil", new() { Width = 64, Heads = 4, Landmarks = 64 }, 0.001),
+        ("attention", new() { Leaky = true }, 0.01, 0.015),
+        ("deepmil", new(), 0.001, 0.005),
+        ("chowder", new() { Width = 32, Hidden = [] }, 0.003, 0.015),
+        ("weldon", new(), 0.001, 0.005),
+        ("meanpool", new(), 0.001, 0.005),
+        ("transformer", new() { Width = 64, Heads = 4, Layers = 1, FeedForward = 64 }, 0.001, 0.005),
+        ("transmil", new() { Width = 64, Heads = 4, Landmarks = 64 }, 0.001, 0.005),
     ];
 
     /// <summary>Gets the heads that can be drafted; the first is the default.</summary>
@@ -42,20 +52,23 @@ internal static class NetworkRecipe
 
         var options = JsonSerializer.SerializeToElement(Recipes[Heads.IndexOf(head)].Options, JsonSerializerOptions.Web);
         var stated = options.EnumerateObject().Where(key => key.Value.ValueKind != JsonValueKind.Null);
-        return string.Concat(stated.Select(key => $", {key.Name}: {key.Value}"));
+        return string.Concat(stated.Select(key => $", {key.Name}: {key.Value.GetRawText()}"));
     }
 
     /// <param name="outcome">The scale of a numeric outcome; null for other tasks.</param>
     /// <param name="isFused">Whether the network also reads clinical variables.</param>
-    public static StudyModel Build(DraftOptions draft, OutcomeScale? outcome, bool isFused)
+    /// <param name="patients">The patients who may train, at all hospitals together.</param>
+    public static StudyModel Build(DraftOptions draft, OutcomeScale? outcome, bool isFused, int patients)
     {
         var recipe = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
-        var optimiser = ChooseOptimiser(recipe.Rate, draft.BagDimension);
-        var clinicalRate = isFused ? FusedClinicalRate : ClinicalRate;
+        var size = Math.Clamp(patients, MinPatients, MaxPatients);
+        var rate = draft.BagDimension <= FewFeatures ? recipe.RateForFew : recipe.Rate;
+        var optimiser = BuildOptimiser(rate, size, draft.BagDimension);
         var model = HeadPresets.Create(recipe.Head, recipe.Options) with
         {
-            ClinicalSpeed = Math.Round(clinicalRate / optimiser.LearningRate, 1),
-            ClinicalSteps = isFused ? ClinicalSteps : null,
+            ClinicalSpeed = Math.Round(ClinicalRate / optimiser.LearningRate, 1),
+            ClinicalSteps = ClinicalSteps,
+            ClinicalPenalty = isFused ? Math.Round(ClinicalPenaltyOfAll / size, 2) : null,
             OutcomeScale = outcome,
         };
         var training = new TrainingSpec
@@ -65,26 +78,27 @@ internal static class NetworkRecipe
             Batch = DraftModels.Batch,
             TilesPerStep = 256,
             Optimiser = optimiser,
-            EarlyStopping = new EarlyStopping(StoppingData.SiteHoldout, Share: 0.15, Patience: 5) { MinRounds = 14 },
         };
         return new StudyModel { Name = "network", Fusion = isFused ? Fusion.Late : Fusion.None, Model = model, Training = training };
     }
 
-    private static OptimiserSpec ChooseOptimiser(double usualRate, int features)
+    /// <summary>The decay rises, because a strong one at the start would keep attention from finding a rare pattern.</summary>
+    private static OptimiserSpec BuildOptimiser(double rate, int patients, int features)
     {
-        // A weighted sum of d features grows with √d, so the same sum from fewer features needs weights that are so much larger.
-        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / features)), 1, MaxFactor);
-        if (factor < MaxFactor)
-            return BuildOptimiser(usualRate, Decay);
-        return BuildOptimiser(usualRate * FewSpeed, FewDecay);
-    }
+        // AdamW keeps each weight below 1 / decay, so more features could give larger scores. The cube root is empirical.
+        var decay = DecayOfAll / patients * Math.Cbrt(features / UsualFeatures);
+        var wanted = new OptimiserSpec
+        {
+            Kind = OptimiserKind.AdamW,
+            LearningRate = rate,
+            WeightDecay = Math.Round(decay, 1),
+            RisingDecay = true,
+            Schedule = Schedule.Cosine,
+            KeepState = true,
+        };
 
-    private static OptimiserSpec BuildOptimiser(double rate, double decay) => new()
-    {
-        Kind = OptimiserKind.AdamW,
-        LearningRate = Math.Round(rate, 4),
-        WeightDecay = Math.Round(decay, 1),
-        Schedule = Schedule.Cosine,
-        KeepState = true,
-    };
+        // At a higher rate, a round would forget its first steps, so that a hospital's policy would count only the last batch.
+        var maxRate = rate * PolicyObjections.MaxForgottenShare / wanted.MaxDecayedShare;
+        return wanted with { LearningRate = Math.Min(rate, Math.Round(maxRate, 4, MidpointRounding.ToZero)) };
+    }
 }

@@ -9,8 +9,8 @@ internal static class PolicyObjections
     /// <summary>Maximum ratio of two class weights.</summary>
     private const double MaxWeightRatio = 20;
 
-    /// <summary>Maximum share of earlier steps that a step may undo; usual training stays below a thousandth.</summary>
-    private const double MaxForgottenShare = .05;
+    /// <summary>Maximum share of earlier steps that a step may undo.</summary>
+    internal const double MaxForgottenShare = .05;
 
     private const string Smaller = "Choose a smaller head, or lower its width.";
 
@@ -129,7 +129,7 @@ internal static class PolicyObjections
 
     /// <summary>Gets the share of earlier steps that a step undoes, through weight decay and through FedProx.</summary>
     private static double ForgottenShare(TrainingMethod method) =>
-        method.Optimiser.LearningRate * (method.Optimiser.WeightDecay + method.ProximalWeight);
+        method.Optimiser.MaxDecayedShare + (method.Optimiser.LearningRate * method.ProximalWeight);
 
     private static IEnumerable<Objection> OfVolume(SitePolicy policy, StudyProtocol protocol)
     {

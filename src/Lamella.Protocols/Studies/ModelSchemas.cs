@@ -52,6 +52,7 @@ internal static class ModelSchemas
         new("hidden", new ListSchema(Width, 0, 16), "Hidden layers before the output (mlp, chowder, deepmil: [128, 64])."),
         new("attention", Count(4096), "Width of the attention (attention 32, deepmil 128)."),
         new("gated", Flag, "Whether the attention is gated (deepmil true)."),
+        new("leaky", Flag, "Whether the tile embedding has a leaky ReLU (attention false)."),
         new("top", Count(1000), "Highest tile scores taken (weldon, chowder 10)."),
         new("bottom", CountOrZero(1000), "Lowest tile scores taken (weldon, chowder 10)."),
         new("layers", Count(24), "Attention layers (transmil, transformer 2)."),
@@ -72,7 +73,8 @@ internal static class ModelSchemas
         new("maxBagMegabytes", Count(1_000_000), "The maximum memory for training on the largest bag. Default: 4096."),
         new("members", Count(MaskRequirements.MaxFits - 1),
             "In the test of a finished model: the number of heads whose outputs it averages."),
-        new("clinicalSteps", Count(10_000_000), "Late fusion: in so many first steps, only the clinical weights and the last bias learn."),
+        new("clinicalSteps", Count(10_000_000), "In so many first steps, only the last bias and late fusion's clinical weights learn."),
+        new("clinicalPenalty", Rate, "Late fusion: a penalty that shrinks small clinical weights, and spares large ones."),
         new("clinicalSpeed", Rate,
             "Late fusion: the clinical weights start at 0, and they and the last bias learn this many times faster."),
         new("outcomeScale", new GroupSchema(

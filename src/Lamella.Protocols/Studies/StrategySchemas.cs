@@ -61,5 +61,6 @@ internal static class StrategySchemas
                     + "Default: 0.1 for each column."),
             new("chooseRidge", Flag,
                 "In a cross-validation: slides and clinical variables get separate penalties, which training patients choose."),
+            new("blendRidge", Flag, "With chooseRidge: four other folds judge the penalties, and their fits are averaged by their losses."),
         ]));
 }

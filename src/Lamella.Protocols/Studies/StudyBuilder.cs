@@ -107,7 +107,8 @@ internal static class StudyBuilder
         if (arm["optimiser"] is not JsonObject own)
             return;
         var same = own["kind"] is not { } kind || (string?)kind == "sgd" == ((string?)general["kind"] == "sgd");
-        foreach (var (key, value) in general.Where(g => same || g.Key is "learningRate" or "weightDecay" or "schedule" or "keepState"))
+        string[] ofEveryKind = ["learningRate", "weightDecay", "risingDecay", "schedule", "keepState"];
+        foreach (var (key, value) in general.Where(g => same || ofEveryKind.Contains(g.Key)))
             own[key] ??= value!.DeepClone();
     }
 

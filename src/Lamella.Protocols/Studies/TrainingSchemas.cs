@@ -57,6 +57,7 @@ internal static class TrainingSchemas
         new("learningRate", Rate, "Learning rate.", whole),
         new("momentum", Decay, "Momentum of sgd (default 0)."),
         new("weightDecay", new NumberSchema(0, 1000), "Weight decay (default 0)."),
+        new("risingDecay", Flag, "The decay rises evenly from 0 to weightDecay over all steps (default false)."),
         new("beta1", Decay, "Adam: decay of the first moment (default 0.9)."),
         new("beta2", Decay, "Adam: decay of the second moment (default 0.999)."),
         new("epsilon", new NumberSchema(0, 1, isMinExclusive: true), "Adam: added to the root of the second moment (default 1e-8)."),

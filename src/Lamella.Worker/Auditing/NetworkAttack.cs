@@ -167,8 +167,7 @@ internal sealed class NetworkAttack
     /// <summary>Gets a round's change without the weight decay, times the roots of Adam's second moments, which drafts publish.</summary>
     private double[] UndoOptimiser(TrainingJob job, TrainingResult result)
     {
-        var spec = method.Optimiser;
-        var kept = spec.Kind == OptimiserKind.Adam ? 1 : Math.Pow(1 - (spec.LearningRate * spec.WeightDecay), job.Steps);
+        var kept = KnownDecay.GetKeptShare(method.Optimiser, job);
         return Array.ConvertAll(places, place =>
         {
             var root = result.State.Second.Length == 0 ? 1 : Math.Sqrt(result.State.Second[place]);

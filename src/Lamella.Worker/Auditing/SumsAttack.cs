@@ -33,7 +33,7 @@ internal sealed class SumsAttack
         (this.regression, gradients) = (regression, [.. regression.Hospitals.Select(regression.GradientOf)]);
         columns = [.. Enumerable.Range(0, columnCount).Select(c => (int)((long)c * Width / columnCount))];
         deviation = regression.Method is not PerturbedGradient method ? 0
-            : PerturbedGradient.Noise * method.Layout!.Fits!.Unit / Math.Sqrt(method.ChoosesRidge ? RidgeChoice.Strengths.Length : 1);
+            : PerturbedGradient.Noise * method.Layout!.Fits!.Unit / Math.Sqrt(CountRepeats(method));
 
         // A fit reaches the mean of a numeric outcome at once.
         start = new float[shape.Manifest.TotalCount];
@@ -87,6 +87,10 @@ internal sealed class SumsAttack
             }
         }
     }
+
+    /// <summary>Counts the fits for each fold. They start alike, so an attacker can average their noise.</summary>
+    private static double CountRepeats(TrainingMethod method) =>
+        method.RidgeChoice is { } choice ? (double)choice.FitCount / FoldFits.FoldsOf(method.Model) : 1;
 
     private static double[] Add(double[] first, double[] second) => [.. first.Zip(second, (a, b) => a + b)];
 

@@ -147,8 +147,6 @@ public static class UpdateAttack
             return;
         }
 
-        // Weight decay is known, so an attacker removes it first. Adam mixes it with the gradient.
-        var kept = spec.Kind == OptimiserKind.Adam ? 1 : Math.Pow(1 - (spec.LearningRate * spec.WeightDecay), steps);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, spec, LearningOptions.Default);
         var (weights, state) = (shape.Manifest.InitialWeights(seed), (OptimiserState?)null);
 
@@ -156,7 +154,7 @@ public static class UpdateAttack
         var firstStep = protocol.Model.ClinicalSteps ?? 0;
         for (var round = 0; round < protocol.Training.Rounds && (round == 0 || (round + 1) * steps <= maxSteps); round++)
         {
-            var result = trainer.Train(new TrainingJob
+            var job = new TrainingJob
             {
                 Weights = weights,
                 State = spec.KeepState ? state : null,
@@ -168,7 +166,9 @@ public static class UpdateAttack
                 Correction = method.Strategy.Correct(weights.AsMemory(0, control.Length), control, control),
                 Seed = seed,
                 Draws = data.Draws,
-            });
+            };
+            var result = trainer.Train(job);
+            var kept = KnownDecay.GetKeptShare(spec, job);
             var before = Array.ConvertAll(weights, w => (float)(w * kept));
             foreach (var layer in PatientLayer.Of(shape))
                 findings.Match(shape, layer, Candidates(shape.Manifest, layer, before, result.Weights));

@@ -29,7 +29,7 @@ public static class RegressionFit
         // Only Cox's loss has a baseline for each hospital.
         var sources = (model.Task is SurvivalTask { Loss: not CoxLoss.Exponential } ? all : [[.. all.SelectMany(h => h)]]).ConvertAll(h =>
             new RegressionGradient(method.Shape, model.Task, model.Training.ClassWeights, h)
-                .InRing(fits, FoldFits.FoldsOf(model), h, _ => 1));
+                .Nested(fits, method.RidgeChoice!, h, _ => 1));
         return fits.Run((state, round) =>
         {
             cancellation.ThrowIfCancellationRequested();

@@ -20,13 +20,13 @@ internal static class GradientSources
     };
 
     /// <summary>Sums the fits of a <see cref="RidgeChoice"/>: each one's gradient, then its losses on the folds that it lacks.</summary>
-    public static GradientSource InRing(this RegressionGradient gradient, FitPlan fits, int folds, IReadOnlyList<Example> patients,
-        Func<Example, double> weightOf) => (state, _) =>
+    public static GradientSource Nested(this RegressionGradient gradient, FitPlan fits, RidgeChoice choice,
+        IReadOnlyList<Example> patients, Func<Example, double> weightOf) => (state, _) =>
     {
         var sums = new double[fits.Count * fits.Size];
         foreach (var fit in ListRunning(fits, state))
         {
-            var (first, second) = RidgeChoice.GetLeftOut(fit, folds);
+            var (first, second) = choice.GetLeftOut(fit);
             var scores = gradient.Score(state.Weights.AsSpan(fit * fits.Size, fits.Size));
             var trainingGradient = gradient.SumWeightedAt(scores, ListWeights(fold => fold != first && fold != second));
 

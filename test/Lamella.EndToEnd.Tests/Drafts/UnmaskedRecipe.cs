@@ -20,7 +20,8 @@ internal static class UnmaskedRecipe
         ];
         if (drafted.Task is SurvivalTask)
             settings.Add("task.loss=breslow");
-        settings.AddRange(drafted.Models is null ? ["strategies.0.chooseRidge=~"] : OfSeveralModels(validates));
+        settings.AddRange(drafted.Models is null ? ["strategies.0.chooseRidge=~", "strategies.0.blendRidge=~"]
+            : OfSeveralModels(validates));
 
         var protocol = ProtocolReader.ReadOrThrow(study.File, settings);
         File.WriteAllText(study.File, ProtocolYaml.Write(protocol, protocol.Seeds) + "runs: deployed\n");
@@ -35,6 +36,7 @@ internal static class UnmaskedRecipe
         return
         [
             "models.regression.strategy={kind: lbfgs}", Network + "model.clinicalSteps=~", Network + "model.clinicalSpeed=3.3",
+            Network + "model.clinicalPenalty=~", Network + "model.leaky=~",
             Network + "training={rounds: 24, roundSteps: 8, batch: 16, tilesPerStep: 256}",
             Network + "training.optimiser={kind: adamW, learningRate: 0.009, weightDecay: 0.7, schedule: cosine, keepState: true}",
             .. choice,

@@ -43,6 +43,7 @@ public sealed class BlockTests
         var x = tensor(new float[] { -1, 1 }, [1, 2]);
         float[] Of(ActivationKind kind) => Values(new ActivationLayer(kind).Forward(x, ForwardPass.Prediction));
         Assert.Equal([0, 1], Of(ActivationKind.Relu));
+        Assert.Equal([-0.3f, 1], Of(ActivationKind.LeakyRelu));
         Fixtures.AssertClose([-0.76159416f, 0.76159416f], Of(ActivationKind.Tanh), 1e-6);
         Fixtures.AssertClose([0.26894142f, 0.7310586f], Of(ActivationKind.Sigmoid), 1e-6);
         Fixtures.AssertClose([-0.15865525f, 0.8413447f], Of(ActivationKind.Gelu), 1e-6);

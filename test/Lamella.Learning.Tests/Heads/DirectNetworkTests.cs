@@ -10,13 +10,15 @@ public sealed class DirectNetworkTests
     [InlineData("attention", 192, 1, 1)]
     [InlineData("attention", 7, 0, 3)]
     [InlineData("attention", 1536, 5, 1)]
+    [InlineData("attention", 192, 4, 1, true)]
     [InlineData("deepmil", 768, 1, 1)]
     [InlineData("deepmil", 33, 1, 3)]
     [InlineData("deepmil", 2, 19, 4)]
-    public void Outputs_and_gradients_have_the_bytes_of_the_engine(string head, int features, int covariates, int outputs)
+    public void Outputs_and_gradients_have_the_bytes_of_the_engine(string head, int features, int covariates, int outputs,
+        bool? isLeaky = null)
     {
         TorchEngine.UseThreads(1);
-        var shape = CreateShape(HeadPresets.Create(head), features, covariates, outputs);
+        var shape = CreateShape(HeadPresets.Create(head, new HeadOptions { Leaky = isLeaky }), features, covariates, outputs);
         using var parameters = new ParameterTensors(shape.Manifest);
         var engine = new HeadNetwork(shape, parameters.Leaves);
         var direct = DirectNetwork.TryCreate(shape, parameters);

@@ -12,6 +12,7 @@ public class OnnxModelTests
     private static readonly Dictionary<string, ImmutableArray<Block>> Composed = new()
     {
         ["tanh and maximum"] = [new LinearBlock(5), new ActivationBlock(ActivationKind.Tanh), new PoolBlock(PoolKind.Max)],
+        ["leaky ReLU"] = [new LinearBlock(5), new ActivationBlock(ActivationKind.LeakyRelu), new PoolBlock(PoolKind.Mean)],
         ["gelu and norm"] = [new ActivationBlock(ActivationKind.Gelu), new LayerNormBlock(), new GatedAttentionBlock(4, Gated: false)],
         ["highest only"] = [new TopBottomBlock(3, 0), new PoolBlock(PoolKind.Flatten)],
         ["selected rows attend"] = [new TopBottomBlock(4, 3), new NystromAttentionBlock(2, 4), new GatedAttentionBlock(4)],

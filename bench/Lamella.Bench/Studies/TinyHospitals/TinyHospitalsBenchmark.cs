@@ -10,7 +10,7 @@ internal sealed class TinyHospitalsBenchmark : IBenchmark
     private static readonly Variant[] Variants =
     [
         new("drafted", IsDealt: false),
-        new("slow bias", IsDealt: false, "models.network.model.clinicalSpeed=3", "baselines.pooled=false"),
+        new("slow bias", IsDealt: false, "models.network.model.clinicalSpeed=1", "baselines.pooled=false"),
         new("dealt", IsDealt: true),
     ];
 

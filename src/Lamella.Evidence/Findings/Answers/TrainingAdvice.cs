@@ -41,6 +41,12 @@ internal static class TrainingAdvice
     public static string ForOverfitted(StudyProtocol protocol)
     {
         const string Finding = "The model overfits: it has learned its training patients by heart, and more rounds would make it worse.";
+
+        // A fold of a small study has too few events for early stopping.
+        var decay = protocol.Training.Optimiser.WeightDecay;
+        if (protocol.Split is CrossValidation && decay > 0)
+            return $"{Finding} Raise its optimiser\u2019s weightDecay, for example to {2 * decay}.";
+
         var canStopEarly = protocol.Training.KeepLocal.IsEmpty && !protocol.Plan.Methods.Any(method => method.TrainsInTurn);
         if (!canStopEarly)
             return $"{Finding} Lower training.rounds.";

@@ -28,6 +28,8 @@ internal sealed class OnnxHead(OnnxGraph graph, ModelShape shape, IReadOnlyDicti
                 return Linear(name, x);
             case ActivationBlock { Function: ActivationKind.Gelu }:
                 return Gelu(x);
+            case ActivationBlock { Function: ActivationKind.LeakyRelu }:
+                return x.Apply("Max", x * ActivationBlock.Leak);
             case ActivationBlock b:
                 return x.Apply(b.Function.ToString());
             case DropoutBlock:

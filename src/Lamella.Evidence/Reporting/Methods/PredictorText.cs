@@ -153,13 +153,22 @@ internal static class PredictorText
         if (p.Inputs.Fusion == Fusion.Early)
             yield return "Clinical predictors were appended to the slide\u2019s vector.";
         if (p.Inputs.Fusion != Fusion.Late)
+        {
+            if (p.Model.ClinicalSteps is { } first)
+                yield return $"In the first {first} steps only the last bias learned, and it had no weight decay.";
             yield break;
+        }
 
         yield return "A linear model of the clinical predictors was added to the output of the slide model; both were trained together.";
         if (p.Model.ClinicalSpeed is { } speed)
             yield return $"Its weights started at 0; they and the last bias took steps {speed} times as long as the others.";
         if (p.Model.ClinicalSteps is { } steps)
             yield return $"In the first {steps} steps only these learned, and they had no weight decay.";
+        if (p.Model.ClinicalPenalty is { } penalty)
+        {
+            yield return $"Each clinical weight w added {penalty} s\u00B2 log(1 + w\u00B2 / s\u00B2) / 2 to the mean loss, "
+                + $"with s = {ModelSpec.SmallClinicalWeight}.";
+        }
     }
 
     private static IEnumerable<Variable> Variables(StudyProtocol p) =>

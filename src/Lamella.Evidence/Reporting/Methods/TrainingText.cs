@@ -49,6 +49,8 @@ internal static class TrainingText
             text += " falling to 0 along a cosine";
         if (optimiser.WeightDecay > 0)
             text += $", weight decay {optimiser.WeightDecay}";
+        if (optimiser is { WeightDecay: > 0, RisingDecay: true })
+            text += " at the end, rising evenly from 0";
         return text;
     }
 
@@ -111,14 +113,13 @@ internal static class TrainingText
         text += $"; {ridge} on half the sum of squared weights, beside the sum of the patients\u2019 losses";
         if (method.Model.Task is SurvivalTask { Loss: not CoxLoss.Exponential })
             text += "; each hospital has its own baseline hazard";
-        if (!method.ChoosesRidge)
+        if (method.RidgeChoice is not { } choice)
             return $"{text}.";
 
-        var penalties = RidgeChoice.Strengths.Select(strength =>
+        var penalties = choice.Strengths.Select(strength =>
             strength.Clinical > 0 ? $"{strength.SlideColumn} with {strength.Clinical} on clinical variables" : $"{strength.SlideColumn}");
         return $"{text}. Each fold chose between these penalties for a column of the slides: {string.Join(", ", penalties)}; otherwise "
-            + $"clinical variables had {LbfgsSpec.ColumnRidge} for each of their columns. A fold\u2019s model is the mean of two fits that "
-            + "each lacked the fold and one of its neighbours, and the loss on these neighbours chose the penalties.";
+            + $"clinical variables had {LbfgsSpec.ColumnRidge} for each of their columns. {choice.Description}";
     }
 
     private static IEnumerable<string> DescribeTuning(ReportView view, TuneSpec tune)

@@ -13,16 +13,23 @@ public enum ActivationKind
 
     /// <summary>Logistic function.</summary>
     Sigmoid,
+
+    /// <summary>max(0.3 x, x).</summary>
+    LeakyRelu,
 }
 
 /// <summary>Elementwise activation.</summary>
 public sealed record ActivationBlock(ActivationKind Function) : Block
 {
+    /// <summary>The slope of <see cref="ActivationKind.LeakyRelu"/> below 0.</summary>
+    internal const float Leak = 0.3f;
+
     internal override bool NeedsMatrix => false;
 
     internal override string Describe() => Function switch
     {
         ActivationKind.Relu => "ReLU",
+        ActivationKind.LeakyRelu => $"leaky ReLU (slope {Leak})",
         ActivationKind.Gelu => "GELU",
         _ => $"{Function}".ToLowerInvariant(),
     };

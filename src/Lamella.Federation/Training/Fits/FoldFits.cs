@@ -9,8 +9,12 @@ public static class FoldFits
     public static int FoldsOf(StudyProtocol protocol) => (protocol.Split as CrossValidation)?.Folds ?? 0;
 
     /// <summary>Gets the number of fits.</summary>
-    public static int Count(StudyProtocol protocol) => !AveragesFolds(protocol) ? 1 + (protocol.Seeds.Length * FoldsOf(protocol))
-        : FoldsOf(protocol) * (protocol.Plan.Methods.Any(m => m.ChoosesRidge) ? RidgeChoice.Strengths.Length : 1);
+    public static int Count(StudyProtocol protocol)
+    {
+        if (!AveragesFolds(protocol))
+            return 1 + (protocol.Seeds.Length * FoldsOf(protocol));
+        return protocol.Plan.Methods.Max(method => method.RidgeChoice?.FitCount) ?? FoldsOf(protocol);
+    }
 
     /// <summary>Gets whether a model is the mean of its folds' models. It then has no final fit, and a run for each seed.</summary>
     internal static bool AveragesFolds(StudyProtocol protocol) => protocol.Plan.Methods.Any(m => m.AveragesFolds);

@@ -6,19 +6,20 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="noise">The standard deviation of the noise on each sum.</param>
 /// <param name="extra">The values of a fit after its parameters.</param>
-internal class MaskedRegression(TrainingMethod method, double noise, int extra = 0)
-    : FitPlan(method, extra, new Lbfgs(method.Regression!, Pairs).ServerStateVectors)
+/// <param name="pairs">The steps that L-BFGS remembers.</param>
+internal class MaskedRegression(TrainingMethod method, double noise, int extra = 0, int pairs = MaskedRegression.UsualPairs)
+    : FitPlan(method, extra, new Lbfgs(method.Regression!, pairs).ServerStateVectors)
 {
     /// <summary>The length of a gradient at which a fit ends, as a multiple of the noise's expected length.</summary>
     private const double StopFactor = 2;
 
     /// <summary>More pairs than without masks make up for those that noise spoils.</summary>
-    private const int Pairs = 20;
+    internal const int UsualPairs = 20;
 
     /// <summary>The change of a slope that tells curvature, as a multiple of the noise: four standard deviations of a difference.</summary>
     private const double MinChange = 5.7;
 
-    private readonly Lbfgs optimiser = new(method.Regression!, Pairs, MinChange * noise);
+    private readonly Lbfgs optimiser = new(method.Regression!, pairs, MinChange * noise);
     private readonly ImmutableArray<string> columns = CovariateLayout.Columns(method.Model);
     private readonly StudyProtocol model = method.Model;
     private readonly int width = method.Shape.Blocks[0].In.Width, outputs = method.Shape.Outputs;

@@ -24,7 +24,10 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
 
     public bool IsRegression => Regression is not null;
 
-    public bool ChoosesRidge => Regression?.ChooseRidge is true;
+    /// <summary>Gets how the folds of a regression find their penalties; null if the penalty is fixed, and for other models.</summary>
+    public RidgeChoice? RidgeChoice => field ??= RidgeChoice.Of(Regression, FoldFits.FoldsOf(plan.Study));
+
+    public bool ChoosesRidge => RidgeChoice is not null;
 
     /// <summary>Gets whether the model is the mean of the models of a cross-validation's folds.</summary>
     public bool AveragesFolds => plan.Study.Split is CrossValidation && (ChoosesRidge || !IsRegression);

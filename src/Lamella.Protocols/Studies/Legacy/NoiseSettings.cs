@@ -22,7 +22,7 @@ internal static class NoiseSettings
         Split = ChooseSplit(study.Split),
         Inputs = study.Inputs with { SmallestGroup = null },
         Training = WithSteps(study.Training),
-        Strategies = [.. study.Strategies.Select(s => (s is LbfgsSpec fit ? fit with { ChooseRidge = null } : s) with { Rounds = null })],
+        Strategies = [.. study.Strategies.Select(s => (s is LbfgsSpec fit ? WithFixedRidge(fit) : s) with { Rounds = null })],
         Task = study.Task is SurvivalTask { Loss: CoxLoss.Exponential } task
             ? task with { Loss = CoxLoss.Breslow, TypicalTime = null } : study.Task,
         Analyses = study is { Analyses: { } analyses, Task: BinaryTask } ? new AnalysesSpec { Thresholds = analyses.Thresholds } : null,
@@ -46,4 +46,6 @@ internal static class NoiseSettings
             ? [.. UsualCuts.Select(share => Math.Round(share * typical, 6))] : null;
 
     private static TrainingSpec WithSteps(TrainingSpec training) => training with { Rounds = PrivacySpec.Steps, EarlyStopping = null };
+
+    private static LbfgsSpec WithFixedRidge(LbfgsSpec fit) => fit with { ChooseRidge = null, BlendRidge = null };
 }

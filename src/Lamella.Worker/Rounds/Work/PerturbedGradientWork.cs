@@ -14,8 +14,8 @@ internal sealed class PerturbedGradientWork(LocalStatistics statistics) : Summed
         var attempt = order.Attempt!;
         var draws = Statistics.DrawsOf(attempt);
         var regression = trainer.RegressionOf(patients);
-        var weighted = Statistics.Method.ChoosesRidge
-            ? regression.InRing(Fits, FoldFits.FoldsOf(Model), patients, WeightOf)
+        var weighted = Statistics.Method.RidgeChoice is { } choice
+            ? regression.Nested(Fits, choice, patients, WeightOf)
             : regression.Weighted(Fits, ListWeights);
 
         var deviation = PerturbedGradient.Noise / Math.Sqrt(NoiseShares.Count(Model, attempt.Sites));
