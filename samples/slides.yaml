@@ -39,7 +39,7 @@ models:   # lbfgs reads only the rounds; a fit ends earlier when it has converge
       roundSteps: 8
       batch: 16
       tilesPerStep: 256
-      optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 8.7, risingDecay: true, schedule: cosine, keepState: true}
+      optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 4.2, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
 primary: result   # the model on slides with the best figure answers the study; or name one
 # Masks hide each hospital's updates, so that only their sum can be read.

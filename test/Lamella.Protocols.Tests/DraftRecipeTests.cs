@@ -34,6 +34,7 @@ public sealed class DraftRecipeTests
     [Theory]
     [InlineData(60, 192, 21.4, 0.36)]
     [InlineData(200, 192, 15, 0.25)]
+    [InlineData(250, 64, 4, 0.2)]
     [InlineData(500, 1536, 12, 0.1)]
     [InlineData(50_000, 192, 3, 0.05)]
     public void Fewer_patients_give_the_network_stronger_penalties_and_all_train(int patients, int features, double decay, double clinical)

@@ -49,7 +49,7 @@ models:
       roundSteps: 8
       batch: 16
       tilesPerStep: 256
-      optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 7.4, risingDecay: true, schedule: cosine, keepState: true}
+      optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 3.6, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
 primary: result               # the model on slides with the best figure answers the study
 secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read

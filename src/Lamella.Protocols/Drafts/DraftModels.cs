@@ -66,11 +66,12 @@ internal sealed class DraftModels
 
         // Slides give many columns, so the penalty matters. Folds can choose it without the tested patients.
         var readsSlides = HasBags && model.Reads != ModelInputs.Clinical;
+        bool? choosesRidge = readsSlides ? true : null;
         return new LbfgsSpec
         {
             Name = IsSingle ? StrategySchemas.PublishedNames["lbfgs"] : model.Name,
-            ChooseRidge = readsSlides ? true : null,
-            BlendRidge = readsSlides ? true : null,
+            ChooseRidge = choosesRidge,
+            BlendRidge = choosesRidge,
         };
     }
 

@@ -85,8 +85,9 @@ internal static class NetworkRecipe
     /// <summary>The decay rises, because a strong one at the start would keep attention from finding a rare pattern.</summary>
     private static OptimiserSpec BuildOptimiser(double rate, int patients, int features)
     {
-        // AdamW keeps each weight below 1 / decay, so more features could give larger scores. The cube root is empirical.
-        var decay = DecayOfAll / patients * Math.Cbrt(features / UsualFeatures);
+        // AdamW keeps each weight below 1 / decay. Few features need large weights, while further ones mostly repeat each other.
+        var width = features / UsualFeatures;
+        var decay = DecayOfAll / patients * Math.Min(width, Math.Cbrt(width));
         var wanted = new OptimiserSpec
         {
             Kind = OptimiserKind.AdamW,

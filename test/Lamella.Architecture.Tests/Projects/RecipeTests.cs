@@ -9,7 +9,8 @@ public sealed partial class RecipeTests
     private const int MaxKindTests = 79;
 
     /// <summary>Where each project chooses its part of a recipe: the rules, the texts, a file's settings, and the worker's sums.</summary>
-    private static readonly string[] Choosers = ["StudyRecipes.cs", "RecipeWording.cs", "RecipeSettings.cs", "TrainingWork.cs"];
+    private static readonly string[] Choosers =
+        ["StudyRecipes.cs", "RecipeWording.cs", "RecipeSettings.cs", "TrainingWork.cs", "RidgeChoice.cs"];
 
     private static readonly List<SourceLine> Lines = ReadSource();
 
