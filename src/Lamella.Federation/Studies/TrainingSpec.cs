@@ -62,7 +62,7 @@ public sealed record OptimiserSpec
         get
         {
             // The decay is highest when the rate has fallen: t (1 + cos(pi t)) / 2 stays below this between 0 and 1.
-            const double Peak = 0.263;
+            const double Peak = 0.2623;
             var factor = RisingDecay is true && Schedule == Schedule.Cosine ? Peak : 1;
             return factor * LearningRate * WeightDecay;
         }

@@ -17,8 +17,14 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
 
-    private static string Strategy(TrainingMethod method) =>
-        MapOf($"kind: {(method.IsRegression ? "lbfgs" : "fedavg")}", method.ChoosesRidge ? "chooseRidge: true, blendRidge: true" : "");
+    private static string Strategy(TrainingMethod method)
+    {
+        if (method.Regression is not { } regression)
+            return MapOf("kind: fedavg");
+        var choice = regression.ChooseRidge is true ? "chooseRidge: true" : "";
+        var blend = regression.BlendRidge is true ? "blendRidge: true" : "";
+        return MapOf("kind: lbfgs", choice, blend);
+    }
 
     private static string Fuse(Fusion fusion) => fusion == Fusion.None ? "" : $"fusion: {Of(fusion)}";
 

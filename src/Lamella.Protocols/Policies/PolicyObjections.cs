@@ -72,7 +72,7 @@ internal static class PolicyObjections
 
         if (patients > 0 && CheckPatients(policy, protocol, patients) is { } tooFew)
             yield return new(tooFew, patients < (CountsSum(policy, protocol) ? policy.MinOwnPatients : policy.MinPatients) ? testOnly
-                : "Raise the batch, or the steps of a round.");
+                : AdviseMorePatients(protocol));
     }
 
     /// <summary>Gets the reason why a hospital has too few training patients for any of a study's models; null if it has enough.</summary>
@@ -122,10 +122,16 @@ internal static class PolicyObjections
     /// </summary>
     private static long PatientsOf(StudyProtocol protocol, long steps, long patients) =>
         protocol.Plan.Methods.All(m => m.UsesAllPatients) ? patients
-        : protocol.Plan.Methods.Any(m => ForgottenShare(m) > MaxForgottenShare)
+        : ForgetsSteps(protocol)
             ? BatchSchedule.GetMinRows(patients, protocol.Training.Batch, protocol.Training.Accumulate)
         : steps == 0 ? patients
         : BatchSchedule.GetMinRows(patients, protocol.Training.Batch, steps * protocol.Training.Accumulate);
+
+    private static bool ForgetsSteps(StudyProtocol protocol) => protocol.Plan.Methods.Any(m => ForgottenShare(m) > MaxForgottenShare);
+
+    private static string AdviseMorePatients(StudyProtocol protocol) => ForgetsSteps(protocol)
+        ? "Raise the batch, or lower the learningRate: with this weightDecay or mu, only the last step of a round counts."
+        : "Raise the batch, or the steps of a round.";
 
     /// <summary>Gets the share of earlier steps that a step undoes, through weight decay and through FedProx.</summary>
     private static double ForgottenShare(TrainingMethod method) =>

@@ -56,6 +56,13 @@ internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
         return await AskAsync(job with { Map = table }, cancellation);
     }
 
+    /// <summary>Forgets all answers, since they contain rosters that a purge or a withdrawal must remove.</summary>
+    public void Forget()
+    {
+        lock (answers)
+            answers.Clear();
+    }
+
     private static DescribeJob CreateJob(SiteCohort cohort) => new()
     {
         Map = cohort.ToMap(),

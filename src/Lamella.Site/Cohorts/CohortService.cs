@@ -89,6 +89,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         foreach (var (other, _, _) in found.Where(f => f.Contains is not false))
             store.Save(other with { Exclusions = other.Exclusions.Add(exclusion) });
         rosters.Remove(exclusion.Patient);
+        ForgetDescriptions();
         return store.Require(name);
     }
 
@@ -141,6 +142,9 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         var secret = study.Plan.Guarantee is null ? null : running.Secret;
         return descriptions.GetAsync(cohort, nameKey: null, running with { Secret = secret, TriesLeak = true }, running, cancellation);
     }
+
+    /// <inheritdoc cref="CohortDescriptions.Forget"/>
+    internal void ForgetDescriptions() => descriptions.Forget();
 
     /// <exception cref="LamellaException">The worker cannot run.</exception>
     public Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, CancellationToken cancellation) =>

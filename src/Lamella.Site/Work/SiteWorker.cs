@@ -60,7 +60,11 @@ public sealed class SiteWorker : IDisposable
     public string? FileOf(UpdateSubmitted update) => updates.Find(update.Run, update.Update);
 
     /// <summary>Ends the worker that still uses a study's files, which are about to be deleted.</summary>
-    public Task ReleaseStudyAsync(string study) => jobs.ReleaseAsync(study);
+    public Task ReleaseStudyAsync(string study)
+    {
+        cohorts.ForgetDescriptions();
+        return jobs.ReleaseAsync(study);
+    }
 
     public void Dispose() => jobs.Dispose();
 

@@ -36,6 +36,18 @@ public sealed class OneDescriptionTests : IDisposable
     }
 
     [Fact]
+    public async Task A_purge_leaves_no_description_in_memory()
+    {
+        var cohorts = await ApproveAsync();
+        using var worker = new SiteWorker(site.Folder, Me, new CountingExecutor(() => jobs++), cohorts, TimeProvider.System);
+
+        await worker.ReleaseStudyAsync(Study.Study);
+        await PrepareRoundAsync(cohorts);
+
+        Assert.Equal(2, jobs);
+    }
+
+    [Fact]
     public async Task A_cell_that_changes_after_the_review_stops_the_study_although_length_and_time_are_the_same()
     {
         var cohorts = await ApproveAsync();

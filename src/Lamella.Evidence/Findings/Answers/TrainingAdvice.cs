@@ -21,6 +21,10 @@ internal static class TrainingAdvice
         if (curves.Count == 0 || model.Protocol.Training.EarlyStopping is not null || model.Protocol.Plan[strategy].IsRegression)
             return false;
 
+        // The exponential loss has an offset that depends on the unit of time, so the ratio of two such losses says nothing.
+        if (model.Protocol.Task is SurvivalTask { Loss: CoxLoss.Exponential })
+            return false;
+
         var firstLoss = curves.Average(curve => curve.First().Loss);
         var lastLoss = curves.Average(curve => curve.Last().Loss);
 
@@ -43,9 +47,8 @@ internal static class TrainingAdvice
         const string Finding = "The model overfits: it has learned its training patients by heart, and more rounds would make it worse.";
 
         // A fold of a small study has too few events for early stopping.
-        var decay = protocol.Training.Optimiser.WeightDecay;
-        if (protocol.Split is CrossValidation && decay > 0)
-            return $"{Finding} Raise its optimiser\u2019s weightDecay, for example to {2 * decay}.";
+        if (protocol.Split is CrossValidation && protocol.Training.Optimiser.WeightDecay > 0)
+            return $"{Finding} Double its optimiser\u2019s weightDecay, and halve the learningRate.";
 
         var canStopEarly = protocol.Training.KeepLocal.IsEmpty && !protocol.Plan.Methods.Any(method => method.TrainsInTurn);
         if (!canStopEarly)

@@ -118,7 +118,8 @@ internal static class TrainingText
 
         var penalties = choice.Strengths.Select(strength =>
             strength.Clinical > 0 ? $"{strength.SlideColumn} with {strength.Clinical} on clinical variables" : $"{strength.SlideColumn}");
-        return $"{text}. Each fold chose between these penalties for a column of the slides: {string.Join(", ", penalties)}; otherwise "
+        var judged = method.Regression!.BlendRidge is true ? "weighed" : "chose between";
+        return $"{text}. Each fold {judged} these penalties for a column of the slides: {string.Join(", ", penalties)}; otherwise "
             + $"clinical variables had {LbfgsSpec.ColumnRidge} for each of their columns. {choice.Description}";
     }
 
