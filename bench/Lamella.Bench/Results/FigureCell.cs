@@ -50,7 +50,8 @@ internal sealed partial record FigureCell(int Line, int Column, string Section, 
     private static string FormatLike(Match old, double value)
     {
         var digits = "#,0." + new string('0', old.Groups["decimals"].Length);
-        return value.ToString(old.Groups["sign"].Success ? $"+{digits};-{digits}" : digits);
+        var plus = old.Groups["sign"].Success && !double.IsNegative(value) ? "+" : "";
+        return plus + value.ToString(digits);
     }
 
     [GeneratedRegex(@"(?<sign>[-+])?\d+(,\d{3})*(\.(?<decimals>\d+))?")]

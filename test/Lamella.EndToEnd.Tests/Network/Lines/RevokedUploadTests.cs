@@ -22,7 +22,10 @@ public class RevokedUploadTests
         {
             var before = Moved(inbox);
             time.Advance(Piece);
-            await time.RunUntilAsync(() => Moved(inbox) > before || Moved(incoming) > 0);
+
+            // A wait that began just after this jump needs another, or it would last a whole piece in real time.
+            var jumped = time.GetTimestamp();
+            await time.RunUntilAsync(() => Moved(inbox) > before || Moved(incoming) > 0 || time.GetElapsedTime(jumped).TotalSeconds > 10);
         }
 
         var host = federation.HostOf("alpha");
