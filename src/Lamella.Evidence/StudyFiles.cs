@@ -58,7 +58,10 @@ public static class StudyFiles
         WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(contents));
         if (model.Protocol is { Analyses: not null, Task: BinaryTask or SurvivalTask })
             WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(contents));
-        FigureFiles.Write(Path.Combine(folder, FigureFiles.FolderName), page);
+        var figures = Path.Combine(folder, FigureFiles.FolderName);
+        FigureFiles.Write(figures, page);
+        if (LearningSection.BuildAbsentValidation(model.Protocol) is { } notice)
+            FigureFiles.Write(figures, notice);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
     }
 
