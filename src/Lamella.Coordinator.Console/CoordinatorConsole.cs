@@ -49,6 +49,7 @@ public static class CoordinatorConsole
     public static WebApplication Build(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<FetchedResults>().AddSingleton<StudyFigures>().AddSingleton<Rehearsals>().AddCoordinatorApi();
+        builder.Services.AddSingleton<QuestionStarts>();
         var app = builder.BuildConsole(typeof(CoordinatorConsole).Assembly);
         app.MapUpdatePages();
         app.MapHospitals();

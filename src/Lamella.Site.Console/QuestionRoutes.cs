@@ -18,6 +18,11 @@ internal static class QuestionRoutes
             await act.Client.CountAsync(new ReviewRequest(act["question"], act["cohort"]), CancellationToken.None);
             return Counted(act["question"]);
         });
+        stewards.MapAct<QuestionPage>("/questions/{question}/pilot", "Count pilot {pilot} for question {question}", async act =>
+        {
+            await act.Client.CountAsync(new PilotCountRequest(act["question"], act["pilot"]), CancellationToken.None);
+            return Counted(act["question"]);
+        });
         stewards.MapAct<QuestionPage>("/questions/{question}/answer", "Answer question {question}",
             act => ReplyAsync(act, new QuestionReply(act["question"], act.By, act.Find("cohort")))).RequireSignature(GetTitleAsync);
         stewards.MapAct<QuestionPage>("/questions/{question}/rejection", "Decline question {question}",

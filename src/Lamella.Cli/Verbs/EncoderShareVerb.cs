@@ -109,6 +109,6 @@ internal static class EncoderShareVerb
         if (shared.Weights.FindDoubt() is { } doubt)
             output.WriteLine($"Warning: {doubt} Each hospital needs exactly your file.");
         output.WriteLine("Choose it under 'Ask' in the console, or write this into a question's file:");
-        output.WriteLine($"encoder: {shared.Encoder}\nbudget: {TileBudget.Overnight.Name}");
+        output.WriteLine($"encoder: {shared.Encoder}\nbudget: {TileBudget.Default.Name}");
     }
 }

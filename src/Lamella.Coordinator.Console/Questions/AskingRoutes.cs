@@ -13,6 +13,7 @@ internal static class AskingRoutes
         app.MapLive<Answers>("/questions/{question}/live").Allow(Kind.Everyone);
         var researchers = app.MapGroup("").Allow(Researcher);
         researchers.MapPage<AskPage>("/ask");
+        researchers.MapAct<AskPage>("/ask/pilot", "Start a question from a pilot", QuestionStarts.ChoosePilotAsync);
         researchers.MapAct<AskPage>("/ask", "Ask question {study}", async act =>
         {
             var question = QuestionForm.Read(act, await SlidesChoice.ReadAsync(act));

@@ -25,7 +25,7 @@ internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction
             return new(act.Find(WordsField) ?? throw Refuse("The features' encoder has no name.", "Enter it").InField(WordsField), null);
         if (name == Copied)
         {
-            var earlier = await act.Client.CopyQuestionAsync(act[CopyField], CancellationToken.None);
+            var earlier = await QuestionStarts.FindAsync(act.Call, act[CopyField]);
             return new(earlier.Encoder, earlier.Extraction);
         }
 

@@ -8,10 +8,13 @@ internal static class VariableForm
     public static IEnumerable<(string Name, string Value)> Fill(string row, Variable variable, StudyQuestion question)
     {
         var criteria = (question.Include ?? []).Where(criterion => criterion.Variable == variable.Name).ToList();
+
+        // A pilot's variable can have a criterion before it has codes.
+        var included = variable.Codes.IsEmpty ? [.. criteria.SelectMany(c => c.Codes ?? [])] : question.ListIncludedCodes(variable);
         return new (string Name, string Value)[]
         {
             ("name", variable.Name), ("meaning", variable.Meaning), ("type", variable.Type == VariableType.Code ? Codes : Number),
-            ("codes", Join(variable.Codes)), ("only", criteria.Count == 0 ? "" : Join(question.ListIncludedCodes(variable))),
+            ("codes", Join(variable.Codes)), ("only", criteria.Count == 0 ? "" : Join(included)),
             ("unit", variable.Unit), ("typical", $"{variable.Typical}"), ("spread", $"{variable.Spread}"),
             ("min", $"{criteria.Max(c => c.Min)}"), ("max", $"{criteria.Min(c => c.Max)}"),
             ("later", variable.KnownAt == KnownAt.Later ? "yes" : ""),

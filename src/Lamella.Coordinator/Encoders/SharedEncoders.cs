@@ -17,6 +17,18 @@ internal sealed class SharedEncoders(CoordinatorFolder folder, ILogger<SharedEnc
         .Where(shared => ListMissing(shared.Weights!).Count == 0)
         .DistinctBy(shared => shared.Encoder, StringComparer.OrdinalIgnoreCase)];
 
+    /// <summary>Adds the shared weights to a question that names its encoder only by the hash, as a pilot does.</summary>
+    public StudyQuestion AddWeights(StudyQuestion question)
+    {
+        if (question.Extraction is not { Weights: null } own)
+            return question;
+        if (List().Find(other => other.EncoderSha256 == own.EncoderSha256) is not { } shared)
+            return question;
+
+        var extraction = own with { Encoder = shared.Encoder, Licence = shared.Licence, Weights = shared.Weights };
+        return question with { Encoder = shared.Encoder, Extraction = extraction };
+    }
+
     /// <summary>Stores the description of an encoder.</summary>
     /// <returns>The files that the researcher has yet to send.</returns>
     /// <exception cref="LamellaException">It is invalid.</exception>

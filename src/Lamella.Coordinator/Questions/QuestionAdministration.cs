@@ -16,6 +16,7 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
     public Task<QuestionState> AskAsync(QuestionRequest request, string account) => host.AskAsync(coordinator =>
     {
         var question = QuestionFile.Parse(request.Question, "the question", encoders.List());
+        question = encoders.AddWeights(question);
         return Ask(coordinator, question, request.Purpose, request.By, account);
     });
 

@@ -12,15 +12,26 @@ internal static class StudyQuestionVerbs
     {
         var from = new Argument<string>("from")
         {
-            Description = "An example: response, survival or biomarker. With --at, also an earlier study or question.",
+            Description = "An example: response, survival or biomarker; or a pilot's protocol. "
+                + "With --at, also an earlier study or question.",
         };
         var at = StudyVerbOptions.Coordinator();
         at.Required = false;
-        var command = new Command("question", "Print a question for the hospitals, to edit and send with 'study ask'.") { from, at };
+        var declare = CreateDeclare();
+        var command = new Command("question", "Print a question for the hospitals, to edit and send with 'study ask'.")
+        {
+            from, at, declare,
+        };
         command.SetAction(async (parsed, cancellation) =>
         {
             var name = parsed.GetRequiredValue(from);
             using var client = parsed.GetValue(at) is { } place ? StudyVerbOptions.CreateClient(place) : null;
+            if (Path.HasExtension(name))
+            {
+                parsed.InvocationConfiguration.Output.Write(await ReadAsync(name, parsed, declare, client, cancellation));
+                return;
+            }
+
             parsed.InvocationConfiguration.Output.Write(
                 QuestionFile.Write(client is null ? QuestionFile.FindExample(name) : await client.CopyQuestionAsync(name, cancellation)));
         });
@@ -29,21 +40,32 @@ internal static class StudyQuestionVerbs
 
     private static Command Ask()
     {
-        var file = new Argument<string>("question") { Description = "The question's file; 'study question' prints one to start from." };
+        var file = new Argument<string>("question") { Description = "A pilot's protocol, or a question as 'study question' prints it." };
         var purpose = new Option<string>("--purpose") { Description = "What the study would be for, in one sentence.", Required = true };
         var (at, by) = (StudyVerbOptions.Coordinator(), StudyVerbOptions.By());
-        var command = new Command("ask", "Ask the hospitals how many patients they would have for a study.") { file, at, purpose, by };
+        var declare = CreateDeclare();
+        var command = new Command("ask", "Ask the hospitals how many patients they would have for a study.")
+        {
+            file, at, purpose, by, declare,
+        };
         command.SetAction(async (parsed, cancellation) =>
         {
             var place = parsed.GetRequiredValue(at);
             using var client = StudyVerbOptions.CreateClient(place);
-            var asked = await client.AskAsync(new QuestionRequest(SourceFile.ReadText(parsed.GetRequiredValue(file), "question"),
+            var text = await ReadAsync(parsed.GetRequiredValue(file), parsed, declare, client, cancellation);
+            var asked = await client.AskAsync(new QuestionRequest(text,
                 parsed.GetRequiredValue(purpose), StudyVerbOptions.RequireName(parsed.GetValue(by), place)), cancellation);
             WriteAnswers(asked, place, parsed.InvocationConfiguration.Output);
+            if (asked.Question.Extraction is { IsBuiltIn: false, Weights: null } unshared)
+            {
+                parsed.InvocationConfiguration.Output.WriteLine($"Note: the question comes without the weights of {unshared.Encoder}. "
+                    + "To give them to the hospitals, share them and ask again: ./lamella encoder share --help");
+            }
+
             if (asked.Question is { Encoder: not null, Extraction: null })
             {
                 parsed.InvocationConfiguration.Output.WriteLine("Note: the question has no budget, so hospitals must extract their slides "
-                    + $"on their own. To give them weights and settings, add 'budget: {TileBudget.Overnight.Name}' and ask again.");
+                    + $"on their own. To give them weights and settings, add 'budget: {TileBudget.Default.Name}' and ask again.");
             }
         });
         return command;
@@ -64,6 +86,37 @@ internal static class StudyQuestionVerbs
                 WriteAnswers(asked, parsed.GetRequiredValue(at), parsed.InvocationConfiguration.Output);
         });
         return command;
+    }
+
+    private static Option<string[]> CreateDeclare() => new("--declare")
+    {
+        Description = "With a pilot: a number's typical value and spread, or all codes of a variable, from general knowledge, as in "
+            + "crp=5,10 or type=ductal,lobular. Repeat it for each variable.",
+    };
+
+    /// <summary>Reads a question's text. A pilot's protocol becomes a question to all members here, and is never sent itself.</summary>
+    /// <param name="client">Null for the hospitals of the examples.</param>
+    private static async Task<string> ReadAsync(string file, ParseResult parsed, Option<string[]> declare, LocalClient? client,
+        CancellationToken cancellation)
+    {
+        var text = SourceFile.ReadText(file, "question");
+        var declarations = parsed.GetValue(declare) ?? [];
+        if (PilotQuestion.Find(text, file) is not { } started)
+        {
+            if (declarations.Length > 0)
+                throw new LamellaException(ErrorCodes.UsageWrong, "--declare needs a pilot's protocol.", $"Write the values into {file}.");
+            return text;
+        }
+
+        var question = PilotDeclarations.Apply(started, declarations, parsed.InvocationConfiguration.Error.WriteLine);
+        if (client is null)
+            return QuestionFile.Write(question with { Sites = QuestionFile.Examples[0].Sites });
+
+        var federation = await client.GetFederationAsync(cancellation);
+        var members = federation.Sites.Where(site => site.Removal is null).Select(site => new SiteId(site.Site)).ToList();
+        if (members.Count == 0)
+            throw new LamellaException(ErrorCodes.RequestRefused, "No hospital has joined the federation.", "Invite the hospitals first.");
+        return QuestionFile.Write(question with { Sites = [.. members.Select(site => new SiteSpec(site, SiteRole.Train))] });
     }
 
     private static void WriteAnswers(QuestionState asked, string at, TextWriter output)

@@ -29,6 +29,18 @@ internal sealed partial record DraftScale(double Typical, double Spread, bool Is
     /// <summary>Gets whether textbooks give the typical value of a variable with this name.</summary>
     public static bool IsInTextbooks(string name) => Known.Any(known => known.Name.IsMatch(name));
 
+    /// <summary>Gets a drafted variable's scale if it is that of the textbooks; else null.</summary>
+    public static (double Typical, double Spread)? FindInTextbooks(Variable variable)
+    {
+        foreach (var (name, typical, spread) in Known)
+        {
+            if (name.IsMatch(variable.Name) && typical.Equals(variable.Typical) && spread.Equals(variable.Spread))
+                return (typical, spread);
+        }
+
+        return null;
+    }
+
     /// <param name="hospitals">The values of each hospital's included patients.</param>
     /// <param name="isTime">Whether they are survival times.</param>
     public static DraftScale Of(DraftColumn column, ILookup<string, double> hospitals, bool isTime)

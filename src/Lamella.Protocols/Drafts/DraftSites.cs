@@ -41,7 +41,7 @@ internal static class DraftSites
     }
 
     /// <summary>Keeps letters, digits and underscores, drops apostrophes, and writes one hyphen for each run of other characters.</summary>
-    private static string IdOf(string name)
+    public static string IdOf(string name)
     {
         var id = new StringBuilder();
         foreach (var c in name.Transliterate().ToLowerInvariant().Where(c => c is not ('\'' or '`')))

@@ -29,16 +29,20 @@ internal static class SiteQuestionVerbs
         var folder = SiteVerb.Folder();
         var name = new Argument<string>("question") { Description = "The question's short name, or the first digits of its hash." };
         var cohort = new Option<string?>("--cohort") { Description = "The cohort to count (see site cohort add)." };
+        var pilot = new Option<string?>("--pilot") { Description = "In place of --cohort: the folder of the question's pilot." };
         var by = new Option<string>("--by") { Description = "Your name; stored in the ledger.", Required = true };
         var decline = new Option<string?>("--decline") { Description = "Decline the question, for this reason; stored in the ledger." };
         var again = new Option<bool>("--again") { Description = "Count again in place of a stored answer. This spends the budget again." };
         var yes = new Option<bool>("--yes") { Description = "Send without a confirmation." };
         var command = new Command("answer", "Answer a question with noisy counts of patients.")
         {
-            folder, name, cohort, by, decline, again, yes,
+            folder, name, cohort, pilot, by, decline, again, yes,
         };
         command.SetAction(async (parsed, cancellation) =>
         {
+            if (parsed.GetValue(pilot) is not null && parsed.GetValue(cohort) is not null)
+                throw new LamellaException(ErrorCodes.UsageWrong, "--pilot and --cohort both name the data.", "Leave out one of them.");
+
             var output = parsed.InvocationConfiguration.Output;
             using var client = SiteVerb.Ask(parsed.GetRequiredValue(folder));
             var asked = await client.GetSiteQuestionAsync(parsed.GetRequiredValue(name), cancellation);
@@ -55,6 +59,12 @@ internal static class SiteQuestionVerbs
                 if (asked.Change is { } change)
                     output.WriteLine(change);
                 var chosen = parsed.GetValue(cohort) ?? asked.EarlierCohort;
+                if (parsed.GetValue(pilot) is { } path)
+                {
+                    chosen = await AddPilotAsync(client, asked, parsed.GetRequiredValue(folder), Path.GetFullPath(path), cancellation);
+                    output.WriteLine($"The pilot is now a cohort. To approve the study with it, give: --cohort {chosen}");
+                }
+
                 var found = await CountAsync(client, asked, parsed.GetRequiredValue(folder), chosen, cancellation);
                 reply = reply with { Cohort = found.Cohort };
                 Show("The exact counts, which stay at the hospital:", found.Counts, QuestionWords.Protection);
@@ -74,6 +84,15 @@ internal static class SiteQuestionVerbs
         return command;
     }
 
+    private static async Task<string> AddPilotAsync(LocalClient client, SiteQuestion asked, string folder, string pilot,
+        CancellationToken cancellation)
+    {
+        var site = await client.GetSiteAsync(cancellation);
+        var request = PilotCohort.Prepare(pilot, asked, new SiteId(site.Site), PilotCohort.ListParents(pilot), SiteVerb.Open(folder));
+        _ = await client.PostAsync<AddedCohort>("cohorts", request, cancellation);
+        return request.Name;
+    }
+
     private static async Task<CountedCohort> CountAsync(LocalClient client, SiteQuestion asked, string folder, string? name,
         CancellationToken cancellation)
     {
@@ -81,7 +100,7 @@ internal static class SiteQuestionVerbs
         var cohort = cohorts.FirstOrDefault(c => c.Name == name) ?? throw new LamellaException(ErrorCodes.UsageWrong,
             "The answer needs one of this hospital's cohorts.",
             cohorts.Count > 0 ? $"Add --cohort with one of: {string.Join(", ", cohorts.Select(c => c.Name))}."
-                : $"Add one: ./lamella site cohort add {ShellWord.Quote(folder)} all --map MAP");
+                : $"Give --pilot FOLDER, or add one: ./lamella site cohort add {ShellWord.Quote(folder)} all --map MAP");
         try
         {
             return await client.CountAsync(new ReviewRequest(asked.Hash, cohort.Name), cancellation);

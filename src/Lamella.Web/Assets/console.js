@@ -73,12 +73,16 @@
     text.after(button);
   };
 
-  /** Puts a chosen file's text into the field that it names. @param {HTMLInputElement} file */
+  /** Puts a chosen file's text into the field that it names, if it begins as required. @param {HTMLInputElement} file */
   const offerFile = file => {
     file.closest('[hidden]')?.removeAttribute('hidden');
     file.onchange = async () => {
       const field = /** @type {HTMLTextAreaElement} */ (file.form?.elements.namedItem(file.dataset.into ?? ''));
-      field.value = await file.files?.[0]?.text() ?? field.value;
+      const text = await file.files?.[0]?.text() ?? field.value;
+      const isAccepted = text.startsWith(file.dataset.beginning ?? '');
+      field.value = isAccepted ? text : '';
+      file.setCustomValidity(isAccepted ? '' : file.dataset.refusal ?? '');
+      file.reportValidity();
     };
   };
 

@@ -18,6 +18,13 @@ internal static class SiteQuestionRequests
             var cohort = await matched.AddAsync(request, asked.Question.Study, asked.Hash, CancellationToken.None);
             return await questions.CountAsync(asked.Hash, cohort, CancellationToken.None);
         });
+        routes.OnGet("/pilots", (DataFolder data) => data.ListPilots());
+        routes.OnPost("/pilot-counts", async (PilotCountRequest request, QuestionService questions, MatchedCohorts matched) =>
+        {
+            var asked = await questions.FindAsync(request.Question);
+            var cohort = await matched.AddPilotAsync(request.Pilot, asked, CancellationToken.None);
+            return await questions.CountAsync(asked.Hash, cohort, CancellationToken.None);
+        });
         routes.OnPost("/question-replies", (QuestionReply reply, QuestionService questions, HttpContext call) =>
             questions.ReplyAsync(reply, LocalCaller.AccountOf(call), call.RequestAborted));
         routes.OnPost("/jobs/reuses", (ReuseRequest request, StudyService studies, HttpContext call) =>
@@ -35,6 +42,12 @@ internal static class SiteQuestionRequests
 
     public static Task<CountedCohort> CountAsync(this LocalClient client, MappingRequest request, CancellationToken cancellation) =>
         client.PostAsync<CountedCohort>("question-mappings", request, cancellation);
+
+    public static Task<List<string>> ListPilotsAsync(this LocalClient client, CancellationToken cancellation) =>
+        client.GetAsync<List<string>>("pilots", cancellation);
+
+    public static Task<CountedCohort> CountAsync(this LocalClient client, PilotCountRequest request, CancellationToken cancellation) =>
+        client.PostAsync<CountedCohort>("pilot-counts", request, cancellation);
 
     public static Task<bool> ReplyAsync(this LocalClient client, QuestionReply reply, CancellationToken cancellation) =>
         client.PostAsync<bool>("question-replies", reply, cancellation);

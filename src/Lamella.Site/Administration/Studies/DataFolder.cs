@@ -34,12 +34,18 @@ internal sealed class DataFolder
     public DataChoices List()
     {
         var files = NamesIn(Root, Directory.EnumerateFiles);
-        var folders = NamesIn(Root, Directory.EnumerateDirectories).ToLookup(name => HasBags(Path.Combine(Root!, name)));
+        var pilots = ListPilots();
+        var pilotStores = pilots.Select(pilot => $"{pilot}/{PilotMap.StoreName}").Where(name => HasBags(PathOf(name)));
+        var folders = NamesIn(Root, Directory.EnumerateDirectories).Concat(pilotStores).ToLookup(name => HasBags(PathOf(name)));
         return new DataChoices(Root is not null, files.FindAll(name => TableEndings.Contains(Path.GetExtension(name).ToLowerInvariant())),
-            [.. folders[false], .. (Policies?.ListArchives() ?? []).Select(archive => ArchivedSlide.Prefix + archive.Name)],
+            [.. folders[false].Except(pilots),
+                .. (Policies?.ListArchives() ?? []).Select(archive => ArchivedSlide.Prefix + archive.Name)],
             [.. NamesIn(site.Stores, Directory.EnumerateDirectories).Select(name => Extracted + name), .. folders[true]],
             files.FindAll(name => name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)));
     }
+
+    /// <summary>Lists the folders that pilots have left.</summary>
+    public List<string> ListPilots() => NamesIn(Root, Directory.EnumerateDirectories).FindAll(name => PilotMap.IsPilot(PathOf(name)));
 
     /// <summary>Gets the full path of a choice.</summary>
     /// <param name="kind">Selects the choices that are allowed.</param>

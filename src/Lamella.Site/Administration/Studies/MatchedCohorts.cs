@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Makes cohorts of what stewards match in the console, and finds the one that was matched for a study's question.</summary>
-internal sealed class MatchedCohorts(SiteAdministration administration, DataFolder data, SiteFolder folder)
+internal sealed class MatchedCohorts(SiteAdministration administration, DataFolder data, SiteFolder folder, SiteIdentity identity)
 {
     /// <summary>Writes a map, and adds it as the own cohort of a study or question.</summary>
     /// <returns>The cohort's name.</returns>
@@ -18,6 +18,16 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
     public Task<string> CopyAsync(SiteCohort cohort, string? bags, string name, string hash, CancellationToken cancellation) => AddAsync(
         new CohortRequest(NameOf(name, hash), "", cohort.Folder, cohort.Table, FindBags(bags) ?? cohort.Store),
         cohort.MapText, cancellation);
+
+    /// <summary>Adds a pilot in the data folder as a question's own cohort.</summary>
+    /// <exception cref="LamellaException">The pilot or its table is not in the data folder.</exception>
+    public async Task<string> AddPilotAsync(string pilot, SiteQuestion asked, CancellationToken cancellation)
+    {
+        var path = data.Require(pilot, _ => data.ListPilots());
+        var request = PilotCohort.Prepare(path, asked, identity.Site, [data.Root!, path], folder);
+        await administration.AddCohortAsync(request, cancellation);
+        return request.Name;
+    }
 
     /// <summary>Finds the newest question with a study's dictionary that the hospital answered, and its cohort; null for none.</summary>
     public EarlierMatch? Find(FederationState view, StudyProtocol study) =>
