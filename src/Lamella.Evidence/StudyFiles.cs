@@ -60,6 +60,8 @@ public static class StudyFiles
             WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(contents));
         var figures = Path.Combine(folder, FigureFiles.FolderName);
         FigureFiles.Write(figures, page);
+        if (model.IsLocal)
+            FigureFiles.WriteAs(figures, "forest", ModelsPlot.Build(view));
         if (LearningSection.BuildAbsentValidation(model.Protocol) is { } notice)
             FigureFiles.Write(figures, notice);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);

@@ -37,8 +37,7 @@ public static class Simulation
         protocol = study.Protocol;
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
-        // Every model reads the tables, so one that reads bags covers all data.
-        var widest = models.Find(m => m.Protocol.Inputs.Bags is not null) ?? models[0];
+        var widest = SimulatedReports.FindWidest(models);
         var shared = new SharedSlides(protocol, widest.Cohorts.DistinctBy(cohort => cohort.Site));
         if (shared.ListFaults().FirstOrDefault().Fault is { } copied)
             throw copied;
@@ -50,7 +49,9 @@ public static class Simulation
             options.Progress.WriteNote(note);
 
         var data = widest.Fingerprint();
-        using var folder = OutputFolder.Open(options.Output, new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data));
+        var identity = new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data);
+        using var folder = OutputFolder.Open(options.Output, identity with { IsLocal = LocalStudy.Applies(study, options) });
+        var reporting = new SimulatedReports(protocol, folder);
         SimulatedRosters.RequireSameSlides(folder, widest.Cohorts);
         var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
         var places = models.Select(m => folder.Enter(PlaceOf(m.Protocol))).Append(folder);
@@ -91,7 +92,8 @@ public static class Simulation
             await TrainAsync(model);
         }
 
-        var reports = ModelComparer.Compare(protocol, writers.ConvertAll(w => w.Describe(data)));
+        reporting.Remember(options);
+        var reports = reporting.Describe(models, data);
         foreach (var (writer, report) in writers.Zip(reports))
             writer.WriteModel(report.Report);
         if (protocol.Models is not null)
@@ -103,14 +105,12 @@ public static class Simulation
             var trainer = new ArmTrainer(options, gate, bags)
             {
                 Choice = choice,
-                ReadClinical = protocol.ClinicalBaselineOf(model.Protocol.Strategies[0].Name) is not { } clinical ? null
-                    : seed => folder.Enter(PlaceOf(protocol.ForModel(clinical))).ReadPredictions(new(ArmNames.Federated, clinical, seed)),
+                ReadClinical = reporting.FindClinical(model.Protocol),
             };
             return model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), trainer, cancellation);
         }
 
-        string PlaceOf(StudyProtocol model) =>
-            protocol.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);
+        string PlaceOf(StudyProtocol model) => SimulatedReports.PlaceOf(protocol, model);
     }
 
     /// <summary>Gets whether other seeds make another study: one run trains the fits of all.</summary>

@@ -45,6 +45,9 @@ public static class StudyExplainer
     private static ImmutableArray<ArmFile> ModelsOf(Study study, string results, ulong seed)
     {
         var arms = ArmRunner.TrainedArms(study.Protocol, seed).Select(a => a.Key).Where(k => k.Arm != ArmNames.Pooled).ToList();
+        if (study.Protocol.Sites.Length == 1)
+            arms.RemoveAll(k => k.Arm != ArmNames.Federated);
+
         var main = arms.FirstOrDefault(k => k.Arm == ArmNames.Federated);
         return [.. arms.Where(k => k == main || (ArmNames.SiteOf(k.Arm) is not null
             && (!study.Protocol.Plan.HasTotals || File.Exists(Path.Combine(results, ArmRunner.ModelFile(k))))))

@@ -86,8 +86,24 @@ internal static class ReviewTilesVerb
 
             var job = await StudyTiles.Read(place).CreateJobAsync(place, cancellation);
             await RunAsync(job with { HasAnswers = true }, parsed.GetValue(unconfined), cancellation);
+            UpdateReport(place, parsed.InvocationConfiguration.Output);
         }, cancellation));
         return command;
+    }
+
+    /// <summary>The answers are imported by now, so results that cannot be written again are no error.</summary>
+    private static void UpdateReport(string review, TextWriter output)
+    {
+        try
+        {
+            if (SimulatedTissue.AddToReport(review) is { } report)
+                output.WriteLine($"The report has the tissue answer: {report}");
+        }
+        catch (LamellaException fault)
+        {
+            output.WriteLine($"Warning: the report lacks these answers. {fault.Fault}");
+            output.WriteLine($"Show them with: ./lamella review-tiles stats {ShellWord.Quote(review)}");
+        }
     }
 
     private static Command Stats()

@@ -77,7 +77,7 @@ internal static class SimulateVerb
             terminal.WriteLine($"Report: {report.ReportFile}");
             terminal.WriteLine($"Results: {report.ResultsFile}");
             if (!loaded.Protocol.IsEvaluation)
-                terminal.WriteLine(ResultsPassport.Describe(report.Folder));
+                terminal.WriteLine(ResultsPassport.Describe(report.Folder, loaded.Protocol.Setting));
         });
         return command;
     }

@@ -16,8 +16,8 @@ internal static class StudyFindingsWriter
             return;
         }
 
-        Describe(protocol, output);
-        if (found.Policy is { } policy)
+        Describe(protocol, found.IsLocal, output);
+        if (found.Policy is { } policy && (!found.IsLocal || policy.Refusals.Count > 0))
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
         if (found.OutcomeWarning is { } warning)
             output.WriteLine(warning);
@@ -26,15 +26,12 @@ internal static class StudyFindingsWriter
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
             output.WriteLine($"Warning: {doubt}");
         var cohorts = found.Sites.Select(site => site.Cohort).OfType<Cohort>().ToList();
-        foreach (var note in ExactTotalsNotes.List(protocol, cohorts, found.AllowsExact))
-            output.WriteLine(note);
-        if (OverallFigureWarning.Describe(protocol, found.Sites, found.AllowsExact) is { } withheld)
-            output.WriteLine($"Warning: {withheld}");
-        foreach (var shortage in FigureShortage.OfHeldOut(protocol, cohorts, found.AllowsExact))
-            output.WriteLine($"Warning: {shortage}");
+        if (!found.IsLocal)
+            WriteTotals(protocol, found, cohorts, output);
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
-        PrivacyFindingsWriter.Write(protocol, found, output);
+        if (!found.IsLocal)
+            PrivacyFindingsWriter.Write(protocol, found, output);
         foreach (var line in SiteDoubts.Describe(cohorts, withRemedy: true))
             output.WriteLine(line);
         foreach (var line in SiteNotes.Describe(found.Faults.Select(f => (f.Site, $"{f.Fault.Code}: {f.Fault.Fault}\n  {f.Fault.Remedy}")),
@@ -44,7 +41,17 @@ internal static class StudyFindingsWriter
             output.WriteLine(remedy);
     }
 
-    private static void Describe(StudyProtocol protocol, TextWriter output)
+    private static void WriteTotals(StudyProtocol protocol, StudyFindings found, List<Cohort> cohorts, TextWriter output)
+    {
+        foreach (var note in ExactTotalsNotes.List(protocol, cohorts, found.AllowsExact))
+            output.WriteLine(note);
+        if (OverallFigureWarning.Describe(protocol, found.Sites, found.AllowsExact) is { } withheld)
+            output.WriteLine($"Warning: {withheld}");
+        foreach (var shortage in FigureShortage.OfHeldOut(protocol, cohorts, found.AllowsExact))
+            output.WriteLine($"Warning: {shortage}");
+    }
+
+    private static void Describe(StudyProtocol protocol, bool isLocal, TextWriter output)
     {
         var columns = CovariateLayout.Columns(protocol).Length;
         output.WriteLine($"{protocol.Study}: {protocol.Title}");
@@ -60,16 +67,18 @@ internal static class StudyFindingsWriter
             && !protocol.Task.OutcomeVariables.Contains(v.Name)).Select(v => v.Name).ToList();
         if (later.Count > 0)
             output.WriteLine($"  not used    {string.Join(", ", later)} (known only after diagnosis)");
-        DescribeModels(protocol, output);
+        DescribeModels(protocol, isLocal, output);
         var seeds = $"; {(protocol.Seeds.Length == 1 ? "seed" : "seeds")} {string.Join(", ", protocol.Seeds)}";
         var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
-        output.WriteLine($"  trainings   {trainings:N0} federated" + (protocol.Tune is { } tune
+        output.WriteLine($"  trainings   {trainings:N0} {protocol.Setting.Federated}".TrimEnd() + (protocol.Tune is { } tune
             ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : "")
             + (protocol.Split is CrossValidation { Folds: > 1 } folds
                 ? FoldFits.AveragesFolds(protocol) ? $", each with the models of {folds.Folds} folds at once"
                     : $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model"
                 : "") + seeds);
-        if (!protocol.IsEvaluation)
+        if (isLocal)
+            output.WriteLine($"  figures     exact on this computer; before you propose it, check with --policy {DefaultPolicy.Name}");
+        else if (!protocol.IsEvaluation)
             output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
         foreach (var group in protocol.Plan.Groups.HeldOut)
             output.WriteLine($"  held out    {Disclosure.DescribeHeldOut(protocol, group)}");
@@ -84,12 +93,13 @@ internal static class StudyFindingsWriter
 
     private static string DescribeNoise(StudyProtocol protocol) => protocol.Texts.NameNoise() is { } noise ? $"; {noise}" : "";
 
-    private static void DescribeModels(StudyProtocol protocol, TextWriter output)
+    private static void DescribeModels(StudyProtocol protocol, bool isLocal, TextWriter output)
     {
         if (protocol.Models is { } models)
         {
+            Func<StudyProtocol, string> describe = isLocal ? ModelWords.Describe : ModelWords.DescribeRelease;
             foreach (var model in models)
-                output.WriteLine($"  model       {model.Name}, {ModelWords.DescribeRelease(protocol.ForModel(model.Name))}");
+                output.WriteLine($"  model       {model.Name}, {describe(protocol.ForModel(model.Name))}");
             output.WriteLine("  primary     " + (!protocol.ChoosesPrimary() ? protocol.Primary
                 : protocol.Primary == StudyModels.ByResult ? "the model on slides with the best figure" : "chosen on validation patients"));
             return;
@@ -110,8 +120,8 @@ internal static class StudyFindingsWriter
         if (protocol.Texts.DescribeTesting(training, heldOut) is { } testing)
             output.WriteLine(testing);
         else if (hasTable && protocol.Split is CrossValidation)
-            output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
-                + "on the others.");
+            output.WriteLine($"Cross-validation: {protocol.Setting.IfSeveral("at a training hospital, ")}train and test are the same "
+                + "patients. Each is tested by a fit on the others.");
 
         foreach (var note in found.SlideNotes)
             output.WriteLine(note);

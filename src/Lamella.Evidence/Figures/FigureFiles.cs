@@ -17,14 +17,25 @@ internal static class FigureFiles
     {
         foreach (var figure in page.Descendants("figure").Where(f => f.Descendants("svg").Elements("title").Any()))
         {
-            var plots = figure.Descendants("svg").Where(p => p.Attribute("class")?.Value != Svg.Narrow).ToList();
-            var drawing = Draw(plots, [.. figure.Descendants("li").Select((item, i) => LegendItem(item, i * LegendRow))]);
-            var name = plots[0].Element("title")!.Attribute("id")!.Value[..^2];
-            var path = Path.Combine(folder, name.TrimEnd('0'));
-            DurableFile.Replace(path + ".svg", stream => WriteSvg(stream, drawing));
-            DurableFile.Replace(path + ".pdf", stream => stream.Write(PdfDrawing.Write(drawing)));
+            var name = ListPlots(figure)[0].Element("title")!.Attribute("id")!.Value[..^2];
+            WriteAs(folder, name.TrimEnd('0'), figure);
         }
     }
+
+    /// <summary>Writes one figure under a name that scripts expect; nothing for null.</summary>
+    public static void WriteAs(string folder, string name, XElement? figure)
+    {
+        if (figure is null)
+            return;
+
+        var drawing = Draw(ListPlots(figure), [.. figure.Descendants("li").Select((item, i) => LegendItem(item, i * LegendRow))]);
+        var path = Path.Combine(folder, name);
+        DurableFile.Replace(path + ".svg", stream => WriteSvg(stream, drawing));
+        DurableFile.Replace(path + ".pdf", stream => stream.Write(PdfDrawing.Write(drawing)));
+    }
+
+    private static List<XElement> ListPlots(XElement figure) =>
+        [.. figure.Descendants("svg").Where(plot => plot.Attribute("class")?.Value != Svg.Narrow)];
 
     private static void WriteSvg(Stream stream, XElement drawing)
     {

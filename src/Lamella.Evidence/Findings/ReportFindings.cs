@@ -19,6 +19,10 @@ internal sealed record ReportFindings
 
     public required FigureSource Source { get; init; }
 
+    /// <inheritdoc cref="ReportModel.IsLocal"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLocal { get; init; }
+
     public required ImmutableArray<ReportedFigure> Figures { get; init; }
 
     /// <summary>Gets the 95 % interval of the overall figure from totals, not widened for the choice of a model; else null.</summary>
@@ -36,6 +40,10 @@ internal sealed record ReportFindings
     /// <summary>Gets which tissue the model relies on; null if the study cannot ask that.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TissueFindings? Tissue { get; init; }
+
+    /// <summary>Gets how many patients would give a useful interval; null unless a local study has its figure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SampleSizeFindings? SampleSize { get; init; }
 
     /// <summary>Gets further sentences about single hospitals and other ways of training.</summary>
     public ImmutableArray<string> Remarks { get; init; } = [];

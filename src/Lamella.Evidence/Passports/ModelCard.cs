@@ -6,7 +6,8 @@ internal static class ModelCard
     public static XElement Of(ModelPassport passport, StudyProtocol protocol)
     {
         var names = passport.Hospitals.ToDictionary(h => ScopeNames.Site(new SiteId(h.Site)), h => h.Name.Length > 0 ? h.Name : h.Site);
-        names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? "all hospitals" : "the cross-validation";
+        var everybody = protocol.Setting.IsSingle ? "the study" : "all hospitals";
+        names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? everybody : "the cross-validation";
         foreach (var group in GroupWords.HeldOut)
             names[group.Key] = $"the {group.Name} (released model)";
         return El(
@@ -19,8 +20,8 @@ internal static class ModelCard
                     "header",
                     El("p", Class("kicker"), $"Model card \u00B7 {passport.Study}"),
                     El("h1", passport.Title),
-                    El("p", Class("byline"), string.Join(" \u00B7 ", Byline(passport))),
-                    passport.IsSimulated ? El("p", Class("notice"), ModelPassport.SimulationNotice) : null,
+                    El("p", Class("byline"), string.Join(" \u00B7 ", Byline(passport, protocol))),
+                    passport.IsSimulated ? El("p", Class("notice"), protocol.Setting.Unsigned) : null,
                     protocol.Caution.Length > 0 ? El("p", Class("notice"), El("b", "Caution. "), protocol.Caution) : null),
                 El(
                     "main",
@@ -37,21 +38,35 @@ internal static class ModelCard
                                 ReportFormat.Range(r.Low, r.High), r.N == 0 ? ReportFormat.Dash : r.N.ToString("N0")]))),
                     Section("limits", "What cannot be concluded", El("ul", passport.Limits.Select(l => El("li", l)))),
                     ExtractionSection.Build(protocol),
-                    Section("training", "Who trained it", Table($"{ReportFormat.Count(passport.Rounds.Length, "round")} of training.",
-                        ["Hospital", "Part", "Rounds", protocol.Texts.Findings.NameTrainingCounts()],
-                        passport.Hospitals.Select(h => (object?[])[
-                            h.Name.Length > 0 ? h.Name : h.Site, h.Role,
-                            passport.Rounds.Count(r => r.Patients.ContainsKey(h.Site)).ToString(),
-                            passport.Rounds.Select(r => r.Patients.GetValueOrDefault(h.Site)).DefaultIfEmpty().Max().ToString("N0")]))),
+                    BuildTraining(passport, protocol),
                     Section("privacy", "Privacy", El("ul", passport.Privacy.Select(p => El("li", p)))),
                     Section("origin", "Origin", El("ul", Origin(passport, protocol).Select(o => El("li", o))))),
                 El("footer", El("p", "This page is part of the model's passport. Check it before use: ./lamella passport check FOLDER"))));
     }
 
-    private static IEnumerable<string> Byline(ModelPassport passport) => new[]
+    /// <returns>Null for a model that was fitted without rounds.</returns>
+    private static XElement? BuildTraining(ModelPassport passport, StudyProtocol protocol)
     {
-        ReportFormat.Count(passport.Hospitals.Length, "hospital"),
-        passport.IsSimulated ? "simulated" : $"federation {passport.Federation}",
+        if (passport.Rounds.IsEmpty)
+            return null;
+
+        var rows = new List<object?[]>();
+        foreach (var hospital in passport.Hospitals)
+        {
+            var rounds = passport.Rounds.Count(round => round.Patients.ContainsKey(hospital.Site));
+            var patients = passport.Rounds.Max(round => round.Patients.GetValueOrDefault(hospital.Site));
+            rows.Add([hospital.Name.Length > 0 ? hospital.Name : hospital.Site, hospital.Role, $"{rounds}", $"{patients:N0}"]);
+        }
+
+        string[] heads = ["Hospital", "Part", "Rounds", protocol.Texts.Findings.NameTrainingCounts()];
+        var caption = $"{ReportFormat.Count(passport.Rounds.Length, "round")} of training.";
+        return Section("training", "Who trained it", Table(caption, heads, rows));
+    }
+
+    private static IEnumerable<string> Byline(ModelPassport passport, StudyProtocol protocol) => new[]
+    {
+        protocol.Setting.IfSeveral(ReportFormat.Count(passport.Hospitals.Length, "hospital")),
+        passport.IsSimulated ? protocol.Setting.IfSeveral("simulated") : $"federation {passport.Federation}",
         passport.Written,
     }.Where(p => p.Length > 0);
 
@@ -73,7 +88,7 @@ internal static class ModelCard
         if (protocol.Inputs.Bags is { ContractSha256: { Length: > 0 } contract })
             yield return $"Feature contract (SHA-256): {contract}";
         if (passport.Features is { } features && protocol.Inputs.Bags?.Extraction is null)
-            yield return $"Encoder{(features.Declared ? ", as the hospitals declare it" : "")}: {features.EncoderSha256}";
+            yield return $"Encoder{(features.Declared ? ", as declared" : "")}: {features.EncoderSha256}";
         yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
         if (!passport.IsSimulated)
             yield return $"Ledger of federation {passport.Federation}: entry {passport.Ledger.Index}, {passport.Ledger.Hash}";

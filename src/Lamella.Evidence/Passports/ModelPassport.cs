@@ -160,9 +160,14 @@ public sealed record ModelPassport
         }
     }
 
-    /// <summary>Gets the study's answer with its figure.</summary>
-    private static string AnswerOf(ReportFindings findings) =>
-        string.Join(' ', [findings.Accuracy?.Headline, findings.Together.Headline, .. findings.Together.Sentences.Take(1)]).TrimStart();
+    private static string AnswerOf(ReportFindings findings)
+    {
+        if (findings.IsLocal)
+            return findings.Accuracy!.Headline;
+
+        return string.Join(' ', [findings.Accuracy?.Headline, findings.Together.Headline, .. findings.Together.Sentences.Take(1)])
+            .TrimStart();
+    }
 }
 
 /// <param name="Role">What it did in the study.</param>

@@ -18,8 +18,11 @@ public static class ResultsPassport
         : Path.Combine(folder, FolderName);
 
     /// <summary>Says where the model of a simulated study is, or why it is missing.</summary>
-    public static string Describe(string results) => GetMissingReason(results) is { } reason ? $"No model for other patients. {reason}"
-        : $"Model: {Path.Combine(results, FolderName)} (simulated, signed by no federation)";
+    public static string Describe(string results) => Describe(results, new SettingWords(IsSingle: false));
+
+    internal static string Describe(string results, SettingWords setting) => GetMissingReason(results) is { } reason
+        ? $"No model for other patients. {reason}"
+        : $"Model: {Path.Combine(results, FolderName)}{setting.IfSeveral(" (simulated, signed by no federation)")}";
 
     /// <summary>Says why the passport in a simulation's results must be replaced; null if it can stay.</summary>
     internal static string? FindReplacementReason(string results)

@@ -213,7 +213,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     }
 
     public override string DescribeExchange(ReportModel report) =>
-        $"{DesignText.Exchange}, and updates were summed by secure aggregation. {Words.DescribeTraining(report)}";
+        $"{new DesignText(Protocol).DescribeExchange(hasMasks: true)} {Words.DescribeTraining(report)}";
 
     public override string DescribeScopes() => "over all hospitals";
 

@@ -6,8 +6,7 @@ internal partial class MaskedTexts
 
     public override string DescribeSplit() => new DesignText(Protocol).DescribeSplit();
 
-    public override string DescribeExchange(ReportModel report) =>
-        $"{DesignText.Exchange}, and updates were summed by secure aggregation.";
+    public override string DescribeExchange(ReportModel report) => new DesignText(Protocol).DescribeExchange(hasMasks: true);
 
     public override string DescribeScopes() => "over all hospitals and within hospitals";
 
@@ -98,6 +97,9 @@ internal partial class MaskedTexts
             main += ". Verdicts rest on the training patients";
 
         var seed = Protocol.Seeds.Length > 1 ? $", under seed {Protocol.Seeds.Min()}" : "";
+        if (Protocol.Setting.IsSingle)
+            return $"{main}{seed}. A model is called better or worse than another if the interval of their paired difference excludes 0.";
+
         var text = $"{main}{seed}. Figures within hospitals, and differences between models, are means over hospitals, each weighted by "
             + $"{FigureNotes.DescribeWeight(Protocol.Task)}.{FigureNotes.DescribeCentring(Protocol.Task)}";
         if (Protocol.Baselines.Local)
@@ -115,7 +117,7 @@ internal partial class MaskedTexts
 
     private string DescribeFigures(TalliedFigures figures)
     {
-        var text = "Figures, curves and tables over all hospitals follow from masked sums, to which the hospitals added Gaussian noise of "
+        var text = $"{TallyText.DescribeSource(Protocol)}, to which the hospital{Protocol.Setting.IfSeveral("s")} added Gaussian noise of "
             + $"standard deviation {figures.Totals.CountNoise:0.0} on counts and {figures.Totals.SumNoise:0.00} on other sums. ";
         if (figures.Totals.IsExact)
             text = ExactText.DescribeTotals(Protocol, figures.Totals);

@@ -23,13 +23,14 @@ internal class RecipeFindings(StudyProtocol protocol)
     /// <summary>Names the patients behind the figure of the main hospitals.</summary>
     public virtual string DescribeMainPatients(int patients, HospitalShare hospitals)
     {
+        var whose = protocol.Setting.IfSeveral($" of {hospitals}");
         if (protocol.Split is CrossValidation { TestSet: true })
-            return $"{patients:#,0} training patients of {hospitals}";
+            return $"{patients:#,0} training patients{whose}";
 
         var isExact = protocol.Split is CrossValidation || protocol.IsEvaluation;
         var counted = isExact ? CountPatients(patients) : $"test patients (about {patients:#,0})";
         var role = FigureList.ListExternalSites(protocol).Count > 0 ? " that trained" : "";
-        return $"{counted} of {hospitals}{role}";
+        return $"{counted}{whose}{role}";
     }
 
     /// <summary>Names these patients beside held-out ones.</summary>

@@ -7,6 +7,9 @@ internal sealed class ReportView(ReportModel model) : ResultIndex(model)
 
     public ReportLayout Layout => ReportLayout.Of(Findings.Source);
 
+    /// <summary>Gets what stands in place of a ratio that the report does not have.</summary>
+    public string NoFigure => Model.IsLocal ? "not estimable" : "withheld";
+
     /// <summary>Gets the range of the primary metric.</summary>
     public (double Floor, double Ceiling) MetricRange => Metric == MetricNames.R2 ? (-1, 1) : (0, 1);
 
@@ -24,7 +27,7 @@ internal sealed class ReportView(ReportModel model) : ResultIndex(model)
     public string ArmName(string arm, string? strategy) => arm switch
     {
         ArmNames.Federated when Protocol.IsEvaluation => "Finished model",
-        ArmNames.Federated => Protocol.Strategies.Length > 1 ? $"Federated ({strategy})" : "Federated",
+        ArmNames.Federated => Protocol.Strategies.Length > 1 ? $"{Protocol.Setting.Label} ({strategy})" : Protocol.Setting.Label,
         ArmNames.Ensemble => "Ensemble of local models",
         ArmNames.Pooled => "All data pooled",
         ArmNames.LeftOut => "Federated, tested at a hospital that was left out",

@@ -56,8 +56,9 @@ public static class ReportWriter
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
         foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
             yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
-        yield return ("By hospital", SitesSection.Build(view));
-        if (!view.Protocol.IsEvaluation)
+        if (!findings.IsLocal)
+            yield return ("By hospital", SitesSection.Build(view));
+        if (!findings.IsLocal && !view.Protocol.IsEvaluation)
             yield return ("Disease or hospital?", view.Layout.BuildShortcuts(view));
         yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));
     }
@@ -65,13 +66,14 @@ public static class ReportWriter
     private static IEnumerable<(string Title, XElement? Section)> ListSupplement(ReportView view)
     {
         yield return ("Supplement", SupplementSection.Build(view));
-        if (!view.Protocol.IsEvaluation)
-        {
+        var isLocal = view.Findings.IsLocal;
+        if (!view.Protocol.IsEvaluation && !isLocal)
             yield return ("Rounds", ParticipationSection.BuildRoundsSection(view));
+        if (!view.Protocol.IsEvaluation && (!isLocal || !view.Model.Curves.IsEmpty))
             yield return ("Learning", LearningSection.Build(view));
-        }
+        if (!isLocal)
+            yield return ("Network", TrafficSection.Build(view));
 
-        yield return ("Network", TrafficSection.Build(view));
         yield return ("Terms", GlossarySection.Build(view));
         yield return (view.Basis.Words.OriginTitle, ProvenanceSection.Build(view));
     }
@@ -99,12 +101,15 @@ public static class ReportWriter
             return protocol.Question;
         if (protocol.IsEvaluation)
             return "How well does a finished model work for the patients of these hospitals?";
+        if (protocol.Setting.IsSingle)
+            return $"How well does a model for \u201C{protocol.Title}\u201D predict?";
         return $"Does a model for \u201C{protocol.Title}\u201D improve when hospitals train it together instead of alone?";
     }
 
     private static IEnumerable<string> ListByline(ReportView view)
     {
-        yield return ReportFormat.Count(view.Protocol.Sites.Length, "hospital");
+        if (!view.Findings.IsLocal)
+            yield return ReportFormat.Count(view.Protocol.Sites.Length, "hospital");
         yield return view.Basis.DescribeSize(view);
         if (view.Protocol.Seeds.Length > 1)
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");

@@ -32,6 +32,9 @@ public static class ModelComparer
     private static ReportModel AddTotals(ReportModel report, TalliedFigures totals, TalliedComparer comparer)
     {
         var summaries = comparer.Summarise().ToList();
+        if (report.IsLocal && summaries is [{ Scope: ScopeNames.Pooled } overall, ..])
+            report = RepeatOverall(report, overall, totals.Overall!.GetMetricInterval());
+
         var differences = report.Comparisons.Comparisons;
         if (comparer.CompareWithOwnModels() is { } overOwn)
             differences = differences.Insert(0, overOwn);
@@ -48,6 +51,24 @@ public static class ModelComparer
             },
             SummedPatients = totals.ReadCharacteristics(),
         };
+    }
+
+    /// <summary>All arms and scopes of a local study are one model on the same patients, so the files give them one interval.</summary>
+    private static ReportModel RepeatOverall(ReportModel report, ArmSummary overall, Interval usual)
+    {
+        var summaries = report.Comparisons.Summaries
+            .Select(summary => overall with { Arm = summary.Arm, Strategy = summary.Strategy, Scope = summary.Scope });
+        return report with
+        {
+            Comparisons = report.Comparisons with { Summaries = [.. summaries] },
+            Results = report.Results with { Runs = [.. report.Results.Runs.Select(InRun)] },
+        };
+
+        RunResult InRun(RunResult run) =>
+            run.Seed == report.Protocol.Seeds.Min() ? run with { Metrics = [.. run.Metrics.Select(InMetric)] } : run;
+
+        MetricResult InMetric(MetricResult metric) =>
+            metric.Name == report.Comparisons.Metric ? metric with { Low = usual.Low, High = usual.High } : metric;
     }
 
     /// <summary>Gives a deployed study's first run its metric over all patients. A simulated run has the exact one.</summary>

@@ -65,6 +65,9 @@ public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, I
             [.. r.OrderBy(run => run.Seed).SelectMany((run, fold) =>
                 run.Rows.Select(row => row with { Group = ((row.Group ?? 0) * ((FoldSplit)split).Folds) + fold }))]))];
 
+    /// <summary>Gets the table in which a metric compares patients across folds.</summary>
+    internal PredictionTable WithoutFolds() => this with { Rows = [.. Rows.Select(row => row with { Group = null })] };
+
     /// <returns>The hospital of each group; null unless there are several hospitals, and no group spans two.</returns>
     private static Dictionary<int, SiteId>? FindHospitals(IReadOnlyList<PredictionRow> rows)
     {

@@ -77,6 +77,7 @@ public static class PredictionsCsv
             rows.Add(new PredictionRow(r[0], new SiteId(r[1]), r[2], Field(5), hasTime ? Field(6) : null, scores.ToImmutable())
             {
                 Group = hasFolds ? (int)Field(firstScore - 1) : null,
+                SlideScores = [.. Enumerable.Range(endOfScores, header.Length - endOfScores).Select(Field)],
             });
         }
 

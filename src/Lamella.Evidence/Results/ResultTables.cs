@@ -15,8 +15,9 @@ internal sealed class ResultTables(TerminalTable terminal)
 
         var columns = GroupWords.ListScopes(protocol).Where(column => IsShown(column.Scope)).Take(TerminalTable.MaxCells).ToList();
         terminal.WriteRow(NameMetric(study), columns.Select(column => column.Name));
+        var onlyModel = protocol.IsEvaluation ? "finished model" : protocol.Setting.Label.ToLowerInvariant();
         if (study.Models is null)
-            terminal.WriteRow(protocol.IsEvaluation ? "finished model" : "federated", columns.Select(column => Show(Find(column.Scope))));
+            terminal.WriteRow(onlyModel, columns.Select(column => Show(Find(column.Scope))));
         foreach (var model in study.Models ?? [])
             terminal.WriteRow(NameModel(model), columns.Select(column => Show(model.FindSummary(column.Scope))));
         terminal.WriteRow("level of the intervals", columns.Select(column => ListLevels(column.Scope)));

@@ -51,12 +51,15 @@ public static class ResultText
         if (!protocol.IsEvaluation)
         {
             terminal.WriteLine();
-            WriteTogether(terminal, protocol, findings);
+            if (!findings.IsLocal)
+                WriteTogether(terminal, protocol, findings);
             WriteSlides(terminal, protocol, findings);
         }
 
         if (findings.Tissue is { Effects.IsEmpty: false } tissue)
             terminal.WriteParagraph(string.Join(' ', tissue.Answer.Sentences.Prepend(tissue.Answer.Headline)));
+        if (findings.SampleSize is { } size)
+            terminal.WriteParagraph(size.Answer.Headline);
 
         // Whoever runs the command knows its origin, and has seen the doubts about the data before the training.
         foreach (var warning in findings.Warnings.Where(warning => warning.Kind is not (WarningKind.Origin or WarningKind.Data)))

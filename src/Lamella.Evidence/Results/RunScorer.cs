@@ -75,7 +75,7 @@ public static class RunScorer
         ImmutableArray<SiteId> counted)
     {
         if (ScopeScores.JoinsFolds(protocol))
-            table = table with { Rows = [.. table.Rows.Select(row => row with { Group = null })] };
+            table = table.WithoutFolds();
         if (scope == ScopeNames.MeanOfSites)
             return table.TestRowsBySite(counted);
         var rows = table.TestRows(scope);

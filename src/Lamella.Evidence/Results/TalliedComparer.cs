@@ -90,7 +90,8 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     public ArmComparison? ReadSlideSlope() => GainReader?.ReadSlope();
 
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
-    private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
+    private static bool IsUnfinished(ModelReport trained) =>
+        trained.Report is { IsLocal: false, Protocol.Plan.HasRegression: true } && !trained.HasConverged;
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
     private ArmSummary? FindExactFigure(string scope, ImmutableArray<TalliedHospital> hospitals)

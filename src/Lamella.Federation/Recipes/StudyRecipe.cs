@@ -27,6 +27,9 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     /// <summary>Gets whether the hospitals are asked to count without noise (<see cref="ExactVote"/>).</summary>
     public virtual bool PermitsExactTotals => false;
 
+    /// <summary>Gets whether a simulation can fit the model directly, and read its figures from the patients themselves.</summary>
+    public virtual bool CanRunLocally => false;
+
     /// <summary>Gets whether no patient may decide how another is read, or whether another takes part.</summary>
     public bool IsolatesPatients => Protection == Protection.DifferentialPrivacy;
 

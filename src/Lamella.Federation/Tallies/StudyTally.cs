@@ -21,6 +21,10 @@ internal sealed record StudyTally(
     [JsonIgnore]
     public bool IsChosen { get; init; }
 
+    /// <summary>Gets the totals of each group of a local study, with their patients; null in any other.</summary>
+    [JsonIgnore]
+    public ImmutableDictionary<PatientGroup, TallyTotals>? Local { get; init; }
+
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {

@@ -10,7 +10,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public bool IsHeldOut => Group != PatientGroup.Development;
 
     /// <summary>Gets whether the group is too small for any other totals.</summary>
-    public bool HasOnlySize => IsHeldOut && IsCountExact && Patients < Federation.Tally.MinGroup;
+    public virtual bool HasOnlySize => IsHeldOut && IsCountExact && Patients < Federation.Tally.MinGroup;
 
     public StudyTally Tally { get; } = tally.WithoutSilentHospitals();
 
@@ -23,7 +23,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public double VarianceFactor => model.Split is CrossValidation && !IsHeldOut ? 2 : 1;
 
     /// <summary>Gets why the totals are not exact; null if they are, or if the protocol permits no exact ones.</summary>
-    public ExactObjection? Objection => Plan.Exact is null ? null : ExactVote.FindObjection(Totals);
+    public virtual ExactObjection? Objection => Plan.Exact is null ? null : ExactVote.FindObjection(Totals);
 
     /// <summary>Gets the tested patients.</summary>
     public int Patients { get; protected set; }
@@ -31,10 +31,13 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public int Hospitals { get; protected set; }
 
     /// <summary>Gets the further patients of a held-out group whom too few hospitals would hide.</summary>
-    public int UnhiddenPatients => IsHeldOut && IsCountExact ? HeldOutTallies.CountAll(Totals) - Patients : 0;
+    public virtual int UnhiddenPatients => IsHeldOut && IsCountExact ? HeldOutTallies.CountAll(Totals) - Patients : 0;
 
     /// <summary>Gets whether their number has no noise. In a cross-validation, the hospitals have signed it.</summary>
     public virtual bool IsCountExact => IsHeldOut || model.Split is CrossValidation;
+
+    /// <summary>Gets whether the flow of patients, their outcomes and their table have no noise.</summary>
+    public bool HasExactCounts => Totals.PlainCountNoise == 0;
 
     /// <summary>Gets the patients of each class, or without and with the event. They add up; null where that is unknown.</summary>
     public int[]? Outcomes => IsCountExact && model.Task is not RegressionTask ? Plan.Cohort.CountOutcomes(Totals, Patients) : null;
@@ -90,13 +93,13 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     {
         if (!HasCharacteristics)
             return [];
-        if (Totals.IsExact)
+        if (HasExactCounts)
             return [.. ReadExactCharacteristics().Select(row => row.Summary)];
         return Plan.Cohort.ReadTable(Totals, IsCountExact ? Patients : null);
     }
 
     /// <summary>Reads that table with its counts and quartiles, from exact totals.</summary>
-    public ImmutableArray<CharacteristicRow> ReadExactCharacteristics()
+    public virtual ImmutableArray<CharacteristicRow> ReadExactCharacteristics()
     {
         var variables = Plan.Exact!.Characteristics.Read(Totals);
         return [.. variables.SelectMany(variable => CharacteristicRow.List(variable, Patients, model.Reporting.MinimumCell))];

@@ -6,6 +6,9 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
 {
     public double NoiseFactor => noiseFactor;
 
+    /// <summary>Gets the patients behind the totals of a local study; null wherever they need protection.</summary>
+    public TalliedPatients? Patients { get; init; }
+
     /// <summary>Gets the standard deviation of the noise on each count that has any.</summary>
     public double CountNoise => noiseFactor * Tally.CountNoise;
 

@@ -40,7 +40,7 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
     {
         var numerator = totals[name][0];
         var weight = totals[name][1];
-        if (weight < Tally.MinSignal * totals.SumNoise)
+        if (weight <= Tally.MinSignal * totals.SumNoise)
             return null;
 
         var isNoisy = KeepsNoise || !totals.IsExactByHospital;

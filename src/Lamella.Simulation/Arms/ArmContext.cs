@@ -6,11 +6,12 @@ namespace Lamella.Simulation;
 /// <param name="Folder">Output folder.</param>
 /// <param name="Gate">Limits how many trainings run at once.</param>
 /// <param name="Bags">Cached bags, shared by all trainers.</param>
+/// <param name="Federation">Null in a <see cref="LocalStudy"/>.</param>
 /// <param name="Handlers">The work of its sites.</param>
 /// <param name="Selection">Which arms to train.</param>
 internal sealed record ArmContext(
     Study Study, ModelShape Shape, StudyData Data, OutputFolder Folder, SemaphoreSlim Gate, BagCache Bags, SimulationOptions Options,
-    InProcessFederation Federation, StudyHandlers Handlers, ArmSelection Selection)
+    InProcessFederation? Federation, StudyHandlers Handlers, ArmSelection Selection)
 {
     /// <summary>Gets the receiver of progress reports.</summary>
     public ISimulationProgress Progress => Options.Progress;

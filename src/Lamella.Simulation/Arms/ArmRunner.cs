@@ -5,8 +5,11 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
 {
     private readonly StudyProtocol protocol = context.Study.Protocol;
 
-    private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected =>
+    private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Asked =>
         TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key) && context.Data.Trains(a.Key));
+
+    /// <summary>Gets the arms to train. A local study has one, which needs no strategy.</summary>
+    private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected => context.Folder.IsLocal ? [(Asked.Last().Key, null)] : Asked;
 
     /// <summary>Gets the arms of a seed that are trained, in the order of the report.</summary>
     public static IEnumerable<(ArmKey Key, StrategySpec? Strategy)> TrainedArms(StudyProtocol protocol, ulong seed)
@@ -99,9 +102,24 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var sha256 = SaveModel(key, strategy is null ? context.Shape.Finished : context.Shape.Finished.Shared(), model.Weights(default));
         if (strategy is not null && protocol.Baselines.FineTuned is true)
             FineTune(key with { Arm = ArmNames.FineTuned }, strategy, model, trainer, cancellation);
+        if (context.Folder.IsLocal)
+            SaveBaselines(key, model);
         var seconds = context.Options.Time.GetElapsedTime(started).TotalSeconds;
         Save(new ArmRecord(key, model.Units, seconds, sha256, model.Curve, status, outcomes,
             TileMetrics.Of(Evidence(trainer, model), seed, protocol.Reporting.Bootstrap), context.Selection.Setting));
+    }
+
+    /// <summary>One hospital's own model and its pooled one are the study's model, so their files get copies of it.</summary>
+    private void SaveBaselines(ArmKey trained, ArmModel model)
+    {
+        var rows = context.Folder.ReadPredictions(trained).Rows.Select(row => row with { SlideScores = [] }).ToImmutableArray();
+        foreach (var key in Asked.Select(arm => arm.Key).Except([trained]))
+        {
+            var predictions = new PredictionTable(key.Arm, Strategy: null, seed, rows);
+            PredictionsCsv.Write(context.Folder.PathOf(PredictionsCsv.FolderName), predictions, protocol.Task);
+            var sha256 = SaveModel(key, context.Shape.Finished, model.Weights(default));
+            Save(new ArmRecord(key, model.Units, Seconds: 0, sha256, Curve: [], RunStatus.Completed, Outcomes: [], TileMetrics: []));
+        }
     }
 
     /// <summary>Trains the federated model further at each site, and tests it there.</summary>
@@ -148,8 +166,9 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
 
     private CentralArm Central(ArmKey key)
     {
-        var sites = context.Data.Training.Where(s => key.Arm == ArmNames.Pooled || key.Arm == ArmNames.Local(s.Site.Id)).ToList();
-        var draws = key.Arm == ArmNames.Pooled ? key.Arm : sites[0].Data.Draws.Named(key.Arm);
+        var isAtOneSite = ArmNames.SiteOf(key.Arm) is not null;
+        var sites = context.Data.Training.Where(s => !isAtOneSite || key.Arm == ArmNames.Local(s.Site.Id)).ToList();
+        var draws = isAtOneSite ? sites[0].Data.Draws.Named(key.Arm) : ArmNames.Pooled;
         return new CentralArm(context, key, draws, [.. sites.Select(s => s.PatientsOf(key))]);
     }
 

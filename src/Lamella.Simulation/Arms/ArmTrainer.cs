@@ -27,15 +27,18 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
             ScoresModels = selection == ArmSelection.All,
             ReadClinical = ReadClinical,
         };
+        if (folder.IsLocal)
+        {
+            await RunArmsAsync(among: null);
+            return true;
+        }
+
         var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, protocol, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
             options.Time, options.Policy, handlers.ScoresModels ? Choice : null);
         foreach (var file in study.ModelFiles)
             federation.Import(file);
-        List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
-            new ArmContext(study, shape, seed.Value, folder, gate, bags, options, federation, handlers, selection), seed.Key))];
-        seeds.ForEach(seed => seed.ReportPlan());
-        await RunSeedsAsync(seeds, cancellation);
+        await RunArmsAsync(federation);
         if (!handlers.ScoresModels)
             return true;
         if (federation.AwaitsChoice)
@@ -48,6 +51,14 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         if (state.Runs.GetValueOrDefault(run) is { } ended && StudyTally.Read(state.StudyOf(run), ended) is { } tally)
             JsonFile.Replace(folder.PathOf(TallyFile), tally);
         return true;
+
+        Task RunArmsAsync(InProcessFederation? among)
+        {
+            List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
+                new ArmContext(study, shape, seed.Value, folder, gate, bags, options, among, handlers, selection), seed.Key))];
+            seeds.ForEach(seed => seed.ReportPlan());
+            return RunSeedsAsync(seeds, cancellation);
+        }
     }
 
     /// <summary>Counts the rounds and passes of a protocol's arms under one seed, for the progress bar.</summary>

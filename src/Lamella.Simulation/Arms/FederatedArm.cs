@@ -5,6 +5,7 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
 {
     private readonly StudyProtocol protocol = context.Study.Protocol;
     private readonly ParameterManifest shared = context.Shape.Finished.Shared();
+    private readonly InProcessFederation federation = context.Federation!;
     private readonly RunId run = new(context.Study.ProtocolSha256, spec.Name, key.Seed);
 
     /// <summary>Runs the rest of the arm.</summary>
@@ -13,7 +14,7 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
     {
         var rounds = RunLength.Rounds(protocol, spec);
         Directory.CreateDirectory(context.Handlers.FolderOf(run));
-        var result = await context.Federation.RunAsync(
+        var result = await federation.RunAsync(
             run,
             round => context.Progress.OnUnitFinished(key.Label, round.Round, rounds),
             cancellation);
@@ -33,7 +34,7 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
         var points = result.Rounds.Select(r => new CurvePoint(r.Round, r.Loss ?? double.NaN, r.HoldoutLoss)).ToList();
         if (result.Fits is { } fits)
         {
-            using var file = context.Federation.Blobs.OpenRead(fits);
+            using var file = federation.Blobs.OpenRead(fits);
             var models = FoldModels.Read(protocol, run, file);
             return new ArmModel(result.Rounds.Count, _ => models, points);
         }
@@ -50,7 +51,7 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
 
     private float[] ModelOf(string blob)
     {
-        using var file = context.Federation.Blobs.OpenRead(blob);
+        using var file = federation.Blobs.OpenRead(blob);
         return Safetensors.Read(file, shared, blob);
     }
 

@@ -25,10 +25,12 @@ public static class StudyChecker
         List<(SiteId, LamellaException)> faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!))];
         faults.AddRange(ContractFaults(protocol, sites));
         faults.AddRange(shared.ListFaults());
-        var audited = faults.Count > 0 ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
+        var isLocal = policyFile is null && LocalStudy.IsPossible(protocol);
+        var audited = faults.Count > 0 || isLocal ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
         return new StudyFindings(reading)
         {
             Sites = sites,
+            IsLocal = isLocal,
             AllowsExact = policy is null || SiteMetrics.AllowExactTotals(policy.Metrics),
             SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [.. DescribeSlides(protocol, cohorts), .. shared.ListWarnings()] : [],
             Policy = policy is null ? null

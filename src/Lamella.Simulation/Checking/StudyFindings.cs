@@ -13,6 +13,9 @@ public sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets whether the hospitals' policy allows exact totals.</summary>
     internal bool AllowsExact { get; init; }
 
+    /// <summary>Gets whether the check is about a <see cref="LocalStudy"/>, from which nothing leaves.</summary>
+    internal bool IsLocal { get; init; }
+
     /// <summary>Gets the warning of predictors that give away the outcome; null for none.</summary>
     public string? OutcomeWarning { get; init; }
 

@@ -26,7 +26,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
             loader.OpenBags(cohort);
         RequireOneContract();
 
-        var sites = LoadEach($"Loading hospitals, seed {seed}", cohorts, c => c.Loader.Load(c.Cohort, seed));
+        var sites = LoadEach($"Loading data, seed {seed}", cohorts, c => c.Loader.Load(c.Cohort, seed));
         List<ColumnSums>? harmonised = protocol.Inputs.IsHarmonised ? [.. Harmoniser.TotalsOf(protocol, sites)] : null;
         if (harmonised is not null)
             sites = [.. sites.Zip(harmonised, (site, own) =>

@@ -24,10 +24,16 @@ internal sealed class OutputFolder : IDisposable
     {
         /// <summary>Gets the release that started the folder; null for 0.3.0 or earlier.</summary>
         public string? Release { get; init; }
+
+        /// <summary>Gets whether the folder has a <see cref="LocalStudy"/>. It stays as it was started.</summary>
+        public bool IsLocal { get; init; }
     }
 
     /// <inheritdoc cref="Identity.Release"/>
     public string? StartedBy { get; private init; }
+
+    /// <inheritdoc cref="Identity.IsLocal"/>
+    public bool IsLocal { get; private init; }
 
     /// <summary>Opens and locks the folder, or rejects it.</summary>
     public static OutputFolder Open(string path, Identity identity)
@@ -57,10 +63,11 @@ internal sealed class OutputFolder : IDisposable
                 "Wait for it to finish, or choose another folder with --out.", e);
         }
 
-        var release = File.Exists(begun) ? Read(begun).Release : typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
-        var folder = new OutputFolder(path, held) { StartedBy = release };
+        var release = typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
+        var started = File.Exists(begun) ? Read(begun) : identity with { Release = release };
+        var folder = new OutputFolder(path, held) { StartedBy = started.Release, IsLocal = started.IsLocal };
         if (!File.Exists(begun))
-            folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, identity with { Release = release }));
+            folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, started));
         return folder;
     }
 
@@ -80,7 +87,8 @@ internal sealed class OutputFolder : IDisposable
     }
 
     /// <summary>Gets a folder inside, for a part of the study; this folder's lock holds for it.</summary>
-    public OutputFolder Enter(params string[] parts) => new(Path.Combine([FullName, .. parts]), null) { StartedBy = StartedBy };
+    public OutputFolder Enter(params string[] parts) =>
+        new(Path.Combine([FullName, .. parts]), null) { StartedBy = StartedBy, IsLocal = IsLocal };
 
     /// <summary>Gets a path inside the folder, and creates its parent folder.</summary>
     public string PathOf(params string[] parts)

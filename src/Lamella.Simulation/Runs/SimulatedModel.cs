@@ -48,8 +48,7 @@ internal sealed class SimulatedModel
             options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
                 + $"{(choice.Settings.Length + 1) * choice.Folds * data.Count:N0} trainings of each before the {data.Count:N0} that "
                 + "count.");
-        options.Progress.OnPlanned(data.Sum(seed => UnitsOfSeed(Protocol) - (ArmPlanner.CountCentralUnits(Protocol)
-            * ArmRunner.TrainedArms(Protocol, seed.Key).Count(arm => !seed.Value.Trains(arm.Key)))));
+        options.Progress.OnPlanned(data.Keys.Sum(seed => CountUnits(seed, folder.IsLocal)));
         if (Protocol.Tune is null && !await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation))
             return false;
         foreach (var (seed, seedData) in data)
@@ -78,6 +77,16 @@ internal sealed class SimulatedModel
                 folder.CopyArm(key, folder.Enter(earlier));
             file.Delete();
         }
+    }
+
+    private int CountUnits(ulong seed, bool isLocal)
+    {
+        var ofArm = ArmPlanner.CountCentralUnits(Protocol);
+        if (isLocal)
+            return ofArm;
+
+        var untrained = ArmRunner.TrainedArms(Protocol, seed).Count(arm => !data[seed].Trains(arm.Key));
+        return UnitsOfSeed(Protocol) - (ofArm * untrained);
     }
 
     /// <summary>Counts the rounds and passes of a seed, for the progress bar.</summary>

@@ -26,7 +26,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     }
 
     /// <summary>Scores and compares the finished arms.</summary>
-    public ModelReport Describe(string dataSha256)
+    /// <param name="readClinical">Reads the predictions of the model on clinical variables; null without one.</param>
+    public ModelReport Describe(string dataSha256, Func<ulong, PredictionTable>? readClinical)
     {
         var protocol = study.Protocol with { Seeds = [.. data.Keys] };
         var keys = data.Keys.SelectMany(seed => Keys(protocol, seed)).ToList();
@@ -36,6 +37,13 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         {
             foreach (var table in predictions)
                 PredictionsCsv.Write(Path.Combine(folder.FullName, PredictionsCsv.FolderName, "out-of-fold"), table, protocol.Task);
+        }
+
+        // A local study withholds nothing, and takes its folds together in every figure.
+        if (folder.IsLocal)
+        {
+            protocol = protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 } };
+            predictions = [.. predictions.Select(table => table.WithoutFolds())];
         }
 
         var counted = RunScorer.CountedSites(protocol, predictions);
@@ -48,9 +56,9 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol, s))];
-        var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
+        var unfinished = records.Where(r => !folder.IsLocal && !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
             .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
-        var tally = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
+        var tally = ReadTally(protocol, readClinical);
         ImmutableArray<string> scopes = [ScopeNames.Pooled, .. protocol.Plan.Groups.Further.Select(ScopeNames.Of)];
         var comparer = new ArmComparer(protocol, predictions) { TalliedScopes = ReportModel.HasMaskedTotals(tally) ? scopes : [] };
         var comparisons = ChanceCheck.Apply(protocol, results, comparer.Compute(sites, unfinished)) with
@@ -91,7 +99,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
         return new ModelReport(model,
-            [.. records.Where(r => r.Key.Strategy is not null)
+            [.. records.Where(r => r.Key.Strategy is not null && !folder.IsLocal)
                 .Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);
     }
 
@@ -108,6 +116,15 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         foreach (var file in study.ModelFiles.Append(TrainedSlidesFile.Find(study.File, protocol)).OfType<string>())
             folder.Write(Path.Combine(protocol.Study, Path.GetFileName(file)), stream => stream.Write(File.ReadAllBytes(file)));
         new SimulatedPassport(study, folder, data).Write(model);
+    }
+
+    private StudyTally? ReadTally(StudyProtocol protocol, Func<ulong, PredictionTable>? readClinical)
+    {
+        if (!folder.IsLocal)
+            return JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
+
+        var key = new ArmKey(ArmNames.Federated, protocol.Strategies[0].Name, data.Keys.Min());
+        return LocalStudy.TakeTally(protocol, data[key.Seed].Sites[0], folder.ReadPredictions(key), readClinical?.Invoke(key.Seed));
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)

@@ -47,7 +47,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
 
         // The caution reaches the page of cases, and the hospitals that approve a test of the model.
         if (passport.Passport.IsSimulated)
-            protocol = protocol with { Caution = $"{protocol.Caution} {ModelPassport.SimulationNotice}".Trim() };
+            protocol = protocol with { Caution = $"{protocol.Caution} {protocol.Setting.Unsigned}".Trim() };
 
         // A protocol may leave the encoder to its hospitals. Their model fits only the one that they used.
         if (passport.Passport.Features is { NamesEncoder: true } features && protocol.Inputs.Bags is { } bags)

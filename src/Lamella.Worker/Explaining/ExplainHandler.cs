@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 internal static class ExplainHandler
 {
     /// <summary>Names of the models for readers.</summary>
-    public const string Federated = "Federated", Alone = "This hospital alone";
+    public const string Alone = "This hospital alone";
 
     /// <exception cref="LamellaException">A model, the patients' data or the reader's choices are invalid.</exception>
     public static ModelApplied Run(ExplainJob job, Action<JobProgress> progress, CancellationToken cancellation)
@@ -23,7 +23,7 @@ internal static class ExplainHandler
         var passport = PassportFolder.Open(source.Folder);
         var model = TrainedModel.Open(passport);
         var (protocol, files) = (model.Protocol, new CaseBookFiles(job.Output));
-        List<string> without = [], cautions = passport.ProvesIdentity ? [] : [ModelPassport.SimulationNotice];
+        List<string> without = [], cautions = passport.ProvesIdentity ? [] : [model.Protocol.Setting.Unsigned];
         var changes = new List<string>();
         var patients = job.Study is { } use ? StudyPatients.Read(job, use, protocol, model.Seed, model.Totals, changes)
             : new SiteExamples([], []) { Test = model.Read(job.Map, job.MapFile, without, cautions) };
@@ -35,7 +35,7 @@ internal static class ExplainHandler
         var hasPage = job.Cases > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         if (hasPage)
         {
-            List<ExplainedModel> models = [new(Federated, model.Weights)];
+            List<ExplainedModel> models = [new(model.Protocol.Setting.Label, model.Weights)];
             if (ReadOwn(source, passport, model) is { } own)
                 models.Add(new(Alone, own));
             else if (source.OwnModel is not null)
@@ -72,9 +72,9 @@ internal static class ExplainHandler
         var shape = UpdateLayout.ShapeOf(protocol);
         var accuracies = StudyAccuracies.Read(protocol, source.Results, seed);
         var models = source.Arms.Select(m => new ExplainedModel(
-            ArmNames.SiteOf(m.Arm) is { } site ? $"{CasePage.NameOf(protocol, new SiteId(site))} alone" : Federated,
+            ArmNames.SiteOf(m.Arm) is { } site ? $"{CasePage.NameOf(protocol, new SiteId(site))} alone" : protocol.Setting.Label,
             ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, seed))
-        { InStudy = accuracies.Find(m.Arm) });
+        { InStudy = protocol.Setting.IsSingle ? null : accuracies.Find(m.Arm) });
         var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, study.Site, source.ScaledBy);
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, study, protocol, seed, totals, changes);

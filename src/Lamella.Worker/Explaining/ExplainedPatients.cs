@@ -51,7 +51,7 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
     {
         var fitted = patients.Any(p => IsHeldOut(protocol, p))
             ? " Each is explained by the model of their fold, which never saw them."
-            : protocol.Plan.Methods[0].HasFinalFit ? " The model was fitted to all patients of the study's training hospitals." : "";
+            : protocol.Plan.Methods[0].HasFinalFit ? " The model was fitted to all training patients of the study." : "";
         return new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {whose}{fitted}".Trim(), outcome.Output,
             outcome.Classes, explained[0].IsMarkedFor, [.. explained.Select(m => m.Prove(explained[0].IsMarkedFor))],
             [.. range.Select(EndOf)], [.. ListEntries()])

@@ -25,7 +25,7 @@ internal sealed class ServedCases : IDisposable
     {
         (protocol, this.others, this.files) = (job.Study.ReadModelProtocol(), others, files);
         var shape = UpdateLayout.ShapeOf(protocol);
-        models = [new(ExplainHandler.Federated, ModelFile.Read(shape, job.Model, isShared: true, job.Seed))];
+        models = [new(protocol.Setting.Label, ModelFile.Read(shape, job.Model, isShared: true, job.Seed))];
         if (job.OwnModel is { } own)
             models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own, isShared: false, job.Seed)));
         outcome = new ExplainedOutcome(protocol, (protocol.Task as MulticlassTask)?.Classes[^1]);

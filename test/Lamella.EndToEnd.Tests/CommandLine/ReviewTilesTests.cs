@@ -27,6 +27,9 @@ public sealed class ReviewTilesTests : FolderTests
         var text = await DoAsync("review-tiles", "stats", PathOf("alder"), PathOf("birch"));
         Assert.DoesNotContain(Canary, text);
         Assert.Contains("All 2 hospitals", text);
+        var tissue = ReportFindings.Read(PathOf("out"), ResultsProtocol.Read(PathOf("out"))).Tissue!.Answer;
+        Assert.Contains("at 2 hospitals", tissue.Sentences[^1]);
+        Assert.Contains(tissue.Headline, await File.ReadAllTextAsync(PathOf("out", ReportWriter.FileName)));
     }
 
     [Fact(Explicit = true)]

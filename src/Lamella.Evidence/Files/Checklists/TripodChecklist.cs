@@ -100,12 +100,14 @@ internal static class TripodChecklist
         var view = report.View;
         var figures = view.Findings.Figures;
         var hasHospitals = figures.Find(FigureKind.Hospital) is not null;
-        var lacksHospital = view.Protocol.Sites.Any(site => figures.Find(site.Id) is null);
+        var isLocal = view.Findings.IsLocal;
+        var ofOneSource = isLocal ? "Not applicable: all patients come from one source" : "";
+        var lacksHospital = !isLocal && view.Protocol.Sites.Any(site => figures.Find(site.Id) is null);
         var ofGroups = figures.Where(figure => figure.Kind is FigureKind.Overall or FigureKind.External or FigureKind.TestSet).ToList();
         var lacksInterval = ofGroups.Exists(figure => figure.Low is null);
 
-        yield return new ChecklistItem("12d", "differences between hospitals", "")
-            .Cite(hasHospitals, Hospitals, "how the hospitals differ");
+        yield return new ChecklistItem("12d", "differences between hospitals", ofOneSource)
+            .Cite(hasHospitals, Hospitals, isLocal ? "" : "how the hospitals differ");
         yield return new ChecklistItem("12e", "measures of performance", $"{Methods} (statistical analysis): {ListMeasures(view)}")
             .Cite(report.HasCalibration, "calibration", "calibration, which the report does not plot");
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
@@ -114,7 +116,7 @@ internal static class TripodChecklist
         yield return new ChecklistItem("23a", "performance with intervals", "")
             .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{ArmsSection.GetHeading(view)}\"; summary.csv")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
-        yield return new ChecklistItem("23b", "performance by hospital", "")
+        yield return new ChecklistItem("23b", "performance by hospital", ofOneSource)
             .Cite(hasHospitals, $"{Hospitals}; figures/forest.svg")
             .LeaveOpen(lacksHospital ? "the hospitals whose results are withheld or missing" : "");
     }

@@ -26,7 +26,9 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
     }
 
     /// <summary>Gets what follows "adjusted for".</summary>
-    public string Terms => gain is null ? $"the hospital and for {Subject}" : "the hospital and all clinical predictors";
+    public string Terms => gain is null
+        ? model.Setting.IfSeveral("the hospital and for ") + Subject
+        : model.Setting.IfSeveral("the hospital and ") + "all clinical predictors";
 
     public IEnumerable<string> Describe()
     {

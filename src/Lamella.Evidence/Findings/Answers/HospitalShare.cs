@@ -29,7 +29,8 @@ internal readonly record struct HospitalShare(int InMean, int All)
     public string WithPatients(int patients, StudyProtocol protocol)
     {
         var isExact = !IsPart && (protocol.Split is CrossValidation || protocol.IsEvaluation);
-        return $"{this} with {(isExact ? "" : "about ")}{ReportFormat.Count(patients, "patient")}";
+        var counted = (isExact ? "" : "about ") + ReportFormat.Count(patients, "patient");
+        return protocol.Setting.IsSingle ? $"the same {counted}" : $"{this} with {counted}";
     }
 
     public override string ToString() => IsPart ? $"{InMean} of {All} hospitals" : ReportFormat.Count(InMean, "hospital");

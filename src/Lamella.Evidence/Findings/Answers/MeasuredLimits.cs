@@ -5,6 +5,12 @@ internal static class MeasuredLimits
 {
     public static IEnumerable<string> OfHospitals(ResultIndex results)
     {
+        if (results.Model.IsLocal)
+        {
+            yield return "All patients come from one source. How well the model works elsewhere was not measured.";
+            yield break;
+        }
+
         var absent = results.Protocol.Sites.Where(site => site.Role == SiteRole.Train && !results.HasTrained(site)).ToList();
         if (absent.Count > 0)
             yield return $"No round of training included {results.JoinNames(absent.Select(site => site.Id))}.";

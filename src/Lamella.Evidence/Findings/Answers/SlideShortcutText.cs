@@ -11,11 +11,11 @@ internal static class SlideShortcutText
     public static ReportWarning ForReport(SlideShortcut shortcut) =>
         new(WarningKind.Model, Describe(shortcut.Trait, shortcut.Hospital, concordance: null)) { Brief = $"{State(shortcut.Trait)}." };
 
-    public static string Describe(SlideTrait trait, SiteId? hospital, string? concordance)
+    public static string Describe(SlideTrait trait, SiteId? hospital, string? concordance, bool isOneHospital = false)
     {
         var place = hospital is null ? "" : $" at {hospital}";
-        var scope = hospital is null ? "within hospitals" : "there";
-        var figure = concordance is null ? "" : $": its concordance {scope} is {concordance}, where {ShortcutCheck.Chance} is chance";
+        var scope = hospital is null ? new SettingWords(isOneHospital).Within : " there";
+        var figure = concordance is null ? "" : $": its concordance{scope} is {concordance}, where {ShortcutCheck.Chance} is chance";
         return $"{State(trait)}{place}{figure}. {Explain(trait)}";
     }
 

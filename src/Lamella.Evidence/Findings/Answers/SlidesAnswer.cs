@@ -77,8 +77,8 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
     {
         if (group?.ClinicalWithin is not { } clinical || group.Figures.Find(FigureKind.MinusClinicalModel)?.Value is not { } gain)
             return "";
-        var centring = study.Task is RegressionTask ? ", each without its mean error there" : "";
-        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)} within hospitals{centring}.";
+        var centring = study.Task is RegressionTask ? study.Setting.IfSeveral(", each without its mean error there") : "";
+        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)}{study.Setting.Within}{centring}.";
     }
 
     private ReportAnswer AnswerFromEffect(ReportedFigure effect)
@@ -120,7 +120,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
         if (difference is null)
             return figures.FindAbsence(FigureKind.MinusClinicalModel);
 
-        var finding = $"{metric} of the federated model with slides minus that on clinical data alone is "
+        var finding = $"{metric} of the {study.Setting.Federated}model with slides minus that on clinical data alone is "
             + ReportFormat.DifferenceWithInterval(difference);
         var seeds = ReportFormat.Count(difference.PerSeed.Length, "seed");
         var text = study.Plan.HasTotals
@@ -134,10 +134,10 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
         if (VerdictText.HasTooFewSeeds(study, undecided))
             return $"An answer needs at least {MeanDifference.MinSeeds} seeds.";
         var hasWithin = (figures.Find(FigureKind.WithinHospitals) ?? figures.Find(FigureKind.MeanOfHospitals)) is not null;
-        if (undecided.IsAtChance is true && !hasWithin)
+        if (undecided.IsAtChance is true && !hasWithin && !study.Setting.IsSingle)
             return "An answer needs a figure within hospitals that is above chance.";
         if (undecided.IsAtChance is true)
-            return "The model with slides may be no better than chance within hospitals.";
+            return $"The model with slides may be no better than chance{study.Setting.Within}.";
         if (undecided.IsUnfinished is true)
             return "The training of one of the two had not come to its end; its report says what helps.";
         return VerdictText.DescribePower(undecided);

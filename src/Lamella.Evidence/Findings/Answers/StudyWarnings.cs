@@ -38,8 +38,9 @@ internal static class StudyWarnings
         var leak = results.Model.Comparisons.Warning ?? LeakWarning.Of(results.Model);
         if (leak is not null)
             yield return new(WarningKind.Leak, leak) { Brief = "A predictor may give away the outcome." };
+        var unusual = results.Model.IsLocal ? "Some values look unusual." : "A hospital\u2019s values look unusual.";
         foreach (var doubt in results.Model.Doubts)
-            yield return new(WarningKind.Data, doubt) { Brief = "A hospital\u2019s values look unusual." };
+            yield return new(WarningKind.Data, doubt) { Brief = unusual };
         if (DescribeMissingHospitals(results) is { } missing)
             yield return new(WarningKind.MissingHospitals, missing) { Brief = LacksHospitals };
         foreach (var group in results.Model.ListGroups().Where(group => group.UnhiddenPatients > 0 && !group.HasOnlySize))

@@ -40,8 +40,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     {
         var patients = recipe.CountPatients(figure.Patients);
         var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}{DescribeDoubt(figure)}.";
+        var whose = protocol.Setting.IfSeveral($" of {ReportFormat.Count(figure.Hospitals, "hospital")}");
         if (figure.Kind == FigureKind.TestSet)
-            return $"On the test set of {patients} of {ReportFormat.Count(figure.Hospitals, "hospital")}, the released {result}";
+            return $"On the test set of {patients}{whose}, the released {result}";
         if (figure.Kind == FigureKind.External)
             return $"On the {patients} of {new HospitalShare(figure.Hospitals, CountExternal())} that did not train, the released {result}";
 

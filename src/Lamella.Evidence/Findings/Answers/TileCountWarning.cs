@@ -6,7 +6,7 @@ internal static class TileCountWarning
     private const double Chance = ShortcutCheck.Chance;
 
     /// <summary>Reads the clearest association of any class, whether more or fewer tiles go with it; null without one.</summary>
-    public static ReportedFigure? Read(TalliedFigures totals)
+    public static ReportedFigure? Read(TalliedFigures totals, SettingWords setting)
     {
         if (totals.Plan.TileCount is not { } check || totals.Within is null)
             return null;
@@ -17,9 +17,9 @@ internal static class TileCountWarning
         if (clearest is null)
             return null;
         var shown = ShownInterval.Choose(clearest.Figure, Chance, strictLevel: 1 - (ShortcutCheck.FalseAlarms / check.Figures.Length));
-        const string Method = "Share of the pairs within hospitals in which the patient with more tiles has the class, the earlier event "
+        var method = $"Share of the pairs{setting.Within} in which the patient with more tiles has the class, the earlier event "
             + "or the higher number.";
-        return new ReportedFigure(FigureKind.TileCount, Method)
+        return new ReportedFigure(FigureKind.TileCount, method)
         {
             Value = Math.Max(0, clearest.Figure.Value),
             Low = Math.Max(0, shown.Interval.Low),
@@ -34,6 +34,7 @@ internal static class TileCountWarning
     {
         if (tiles is null || (tiles.Low <= Chance && tiles.High >= Chance))
             return null;
-        return SlideShortcutText.Describe(SlideTrait.TileCount, hospital: null, ReportFormat.ValueWithInterval(tiles));
+        var concordance = ReportFormat.ValueWithInterval(tiles);
+        return SlideShortcutText.Describe(SlideTrait.TileCount, hospital: null, concordance, isOneHospital: tiles.Hospitals == 1);
     }
 }

@@ -20,16 +20,16 @@ internal static class TissueAnswer
         else if (isAtChance)
             sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
         sentences.Add(string.Join(' ', DescribeReading(model, question)));
-        var headline = GetHeadline(effects, NamePrediction(model.Protocol, question));
+        var headline = GetHeadline(effects, NamePrediction(model.Protocol, question), model.Protocol.Setting);
         return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
     }
 
     /// <summary>Gets the conclusion: direction, strength, interval, and whether the hospitals agree.</summary>
     /// <param name="prediction">What the tissue raises or lowers.</param>
     public static string Conclude(ImmutableArray<TissueEffect> effects, string prediction) =>
-        string.Join(' ', DescribeStrength(effects).Prepend(GetHeadline(effects, prediction)));
+        string.Join(' ', DescribeStrength(effects).Prepend(GetHeadline(effects, prediction, new SettingWords(IsSingle: false))));
 
-    private static string GetHeadline(ImmutableArray<TissueEffect> effects, string prediction)
+    private static string GetHeadline(ImmutableArray<TissueEffect> effects, string prediction, SettingWords setting)
     {
         if (effects.IsEmpty)
             return "Not shown: each kind of tissue was seen in too few patients to be counted.";
@@ -40,7 +40,8 @@ internal static class TissueAnswer
         var direction = first.Raises ? "raise" : "lower";
         var isTwoWay = effects.Count(effect => effect.Tissue == first.Tissue) > 1;
         var opposite = isTwoWay ? " in some patients and do the opposite in others" : "";
-        return $"The model relies most on {first.Tissue}, whose tiles {direction} {prediction}{opposite}, {DescribeAgreement(first)}.";
+        var agreement = setting.IfSeveral($", {DescribeAgreement(first)}");
+        return $"The model relies most on {first.Tissue}, whose tiles {direction} {prediction}{opposite}{agreement}.";
     }
 
     private static IEnumerable<string> DescribeStrength(ImmutableArray<TissueEffect> effects)
@@ -97,8 +98,8 @@ internal static class TissueAnswer
     {
         var counts = model.TileReviews.Select(review => review.Counts).ToList();
         var tiles = counts.SelectMany(hospital => hospital.Categories).Sum(kind => kind.Total);
-        yield return $"This rests on {tiles:N0} tiles of at least {counts.Sum(hospital => hospital.Patients):N0} patients, "
-            + $"at {new HospitalShare(counts.Count, model.Protocol.Sites.Length)}.";
+        var where = model.Protocol.Setting.IfSeveral($", at {new HospitalShare(counts.Count, model.Protocol.Sites.Length)}");
+        yield return $"This rests on {tiles:N0} tiles of at least {counts.Sum(hospital => hospital.Patients):N0} patients{where}.";
 
         var automatic = counts.Count(hospital => hospital.IsAutomatic is true);
         if (automatic == counts.Count)

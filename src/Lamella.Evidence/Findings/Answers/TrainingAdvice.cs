@@ -92,8 +92,8 @@ internal static class TrainingAdvice
             return null;
         if (FoldFits.AveragesFolds(results.Protocol))
         {
-            return "The network of each fold was kept at the round with its lowest validation loss. The federated curves are means over "
-                + "the folds; the others show the first fold.";
+            const string Kept = "The network of each fold was kept at the round with its lowest validation loss.";
+            return results.Model.IsLocal ? Kept : $"{Kept} The federated curves are means over the folds; the others show the first fold.";
         }
 
         // A round judges the model of the one before.

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 /// <param name="tally">Names the hospitals in the totals; null if there are none, or they are unknown.</param>
 internal sealed class FigureList(StudyProtocol protocol, StudyComparisons comparisons, FigureSource source, StudyTally? tally)
 {
-    private readonly FigureNotes notes = new(protocol, source);
+    private readonly FigureNotes notes = new(protocol, source) { IsLocal = tally?.Local is not null };
 
     public string? Model { get; } = comparisons.FindMainStrategy(protocol, source);
 
@@ -20,7 +20,7 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     {
         var together = source == FigureSource.Totals ? ReadFromTotals() : ReadFromHospitals();
         var each = protocol.Sites.Select(site => ReadMetric(FigureKind.Hospital, ScopeNames.Site(site.Id), [site.Id]));
-        return [.. together, .. ReadComparisons(), .. each];
+        return notes.IsLocal ? [.. together, .. ReadComparisons()] : [.. together, .. ReadComparisons(), .. each];
     }
 
     private IEnumerable<ReportedFigure> ReadFromTotals()
@@ -61,7 +61,8 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
         if (protocol.IsEvaluation)
             yield break;
 
-        yield return ReadDifference(FigureKind.MinusOwnModels, comparisons.FindOverOwn());
+        if (!notes.IsLocal)
+            yield return ReadDifference(FigureKind.MinusOwnModels, comparisons.FindOverOwn());
         if (comparisons.Model is not null && protocol.ClinicalBaselineOf(comparisons.Model) is not null)
             yield return ReadDifference(FigureKind.MinusClinicalModel, comparisons.FindShownModel()!.OverClinical);
 

@@ -8,6 +8,9 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
 
     private readonly RecipeFindings recipe = protocol.Texts.Findings;
 
+    /// <inheritdoc cref="ReportModel.IsLocal"/>
+    public bool IsLocal { get; init; }
+
     private bool IsTallied => source == FigureSource.Totals;
 
     private string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
@@ -42,6 +45,9 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
         var centring = DescribeCentring(protocol.Task);
         var totals = protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
         var pooling = IsTallied ? totals : "from their predictions, averaged over seeds";
+        if (IsLocal)
+            pooling = "from their predictions";
+
         var mean = IsTallied ? $"each weighted by {DescribeWeight(protocol.Task)}" : "each with the same weight, and over seeds";
         return kind switch
         {
@@ -56,12 +62,13 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
                 $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
+            FigureKind.MinusClinicalModel when IsLocal => $"Paired difference in {Metric}, {pooling}.",
             FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.{centring}",
             FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
-            FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score, "
-                + "stratified by hospital, with Wald's interval.",
-            FigureKind.SlideSlope => "Adjusted change of the outcome per standard deviation of the slide score, within hospitals, by "
-                + "least squares.",
+            FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score"
+                + $"{protocol.Setting.Stratified}, with Wald's interval.",
+            FigureKind.SlideSlope => "Adjusted change of the outcome per standard deviation of the slide score, "
+                + $"{protocol.Setting.IfSeveral("within hospitals, ")}by least squares.",
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
     }
@@ -69,6 +76,9 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     /// <param name="hasOverall">Whether the study has its figure over all patients.</param>
     public string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
     {
+        FigureKind.SlideRatio or FigureKind.SlideSlope when IsLocal =>
+            "The adjusted effect of the slide score cannot be estimated: the patients are too few, or the score separates their outcomes.",
+        _ when IsLocal => "The figure is undefined: no two tested patients differ in outcome, or a score is not finite.",
         FigureKind.Overall or FigureKind.External or FigureKind.TestSet when source == FigureSource.SignedScores =>
             "Predictions stay at the hospitals, and the study has no totals for this figure.",
         FigureKind.Overall when IsTallied => DescribeSmallGroup(),

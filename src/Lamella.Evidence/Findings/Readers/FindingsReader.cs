@@ -65,7 +65,7 @@ internal abstract class FindingsReader(ResultIndex results)
         var study = model.DeclaredProtocol ?? Protocol;
         var list = new FigureList(study, model.Comparisons, model.Source, totals?.Tally);
         var figures = list.Read();
-        if (totals is not null && TileCountWarning.Read(totals) is { } tiles)
+        if (totals is not null && TileCountWarning.Read(totals, Protocol.Setting) is { } tiles)
             figures = figures.Add(tiles);
         var together = AnswerTogether(figures);
         var tallied = model.ListGroups();
@@ -74,6 +74,8 @@ internal abstract class FindingsReader(ResultIndex results)
         {
             Model = list.Model,
             Source = model.Source,
+            IsLocal = model.IsLocal,
+            SampleSize = model.IsLocal ? AnswerSampleSize(totals!) : null,
             Figures = figures,
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
             Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
@@ -111,4 +113,7 @@ internal abstract class FindingsReader(ResultIndex results)
             return null;
         return groups.Sum(group => group.Patients + group.UnhiddenPatients) + main.ExternalPatients;
     }
+
+    private SampleSizeFindings? AnswerSampleSize(TalliedFigures totals) =>
+        totals.Overall is null ? null : SampleSizeAnswer.Read(totals.Overall, totals.Patients, results.MetricName);
 }

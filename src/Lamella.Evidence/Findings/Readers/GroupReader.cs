@@ -33,10 +33,9 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             ClinicalWithin = clinicalWithin?.Figure.Value,
             Flow = ReadFlow(),
             Outcomes = hasSmallOutcome ? [] : [.. outcomes],
-            MedianFollowUp = totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals)
-                ?? totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
+            MedianFollowUp = ReadFollowUp(),
             Characteristics = totals.ReadCharacteristics(),
-            CountedCharacteristics = totals.Totals.IsExact ? totals.ReadExactCharacteristics() : null,
+            CountedCharacteristics = totals.HasExactCounts ? totals.ReadExactCharacteristics() : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
         };
@@ -61,13 +60,24 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 
     private double? AucOf(double? metric) => report.Comparisons.Metric == MetricNames.Auc ? metric : null;
 
+    private double? ReadFollowUp()
+    {
+        if (totals.Plan.FollowUp is null)
+            return null;
+        if (totals.Totals.Patients is { } patients)
+            return LocalEffects.FindMedianFollowUp(patients.Scored);
+
+        return totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals) ?? totals.Plan.FollowUp.Read(totals.Totals, totals.Patients);
+    }
+
     /// <summary>Held-out patients have no part in the choice of the primary model, so their intervals have the usual level.</summary>
     private ReportedFigure? Describe(FigureKind kind, PartEstimate? part)
     {
         if (part is null)
             return null;
         var interval = part.Figure.GetMetricInterval();
-        return new ReportedFigure(kind, new FigureNotes(protocol, FigureSource.Totals).DescribeMethod(kind, part.Hospitals))
+        var notes = new FigureNotes(protocol, FigureSource.Totals) { IsLocal = report.IsLocal };
+        return new ReportedFigure(kind, notes.DescribeMethod(kind, part.Hospitals))
         {
             Value = part.Figure.Value,
             Low = interval.Low,

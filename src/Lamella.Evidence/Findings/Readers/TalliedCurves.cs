@@ -10,7 +10,12 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     public PredictionCurves Empty { get; } =
         new(figures.Totals.HasExactOutcomes ? 0 : figures.Totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
 
-    public ICurvePoints Points => totals.IsExact ? new ExactPoints(figures) : new NoisyPoints(figures, Empty.IsWithinHospitals);
+    public ICurvePoints Points => totals switch
+    {
+        { Patients: { } patients } => new LocalPoints(patients, figures.Plan.Bins),
+        { IsExact: true } => new ExactPoints(figures),
+        _ => new NoisyPoints(figures, Empty.IsWithinHospitals),
+    };
 
     public PredictionCurves Read(StudyProtocol model)
     {
@@ -57,7 +62,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         {
             Prevalence = observed,
             MeanProbability = Math.Clamp(predicted, 0, 1),
-            CalibrationSlope = WithInterval(figures.Plan.Slope?.Read(totals)),
+            CalibrationSlope = WithInterval(ReadSlope()),
             NetBenefit = [.. Points.ReadDecisionCurve()],
         };
     }
@@ -68,6 +73,16 @@ internal sealed class TalliedCurves(TalliedFigures figures)
             return null;
         var interval = (estimate with { VarianceFactor = figures.VarianceFactor }).GetInterval();
         return new MeanInterval(estimate.Value, interval.Low, interval.High);
+    }
+
+    private Estimate? ReadSlope()
+    {
+        if (totals.Patients?.Scored is not { } patients)
+            return figures.Plan.Slope?.Read(totals);
+        if (Calibration.Line(patients.Scores, patients.Outcome) is not { } line)
+            return null;
+
+        return new Estimate(line.Slope, line.SlopeError * line.SlopeError, NoiseVariance: 0);
     }
 
     private PredictionCurves ReadNumber(Variable outcome, PredictionCurves empty)

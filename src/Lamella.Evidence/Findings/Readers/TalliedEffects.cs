@@ -27,6 +27,8 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
         if (figures.Totals.IsExact)
             effects = new ExactEffects(model, figures).Apply(effects);
+        if (figures.Totals.Patients is not null)
+            effects = new LocalEffects(model, figures).Apply(effects);
         yield return figures.HasEnoughForCurves() ? effects : effects with { Curves = [], Calibration = null };
 
         var hospitals = figures.Tally.External.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients));

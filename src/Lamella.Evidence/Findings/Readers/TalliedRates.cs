@@ -5,6 +5,8 @@ internal sealed class TalliedRates(TalliedFigures figures)
 {
     private bool IsExact => figures.Totals.HasExactOutcomes;
 
+    private bool HasNoise => !IsExact && figures.Totals.CountNoise > 0;
+
     /// <summary>Gets the noisy confusion matrices. Each row adds up to the patients of its class, where these are known.</summary>
     private ImmutableArray<double> Counts
     {
@@ -29,7 +31,7 @@ internal sealed class TalliedRates(TalliedFigures figures)
         var patients = some.Patients + others.Patients;
 
         // Exact counts reach the smallest cell, unless they are 0.
-        if (patients < (IsExact ? 1 : Tally.MinGroup))
+        if (patients < (HasNoise ? Tally.MinGroup : 1))
             return null;
 
         // A larger variance is that of fewer patients, so n is the effective sample size.
@@ -124,7 +126,7 @@ internal sealed class TalliedRates(TalliedFigures figures)
         var trueNegatives = new NoisyCount(calls.TrueNegatives, noisyCells * otherClasses * otherClasses);
         return new DiagnosticRates(name)
         {
-            Counts = IsExact ? calls : null,
+            Counts = HasNoise ? null : calls,
             Sensitivity = GetProportion(truePositives, falseNegatives),
             Specificity = GetProportion(trueNegatives, falsePositives),
             PositivePredictiveValue = GetProportion(truePositives, falsePositives),

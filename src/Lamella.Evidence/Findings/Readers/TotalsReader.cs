@@ -23,6 +23,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
     {
         if (Protocol.IsEvaluation)
             return AnswerByHospital(figures);
+        if (Results.Model.IsLocal)
+            return VerdictText.Answer(Protocol, difference: null, sentences: []);
         if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
             return VerdictText.Answer(Protocol, difference: null, [absence]);
 
@@ -57,7 +59,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
             if (rarest is not < StudyLimits.EnoughEvents)
                 continue;
             var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group.Group).Name}";
-            var about = group.Totals.IsExact ? "" : "about ";
+            var about = group.HasExactCounts ? "" : "about ";
             small.Add($"{about}{rarest:0}{where}");
         }
 
@@ -69,6 +71,9 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
             yield return $"{counted} are few: {ReportFormat.List(small)}. At least {StudyLimits.EnoughEvents} are recommended, so small "
                 + "differences may be due to chance.";
         }
+
+        if (Results.Model.IsLocal)
+            yield break;
 
         foreach (var limit in DescribeNoise())
             yield return limit;
@@ -83,11 +88,10 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
     }
 
     protected override IEnumerable<string> DescribeMethods() =>
-        [.. Protocol.Texts.DescribeStatistics(Results.MetricName, totals)];
+        [.. Results.Model.Texts.DescribeStatistics(Results.MetricName, totals)];
 
-    private static bool HasCalibration(TalliedFigures group) =>
-        group.Plan.Exact?.Survival is { } survival && group.Totals.HasExactOutcomes && group.HasEnoughForCurves()
-        && survival.ReadPredicted(group.Totals) is not null;
+    private bool HasCalibration(TalliedFigures group) =>
+        TalliedEffects.List(Protocol, group).Any(effects => effects.Calibration is not null);
 
     private IEnumerable<string> DescribeNoise()
     {

@@ -11,7 +11,13 @@ internal abstract class ReportBasis
     /// <summary>Gets how many models each hospital has tested; empty if nobody is waited for.</summary>
     public virtual ImmutableArray<SiteScoringStatus> ScoringStatuses => [];
 
-    public static ReportBasis Of(ReportModel model) => model.Deployment is { } ledger ? new SignedBasis(ledger) : new SimulatedBasis();
+    public static ReportBasis Of(ReportModel model)
+    {
+        if (model.Deployment is { } ledger)
+            return new SignedBasis(ledger);
+
+        return model.IsLocal ? new LocalBasis(model) : new SimulatedBasis();
+    }
 
     /// <summary>Says what shows that the analyses were not chosen after the results.</summary>
     public abstract string DescribeFixing();

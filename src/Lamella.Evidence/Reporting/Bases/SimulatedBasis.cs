@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>The basis of a simulation's report: the predictions for every patient.</summary>
-internal sealed class SimulatedBasis : ReportBasis
+internal class SimulatedBasis : ReportBasis
 {
     public override BasisWords Words { get; } = new()
     {

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Describes how a protocol divides patients into those who train and those who are tested.</summary>
 internal sealed class DesignText(StudyProtocol protocol)
 {
-    public const string Exchange = "They exchanged model updates and summary statistics, but no data of single patients";
+    private const string Exchange = "They exchanged model updates and summary statistics, but no data of single patients";
 
     /// <summary>Gets a clause on how patients are drawn.</summary>
     public string Strata { get; init; } = protocol.Task switch
@@ -16,7 +16,19 @@ internal sealed class DesignText(StudyProtocol protocol)
     /// <summary>Gets a clause on how the folds give a result; empty if their patients are taken together.</summary>
     public string FoldResult { get; init; } = "";
 
-    private string Dividers => FigureList.ListExternalSites(protocol).Count > 0 ? "Each training hospital" : "Each hospital";
+    private string Dividers => protocol.Setting.IsSingle ? "The study" : EachHospital;
+
+    private string EachHospital => FigureList.ListExternalSites(protocol).Count > 0 ? "Each training hospital" : "Each hospital";
+
+    private string Tables => $"The {protocol.Setting.IfSeveral("hospitals\u2019 ")}tables";
+
+    public string DescribeExchange(bool hasMasks)
+    {
+        if (protocol.Setting.IsSingle)
+            return "The coordinator saw the hospital\u2019s model updates and summary statistics, but no data of single patients.";
+
+        return hasMasks ? $"{Exchange}, and updates were summed by secure aggregation." : $"{Exchange}.";
+    }
 
     public string DescribeSplit() => protocol.Split switch
     {
@@ -26,7 +38,7 @@ internal sealed class DesignText(StudyProtocol protocol)
         FoldSplit split =>
             $"{DescribeFolds(split.Folds)}, the same for every run; each run tested one fold with a model of the others.",
         CrossValidation split => DescribeCrossValidation(split.Folds),
-        _ => "The hospitals\u2019 tables say who is in the test set; it is the same for every seed.",
+        _ => $"{Tables} say who is in the test set; it is the same for every seed.",
     };
 
     private string DescribeTestSet(SeededSplit split)
@@ -44,13 +56,13 @@ internal sealed class DesignText(StudyProtocol protocol)
             : "was fitted to all patients";
         if (protocol.Split.ReadsMarks)
         {
-            return "The hospitals\u2019 tables say who is in the test set, which took no part in training or in any choice. The other "
+            return $"{Tables} say who is in the test set, which took no part in training or in any choice. The other "
                 + $"patients, including any marked for validation, were divided at random into {folds} folds{Strata}, "
                 + "and each fold was tested with a model of the others. The released model was trained on these patients alone.";
         }
 
         return $"{DescribeFolds(folds)}, {repeated}and tested each fold with a model of the others{FoldResult}. The released model "
-            + $"{released}, and was not tested itself at these hospitals.";
+            + $"{released}, and was not tested itself{protocol.Setting.IfSeveral(" at these hospitals")}.";
     }
 
     private string DescribeFolds(int folds) =>

@@ -29,8 +29,9 @@ internal static class MethodsSection
         yield return DescribeSize(view);
         if (Stains.Selects(protocol.Stain))
             yield return $"Slides that were recorded with another stain than {protocol.Stain} were left out.";
+        var slides = protocol.Setting.IsSingle ? "Slides" : "Within each hospital, slides";
         if (protocol.Stain is not null)
-            yield return "Within each hospital, slides with identical features were counted once.";
+            yield return $"{slides} with identical features were counted once.";
         if (protocol.RequireSlides is true)
             yield return "Patients without a slide were excluded.";
         if (protocol.Include is { } criteria)
@@ -78,7 +79,10 @@ internal static class MethodsSection
         var protocol = view.Protocol;
         var sites = view.Model.Sites;
         var patients = view.Findings.Patients is { } count ? $"{count:#,0} patients" : view.Basis.DescribePatients(view);
-        var text = $"The study included {patients} of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
+        var text = $"The study included {patients}";
+        if (!view.Findings.IsLocal)
+            text += $" of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
+
         var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
         text += protocol.Texts.Findings.NoteSilentHospitals(silent);
         if (protocol.IsEvaluation || protocol.Split is FoldSplit or CrossValidation || protocol.Plan.RoundsCounts)
@@ -95,19 +99,22 @@ internal static class MethodsSection
         if (protocol.IsEvaluation)
             return [$"The hospitals tested a finished {ModelWords.Describe(protocol)}; nothing was trained."];
 
-        var exchange = protocol.Texts.DescribeExchange(view.Model);
+        var exchange = view.Model.Texts.DescribeExchange(view.Model);
+        var subject = protocol.Setting.IsSingle ? "The study" : "The hospitals";
+        var manner = protocol.Setting.IfSeveral(" by federated learning");
         if (view.Findings.Comparisons.Models is not { } models)
-            return [$"The hospitals trained one {ModelWords.Describe(protocol)} by federated learning.", exchange];
+            return [$"{subject} trained one {ModelWords.Describe(protocol)}{manner}.", exchange];
 
         var names = string.Join("; ", models.Select(model => model.Description));
-        var trained = $"The hospitals trained {models.Length} models by federated learning: {names}.";
+        var trained = $"{subject} trained {models.Length} models{manner}: {names}.";
         return [trained, exchange, ModelsSection.DescribePrimary(view)];
     }
 
     private static string DescribeAnalysis(ReportView view)
     {
-        var text = $"Performance was measured by the {view.MetricName} on test patients, {view.Protocol.Texts.DescribeScopes()}. ";
-        if (view.Protocol.Baselines.Local && !view.Protocol.IsEvaluation)
+        var scopes = view.Protocol.Setting.IfSeveral($", {view.Protocol.Texts.DescribeScopes()}");
+        var text = $"Performance was measured by the {view.MetricName} on test patients{scopes}. ";
+        if (view.Protocol.Baselines.Local && !view.Protocol.IsEvaluation && !view.Protocol.Setting.IsSingle)
         {
             text += "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
                 + "difference. ";
@@ -116,6 +123,6 @@ internal static class MethodsSection
         if (view.Findings.Effects.IsEmpty)
             return text;
 
-        return text + view.Protocol.Texts.DescribeIntervals(view.Findings);
+        return text + view.Model.Texts.DescribeIntervals(view.Findings);
     }
 }

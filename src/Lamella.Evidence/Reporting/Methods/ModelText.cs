@@ -47,7 +47,8 @@ internal static class ModelText
         SurvivalTask when p.Plan.Guarantee?.Cuts is not null => "negative log likelihood of the discrete-time hazard",
         SurvivalTask { Loss: CoxLoss.BatchMean } => "Cox partial likelihood over the rows of a batch, in the form of the TCGA-BRCA "
             + "benchmark",
-        SurvivalTask { Loss: CoxLoss.Exponential } => "negative log likelihood of a constant hazard, with one baseline for all hospitals",
+        SurvivalTask { Loss: CoxLoss.Exponential } => "negative log likelihood of a constant hazard"
+            + p.Setting.IfSeveral(", with one baseline for all hospitals"),
         SurvivalTask => "negative log partial likelihood (Cox, ties after Breslow)",
         RegressionTask => "mean squared error",
         BinaryTask => $"binary cross-entropy, {DescribeClassWeights(p.Training, order: " (negative : positive)")}",

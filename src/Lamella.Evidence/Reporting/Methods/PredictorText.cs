@@ -74,7 +74,7 @@ internal static class PredictorText
     {
         var p = view.Protocol;
         yield return "The protocol declares that all clinical predictors are known at diagnosis.";
-        yield return DescribeMissingValues(p, view.Model.Patients);
+        yield return DescribeMissingValues(view.Model.Texts, view.Model.Patients);
         if (Variables(p).Any(v => v.Type == VariableType.Code))
             yield return "Codes were one-hot encoded.";
         if (p.Inputs.SmallestGroup > 1)
@@ -89,11 +89,11 @@ internal static class PredictorText
             yield return sentence;
     }
 
-    private static string DescribeMissingValues(StudyProtocol p, ImmutableArray<StudyPatient> patients)
+    private static string DescribeMissingValues(RecipeTexts texts, ImmutableArray<StudyPatient> patients)
     {
         if (!patients.IsEmpty && !patients.Any(patient => patient.Values.Any(double.IsNaN)))
             return "None of their values is missing.";
-        return p.Texts.DescribeMissingValues();
+        return texts.DescribeMissingValues();
     }
 
     private static IEnumerable<string> DescribeBags(ReportView view)
@@ -141,7 +141,7 @@ internal static class PredictorText
 
     private static string DescribeEncoder(FeatureContract features)
     {
-        var source = features.Declared ? ", as the hospitals declare it" : "";
+        var source = features.Declared ? ", as declared" : "";
         var size = features.TileSize > 0 ? $"{features.TileSize} pixels" : "unknown size";
         var resolution = features.MicronsPerPixel > 0 ? $"{features.MicronsPerPixel:0.###} \u00B5m per pixel" : "unknown resolution";
         return $"Feature encoder{source}: {features.EncoderSha256}; tiles of {size} at {resolution}; preprocessing: "
@@ -179,6 +179,9 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
+        Standardisation.Noisy when p.NeedsSums && p.Setting.IsSingle =>
+            $"{what} were scaled with their mean and standard deviation over the patients, without outcomes. The model file carries this "
+            + "scale, so it was clipped and shifted slightly at random.",
         Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Reusable, what)
             + $" Each hospital clipped extreme values, and added normal noise of {NoisySums.MeanNoise} standard deviations to its means "
             + $"and of {NoisySums.DeviationNoise} to the logarithms of its standard deviations. Hospitals with fewer than "
@@ -196,7 +199,7 @@ internal static class PredictorText
                 : "The sums cover all patients of these hospitals, because training sets differ by seed; they contain no outcomes."),
     };
 
-    public static string OwnPatients(StudyProtocol p) => "the hospital\u2019s own training patients"
+    public static string OwnPatients(StudyProtocol p) => $"the {p.Setting.IfSeveral("hospital\u2019s own ")}training patients"
         + (p.Sites.Any(s => s.Role == SiteRole.External) ? " (of all its patients, if it only tested)" : "");
 
     private static string Name(TileStatistic statistic) => statistic switch

@@ -13,8 +13,8 @@ internal static class SupplementSection
         El("p", string.Join(' ', PredictorText.Preparation(view))),
         El("h3", "Models and training"),
         El("p", ModelText.Describe(view.Protocol)),
-        El("p", string.Join(' ', view.Protocol.Texts.DescribeTraining(view))),
-        El("p", string.Join(' ', view.Protocol.Texts.DescribeBaselines(view.Basis.GetBaselines(view.Protocol)))),
+        El("p", string.Join(' ', view.Model.Texts.DescribeTraining(view))),
+        El("p", string.Join(' ', view.Model.Texts.DescribeBaselines(view.Basis.GetBaselines(view.Protocol)))),
         ModelsSection.BuildMethods(view),
         BuildPrivacy(view),
         El("h3", "Statistical analysis"),
@@ -23,7 +23,7 @@ internal static class SupplementSection
 
     private static XElement[] BuildPrivacy(ReportView view)
     {
-        var text = string.Join(' ', view.Protocol.Texts.DescribePrivacy(view.Model));
+        var text = string.Join(' ', view.Model.Texts.DescribePrivacy(view.Model));
         return text.Length == 0 ? [] : [El("h3", "Privacy"), El("p", text)];
     }
 
@@ -31,6 +31,6 @@ internal static class SupplementSection
     {
         if (view.Findings.Effects.IsEmpty || view.Protocol.Task is RegressionTask || !TallyText.DescribeEffects(view).Any())
             return null;
-        return El("p", view.Protocol.Texts.DescribeFits());
+        return El("p", view.Model.Texts.DescribeFits());
     }
 }

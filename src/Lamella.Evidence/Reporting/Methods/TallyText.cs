@@ -3,8 +3,12 @@ namespace Lamella.Evidence;
 /// <summary>Describes how figures follow from the totals, for the methods of a paper.</summary>
 internal static class TallyText
 {
+    public static string DescribeSource(StudyProtocol protocol) => protocol.Setting.IsSingle
+        ? "Figures, curves and tables follow from sums over the patients"
+        : "Figures, curves and tables over all hospitals follow from masked sums";
+
     public static string DescribeMainResult(StudyProtocol protocol, string metric) => protocol.Plan.Groups.Further.IsEmpty
-        ? $"The main result is the {metric} over the test patients of all training hospitals"
+        ? $"The main result is the {metric} over the test patients{protocol.Setting.IfSeveral(" of all training hospitals")}"
         : $"The main result is the {metric} of the released model over the held-out patients";
 
     /// <summary>Describes the ratios, risk groups and subgroups, a paragraph for those that the study has.</summary>
@@ -15,9 +19,9 @@ internal static class TallyText
         if (!plan.Alone.IsEmpty)
             yield return DescribeRatios(protocol, plan.HasSlideScore);
         if (protocol.Plan.Methods[0].Tally!.SlideGain is not null)
-            yield return DescribeGain(protocol.Task);
+            yield return DescribeGain(protocol);
         if (plan.RiskGroups is { } groups)
-            yield return DescribeRiskGroups(groups.Count, view.Findings.Effects);
+            yield return DescribeRiskGroups(groups.Count, view);
         if (protocol.Analyses!.Subgroups is { } subgroups)
         {
             var variables = ReportFormat.List([.. subgroups.Select(group => group.Variable)]);
@@ -38,31 +42,33 @@ internal static class TallyText
             + $"follow from {StratifiedFit.Steps} Newton steps on summed gradients and information matrices, and have Wald intervals.";
     }
 
-    private static string DescribeRiskGroups(int count, ImmutableArray<EffectFindings> groups)
+    private static string DescribeRiskGroups(int count, ReportView view)
     {
         const string ByNormal = "by their standardised predicted risk, at quantiles of the normal distribution";
         const string Actuarial = "the actuarial form of the Kaplan-Meier method";
+        var groups = view.Findings.Effects;
+        var steps = view.Findings.IsLocal ? "" : " on short intervals";
         var cuts = groups[0].IsExact ? "of about equal size by their predicted risk" : ByNormal;
-        var method = groups[0].HasExactCurves ? "the Kaplan-Meier method on short intervals" : Actuarial;
-        var text = $"Patients were divided into {count} groups {cuts}. Survival was estimated by {method}, and compared by a log-rank test "
-            + "stratified by hospital.";
+        var method = groups[0].HasExactCurves ? $"the Kaplan-Meier method{steps}" : Actuarial;
+        var text = $"Patients were divided into {count} groups {cuts}. Survival was estimated by {method}, and compared by a log-rank test"
+            + $"{view.Protocol.Setting.IfSeveral(" stratified by hospital")}.";
         if (groups.Any(group => group.Calibration is not null))
             text += " For calibration, each group\u2019s mean predicted survival at one time was compared with that estimate.";
         return text;
     }
 
-    private static string DescribeGain(TaskSpec task)
+    private static string DescribeGain(StudyProtocol protocol)
     {
-        var regression = task switch
+        var regression = protocol.Task switch
         {
             SurvivalTask => "Cox regression",
             RegressionTask => "linear regression",
             MulticlassTask => "logistic regression for each class against the others (with Bonferroni\u2019s correction)",
             _ => "logistic regression",
         };
-        return $"Whether the slides add was tested by a {regression}, stratified by hospital, on the standardised output of the model "
-            + "without its clinical part. It was adjusted for the out-of-fold score of the clinical data, and for the part of the slide "
-            + "score that all clinical variables predict in a ridge regression.";
+        return $"Whether the slides add was tested by a {regression}{protocol.Setting.Stratified}, on the standardised output of the "
+            + "model without its clinical part. It was adjusted for the out-of-fold score of the clinical data, and for the part of the "
+            + "slide score that all clinical variables predict in a ridge regression.";
     }
 
     private static string DescribeRatios(StudyProtocol protocol, bool hasSlideScore)
@@ -74,7 +80,7 @@ internal static class TallyText
         var ratio = ReportFormat.Capital(ReportFormat.RatioName(protocol.Task));
         var regression = protocol.Task is SurvivalTask ? "Cox" : "logistic";
         var adjusted = terms.Length > 1 ? "alone and adjusted for each other, " : "";
-        var text = $"{ratio}s of {ReportFormat.List(terms)} were estimated by {regression} regression, stratified by hospital, "
+        var text = $"{ratio}s of {ReportFormat.List(terms)} were estimated by {regression} regression{protocol.Setting.Stratified}, "
             + $"{adjusted}among patients with known values.";
         if (hasSlideScore)
             text += " The slide score was the model\u2019s output without its clinical part, standardised to a standard deviation of 1.";

@@ -19,7 +19,7 @@ internal static class TrainingText
 
         if (protocol.Plan.HasNetwork)
         {
-            sentences.AddRange(DescribeSteps(protocol.Training));
+            sentences.AddRange(DescribeSteps(protocol.Training, protocol.Setting));
             sentences.AddRange(DescribeStopping(protocol));
         }
 
@@ -29,6 +29,19 @@ internal static class TrainingText
         if (protocol.Aggregation is not null)
             sentences.Add($"The hospitals\u2019 updates were combined by {DescribeAggregation(protocol)}.");
         return sentences;
+    }
+
+    /// <summary>Describes how a local study has fitted its model.</summary>
+    public static IEnumerable<string> DescribeLocal(StudyProtocol protocol)
+    {
+        var method = protocol.Plan.Methods[0];
+        if (method.IsRegression)
+            return [$"It was fitted with L-BFGS (Liu and Nocedal 1989) on all training patients{DescribePenalty(method)}"];
+
+        // Nothing is sent between two rounds, so the optimiser simply continues.
+        var optimiser = protocol.Training.Optimiser with { KeepState = true };
+        var training = protocol.Training with { Optimiser = optimiser, UpdatePrecision = UpdatePrecision.Float32 };
+        return [.. DescribeSteps(training, protocol.Setting), .. DescribeStopping(protocol)];
     }
 
     public static string DescribeRound(TrainingSpec training) =>
@@ -54,11 +67,12 @@ internal static class TrainingText
         return text;
     }
 
-    private static IEnumerable<string> DescribeSteps(TrainingSpec training)
+    private static IEnumerable<string> DescribeSteps(TrainingSpec training, SettingWords setting)
     {
         var rounds = DescribeRounds(training.Rounds, canEndEarly: training.EarlyStopping is not null);
         var accumulation = training.Accumulate > 1 ? $", {training.Accumulate} batches a step" : "";
-        yield return $"Federated training took {rounds} of {DescribeRound(training)} at each hospital, with batches of "
+        var subject = setting.IsSingle ? "Training" : "Federated training";
+        yield return $"{subject} took {rounds} of {DescribeRound(training)}{setting.IfSeveral(" at each hospital")}, with batches of "
             + $"{ReportFormat.Count(training.Batch, "patient")}{accumulation}.";
         if (training.TilesPerStep is { } tiles)
             yield return $"A step saw at most {tiles:#,0} tiles of a patient, drawn at random.";
@@ -109,10 +123,15 @@ internal static class TrainingText
         if (method.Model.Training.EarlyStopping is not null)
             text += "; patients of the validation sets were left out";
 
+        return text + DescribePenalty(method);
+    }
+
+    private static string DescribePenalty(TrainingMethod method)
+    {
         var ridge = method.ChoosesRidge ? "ridge penalties" : $"ridge penalty {method.Regression!.RidgeFor(method.Shape):0.#####}";
-        text += $"; {ridge} on half the sum of squared weights, beside the sum of the patients\u2019 losses";
+        var text = $"; {ridge} on half the sum of squared weights, beside the sum of the patients\u2019 losses";
         if (method.Model.Task is SurvivalTask { Loss: not CoxLoss.Exponential })
-            text += "; each hospital has its own baseline hazard";
+            text += method.Model.Setting.IfSeveral("; each hospital has its own baseline hazard");
         if (method.RidgeChoice is not { } choice)
             return $"{text}.";
 

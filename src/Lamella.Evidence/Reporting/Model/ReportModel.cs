@@ -93,6 +93,12 @@ public sealed record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
+    /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
+    internal bool IsLocal => Tally?.Local is not null;
+
+    /// <summary>Gets the texts about what was done. A local study does less than its protocol asks of hospitals.</summary>
+    internal RecipeTexts Texts => IsLocal ? new LocalTexts(Protocol) : Protocol.Texts;
+
     /// <summary>Gets the model on clinical data alone, if this one reads slides and both have totals about the same patients.</summary>
     internal ReportModel? Clinical { get; init; }
 

@@ -58,7 +58,7 @@ internal static class DecisionPlot
     private static string Describe(PlotCurve curve)
     {
         var middle = curve.Points.MinBy(point => Math.Abs(point.X - 0.5));
-        return $"{curve.Kind} {ReportFormat.Value(middle.Y)} at {middle.X:0.##}";
+        return $"{(curve.Name.Length > 0 ? curve.Name : curve.Kind)} {ReportFormat.Value(middle.Y)} at {middle.X:0.##}";
     }
 
     /// <summary>Gets the parts of a curve that are inside the plot.</summary>

@@ -8,11 +8,12 @@ internal static class AnswersSection
         "Main results",
         BuildAnswer(view.Findings.Accuracy, "overall"),
         view.Layout.BuildOverview(view),
-        BuildVerdict(view.Findings.Together),
+        view.Findings.IsLocal ? null : BuildVerdict(view.Findings.Together),
         view.Findings.Remarks.Select(remark => El("p", remark)),
         BuildVerdict(view.Findings.Slides),
         BuildAnswer(view.Findings.Tissue?.Answer, "overall"),
-        TissueSection.Build(view));
+        TissueSection.Build(view),
+        BuildAnswer(view.Findings.SampleSize?.Answer, "overall"));
 
     /// <summary>Builds the overview of a study whose answer is a mean over hospitals.</summary>
     public static IEnumerable<XElement?> BuildOverview(ReportView view)

@@ -19,7 +19,7 @@ internal static class ArmsSection
     }
 
     public static string GetHeading(ReportView view) =>
-        view.Protocol.IsEvaluation ? "Results of the model" : "Results of each way of training";
+        view.Protocol.IsEvaluation || view.Findings.IsLocal ? "Results of the model" : "Results of each way of training";
 
     /// <summary>Shows the task's other measures of each arm; null when it has none.</summary>
     public static XElement? BuildOtherMetrics(ReportView view, string caption)

@@ -22,10 +22,11 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private int SmallestCell => ExactBins.GetSmallestCell(view.Protocol);
 
-    private string Subject => group.Group == PatientGroup.Development ? "the federated model" : "the released model";
+    private string Subject =>
+        group.Group == PatientGroup.Development ? $"the {view.Protocol.Setting.Federated}model" : "the released model";
 
     /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
-    private string ModelName => idPrefix.Length == 0 ? "Federated" : $"Federated, {GroupWords.Of(group.Group).Name}";
+    private string ModelName => view.Protocol.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group.Group).Name}");
 
     public XElement Build() => Section("predictions", Heading, ListContent());
 
@@ -94,7 +95,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
 
         var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
-        return RocPlot.Draw(lines, $", with a point between each two ranges of score.{smoothed}", idPrefix);
+        var points = view.Findings.IsLocal ? "" : ", with a point between each two ranges of score";
+        return RocPlot.Draw(lines, $"{points}.{smoothed}", idPrefix);
     }
 
     private XElement? DrawDecisionCurve()
@@ -155,6 +157,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private string DescribeSource()
     {
+        if (view.Findings.IsLocal)
+            return "These figures follow from each patient\u2019s prediction.";
         if (curves.IsSmoothed)
             return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
         if (group.IsExact)

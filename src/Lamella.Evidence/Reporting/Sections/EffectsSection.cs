@@ -6,14 +6,15 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private const string CountHead = "Events / patients";
 
     private readonly string idPrefix = view.GetIdPrefix(effects.Group);
+    private readonly SettingWords setting = view.Protocol.Setting;
     private readonly StudyWords words = new(view.Protocol);
     private readonly string ratio = ReportFormat.Capital(effects.RatioName);
-    private readonly string withheldNote = $" Withheld: {effects.WhyWithheld}.";
+    private readonly string withheldNote = $" {ReportFormat.Capital(view.NoFigure)}: {effects.WhyWithheld}.";
 
-    public static XElement BuildCell(Effect effect)
+    public static XElement BuildCell(ReportView view, Effect effect)
     {
         if (effect.GetRatio() is not { } known)
-            return El("td", Class("withheld"), "withheld");
+            return El("td", Class("withheld"), view.NoFigure);
 
         return El(
             "td",
@@ -66,12 +67,15 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         return terms.Any(term => term.Size?.Events is null) ? " A count is left out where it could set a few patients apart." : "";
     }
 
-    private static ForestRow CreateRatioRow(string name, Effect effect) =>
-        ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
-
-    private static ForestRow CreateMetricRow(SubgroupEffect group)
+    private ForestRow CreateRatioRow(string name, Effect effect)
     {
-        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : "withheld";
+        var row = ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
+        return effect.Ratio is null ? row with { Shown = view.NoFigure } : row;
+    }
+
+    private ForestRow CreateMetricRow(SubgroupEffect group)
+    {
+        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : view.NoFigure;
         return new ForestRow(group.Label, group.Figure, shown) { Note = DescribeSize(group.Score.Size) };
     }
 
@@ -95,7 +99,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         }
 
         var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted for each other.";
-        var legend = " Only patients of the same hospital are compared. Lines: 95 % intervals.";
+        var legend = setting.IfSeveral(" Only patients of the same hospital are compared.") + " Lines: 95 % intervals.";
         legend += NoteCounts(effects.Alone.Concat(effects.Adjusted));
         if (effects.HasSlideScore)
             legend += " The slide score is the part of the model\u2019s score that comes from the slides.";
@@ -104,7 +108,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
     private XElement BuildRatioTable()
     {
-        var caption = $"{ratio}s with 95 % intervals, stratified by hospital. A patient who lacks a variable is left out of the "
+        var caption = $"{ratio}s with 95 % intervals{setting.Stratified}. A patient who lacks a variable is left out of the "
             + "regressions with it.";
         if (effects.HasSlideScore && effects.VarianceFactor > 1)
             caption += " The variance of the slide score is doubled for the cross-validation.";
@@ -135,8 +139,8 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     {
         object[] name = [words.LabelOf(alone.Name), El("span", Class("sub"), alone.Unit)];
         if (effects.Adjusted.IsEmpty)
-            return [name, BuildCell(alone)];
-        return [name, BuildCell(alone), BuildCell(effects.Adjusted[term])];
+            return [name, BuildCell(view, alone)];
+        return [name, BuildCell(view, alone), BuildCell(view, effects.Adjusted[term])];
     }
 
     public IEnumerable<XElement> ListSubgroups()
@@ -159,17 +163,19 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         {
             Heads = (CountHead, $"{metric} (95 % interval)"),
         };
-        var legend = " within hospitals. Lines: 95 % intervals." + NoteCounts(effects.Subgroups.Select(group => group.Score));
+        var legend = setting.IfSeveral(" within hospitals.") + " Lines: 95 % intervals.";
+        legend += NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))
             legend += withheldNote;
-        return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", $"{metric} of the model in subgroups,"), legend);
+        var title = $"{metric} of the model in subgroups{(setting.IsSingle ? '.' : ',')}";
+        return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", title), legend);
     }
 
     private XElement DrawSubgroupRatios()
     {
         var title = $"{ratio} of the {effects.ScoreName} in subgroups";
         var groups = GroupByVariable(group => CreateRatioRow(group.Label, group.Score));
-        var legend = " per standard deviation, stratified by hospital and not adjusted. Lines: 95 % intervals.";
+        var legend = $" per standard deviation{setting.Stratified} and not adjusted. Lines: 95 % intervals.";
         if (effects.Subgroups.Any(group => group.Score.Ratio is null))
             legend += withheldNote;
         return Figure(CreateRatioPlot("subgroup-effects", title).Draw(groups), El("b", $"{title},"), legend);

@@ -10,7 +10,8 @@ internal static class HeldOutSection
         if (group.Flow is not { } flow)
             return Section(words.Key, heading, El("p", Class("withheld"), view.Findings.Figures.FindAbsence(words.Kind)));
 
-        var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")} of {ReportFormat.Count(flow.Hospitals, "hospital")} took "
+        var whose = view.Protocol.Setting.IfSeveral($" of {ReportFormat.Count(flow.Hospitals, "hospital")}");
+        var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")}{whose} took "
             + "no part in training, or in the choice of a model.";
         var curves = new CurvesSection(view, group);
         var effects = new EffectsSection(view, view.Findings.EffectsOf(group.Group));

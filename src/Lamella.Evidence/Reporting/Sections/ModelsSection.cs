@@ -21,7 +21,8 @@ internal static class ModelsSection
             return null;
 
         var columns = ModelColumn.List(models, view.Protocol);
-        var caption = $"All federated models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
+        var all = $"All {view.Protocol.Setting.Federated}models";
+        var caption = $"{all}, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
             + "Intervals have 95 % unless they name another level. The best of several figures tends to overstate its model.";
         var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
         return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
@@ -46,7 +47,12 @@ internal static class ModelsSection
                 + $"{100 * StudyModels.MinGain:0} % ({losses}).";
         }
 
-        if (models.Any(model => model.OverClinical is not null))
+        var hasClinical = models.Any(model => model.OverClinical is not null);
+        if (hasClinical && study.Setting.IsSingle)
+        {
+            text += " Models with slides were compared with the model on clinical data alone, by their paired difference.";
+        }
+        else if (hasClinical)
         {
             text += " Models with slides were compared with the federated model on clinical data alone, by the same paired analysis as "
                 + "with the hospitals\u2019 own models.";

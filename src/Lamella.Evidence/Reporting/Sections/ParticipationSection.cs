@@ -14,7 +14,7 @@ internal static partial class ParticipationSection
         return Section(
             "participation",
             "Who took part",
-            Collapse("Patients at each hospital", hospitals, view.Basis.BuildSites(view)),
+            view.Findings.IsLocal ? null : Collapse("Patients at each hospital", hospitals, view.Basis.BuildSites(view)),
             view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
             CorrectionsNote.Build(view),
             BuildNotes(view),
@@ -38,7 +38,7 @@ internal static partial class ParticipationSection
         if (!view.Model.SummedPatients.IsEmpty)
         {
             var summed = new SummedPatientTable(view);
-            return Table(summed.Caption, summed.Heads, [.. summed.ListRows()]);
+            return Table(summed.Caption, summed.ShownHeads, [.. summed.ListRows()]);
         }
 
         if (view.Model.Patients.IsEmpty)
@@ -67,7 +67,7 @@ internal static partial class ParticipationSection
             var owners = sites.FindAll(site => site.Notes.Contains(note));
             var isCommon = owners.Count > 1 && owners.Count == sites.Count;
             var names = isCommon ? "Each hospital" : view.JoinNames(owners.Select(site => site.Site));
-            items.Add(El("li", $"{names}: {note}"));
+            items.Add(El("li", view.Findings.IsLocal ? note : $"{names}: {note}"));
         }
 
         return items.Count == 0 ? null : El("ul", items);

@@ -3,6 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Shows the survival of groups by predicted risk, and compares them.</summary>
 internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
+    private readonly string stratified = view.Protocol.Setting.Stratified;
+
     private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : Tally.MinGroup;
 
     public IEnumerable<XElement> Build()
@@ -17,7 +19,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private XElement DrawCurves()
     {
         var id = $"{view.GetIdPrefix(effects.Group)}survival";
-        var test = effects.LogRank is null ? "" : $"Log-rank {ReportFormat.P(effects.LogRank.P)}, stratified by hospital";
+        var test = effects.LogRank is null ? "" : $"Log-rank {ReportFormat.P(effects.LogRank.P)}{stratified}";
         var legend = DescribeCurves();
         if (effects.LogRank is not null && effects.Hospitals > 1)
         {
@@ -31,12 +33,15 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
             legend += $" {competing}";
         var times = view.Protocol.Plan.Methods[0].Tally!.Effects.RiskGroups!.Times;
-        var plot = new ActuarialPlot(effects, times, SurvivalPlot.TimeTitle(view), test).Draw(id);
+        var plot = new ActuarialPlot(effects, times, SurvivalPlot.TimeTitle(view), test) { HasAllTimes = view.Findings.IsLocal }.Draw(id);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
     }
 
     private string DescribeCurves()
     {
+        if (view.Findings.IsLocal)
+            return " Kaplan-Meier curves with 95 % intervals. At risk: still followed at that time.";
+
         if (effects.HasExactCurves)
         {
             return $" Kaplan-Meier curves with 95 % intervals. Each step joins at least {MinAtRisk} patients, so survival is estimated at "
@@ -66,7 +71,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     private XElement BuildTable()
     {
-        var caption = $"Risk groups, with hazard ratios against the lowest and 95 % intervals, stratified by hospital. {DescribeTest()}";
+        var caption = $"Risk groups, with hazard ratios against the lowest and 95 % intervals{stratified}. {DescribeTest()}";
         return Table(caption, ["Group", "Patients", "Events", "Hazard ratio"], effects.Curves.Select(BuildRow));
     }
 
@@ -81,7 +86,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private object?[] BuildRow(RiskCurve curve, int group)
     {
         var events = curve.Size.Patients < MinAtRisk || curve.Size.Events is null ? ReportFormat.Dash : $"{curve.Size.Events:#,0}";
-        var ratio = group == 0 ? El("td", "1") : EffectsSection.BuildCell(effects.RiskGroups[group - 1]);
+        var ratio = group == 0 ? El("td", "1") : EffectsSection.BuildCell(view, effects.RiskGroups[group - 1]);
         return [curve.Name, $"{curve.Size.Patients:#,0}", events, ratio];
     }
 }

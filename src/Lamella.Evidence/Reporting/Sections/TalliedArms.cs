@@ -18,7 +18,7 @@ internal static class TalliedArms
             ArmsSection.GetHeading(view),
             BuildFigures(view),
             ModelsSection.BuildTable(view),
-            baselines.Select(sentence => El("p", sentence)));
+            view.Findings.IsLocal ? null : baselines.Select(sentence => El("p", sentence)));
     }
 
     /// <summary>Shows the figures of a held-out group.</summary>
@@ -53,9 +53,13 @@ internal static class TalliedArms
         if (rows.Count == 0)
             return El("p", Class("withheld"), view.Findings.Figures.FindAbsence(groups[^1].Kind));
 
-        var caption = $"{view.MetricName} of the model. Differences from other models are taken within hospitals.";
+        var caption = $"{view.MetricName} of the model.";
+        caption += view.Protocol.Setting.IfSeveral(" Differences from other models are taken within hospitals.");
         if (groups.Count(group => view.Findings.Figures.Find(group.Kind) is not null) > 1)
             caption += $" The rows below {ReportFormat.Quote(ReportFormat.Capital(groups[^1].Name))} are about its patients.";
+        if (view.Findings.IsLocal)
+            return Table(caption, ["Figure", view.MetricName, "Interval (level)"], rows.Select(row => row[..3]));
+
         return Table(caption, ["Figure", view.MetricName, "Interval (level)", "Hospitals", "Patients"], rows);
     }
 

@@ -8,10 +8,11 @@ internal static class TissueSection
     {
         if (view.Model.TileReviews.IsEmpty || view.Findings.Tissue is not { } findings)
             return null;
+        var lines = "The lines" + view.Protocol.Setting.IfSeveral(" over all hospitals");
         var figure = findings.Effects.IsEmpty ? null : Figure(
             Plot(view, findings.Effects),
             El("b", "Tissue of the decisive tiles."),
-            " A tissue is shown if its whole line is right of 0. The lines over all hospitals allow for the number of kinds, and for "
+            $" A tissue is shown if its whole line is right of 0. {lines} allow for the number of kinds, and for "
             + "the room that the tissues above take. A second tissue may just be what looks least like the first. The figure says what "
             + $"the model uses, not what causes the outcome.{DescribeUncounted(findings)}");
         return El("div", At("id", "tissue"), figure, ListProposals(view));
@@ -23,14 +24,20 @@ internal static class TissueSection
         if (model.TileReviews.IsEmpty)
             yield break;
         var readers = model.TileReviews.Select(review => $"{review.Site}, {DescribeReaders(review.Counts)}");
-        yield return "For the tissue review, each hospital drew the tiles that raised or lowered predictions most, from its tested "
-            + "patients, and random tiles of the same patients. A direction was left out if the other made the difference between high "
-            + "and low predictions. Readers named the tissue without knowing which "
-            + $"tile was which ({string.Join("; ", readers)}). Counts that rested on fewer than {model.Protocol.Reporting.MinimumCell} "
-            + "patients were rounded, or counted as other tissue. The difference between a tissue\u2019s shares of decisive and random "
-            + "tiles was pooled with Mantel\u2013Haenszel weights. Its interval allows for tiles of one patient being alike, and for all "
-            + "kinds in both directions (Bonferroni). A further tissue had to stand out both with and without the stronger ones. "
-            + "Differences between hospitals were tested with Cochran\u2019s Q.";
+        var setting = model.Protocol.Setting;
+        var drawer = setting.IsSingle ? "Lamella" : "each hospital";
+        var estimate = setting.IsSingle ? "is its excess" : "was pooled with Mantel\u2013Haenszel weights";
+        var rounding = model.IsLocal
+            ? ""
+            : $" Counts that rested on fewer than {model.Protocol.Reporting.MinimumCell} patients were rounded, or counted as other "
+                + "tissue.";
+        yield return $"For the tissue review, {drawer} drew the tiles that raised or lowered predictions most, from "
+            + $"{setting.IfSeveral("its ")}tested patients, and random tiles of the same patients. A direction was left out if the other "
+            + "made the difference between high and low predictions. Readers named the tissue without knowing which "
+            + $"tile was which ({string.Join("; ", readers)}).{rounding} The difference between a tissue\u2019s shares of decisive and "
+            + $"random tiles {estimate}. Its interval allows for tiles of one patient being alike, and for all "
+            + "kinds in both directions (Bonferroni). A further tissue had to stand out both with and without the stronger ones."
+            + setting.IfSeveral(" Differences between hospitals were tested with Cochran\u2019s Q.");
     }
 
     private static string DescribeReaders(TileCounts counts)
@@ -43,8 +50,9 @@ internal static class TissueSection
 
     private static XElement Plot(ReportView view, ImmutableArray<TissueEffect> effects)
     {
+        var shown = "Shown" + view.Protocol.Setting.IfSeveral(", over all hospitals");
         var groups = effects.GroupBy(effect => effect.IsShown)
-            .Select(same => new ForestGroup(same.Key ? "Shown, over all hospitals" : "Not shown", [.. same.Select(ToRow)])).ToList();
+            .Select(same => new ForestGroup(same.Key ? shown : "Not shown", [.. same.Select(ToRow)])).ToList();
         if (effects[0] is { IsShown: true, Hospitals.Length: > 1 } first)
         {
             var rows = first.Hospitals.Select(hospital => ToRow(view.SiteName(hospital.Site.Value), hospital.Excess));

@@ -21,7 +21,9 @@ internal sealed class SummaryPictures(ReportView view)
     /// <summary>Gets whom the verdicts are about.</summary>
     private string JudgedPatients => view.Protocol.MainSites.Length < view.Protocol.Sites.Length || findings.Groups.Length > 1
         ? ReportFormat.Capital(GroupWords.Development.Name)
-        : "Within hospitals";
+        : AllPatients;
+
+    private string AllPatients => view.Protocol.Setting.IsSingle ? "All patients" : "Within hospitals";
 
     public XElement? DrawAccuracy()
     {
@@ -73,7 +75,8 @@ internal sealed class SummaryPictures(ReportView view)
         var tissue = findings.Tissue!;
         var rows = tissue.Effects.Take(MaxTissues).Select(TissueSection.ToRow)
             .Select(row => row with { Name = $"{row.Name} ({row.Note})" });
-        var caption = $"Reviewed at {new HospitalShare(view.Model.TileReviews.Length, view.Protocol.Sites.Length)}; 95 % intervals.";
+        var hospitals = new HospitalShare(view.Model.TileReviews.Length, view.Protocol.Sites.Length);
+        var caption = view.Protocol.Setting.IfSeveral($"Reviewed at {hospitals}; ") + "95 % intervals.";
         if (view.Model.ReviewedModel is { } other)
             caption += $" Model: {other}.";
         if (tissue.Question is { IsPrespecified: false })

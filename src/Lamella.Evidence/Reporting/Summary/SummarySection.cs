@@ -16,9 +16,10 @@ internal static class SummarySection
             "div",
             Class("glance"),
             BuildAnswer(findings.Accuracy, pictures.DrawAccuracy),
-            BuildAnswer(findings.Together, pictures.DrawTogether),
+            findings.IsLocal ? null : BuildAnswer(findings.Together, pictures.DrawTogether),
             BuildAnswer(findings.Slides, pictures.DrawSlides),
-            BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue));
+            BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue),
+            BuildAnswer(findings.SampleSize?.Answer, draw: () => null));
         var outcome = El("p", OutcomeText.Describe(view.Protocol, group: null));
         var summary = Section(Id, "Summary", outcome, answers, BuildLimits(view));
         answers.AddBeforeSelf(BuildWarnings(view, room: MaxWords - CountWords(summary)));

@@ -22,7 +22,8 @@ internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value,
             columns.Add(OfFigure(NameMainFigure(models, protocol), model => model.Federated));
         }
 
-        columns.Add(OfDifference("minus own models", model => model.OverOwn));
+        if (!protocol.Setting.IsSingle)
+            columns.Add(OfDifference("minus own models", model => model.OverOwn));
         if (models.Any(model => model.OverClinical is not null))
             columns.Add(OfDifference("minus clinical", model => model.OverClinical));
         return columns;

@@ -99,7 +99,7 @@ internal static class PatientFlow
         var found = new ShownCount(parts.Sum(part => part.Low), parts.Sum(part => part.High));
         var role = groups[0].Group == PatientGroup.External ? "external hospital" : "training hospital";
         var hospitals = groups.Count == 1 ? ReportFormat.Count(flow.Hospitals, role) : "the hospitals";
-        List<Box> boxes = [new(0, $"Patients found: {found}", $"in the tables of {hospitals}")];
+        List<Box> boxes = [new(0, $"Patients found: {found}", "in the tables" + protocol.Setting.IfSeveral($" of {hospitals}"))];
 
         var criteria = ExclusionReasons.ListCriteria(protocol.Include, protocol.RequireSlides is true);
         foreach (var (reason, patients) in flow.Excluded.Where(group => group.Patients != 0 || criteria.Contains(group.Reason)))
@@ -125,7 +125,7 @@ internal static class PatientFlow
     {
         SlideUse.OtherStain => $"another stain than {protocol.Stain}",
         SlideUse.Copy => "copies of other slides",
-        _ => "not selected by the criteria, or by a hospital's filter",
+        _ => $"not selected by the criteria, or by a {protocol.Setting.IfSeveral("hospital's ")}filter",
     };
 
     /// <summary>Adds the slides that were left out above the last box, and those that were used to it.</summary>

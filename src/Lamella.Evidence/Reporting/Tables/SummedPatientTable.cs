@@ -16,12 +16,15 @@ internal sealed class SummedPatientTable(ReportView view)
         }
     }
 
+    /// <summary>Gets the heads on the page. Those of the file are the same in every study, for scripts.</summary>
+    public string[] ShownHeads => heldOut.Count == 0 && view.Findings.IsLocal ? ["", "All patients"] : Heads;
+
     public string Caption
     {
         get
         {
             var protocol = view.Protocol;
-            var whose = heldOut.Count == 0 && !protocol.IsEvaluation ? " of the training hospitals" : "";
+            var whose = heldOut.Count == 0 && !protocol.IsEvaluation ? protocol.Setting.IfSeveral(" of the training hospitals") : "";
             var cell = Math.Max(1, protocol.Reporting.MinimumCell);
             if (Counted.Any(rows => rows is not null))
                 return DescribeCounted(whose, cell);
@@ -67,7 +70,7 @@ internal sealed class SummedPatientTable(ReportView view)
     {
         var rows = Counted.SelectMany(column => column ?? []).ToList();
         var caption = $"Patients{whose}, as counts with percentages.";
-        if (rows.Exists(row => row.Quartiles is not null))
+        if (!view.Findings.IsLocal && rows.Exists(row => row.Quartiles is not null))
             caption += " Medians and quartiles are interpolated in narrow ranges.";
         if (rows.Exists(row => row.Patients is { Value: null }))
             caption += $" A range hides a count below {smallestCell}, or one that would give it away.";

@@ -69,6 +69,18 @@ internal sealed class RiskGroups
         return (counts.Sum(count => count.Censored + count.Events), counts.Sum(count => count.Events));
     }
 
+    /// <summary>Gets each patient's group, from 0 for the lowest risk.</summary>
+    public IEnumerable<int> AssignGroups(TalliedPatients patients, TallyTotals earlier)
+    {
+        if (earlier.Patients is not null)
+            return DivideByRank(patients.Scored.Scores);
+        if (earlier.IsExact)
+            return model.Plan.Methods[0].Tally!.Exact!.Survival!.AssignGroups(patients, earlier);
+
+        var borders = Borders[Count - 2];
+        return score.Standardise(patients, earlier).Select(risk => borders.Count(border => risk >= border));
+    }
+
     private static double[] ListRoundSteps(Variable time, double exactStep)
     {
         var unit = time.Unit.Length > 0 ? time.Unit : time.Name;
@@ -98,13 +110,12 @@ internal sealed class RiskGroups
 
     private int IntervalOf(float time) => Times.Count(end => time > (float)end);
 
-    private IEnumerable<int> AssignGroups(TalliedPatients patients, TallyTotals earlier)
+    /// <summary>Divides scores into equal groups. Equal scores stay together, which can leave the last groups empty.</summary>
+    private IEnumerable<int> DivideByRank(float[] scores)
     {
-        if (earlier.IsExact)
-            return model.Plan.Methods[0].Tally!.Exact!.Survival!.AssignGroups(patients, earlier);
-
-        var borders = Borders[Count - 2];
-        return score.Standardise(patients, earlier).Select(risk => borders.Count(border => risk >= border));
+        var sorted = scores.Order().ToList();
+        var starts = Enumerable.Range(1, Count - 1).Select(group => sorted[group * sorted.Count / Count]).Except([sorted[0]]).ToList();
+        return scores.Select(risk => starts.Count(start => risk >= start));
     }
 
     private IEnumerable<double[]?> ListDesignRows(TalliedPatients patients, TallyTotals earlier) =>

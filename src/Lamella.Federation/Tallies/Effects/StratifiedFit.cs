@@ -57,6 +57,9 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     /// <summary>Gets whether so few patients stand behind the fit that nothing about them is shown.</summary>
     public bool IsSmall(TallyTotals totals)
     {
+        if (totals.Patients is not null)
+            return false;
+
         var (patients, events) = Count(totals);
         return patients < Tally.MinGroup || CountRarerOutcome(patients, events) < Math.Max(1, model.Reporting.MinimumCell);
     }
@@ -68,6 +71,9 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     /// <param name="varianceFactor">The factor on the sampling variance of a term that follows from the score.</param>
     public ImmutableArray<Estimate?> Read(TallyTotals totals, double varianceFactor)
     {
+        if (totals.Patients is not null && !HasNuisanceTerms)
+            return FitLocally(ReadRows(totals.Patients, totals), varianceFactor);
+
         var estimates = new Estimate?[terms.Length];
         var parts = totals.Parts.Where(part => !IsSmall(part)).ToList();
         if (parts.Count == 0 || IsSmall(totals) || !parts.TrueForAll(HasConverged))
@@ -156,10 +162,22 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
         return [rows.Count(row => !row.IsEvent), rows.Count(row => row.IsEvent)];
     }
 
-    private double[] SumDerivatives(TalliedPatients patients, TallyTotals earlier, int step)
+    private double[] SumDerivatives(TalliedPatients patients, TallyTotals earlier, int step) =>
+        Derive(ReadRows(patients, earlier), GetCoefficients(earlier, step));
+
+    private double[] Derive(List<FitRow> rows, double[] coefficients)
     {
-        var stratum = new Stratum(ReadRows(patients, earlier), GetCoefficients(earlier, step));
+        var stratum = new Stratum(rows, coefficients);
         return model.Task is SurvivalTask ? stratum.DeriveCox() : stratum.DeriveLogistic();
+    }
+
+    private ImmutableArray<Estimate?> FitLocally(List<FitRow> rows, double varianceFactor)
+    {
+        var estimates = LocalFit.Run(terms.Length, coefficients => Derive(rows, coefficients));
+        return [.. estimates.Zip(terms, Widen)];
+
+        Estimate? Widen(Estimate? estimate, FitTerm term) =>
+            estimate is not null && term.IsFromScore ? estimate with { VarianceFactor = varianceFactor } : estimate;
     }
 
     /// <summary>Combines the fits of hospitals that answered alone. A masked sum is a single part.</summary>

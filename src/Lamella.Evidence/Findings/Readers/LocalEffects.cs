@@ -1,0 +1,57 @@
+namespace Lamella.Evidence;
+
+/// <summary>Gives the risk groups of a local study their Kaplan-Meier curves, with a step at each event.</summary>
+internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
+{
+    /// <summary>Finds the median of the reverse Kaplan-Meier curve; null if that does not reach one half.</summary>
+    public static double? FindMedianFollowUp(ScoredPatients patients)
+    {
+        var steps = KaplanMeier.Of(patients.Time, Array.ConvertAll(patients.Outcome, outcome => 1 - outcome));
+        return steps.Where(step => step.Survival <= 0.5).Min(step => (double?)step.Time);
+    }
+
+    public EffectFindings Apply(EffectFindings tallied)
+    {
+        var effects = tallied with { IsExact = true, WhyWithheld = "the term separates the outcomes, or one of the two does not vary" };
+        if (figures.Plan.Effects.RiskGroups is not { } plan)
+            return effects;
+
+        var patients = figures.Totals.Patients!;
+        var rowsByGroup = plan.AssignGroups(patients, figures.Totals).Index().GroupBy(row => row.Item, row => row.Index);
+        var groups = rowsByGroup.OrderBy(rows => rows.Key).Select(rows => patients.Scored.Take([.. rows])).ToList();
+        var curves = groups.Select((members, group) => ReadCurve(TalliedEffects.NameGroup(group, plan.Count), members)).ToImmutableArray();
+        return effects with { HasExactCurves = true, Curves = curves, Calibration = Calibrate(groups, curves, plan.Times) };
+    }
+
+    /// <summary>Each time has two points, before and after its events, so that a line through them is a step function.</summary>
+    private static RiskCurve ReadCurve(string name, ScoredPatients members)
+    {
+        List<SurvivalPoint> points = [new(Time: 0, members.Count, Survival: 1, Low: 1, High: 1)];
+        foreach (var step in KaplanMeier.Of(members.Time, members.Outcome))
+        {
+            points.Add(points[^1] with { Time = step.Time });
+            points.Add(new SurvivalPoint(step.Time, step.AtRisk - step.Events - step.Censored, step.Survival, step.Low, step.High));
+        }
+
+        return new RiskCurve(name, new GroupSize(members.Count, (int)members.Outcome.Sum()), points);
+    }
+
+    /// <summary>Compares at the protocol's middle time, or at the last one that all groups reach.</summary>
+    private SurvivalCalibration? Calibrate(List<ScoredPatients> groups, ImmutableArray<RiskCurve> curves, ImmutableArray<double> times)
+    {
+        if (((SurvivalTask)model.Task).TypicalTime is not { } typical)
+            return null;
+
+        var time = Math.Min(times[times.Length / 2], curves.Min(curve => curve.Points[^1].Time));
+        var compared = new List<CalibrationGroup>();
+        foreach (var (members, curve) in groups.Zip(curves))
+        {
+            // With a constant hazard, S(t) = exp(-exp(score) t / typical time).
+            var predicted = members.Scores.Average(score => Math.Exp(-Math.Exp(score) * time / typical));
+            var observed = curve.Points.Last(point => point.Time <= time);
+            compared.Add(new CalibrationGroup(predicted, observed.Survival, observed.Low, observed.High, members.Count));
+        }
+
+        return new SurvivalCalibration(time, [.. compared]);
+    }
+}

@@ -1,0 +1,42 @@
+namespace Lamella.Federation;
+
+/// <summary>Takes the tally of a local study: one hospital's patients on their own computer, who need neither masks nor noise.</summary>
+internal static class LocalTally
+{
+    public static StudyTally Take(StudyProtocol model, IReadOnlyDictionary<PatientGroup, TalliedPatients> groups)
+    {
+        var all = new List<TallyTotal>();
+        var byGroup = new Dictionary<PatientGroup, TallyTotals>();
+        foreach (var (group, patients) in groups)
+        {
+            var totals = Sum(model.Plan.Methods[0].Tally!, patients);
+            byGroup[group] = Open(totals, patients);
+            all.AddRange(totals.Select(total => total with { Name = HeldOutTallies.PrefixOf(group) + total.Name }));
+        }
+
+        var hospital = new TalliedHospital(model.Sites[0].Id, groups[PatientGroup.Development].Scored.Count, Totals: []);
+        return new StudyTally([.. all], Summed: 1, [hospital], External: [])
+        {
+            Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 1, [hospital]))],
+            Local = byGroup.ToImmutableDictionary(),
+        };
+    }
+
+    private static TallyTotals Open(ImmutableArray<TallyTotal> totals, TalliedPatients patients) =>
+        new(totals, noiseFactor: 0) { Patients = patients };
+
+    /// <summary>Every group gets the tallies of the training patients, without those that only protect small groups.</summary>
+    private static ImmutableArray<TallyTotal> Sum(TallyPlan plan, TalliedPatients patients)
+    {
+        var totals = ImmutableArray<TallyTotal>.Empty;
+        var declared = plan.All.Where(tally => tally is { Group: PatientGroup.Development, IsVote: false });
+        foreach (var tally in declared.Where(tally => tally.IsSent(isExact: false, isPrimary: true)))
+        {
+            var isDefined = patients.Scored.Count > 0 && (patients.AllFinite || !tally.IsAboutModel);
+            var cells = isDefined ? tally.Sum(patients, Open(totals, patients)) : new double[tally.Cells];
+            totals = totals.Add(new TallyTotal(tally.Name, [.. cells]));
+        }
+
+        return totals;
+    }
+}

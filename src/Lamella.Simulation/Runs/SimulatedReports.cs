@@ -1,0 +1,49 @@
+namespace Lamella.Simulation;
+
+/// <summary>Describes all models of a simulation from the finished arms in its folder.</summary>
+internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder folder)
+{
+    private static readonly string OriginFile = Path.Combine("state", "origin.json");
+
+    /// <summary>Gets the path of a model's own folder within the results.</summary>
+    public static string PlaceOf(StudyProtocol study, StudyProtocol model) =>
+        study.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);
+
+    /// <summary>Every model reads the tables, so one that reads bags covers all data.</summary>
+    public static SimulatedModel FindWidest(List<SimulatedModel> models) =>
+        models.Find(model => model.Protocol.Inputs.Bags is not null) ?? models[0];
+
+    /// <summary>Gets the options that a report names. Earlier releases did not store them.</summary>
+    public static SimulationOptions Recall(string results, string data)
+    {
+        if (JsonFile.Read<Origin>(Path.Combine(results, OriginFile)) is { } origin)
+            return new() { Output = results, Command = origin.Command, SyntheticData = origin.SyntheticData, Parallel = origin.Parallel };
+
+        string[] words = ["simulate", Path.Combine(results, ProtocolYaml.FileName), "--data", data, "--out", results];
+        return new() { Output = results, Command = $"./lamella {string.Join(' ', words.Select(ShellWord.Quote))}" };
+    }
+
+    public void Remember(SimulationOptions options) =>
+        JsonFile.Replace(folder.PathOf(OriginFile), new Origin(options.Command, options.SyntheticData, options.Parallel));
+
+    /// <summary>Finds what reads the predictions of a model's clinical baseline under a seed; null without one.</summary>
+    public Func<ulong, PredictionTable>? FindClinical(StudyProtocol model)
+    {
+        if (protocol.ClinicalBaselineOf(model.Strategies[0].Name) is not { } clinical)
+            return null;
+
+        return seed => Enter(protocol.ForModel(clinical)).ReadPredictions(new ArmKey(ArmNames.Federated, clinical, seed));
+    }
+
+    public IReadOnlyList<ModelReport> Describe(List<SimulatedModel> models, string dataSha256)
+    {
+        ModelReport DescribeOne(SimulatedModel model) =>
+            model.CreateWriter(Enter(model.Protocol)).Describe(dataSha256, FindClinical(model.Protocol));
+
+        return SimulatedTissue.AddAnswers(folder, ModelComparer.Compare(protocol, models.ConvertAll(DescribeOne)));
+    }
+
+    private OutputFolder Enter(StudyProtocol model) => folder.Enter(PlaceOf(protocol, model));
+
+    private sealed record Origin(string Command, bool SyntheticData, int Parallel);
+}

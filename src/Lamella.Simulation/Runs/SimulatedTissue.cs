@@ -1,0 +1,90 @@
+using System.Security.Cryptography;
+
+namespace Lamella.Simulation;
+
+/// <summary>Puts the answers of a tissue review into the report of a simulation. Nothing is trained again.</summary>
+internal static class SimulatedTissue
+{
+    private static readonly string CountsFile = Path.Combine("state", "tissue.json");
+
+    /// <summary>Counts a review's tiles in place of its hospital's earlier counts, and writes the report again.</summary>
+    /// <param name="review">The folder of <c>review-tiles make</c>.</param>
+    /// <returns>The report's path; null if the review is not about a simulation, or too few tiles are named.</returns>
+    /// <exception cref="LamellaException">The model or the data have changed, or another run uses the results.</exception>
+    public static string? AddToReport(string review)
+    {
+        var source = StudyTiles.Read(review);
+        var tiles = new TileReviewFolder(review);
+        if (source.Data is null || !tiles.HasAnswers || FindResults(source.Results) is not { } results)
+            return null;
+
+        TorchEngine.UseThreads(LearningOptions.Default.Threads);
+        var study = Study.LoadResults(results, source.Data);
+        var protocol = study.Protocol;
+        var options = SimulatedReports.Recall(results, source.Data);
+        var seeds = OutputFolder.SeedsIn(Path.Combine(results, SimulatedReports.PlaceOf(protocol, protocol))).Distinct().Order().ToList();
+        var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
+        var data = SimulatedReports.FindWidest(models).Fingerprint();
+        using var folder = OutputFolder.Open(results, new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data));
+
+        var reading = tiles.Read();
+        RequireSameModel(source, reading.Key, review);
+        if (reading.Count(folder.IsLocal ? 1 : protocol.Reporting.MinimumCell) is not { } counts)
+            return null;
+
+        var name = StudyFiles.ModelOf(source.Results, protocol) ?? protocol.Strategies[0].Name;
+        var others = ReadCounts(folder).Where(counted => counted.Model != name || counted.Site != reading.Key.Site);
+        JsonFile.Replace(folder.PathOf(CountsFile), others.Append(new Counted(name, reading.Key.Site, reading.Key.Categories, counts)));
+        return StudyFiles.Write(results, new SimulatedReports(protocol, folder).Describe(models, data)).ReportFile;
+    }
+
+    /// <summary>Gives each model its reviews. A primary model without any shows those of the model that was reviewed last.</summary>
+    public static IReadOnlyList<ModelReport> AddAnswers(OutputFolder folder, IReadOnlyList<ModelReport> models)
+    {
+        var all = ReadCounts(folder);
+        return all.Count == 0 ? models : [.. models.Select(model => AddAnswer(model, all))];
+    }
+
+    private static ModelReport AddAnswer(ModelReport model, List<Counted> all)
+    {
+        var borrows = model.IsPrimary && !all.Exists(counted => counted.Model == model.Name);
+        var reviewed = borrows ? all[^1].Model : model.Name;
+        var reviews = all.Where(counted => counted.Model == reviewed).OrderBy(counted => counted.Site).ToList();
+        if (reviews.Count == 0)
+            return model;
+
+        var report = model.Report with
+        {
+            TileReviews = [.. reviews.Select(counted => new SiteTiles(counted.Site, counted.Counts))],
+
+            // The kinds are the protocol's or the usual ones, so nobody has chosen them after the results.
+            TissueQuestion = new TissueQuestion(reviews[0].Kinds, IsPrespecified: true),
+            ReviewedModel = borrows ? reviewed : null,
+        };
+        return model with { Report = report };
+    }
+
+    private static void RequireSameModel(StudyTiles source, TileKey key, string review)
+    {
+        using var model = File.OpenRead(source.CreateJob(review).Model);
+        if (Convert.ToHexStringLower(SHA256.HashData(model)) == key.Model)
+            return;
+
+        throw new LamellaException(ErrorCodes.UsageWrong, $"The tiles in '{review}' were drawn for another model.",
+            "Draw them again into an empty folder, with 'review-tiles make'.");
+    }
+
+    /// <summary>Finds a simulation's folder from itself or from that of one of its models; null for other results.</summary>
+    private static string? FindResults(string folder)
+    {
+        if (OutputFolder.IsStarted(folder))
+            return folder;
+
+        var parent = new DirectoryInfo(folder).Parent;
+        return parent is { Name: StudyFiles.ByModelName } ? FindResults(parent.Parent!.FullName) : null;
+    }
+
+    private static List<Counted> ReadCounts(OutputFolder folder) => JsonFile.Read<List<Counted>>(folder.PathOf(CountsFile)) ?? [];
+
+    private sealed record Counted(string Model, SiteId Site, ImmutableArray<string> Kinds, TileCounts Counts);
+}
