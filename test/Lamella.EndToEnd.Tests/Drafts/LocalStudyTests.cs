@@ -72,7 +72,7 @@ public sealed class LocalStudyTests : DraftTests
 
     private static void AssertNamesNoFederation(string text)
     {
-        var found = Regex.Matches(text, @"(?i).{0,60}(hospital(?![-\w]*\d)|federat|aggregation|coordinator|withheld|Gaussian).{0,40}");
+        var found = Regex.Matches(text, @"(?i).{0,60}(hospital(?!')|federat|aggregation|coordinator|withheld|Gaussian).{0,40}");
         Assert.True(found.Count == 0, string.Join('\n', found));
     }
 
