@@ -1,24 +1,28 @@
+using System.CommandLine.Help;
+
 namespace Lamella.Cli;
 
-/// <summary>Lists the program's commands.</summary>
+/// <summary>Lists the program's commands, by who needs them.</summary>
 internal static class Commands
 {
-    public static RootCommand All() => new("Lamella trains histopathology models across hospitals; slides and "
-        + "labels stay at the hospitals.")
+    public static RootCommand All()
     {
-        DemoVerb.Create(),
-        SlidesVerb.Create(),
-        BagsVerb.Create(),
-        EncoderVerb.Create(),
-        LedgerVerb.Create(PatientTraceReader.OpenAsync),
-        CoordinatorVerb.Create(CoordinatorConsole.CreateVerb(StudyRehearseVerb.RunAsync)),
-        SiteVerb.Create([SiteConsole.CreateVerb(), ViewerProgram.CreateVerb()]),
-        SimulateVerb.Create(),
-        CompareVerb.Create(),
-        PredictVerb.Create(),
-        ExplainVerb.Create(),
-        PassportVerb.Create(),
-        ReviewTilesVerb.Create(),
-        StudyVerb.Create(StudyDraftVerbs.All()),
-    };
+        var site = SiteVerb.Create([SiteConsole.CreateVerb(), ViewerProgram.CreateVerb()]);
+        var coordinator = CoordinatorVerb.Create(CoordinatorConsole.CreateVerb(StudyRehearseVerb.RunAsync));
+        var study = StudyVerb.Create(StudyDraftVerbs.All());
+        CommandGroup[] groups =
+        [
+            new("Start here", [DemoVerb.Create(), PilotVerb.Create()]),
+            new("For researchers", [study, SimulateVerb.Create(), CompareVerb.Create(), EncoderVerb.Create(), BagsVerb.Create()]),
+            new("For pathologists", [PredictVerb.Create(), ExplainVerb.Create(), ReviewTilesVerb.Create(), PassportVerb.Create()]),
+            new("For a hospital's data steward and administrator", [site, SlidesVerb.Create()]),
+            new("For the consortium's administrator", [coordinator, LedgerVerb.Create(PatientTraceReader.OpenAsync)]),
+        ];
+
+        var root = new RootCommand("Lamella trains histopathology models across hospitals; slides and labels stay at the hospitals.");
+        foreach (var command in groups.SelectMany(group => group.Commands))
+            root.Add(command);
+        root.Options.OfType<HelpOption>().Single().Action = new GroupedHelp(groups);
+        return root;
+    }
 }

@@ -50,6 +50,8 @@ public static class Simulation
 
         var data = widest.Fingerprint();
         var identity = new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data);
+        if (OutputFolder.IsOutdated(options.Output, identity))
+            options.SetAside?.Invoke();
         using var folder = OutputFolder.Open(options.Output, identity with { IsLocal = LocalStudy.Applies(study, options) });
         var reporting = new SimulatedReports(protocol, folder);
         SimulatedRosters.RequireSameSlides(folder, widest.Cohorts);

@@ -33,5 +33,8 @@ public sealed record SimulationOptions
     /// <summary>Gets the clock for durations in the results.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Gets what moves the output folder away if it has another study or other data; null: such a folder is refused.</summary>
+    internal Action? SetAside { get; init; }
+
     private sealed class SilentProgress : ISimulationProgress;
 }

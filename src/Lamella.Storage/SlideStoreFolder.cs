@@ -11,6 +11,9 @@ public static class SlideStoreFolder
     /// <summary>Name of the extraction contract.</summary>
     public const string ContractName = "contract.json";
 
+    /// <summary>Name of the file that marks a pilot's folder, which has a store and further pictures of slides.</summary>
+    internal const string PilotName = "lamella-pilot.json";
+
     /// <summary>Name pattern of a bag.</summary>
     public const string BagPattern = "*.h5";
 

@@ -1,7 +1,7 @@
 namespace Lamella.Viewer;
 
 /// <summary>Draws a study's tiles once for all readers, and stores each reader's answers beside the key, which they never get.</summary>
-internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
+internal sealed class BlindReviews(ViewerWorkers workers, IViewerSource source)
 {
     private const string Reload = "Reload the page.";
 
@@ -18,14 +18,14 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
     });
 
     /// <summary>Gets what a reader's page needs. The worker wrote it as a call in a script, of which only the data are taken.</summary>
-    public static object Describe(TileReviewFolder review, string reader)
+    public object Describe(TileReviewFolder review, string reader)
     {
         using var file = OpenFile(review, TileReviewFolder.Index);
         var script = new StreamReader(file).ReadToEnd();
         var tiles = JsonElement.Parse(script[(script.IndexOf('(') + 1)..script.LastIndexOf(')')]);
         var own = review.Find(reader);
         var answers = own?.Answers.TakeWhile(answer => answer is not null) ?? [];
-        return new { tiles, reader, answers, isUnblinded = own?.Proposals is not null };
+        return new { tiles, reader, answers, isUnblinded = own?.Proposals is not null, next = source.AfterReview };
     }
 
     /// <exception cref="LamellaException">The review has no such picture.</exception>
@@ -48,6 +48,9 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
                 throw new LamellaException(ErrorCodes.ReviewOutdated, "You have continued this review in another window.", Reload);
             FolderOf(work).Save(answers);
         }
+
+        if (answers.Named == answers.Answers.Length)
+            source.OnReviewed(work.Study);
     }
 
     /// <summary>Makes a reader's answers final, so that the galleries cannot sway them, and stores the proposed patterns.</summary>
@@ -71,15 +74,15 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
         "The galleries show which tiles are decisive, so they follow the blinded review.",
             "Name all tiles, then choose 'See the galleries'.");
 
-    public static TileReviewFolder FolderOf(ViewerWork work) => new(ViewerWork.ReviewIn(work.Job.Output));
+    public static TileReviewFolder FolderOf(ViewerWork work) => new(work.Review);
 
     private async Task DrawAsync(ViewerWork work, Action<JobProgress> progress)
     {
-        var place = ViewerWork.ReviewIn(work.Job.Output);
+        var place = work.Review;
         DurableFile.CreatePrivateFolder(place);
         try
         {
-            var job = await site.GetTilesJobAsync(work.Study, CancellationToken.None) with { Scratch = work.Job.Scratch };
+            var job = await source.CreateTilesJobAsync(work.Study) with { Scratch = work.Job.Scratch };
             await workers.RunAsync(work, "tiles", job, result => result.Tiles, progress, CancellationToken.None);
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.CohortEmpty or ErrorCodes.UsageWrong or ErrorCodes.FileMissing)

@@ -7,7 +7,7 @@ namespace Lamella.Viewer;
 internal static class GalleriesPage
 {
     /// <exception cref="LamellaException">The reader has not finished the blinded part.</exception>
-    public static byte[] Write(ViewerWork work, string reader)
+    public static TablePage Build(ViewerWork work, string reader)
     {
         var review = BlindReviews.FolderOf(work);
         var proposals = review.Find(reader)?.Proposals ?? throw BlindReviews.CreateUnfinished();
@@ -18,19 +18,22 @@ internal static class GalleriesPage
             El("h1", GalleryView.Title),
             El("p", Class("lead"), galleries.Count > 0 ? GalleryView.Lead : "This review was drawn without galleries."),
             GalleryView.Build(galleries, prefix: ""),
-            BuildForm(proposals, isSent: work.Tissue?.Stage == TissueStage.Sent),
+            BuildForm(proposals, work.Tissue?.Stage),
             El("link", At("rel", "stylesheet"), At("href", "/assets/forms.css")),
             El("link", At("rel", "stylesheet"), At("href", "/assets/galleries.css")),
             El("script", At("src", "/assets/served.js"), ""),
             El("script", At("src", "/assets/galleries.js"), ""));
-        return TablePage.Write(GalleryView.Title, main);
+        return new TablePage(GalleryView.Title, main);
     }
 
-    private static XElement BuildForm(ImmutableArray<string> proposals, bool isSent)
+    private static XElement BuildForm(ImmutableArray<string> proposals, TissueStage? stage)
     {
-        var fate = isSent
-            ? "This hospital has sent its counts, so new proposals stay here. Tell the researcher yourself."
-            : "The data steward can send them to the study with the counts.";
+        var fate = stage switch
+        {
+            null => "They are saved with your answers.",
+            TissueStage.Sent => "This hospital has sent its counts, so new proposals stay here. Tell the researcher yourself.",
+            _ => "The data steward can send them to the study with the counts.",
+        };
         var field = El(
             "div",
             Class("field"),

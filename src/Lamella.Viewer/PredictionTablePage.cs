@@ -6,7 +6,7 @@ namespace Lamella.Viewer;
 /// <summary>Shows each new patient's result with its warnings, and leads to its heatmap.</summary>
 internal static class PredictionTablePage
 {
-    public static byte[] Write(PredictionList list) => TablePage.Write($"Predictions · {list.Title}", BuildMain(list));
+    public static TablePage Build(PredictionList list) => new($"Predictions · {list.Title}", BuildMain(list));
 
     private static XElement BuildMain(PredictionList list) => El(
         "main",

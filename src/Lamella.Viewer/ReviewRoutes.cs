@@ -22,7 +22,7 @@ internal static class ReviewRoutes
         });
         // With the context as its only parameter, this would be a RequestDelegate, whose result is discarded.
         study.MapGet("/galleries", async (HttpContext call, CancellationToken _) =>
-            Results.Bytes(GalleriesPage.Write(await ViewerRoutes.FindAsync(call), call.GetName()), "text/html; charset=utf-8"));
+            GalleriesPage.Build(await ViewerRoutes.FindAsync(call), call.GetName()));
     }
 
     private static async Task<IResult> DescribeAsync(HttpContext call, BlindReviews reviews)
@@ -30,7 +30,7 @@ internal static class ReviewRoutes
         var work = await ViewerRoutes.FindAsync(call);
         if (work.Tissue is { Stage: TissueStage.Blocked, Obstacle: { } obstacle })
             throw new LamellaException(obstacle.Code, obstacle.Fault, obstacle.Step?.OnPage ?? obstacle.Remedy);
-        return await ViewerRoutes.AnswerAsync(reviews.Prepare(work), review => Results.Json(BlindReviews.Describe(review, call.GetName())));
+        return await ViewerRoutes.AnswerAsync(reviews.Prepare(work), review => Results.Json(reviews.Describe(review, call.GetName())));
     }
 
     /// <param name="Patterns">All patterns that the reader proposes; null keeps the saved ones.</param>

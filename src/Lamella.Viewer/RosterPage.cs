@@ -7,7 +7,7 @@ namespace Lamella.Viewer;
 internal static class RosterPage
 {
     /// <param name="cohort">The cohort of a planned approval; empty for the roster that the study has.</param>
-    public static byte[] Write(RosterList list, string cohort)
+    public static TablePage Build(RosterList list, string cohort)
     {
         var download = $"{RosterJob.FileName}?cohort={Uri.EscapeDataString(cohort)}";
         var leftOut = list.Rows.Where(row => !row.IsUsed).ToList();
@@ -23,7 +23,7 @@ internal static class RosterPage
             changed.Count == 0 ? null : BuildCard("Changed", changed, "Change", row => row.Reason),
             leftOut.Count == 0 ? null : BuildCard("Left out", leftOut, "Reason", row => row.Reason),
             BuildCard("In the study", used, "Set", row => row.Fold is { } fold ? $"{row.Set}, tested in fold {fold}" : row.Set));
-        return TablePage.Write($"Roster · {list.Title}", main);
+        return new TablePage($"Roster · {list.Title}", main);
     }
 
     private static XElement BuildCard(string title, List<RosterRow> rows, string lastColumn, Func<RosterRow, string> describe)

@@ -4,18 +4,18 @@ using static Lamella.Evidence.Html;
 namespace Lamella.Viewer;
 
 /// <summary>Frames a page that the viewer writes itself.</summary>
-internal static class TablePage
+internal sealed class TablePage(string title, XElement main) : IResult
 {
-    public static byte[] Write(string title, XElement main)
+    public Task ExecuteAsync(HttpContext httpContext)
     {
         var head = Head(title);
         head.Element("style")!.ReplaceWith(
             Link("icon", "icon.svg"), Link("stylesheet", StyleSheet.Name), Link("stylesheet", "console.css"));
-        var bar = El("div", Class("bar"), El("span", Class("brand"), El("b", "Lamella"), El("span", "Viewer")),
-            El("a", At("href", "/"), "Console"));
+        var home = El("a", At("href", httpContext.GetHome()), httpContext.GetSource().HomeName);
+        var bar = El("div", Class("bar"), El("span", Class("brand"), El("b", "Lamella"), El("span", "Viewer")), home);
         using var page = new MemoryStream();
         Html.Write(page, El("html", At("lang", "en"), head, El("body", El("header", Class("top"), bar), main)));
-        return page.ToArray();
+        return Results.Bytes(page.ToArray(), "text/html; charset=utf-8").ExecuteAsync(httpContext);
 
         static XElement Link(string kind, string name) => El("link", At("rel", kind), At("href", $"/assets/{name}"));
     }

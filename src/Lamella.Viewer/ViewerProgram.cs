@@ -42,9 +42,16 @@ public static class ViewerProgram
         var socket = new GuestSocket(GuestSocket.Viewer, site);
         var builder = WebProgram.CreateBuilder(address, socket, $"./lamella site run {ShellWord.Quote(site)}",
             Path.Combine(socket.Folder, "state"), Session);
-        builder.Services.AddSingleton(socket).AddSingleton(_ => WorkerSandbox.Detect()).AddSingleton<ViewerWorkers>()
-            .AddSingleton<CaseLists>().AddSingleton<BlindReviews>();
+        builder.Services.AddSingleton(socket).AddSingleton(_ => WorkerSandbox.Detect()).AddSingleton<IViewerSource, SiteViewerSource>();
+        AddWorkers(builder.Services, site);
         return builder;
+    }
+
+    /// <param name="hidden">The folder of which workers see only what a job names.</param>
+    internal static void AddWorkers(IServiceCollection services, string hidden)
+    {
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<ViewerWorkers>(provider, hidden));
+        services.AddSingleton<CaseLists>().AddSingleton<BlindReviews>();
     }
 
     internal static WebApplication Build(WebApplicationBuilder builder)

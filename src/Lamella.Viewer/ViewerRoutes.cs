@@ -4,8 +4,7 @@ using Microsoft.AspNetCore.Authentication;
 namespace Lamella.Viewer;
 
 /// <summary>
-/// Maps the viewer's pages and data. Each request asks the site for the study again, so that a withdrawal or a purge takes effect at once.
-/// What changes or computes takes JSON, which a page of another origin cannot send.
+/// Maps the viewer's pages and data. What changes or computes takes JSON, which a page of another origin cannot send.
 /// </summary>
 internal static class ViewerRoutes
 {
@@ -23,6 +22,12 @@ internal static class ViewerRoutes
             .Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
         app.MapGroup("/studies/{study}").Allow(ViewerVisit.Steward).MapRoster();
         app.MapGet("/stores/{store}/report", ShowSlideReportAsync).Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
+        app.MapPathology();
+    }
+
+    /// <summary>Maps the pages that need only an <see cref="IViewerSource"/>.</summary>
+    public static void MapPathology(this WebApplication app)
+    {
         var inside = app.MapGroup("").Allow(ViewerVisit.Pathologist);
         inside.MapGroup("/predictions/{prediction}").MapPrediction();
         inside.MapGroup("/stores/{store}").MapMasks();
@@ -35,7 +40,7 @@ internal static class ViewerRoutes
     {
         prediction.MapCases();
         prediction.MapGet("/results", async (HttpContext call, CaseLists lists) =>
-            Results.Bytes(PredictionTablePage.Write(await lists.ReadPredictionsAsync(await FindAsync(call))), "text/html; charset=utf-8"));
+            PredictionTablePage.Build(await lists.ReadPredictionsAsync(await FindAsync(call))));
         prediction.MapGet("/" + ModelJob.Predictions, async (HttpContext call, CaseLists lists) => Results.File(
             Encoding.UTF8.GetBytes((await lists.ReadPredictionsAsync(await FindAsync(call))).ToCsv()), "text/csv", ModelJob.Predictions));
     }
@@ -43,7 +48,7 @@ internal static class ViewerRoutes
     private static void MapRoster(this RouteGroupBuilder study)
     {
         study.MapGet("/roster", async (HttpContext call, ViewerWorkers workers) =>
-            Results.Bytes(RosterPage.Write(await ListAsync(call, workers), call.GetValue("cohort")), "text/html; charset=utf-8"));
+            RosterPage.Build(await ListAsync(call, workers), call.GetValue("cohort")));
         study.MapGet("/" + RosterJob.FileName, async (HttpContext call, ViewerWorkers workers) =>
             Results.File(Encoding.UTF8.GetBytes((await ListAsync(call, workers)).ToCsv()), "text/csv", RosterJob.FileName));
 
@@ -90,8 +95,8 @@ internal static class ViewerRoutes
     }
 
     public static Task<ViewerWork> FindAsync(HttpContext call) => call.GetRouteValue("prediction") is string id
-        ? call.GetClient().GetPredictionWorkAsync(id, call.RequestAborted)
-        : call.GetClient().GetViewerWorkAsync(call.GetValue("study"), call.RequestAborted);
+        ? call.GetSource().FindPredictionAsync(call, id)
+        : call.GetSource().FindStudyAsync(call, call.GetValue("study"));
 
     private static async Task<JsonElement> AskAsync(HttpContext call, ViewerQuestion question) =>
         await call.RequestServices.GetRequiredService<ViewerWorkers>().AskAsync(await FindAsync(call), question, call.RequestAborted);

@@ -12,12 +12,13 @@ internal sealed class ViewerWorkers : IAsyncDisposable
     private static readonly TimeSpan MaxIdleTime = TimeSpan.FromMinutes(20);
 
     private readonly Dictionary<string, Lane> lanes = [];
-    private readonly GuestSocket site;
+    private readonly string site;
     private readonly WorkerSandbox sandbox;
     private readonly TimeProvider time;
     private readonly ITimer sweeping;
 
-    public ViewerWorkers(GuestSocket site, WorkerSandbox sandbox, TimeProvider time)
+    /// <param name="site">The folder of which workers see only what a job names.</param>
+    public ViewerWorkers(string site, WorkerSandbox sandbox, TimeProvider time)
     {
         (this.site, this.sandbox, this.time) = (site, sandbox, time);
         sweeping = time.CreateTimer(_ => _ = EndAsync(keep: MaxIdle), null, TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(30));
@@ -42,7 +43,7 @@ internal sealed class ViewerWorkers : IAsyncDisposable
         lock (lanes)
         {
             if (!lanes.TryGetValue(folder, out lane))
-                lanes[folder] = lane = new Lane(sandbox, Path.GetFullPath(site.Host), time);
+                lanes[folder] = lane = new Lane(sandbox, Path.GetFullPath(site), time);
             (lane.AllowsUnconfinedWork, lane.Askers) = (work.AllowsUnconfinedWork, lane.Askers + 1);
         }
 
@@ -71,7 +72,7 @@ internal sealed class ViewerWorkers : IAsyncDisposable
         where TJob : JobSpec
         where T : class
     {
-        var lane = new Lane(sandbox, Path.GetFullPath(site.Host), time) { AllowsUnconfinedWork = work.AllowsUnconfinedWork };
+        var lane = new Lane(sandbox, Path.GetFullPath(site), time) { AllowsUnconfinedWork = work.AllowsUnconfinedWork };
         await using var executor = lane.Executor;
         return await new WorkerQuestions(executor, work.Folder).AskAsync(work.Job, answer.Read, progress: null, cancellation);
     }

@@ -54,9 +54,12 @@ internal static class ConfinedWorker
         where T : class =>
         JobProgressBar.ShowAsync(what, progress => CreateJobs(isUnconfined).AskAsync(job, read, progress, cancellation));
 
+    public static WorkerSandbox ChooseSandbox(bool isUnconfined) =>
+        isUnconfined ? WorkerSandbox.None("--unconfined is given.") : Sandbox.Value;
+
     /// <summary>Creates the service that runs a command's jobs.</summary>
     /// <param name="isUnconfined">Whether workers run without a sandbox.</param>
     public static ConfinedJobs CreateJobs(bool isUnconfined) => new(
-        isUnconfined ? WorkerSandbox.None("--unconfined is given.") : Sandbox.Value, isUnconfined, $"Or add --unconfined; {Unconfined}",
+        ChooseSandbox(isUnconfined), isUnconfined, $"Or add --unconfined; {Unconfined}",
         TimeProvider.System);
 }

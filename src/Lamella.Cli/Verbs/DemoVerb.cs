@@ -179,11 +179,8 @@ internal static class DemoVerb
             Then the report: {Path.Combine(results, ReportWriter.FileName)}
             Model with its passport: {Path.Combine(results, StudyDownload.Passport)}
 
-            With your own slides and table (docs/guides/researcher/own-data.md):
-              ./lamella slides extract SLIDES --table DATA/table.csv --out DATA/store
-              ./lamella study new --table DATA/table.csv --bags DATA/store --out study.yaml
-              ./lamella study check study.yaml --data DATA
-              ./lamella simulate study.yaml --data DATA --out RESULTS
+            With your own slides and table (docs/tutorials/first-study.md):
+              ./lamella pilot SLIDES TABLE
             """);
     }
 }

@@ -3,7 +3,7 @@ namespace Lamella.Cli;
 /// <summary><c>encoder contract ENCODER --out FILE</c>: writes the extraction contract that all hospitals of a study share.</summary>
 internal static class EncoderContractVerb
 {
-    private const string BuiltIn = "builtin";
+    public const string BuiltIn = "builtin";
 
     /// <param name="folder">The registry's folder; null for the one in <c>LAMELLA_HOME</c>.</param>
     public static Command Create(string? folder)
@@ -79,14 +79,12 @@ internal static class EncoderContractVerb
         {
             var name = parsed.GetRequiredValue(wanted);
             var registered = name == BuiltIn ? null : new EncoderRegistry(folder).Find(name);
-            var contract = new ExtractionContract
+            var usual = CreateUsual(registered);
+            var contract = usual with
             {
-                Encoder = registered?.Sha256 ?? BuiltInEncoder.Id,
-                Scaling = registered?.Scaling ?? InputScaling.Raw,
                 Precision = parsed.GetValue(precision),
                 MicronsPerPixel = parsed.GetValue(mpp),
-                TileSize = parsed.GetValue(tileSize)
-                    ?? (registered?.Like is { } like ? KnownEncoder.Find(like).TileSize : defaults.TileSize),
+                TileSize = parsed.GetValue(tileSize) ?? usual.TileSize,
                 Tissue = parsed.GetValue(tissue),
                 MinimumTissue = parsed.GetValue(minimum),
                 Seed = parsed.GetValue(seed),
@@ -96,7 +94,7 @@ internal static class EncoderContractVerb
                 IgnoreOutlines = parsed.GetResult(ignored) is null ? null : parsed.GetValue(ignored),
             };
             contract = parsed.GetValue(most) is { } maxTiles
-                ? contract with { MaxTiles = maxTiles }
+                ? contract with { MaxTiles = maxTiles, Sampling = TileSampling.Random }
                 : contract.WithBudget(TileBudget.Find(parsed.GetValue(budget)) ?? TileBudget.Default);
             contract.Check("these options");
             var path = parsed.GetRequiredValue(output);
@@ -111,6 +109,18 @@ internal static class EncoderContractVerb
                 + $"{contract.ToFeatureContract(dimension).Hash()}, {dimension} features");
         });
         return command;
+    }
+
+    /// <summary>Creates the contract for which nothing is chosen but the encoder. It has no reference features yet.</summary>
+    /// <param name="encoder">Null for the built-in one.</param>
+    public static ExtractionContract CreateUsual(RegisteredEncoder? encoder)
+    {
+        var usual = ExtractionContract.Usual;
+        if (encoder is null)
+            return usual;
+
+        var tileSize = encoder.Like is null ? usual.TileSize : KnownEncoder.Find(encoder.Like).TileSize;
+        return usual with { Encoder = encoder.Sha256, Scaling = encoder.Scaling, TileSize = tileSize };
     }
 
     /// <summary>Prints what the author of a new contract should know about its encoder and its precision.</summary>

@@ -30,6 +30,8 @@ internal sealed class ModelArguments
 
     public bool HasMap(ParseResult parsed) => parsed.GetValue(map) is not null;
 
+    public string? ReadBags(ParseResult parsed) => parsed.GetValue(bags);
+
     /// <summary>Starts the job that applies a model.</summary>
     /// <exception cref="LamellaException">The map is missing or invalid.</exception>
     public ExplainJobBuilder StartJob(ParseResult parsed, string passport)

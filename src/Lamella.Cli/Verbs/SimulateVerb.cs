@@ -83,7 +83,7 @@ internal static class SimulateVerb
     }
 
     /// <summary>Gets the command as typed, for the report, which adds the seeds of all runs in the folder.</summary>
-    private static string CommandLine(IEnumerable<string> tokens)
+    public static string CommandLine(IEnumerable<string> tokens)
     {
         var words = tokens.ToList();
         for (var at = words.IndexOf("--seed"); at >= 0; at = words.IndexOf("--seed"))
@@ -92,7 +92,7 @@ internal static class SimulateVerb
     }
 
     /// <summary>Shows a study's progress: bars with the time left in a terminal, otherwise a plain line every few seconds.</summary>
-    private static Task<T> ShowAsync<T>(TextWriter output, Func<ISimulationProgress, Task<T>> work) =>
+    public static Task<T> ShowAsync<T>(TextWriter output, Func<ISimulationProgress, Task<T>> work) =>
         output == Console.Out && AnsiConsole.Profile.Capabilities is { Interactive: true, Ansi: true } ? ShowBarsAsync(work)
             : work(new PlainProgress(output, TimeProvider.System));
 

@@ -1,9 +1,10 @@
 namespace Lamella.Cli;
 
 /// <summary>The options shared by commands for a folder of slides, a field for each.</summary>
-internal sealed class SlideArguments
+/// <param name="folderName">What the help calls the folder.</param>
+internal sealed class SlideArguments(string folderName = "folder")
 {
-    private readonly Argument<string> folder = new("folder") { Description = "Folder with the slides, or its DICOMDIR. Read only." };
+    private readonly Argument<string> folder = new(folderName) { Description = "Folder with the slides, or its DICOMDIR. Read only." };
     private readonly Option<string?> contract =
         new("--contract")
         {
@@ -27,7 +28,7 @@ internal sealed class SlideArguments
         new("--patient-column", "--id") { Description = "Column of --table with the patient's id. Default: detected by its name." };
     private readonly Option<string?> slideColumn = new("--slide-column")
     {
-        Description = "Column of --table with the slide's file name, or its identifier in an archive. Default: detected by its name; "
+        Description = "Column of the table with the slide's file name, or its identifier in an archive. Default: detected by its name; "
             + "otherwise ids are matched with file names."
     };
     private readonly Option<int?> readers =
@@ -52,15 +53,33 @@ internal sealed class SlideArguments
         return command;
     }
 
+    /// <summary>Adds the folder and how its slides are read, for a command that has its own table.</summary>
+    public void AddReadingTo(Command command)
+    {
+        command.Add(folder);
+        foreach (var option in new Option[] { slideColumn, contract, mpp, overrides, regions, unusedRegions, device, unconfined })
+            command.Add(option);
+    }
+
+    /// <inheritdoc cref="DeviceOption.Apply"/>
+    public SlidesJob AddDevice(SlidesJob job, ParseResult parsed)
+    {
+        var card = parsed.GetValue(device);
+        return DeviceOption.Apply(job, card, EncoderRuntime.Find(card), parsed.InvocationConfiguration.Error);
+    }
+
     /// <summary>Creates the worker's job.</summary>
     /// <param name="parsed">The parsed command line.</param>
     /// <param name="store">The store for the bags; null to only examine the slides.</param>
     /// <param name="policy">The file that names the archives; null for none.</param>
     /// <exception cref="LamellaException">A folder is missing, or a number is out of range.</exception>
-    public SlidesJob Job(ParseResult parsed, string? store = null, string? policy = null)
+    public SlidesJob Job(ParseResult parsed, string? store = null, string? policy = null) =>
+        AddDevice(ReadForProcessor(parsed, store, policy), parsed);
+
+    /// <inheritdoc cref="Job"/>
+    public SlidesJob ReadForProcessor(ParseResult parsed, string? store, string? policy = null)
     {
-        var bounds = new QualityOptions();
-        Bound("--mpp", parsed.GetValue(mpp), bounds.MinMicronsPerPixel, bounds.MaxMicronsPerPixel);
+        RequireResolution(parsed.GetValue(mpp));
         Bound("--readers", parsed.GetValue(readers), 1, 16);
         Bound("--threads", parsed.GetValue(threads), 1, 64);
         var slides = FindSlides(parsed.GetRequiredValue(folder), policy);
@@ -69,7 +88,7 @@ internal sealed class SlideArguments
         if (parsed.GetValue(truth) is not null && parsed.GetValue(regions) is null)
             throw new LamellaException(ErrorCodes.UsageWrong, "--truth-class requires --regions.",
                 "Add --regions FOLDER with the annotations.");
-        var job = new SlidesJob
+        return new SlidesJob
         {
             Slides = slides,
             Store = FullPath(store),
@@ -86,8 +105,14 @@ internal sealed class SlideArguments
             Readers = parsed.GetValue(readers),
             Threads = parsed.GetValue(threads),
         };
-        var card = parsed.GetValue(device);
-        return DeviceOption.Apply(job, card, EncoderRuntime.Find(card), parsed.InvocationConfiguration.Error);
+    }
+
+    /// <exception cref="LamellaException">The micrometres per pixel are out of range.</exception>
+    public static double? RequireResolution(double? given)
+    {
+        var bounds = new QualityOptions();
+        Bound("--mpp", given, bounds.MinMicronsPerPixel, bounds.MaxMicronsPerPixel);
+        return given;
     }
 
     /// <summary>Returns true if a path names a DICOMDIR. Linux may show the names on a disc in lower case.</summary>

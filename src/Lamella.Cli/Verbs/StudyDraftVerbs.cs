@@ -23,47 +23,9 @@ internal static class StudyDraftVerbs
         {
             Description = "File for the protocol; the sites' maps are written to the same folder. Default: print the protocol only."
         };
-        var outcome = new Option<string>("--outcome") { Description = "Column to predict. Default: guessed." };
-        var time = new Option<string[]>("--time")
-        {
-            Description = "Time column of a survival study, with numbers or dates. Of several, such as death and last contact, the first "
-                + "known one counts.",
-            AllowMultipleArgumentsPerToken = true
-        };
-        var start = new Option<string>("--start") { Description = "Column with the first date, if --time has dates. Default: guessed." };
-        var sheet = new Option<string>("--sheet") { Description = "Sheet of a workbook. Default: the largest." };
-        var join = new Option<string[]>("--join")
-        {
-            Description = "Further files or sheets with columns of the same patients. Default: the sheets that clearly are such.",
-            AllowMultipleArgumentsPerToken = true
-        };
-        var header = new Option<int?>("--header-row") { Description = "Line with the column names. Default: detected." };
-        var seen = new Option<string>("--event")
-        {
-            Description = "Event column of a survival study. To name the values that mean the event: status=2 or status=dead,relapse."
-        };
-        var censored = new Option<string>("--censored") { Description = "In place of --event: a column with 1 for a censored patient." };
-        var positive = new Option<string[]>("--positive")
-        {
-            Description = "The codes of the outcome that count as positive. The draft lists the negative ones. Default: guessed.",
-            AllowMultipleArgumentsPerToken = true
-        };
-        var asNumber = new Option<bool>("--as-number") { Description = "Predict the ordered codes of --outcome as a number." };
-        var patient = new Option<string[]>("--id", "--patient", "--patient-column")
-        {
-            Description = "Column with the patient's id: one for all tables, or one for each table in the same order. Default: detected by "
-                + "its name.",
-            AllowMultipleArgumentsPerToken = true
-        };
-        var site = new Option<string>("--site") { Description = "Column with the hospital, if a table contains several." };
         var external = new Option<string[]>("--external")
         {
             Description = "Hospitals that only test the model, for an external validation.",
-            AllowMultipleArgumentsPerToken = true
-        };
-        var include = new Option<string[]>("--include")
-        {
-            Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy",
             AllowMultipleArgumentsPerToken = true
         };
         var head = new Option<string>("--head")
@@ -83,9 +45,9 @@ internal static class StudyDraftVerbs
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table, or from the hospitals' answers to a question.")
         {
-            table, sheet, join, header, bags, output, outcome, positive, asNumber, time, start, seen, censored, patient, site, external,
-            include, head, encoder, epsilon, force,
+            table, bags, output, external, head, encoder, epsilon, force,
         };
+        var columns = new TableOptions(command);
         var answers = new AnswerOptions(command, table, output, external, head, epsilon, force);
 
         // Reading a table takes no token, and only a synchronous action is interrupted without one.
@@ -97,21 +59,15 @@ internal static class StudyDraftVerbs
                 Draft(Read(parsed), parsed);
         });
 
-        StudyDraftRequest Read(ParseResult parsed) => new(
-            parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
-            parsed.GetValue(time)?.FirstOrDefault() ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [],
-            parsed.GetValue(site) ?? "", parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? "")
+        StudyDraftRequest Read(ParseResult parsed) => columns.Read(parsed) with
         {
-            FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
-            Include = parsed.GetValue(include) ?? [],
+            Tables = parsed.GetRequiredValue(table),
+            Bags = parsed.GetValue(bags) ?? [],
+            Output = parsed.GetValue(output) ?? "",
+            Force = parsed.GetValue(force),
+            Head = parsed.GetValue(head) ?? "",
+            Encoder = parsed.GetValue(encoder) ?? "",
             External = parsed.GetValue(external) ?? [],
-            Censored = parsed.GetValue(censored) ?? "",
-            Positive = parsed.GetValue(positive) ?? [],
-            IsOutcomeNumber = parsed.GetValue(asNumber),
-            Join = parsed.GetValue(join) ?? [],
-            Start = parsed.GetValue(start) ?? "",
-            Sheet = parsed.GetValue(sheet) ?? "",
-            HeaderRow = parsed.GetValue(header),
             Epsilon = parsed.GetValue(epsilon),
         };
         return command;

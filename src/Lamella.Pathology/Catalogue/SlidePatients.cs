@@ -53,18 +53,38 @@ public sealed class SlidePatients
     /// <param name="patientColumn">Column with the patient's id; null to detect it by its name.</param>
     /// <param name="slideColumn">Column with the slide's file; null to detect it by its name.</param>
     /// <exception cref="LamellaException">The table is missing or unreadable, a column is missing, or a slide has two patients.</exception>
-    public static SlidePatients Read(string path, string? patientColumn = null, string? slideColumn = null)
+    public static SlidePatients Read(string path, string? patientColumn = null, string? slideColumn = null) =>
+        Read(new TableMap(path, patientColumn ?? ""), slideColumn);
+
+    /// <param name="slideColumn">Column with the slide's file; null to detect it by its name, and empty for none.</param>
+    internal static SlidePatients Read(TableMap source, string? slideColumn)
     {
-        var table = DelimitedTable.Read(Path.GetDirectoryName(Path.GetFullPath(path))!,
-            new TableMap(Path.GetFileName(path), patientColumn ?? ""));
-        foreach (var named in new[] { patientColumn, slideColumn }.OfType<string>().Where(named => !table.Has(named)))
+        var path = source.File;
+        var patientColumn = source.Patient.Length > 0 ? source.Patient : null;
+        var table = DelimitedTable.Read(Path.GetDirectoryName(Path.GetFullPath(path))!, source with { File = Path.GetFileName(path) });
+        foreach (var named in new[] { patientColumn, slideColumn }.OfType<string>().Where(named => named != "" && !table.Has(named)))
             throw new LamellaException(ErrorCodes.ColumnUnknown, $"'{Path.GetFileName(path)}' "
                 + $"has no column '{named}'.", $"Use one of: {string.Join(", ", table.Columns)}.");
         var slides = slideColumn ?? Usual(table, SlideColumns);
         var patient = patientColumn ?? table.Columns.FirstOrDefault(PatientColumnName.IsUsual) ?? throw new LamellaException(
             ErrorCodes.ColumnUnknown, $"'{Path.GetFileName(path)}' has no column with a usual "
                 + "name for the patient's id.", $"Name the column (--patient-column), one of: {string.Join(", ", table.Columns)}.");
-        return new SlidePatients(table, patient, slides);
+        return new SlidePatients(table, patient, slides is "" ? null : slides);
+    }
+
+    /// <summary>Lists the ways in which a table may name slides, the most likely first.</summary>
+    /// <param name="slideColumn">The only column to try; null for all.</param>
+    /// <exception cref="LamellaException">The table is invalid, or its named or usual column gives a slide two patients.</exception>
+    internal static List<SlidePatients> ListWays(TableMap source, string? slideColumn)
+    {
+        var byIds = Read(source, slideColumn: "");
+        if (slideColumn is not null)
+            return byIds.table.Has(slideColumn) ? [Read(source, slideColumn)] : [];
+
+        // A column that only counts the rows would fit slides that are numbered, but in another order.
+        var byColumns = byIds.ListByColumns().Where(way => way.SlideColumn != way.PatientColumn && way.Identifiers.Any(IsDistinctive));
+        var usual = Read(source, slideColumn: null);
+        return usual.SlideColumn is null ? [.. byColumns, byIds] : [usual, .. byColumns, byIds];
     }
 
     /// <summary>Finds the patient of a slide; null if the table lists none or two match.</summary>
@@ -110,7 +130,7 @@ public sealed class SlidePatients
     }
 
     /// <summary>Reads a table whose column of slides has the identifiers for an archive.</summary>
-    /// <exception cref="LamellaException">As for <see cref="Read"/>; or that column is unclear or empty.</exception>
+    /// <exception cref="LamellaException">As for <see cref="Read(string, string?, string?)"/>; or that column is unclear or empty.</exception>
     internal static SlidePatients ReadIdentifiers(string path, string? patientColumn, string? slideColumn)
     {
         var read = Read(path, patientColumn, slideColumn);
@@ -137,7 +157,20 @@ public sealed class SlidePatients
     /// <summary>Lists the other ways to link slides with this table, and the option for each.</summary>
     private IEnumerable<(string Option, string Column, SlidePatients Table)> FindLinks()
     {
-        foreach (var column in PatientColumnName.IsUsual(PatientColumn) ? table.Columns : [])
+        foreach (var link in PatientColumnName.IsUsual(PatientColumn) ? ListByColumns() : [])
+            yield return (SlideOption, link.SlideColumn!, link);
+
+        // Without a usual column of slides, ids are found in file names. Few different values are no patients.
+        foreach (var column in Usual(table, SlideColumns) is null ? table.Columns : [])
+        {
+            if (new SlidePatients(table, column, slideColumn: null) is var link && link.patients.Length * 3 >= table.Rows.Count)
+                yield return (IdOption, column, link);
+        }
+    }
+
+    private IEnumerable<SlidePatients> ListByColumns()
+    {
+        foreach (var column in table.Columns)
         {
             SlidePatients link;
             try
@@ -150,14 +183,7 @@ public sealed class SlidePatients
                 continue;
             }
 
-            yield return (SlideOption, column, link);
-        }
-
-        // Without a usual column of slides, ids are found in file names. Few different values are no patients.
-        foreach (var column in Usual(table, SlideColumns) is null ? table.Columns : [])
-        {
-            if (new SlidePatients(table, column, slideColumn: null) is var link && link.patients.Length * 3 >= table.Rows.Count)
-                yield return (IdOption, column, link);
+            yield return link;
         }
     }
 

@@ -96,6 +96,9 @@ public static class SlideSearch
             // A store contains images of slides, not slides.
             if (files.Any(file => Path.GetFileName(file) == "contract.json") && folders.Any(inner => Path.GetFileName(inner) == "private"))
                 return;
+            if (files.Any(file => Path.GetFileName(file) == SlideStoreFolder.PilotName))
+                return;
+
             var dicom = DicomSeries.FindIn(files.Where(file => !IsHidden(file)));
             Slides.AddRange(dicom.Slides.Select(file => Path.GetRelativePath(root, file)));
             foreach (var file in files.Where(file => !IsHidden(file) && !dicom.Files.Contains(file)))

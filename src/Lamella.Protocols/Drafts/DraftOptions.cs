@@ -64,4 +64,10 @@ public sealed record DraftOptions
 
     /// <summary>Gets how bags with that contract are extracted; null if it is unknown.</summary>
     internal StudyExtraction? Extraction { get; init; }
+
+    /// <summary>Gets the columns that predict; null: all that seem to be known at diagnosis.</summary>
+    internal IReadOnlyList<string>? Predictors { get; init; }
+
+    /// <summary>Gets whether the draft must run unedited. It then has a title, and excludes the patients without a slide.</summary>
+    internal bool IsPilot { get; init; }
 }

@@ -34,7 +34,8 @@ internal sealed class DraftPlan
         var hasBags = options.BagDimension > 0;
         Identifiers = candidates.FindAll(column => !HasPurpose(column) && common.IsIdentifier(column));
         var judged = candidates.Except(Identifiers).Where(DescribesPatients).Union(common.All.Where(Criteria.Reads));
-        Uses = new ColumnClassifier(this).Judge([.. judged], hasBags);
+        var guessed = new ColumnClassifier(this).Judge([.. judged], hasBags);
+        Uses = options.Predictors is null ? guessed : ChosenPredictors.Apply(guessed, options.Predictors.Select(common.Named), Criteria);
         Variables = [.. Uses.Keys.Where(column => Uses[column].Role != ColumnRole.LeftOut)];
         if (!hasBags && !Variables.Any(IsPredictor))
             throw NoPredictor();

@@ -15,7 +15,7 @@ public static class DraftWriter
         options = SurvivalColumns.WithGdcColumns(tables[0], options);
         tables = TableCleaner.Clean(tables, options);
         var plan = new DraftPlan(tables, options);
-        var basis = TableBasis.Read(plan);
+        var basis = options.IsPilot ? TableBasis.ReadForPilot(plan) : TableBasis.Read(plan);
         var sizes = new DraftSizes(basis, options);
         var canForecast = GuaranteeSettings.Suits(sizes.Protocol) && !plan.Task.LacksPositive;
         var outcomes = basis.Hospitals.ToDictionary(hospital => hospital.Id, hospital => hospital.Outcomes);
@@ -30,6 +30,7 @@ public static class DraftWriter
             SiteNotes = [.. sizes.Notes],
             CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,
+            OpenCodes = plan.Task.LacksPositive ? [.. plan.Task.Codes] : [],
             Forecast = canForecast ? new ProtectionForecast(sizes.Protocol, outcomes) : null,
         };
     }

@@ -19,4 +19,7 @@ public sealed record ProtocolDraft(string Protocol, ImmutableSortedDictionary<st
 
     /// <summary>Gets the protocol that was checked against the starting policy, and then printed.</summary>
     internal StudyProtocol? Checked { get; init; }
+
+    /// <summary>Gets the outcome's codes while the author has yet to say which is the positive one; otherwise empty.</summary>
+    internal ImmutableArray<string> OpenCodes { get; init; } = [];
 }

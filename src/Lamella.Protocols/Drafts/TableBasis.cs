@@ -27,6 +27,19 @@ internal static class TableBasis
         };
     }
 
+    /// <inheritdoc cref="DraftOptions.IsPilot"/>
+    public static DraftBasis ReadForPilot(DraftPlan plan)
+    {
+        var outcome = OneLine(plan.Outcome?.Name ?? VariableNames.FindEndpoint(plan.Time!.Name) ?? plan.Time.Name).Replace('_', ' ');
+        return Read(plan) with
+        {
+            Heading = $"Drafted by 'pilot' from {OneLine(plan.File)}. Lines marked CHECK hold a guess. After an edit, repeat the command.",
+            Title = $"Prediction of {outcome} from slides",
+            Question = $"Do the slides predict {outcome}?",
+            RequiresSlides = true,
+        };
+    }
+
     private static string RemarkOn(DraftTask task) => task.Spec switch
     {
         SurvivalTask { CompetingEvents: true } => "CHECK: a further status is censored; remove competingEvents if it is no event",

@@ -73,6 +73,13 @@ internal sealed class OutputFolder : IDisposable
 
     public static bool IsStarted(string path) => File.Exists(Path.Combine(path, IdentityFile));
 
+    /// <summary>Gets whether a folder was started with another protocol or other data.</summary>
+    public static bool IsOutdated(string path, Identity now)
+    {
+        var begun = IsStarted(path) ? Read(Path.Combine(path, IdentityFile)) : now;
+        return begun.ProtocolSha256 != now.ProtocolSha256 || begun.DataSha256 != now.DataSha256;
+    }
+
     /// <summary>Gets the hash of the protocol with which a folder was started; null if it was not.</summary>
     public static string? ReadProtocolHash(string path) => IsStarted(path) ? Read(Path.Combine(path, IdentityFile)).ProtocolSha256 : null;
 

@@ -5,7 +5,13 @@ namespace Lamella.Site;
 /// <summary>The options of commands that write the page of cases.</summary>
 public sealed class PageArguments
 {
-    private readonly Option<int> cases = new("--cases") { Description = "Number of patients to show.", DefaultValueFactory = _ => 30 };
+    internal const int UsualCases = 30;
+
+    private readonly Option<int> cases = new("--cases")
+    {
+        Description = "Number of patients to show.",
+        DefaultValueFactory = _ => UsualCases,
+    };
 
     private readonly Option<string[]> chosen = new("--case")
     {

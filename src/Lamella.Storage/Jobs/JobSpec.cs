@@ -12,6 +12,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(CountJob), "count")]
 [JsonDerivedType(typeof(RosterJob), "roster")]
 [JsonDerivedType(typeof(SlideReportJob), "slide-report")]
+[JsonDerivedType(typeof(LinksJob), "links")]
 [JsonDerivedType(typeof(MasksJob), "masks")]
 [JsonDerivedType(typeof(CorrectionJob), "correction")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]

@@ -17,8 +17,19 @@ public abstract record PatientsJob : JobSpec
     /// <summary>Gets the folder for the results; it stays at the hospital.</summary>
     public required string Output { get; init; }
 
+    /// <summary>Gets the study's other models that a page shows beside the main one; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<SiblingModel>? Siblings { get; init; }
+
     [JsonIgnore]
-    public override IEnumerable<string> Reads => [.. FilesOf(Map), .. Slides, .. Store is { } store ? [store] : Array.Empty<string>()];
+    public override IEnumerable<string> Reads =>
+    [
+        .. FilesOf(Map),
+        .. Slides,
+        .. Store is { } store ? [store] : Array.Empty<string>(),
+        .. (Siblings ?? []).SelectMany(sibling => new[] { sibling.Weights, sibling.Totals }).OfType<string>(),
+    ];
 
     [JsonIgnore]
     public override string? Writes => Output;
@@ -27,3 +38,7 @@ public abstract record PatientsJob : JobSpec
     [JsonIgnore]
     public string? Store => SlideStoreFolder.FindStoreOf(Map.Bags);
 }
+
+/// <summary>Locates the files of one model of a study.</summary>
+/// <param name="Totals">The sums that scale its inputs; null if it needs none.</param>
+internal sealed record SiblingModel(string Name, string Weights, string? Totals);

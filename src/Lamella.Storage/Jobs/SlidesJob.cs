@@ -85,6 +85,16 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? OnlySlide { get; init; }
 
+    /// <summary>Gets the sheet of <see cref="Table"/>; null: the largest.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Sheet { get; init; }
+
+    /// <inheritdoc cref="TableMap.HeaderRow"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal int? HeaderRow { get; init; }
+
     /// <summary>Gets the file of the given contract, or else that of an existing store; null for the default contract.</summary>
     internal string? ContractFile => Contract
         ?? (Store is { } store && SlideStoreFolder.IsStore(store) ? Path.Combine(store, SlideStoreFolder.ContractName) : null);

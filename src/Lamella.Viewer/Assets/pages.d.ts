@@ -29,7 +29,7 @@ declare const book: {
   open(index: unknown, server: { read(patient: string): Promise<unknown>, show(shown: Shown): void }): void;
 };
 declare const review: {
-  open(tiles: unknown, server: { reader: string, answers: number[], save(answers: (number | null)[]): Promise<unknown> }): void;
+  open(tiles: unknown, server: { reader: string, answers: number[], next: string, save(answers: (number | null)[]): Promise<unknown> }): void;
 };
 declare const Proof: {
   describeRegion(score: number, without: number, control: [number, number], isProbability: boolean): string;

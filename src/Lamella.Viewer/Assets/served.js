@@ -46,7 +46,11 @@ class Served {
 
   static #addStatus() {
     const status = Object.assign(document.createElement('p'), { id: 'status', className: 'notice', role: 'status', hidden: true });
-    document.querySelector('header')?.append(Object.assign(document.createElement('a'), { id: 'console', href: '/', textContent: 'Console' }), status);
+    const header = document.querySelector('header');
+    const home = document.querySelector('link[rel=index]');
+    if (home instanceof HTMLLinkElement)
+      header?.append(Object.assign(document.createElement('a'), { id: 'console', href: home.href, textContent: home.title }));
+    header?.append(status);
     return status;
   }
 }

@@ -36,14 +36,23 @@ public static class WebProgram
         if (!Directory.Exists(socket.Folder))
             throw new LamellaException(ErrorCodes.NotRunning, $"This version of Lamella has not run in '{socket.Host}' yet.",
                 $"Check the path. Start or restart it first: {start}");
+
+        var builder = CreateBuilder(address, socket.Guest, folder, session);
+        builder.Services.AddSingleton(_ => new LocalClient(socket.Socket, start));
+        return builder;
+    }
+
+    /// <summary>Creates a host that has no coordinator or site.</summary>
+    internal static WebApplicationBuilder CreateBuilder(WebAddress address, string program, string folder, TimeSpan session)
+    {
         DurableFile.CreatePrivateFolder(folder);
         var builder = WebServer.CreateBuilder(grace: TimeSpan.FromSeconds(2));
         builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => Listen(kestrel, address));
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);
-        var services = builder.Services.AddSingleton(address).AddSingleton(_ => new LocalClient(socket.Socket, start));
+        var services = builder.Services.AddSingleton(address);
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(_ => new ProgramLock(folder));
-        services.AddDataProtection().SetApplicationName(socket.Guest).PersistKeysToFileSystem(new DirectoryInfo(Path.Combine(folder,
+        services.AddDataProtection().SetApplicationName(program).PersistKeysToFileSystem(new DirectoryInfo(Path.Combine(folder,
             "keys")));
         services.AddAuthentication(CookieAuthenticationDefaults.AuthenticationScheme).AddCookie(cookies =>
         {
@@ -70,11 +79,16 @@ public static class WebProgram
     /// <summary>Builds the host with its checks in order.</summary>
     /// <param name="assets">The assembly whose embedded style sheets and scripts are served, beside the common ones.</param>
     /// <exception cref="LamellaException">Another process uses the program's folder.</exception>
-    public static WebApplication BuildWeb(this WebApplicationBuilder builder, Assembly assets)
+    public static WebApplication BuildWeb(this WebApplicationBuilder builder, Assembly assets) =>
+        builder.BuildWeb(assets, (call, next) => next(call));
+
+    /// <param name="entrance">Sees each request before it is routed.</param>
+    internal static WebApplication BuildWeb(this WebApplicationBuilder builder, Assembly assets,
+        Func<HttpContext, RequestDelegate, Task> entrance)
     {
         var app = builder.Build();
         _ = app.Services.GetRequiredService<ProgramLock>();
-        app.UseProxies().Use(Problems.CatchAsync).Use(SecurityHeaders.ApplyAsync)
+        app.UseProxies().Use(Problems.CatchAsync).Use(SecurityHeaders.ApplyAsync).Use(entrance)
             .UseRouting().UseRateLimiter().UseAuthentication().UseAuthorization();
         app.MapGet("/assets/{name}", (string name) => Assets.Open(name, assets)).AllowAnonymous();
         app.MapFallback("{**path}", call => FormAddresses.FindPage(call) is { } page ? Results.LocalRedirect(page).ExecuteAsync(call)

@@ -22,7 +22,7 @@ internal static class StoreExtraction
     public static void RememberShared(EncoderRegistry registry, StudyExtraction shared) =>
         DurableFile.ReplaceText(GetSharedFile(registry, shared), ProtocolEncoding.EncodeText(shared));
 
-    private static StudyExtraction AddEncoder(StudyExtraction extraction, EncoderRegistry registry)
+    public static StudyExtraction AddEncoder(StudyExtraction extraction, EncoderRegistry registry)
     {
         var file = GetSharedFile(registry, extraction);
         if (File.Exists(file) && ProtocolEncoding.DecodeExactly<StudyExtraction>(File.ReadAllText(file)) is { } shared)

@@ -31,4 +31,13 @@ public sealed record StudyDraftRequest(
 
     /// <inheritdoc cref="DraftOptions.Epsilon"/>
     internal double? Epsilon { get; init; }
+
+    /// <inheritdoc cref="DraftOptions.Predictors"/>
+    internal IReadOnlyList<string>? Predictors { get; init; }
+
+    /// <inheritdoc cref="DraftOptions.IsPilot"/>
+    internal bool IsPilot { get; init; }
+
+    /// <summary>Gets what the one store of <see cref="Bags"/> will contain; null if the bags exist.</summary>
+    internal PlannedStore? Planned { get; init; }
 }

@@ -17,39 +17,45 @@ public static class StudyDrafter
         var data = DataFolder(request);
 
         // Every folder must have a bag, and the first one describes them all.
-        var bag = request.Bags.Select(folder => FirstOf(SlideStoreFolder.BagsIn(folder))).ToList().FirstOrDefault();
+        var existing = request.Planned is null ? request.Bags : [];
+        var bag = existing.Select(folder => FirstOf(SlideStoreFolder.BagsIn(folder))).ToList().FirstOrDefault();
         var tables = new DraftTables(request, data, onNote).Read()
-            .Select((table, i) => WithBags(table, FolderOf(request, i), data, request.Encoder))
+            .Select((table, i) => WithBags(table, FolderOf(request, i), data, request))
             .ToList();
 
         // Behind an = stand the values that mean the event, unless it is part of a column's name.
         var seen = request.Event.Contains('=') && !tables[0].Columns.Any(c => c.Name == request.Event) ? request.Event.Split('=', 2)
             : [request.Event];
 
-        var draft = DraftWriter.Write(tables,
-            new DraftOptions
-            {
-                Study = StudyName(request),
-                Patients = request.Patients,
-                Outcome = request.Outcome,
-                Time = request.Time,
-                FurtherTimes = request.FurtherTimes,
-                Start = request.Start,
-                Event = request.Censored.Length > 0 ? request.Censored : seen[0],
-                EventValues = seen is [_, var values] ? values.Split(',', StringSplitOptions.TrimEntries) : [],
-                IsEventCensoring = request.Censored.Length > 0,
-                Positive = request.Positive,
-                IsOutcomeNumber = request.IsOutcomeNumber,
-                Site = request.Site,
-                External = request.External,
-                Include = request.Include,
-                BagDimension = bag?.Dimension ?? 0,
-                HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
-                Head = request.Head,
-                Epsilon = request.Epsilon,
-                BagContract = FindContract(bag, tables),
-                Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
-            });
+        var options = new DraftOptions
+        {
+            Study = StudyName(request),
+            Patients = request.Patients,
+            Outcome = request.Outcome,
+            Time = request.Time,
+            FurtherTimes = request.FurtherTimes,
+            Start = request.Start,
+            Event = request.Censored.Length > 0 ? request.Censored : seen[0],
+            EventValues = seen is [_, var values] ? values.Split(',', StringSplitOptions.TrimEntries) : [],
+            IsEventCensoring = request.Censored.Length > 0,
+            Positive = request.Positive,
+            IsOutcomeNumber = request.IsOutcomeNumber,
+            Site = request.Site,
+            External = request.External,
+            Include = request.Include,
+            BagDimension = bag?.Dimension ?? 0,
+            HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
+            Head = request.Head,
+            Epsilon = request.Epsilon,
+            BagContract = FindContract(bag, tables),
+            Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
+            Predictors = request.Predictors,
+            IsPilot = request.IsPilot,
+        };
+        if (request.Planned?.Extraction is { } plan)
+            options = options with { BagDimension = plan.Dimension, HasTiles = true, BagContract = plan.ContractSha256, Extraction = plan };
+
+        var draft = DraftWriter.Write(tables, options);
         return new StudyDraftResult(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
             tables.Exists(t => t.Declared is { NamesEncoder: false }));
     }
@@ -57,30 +63,41 @@ public static class StudyDrafter
     private static string? FolderOf(StudyDraftRequest request, int table) =>
         request.Bags.Count == 0 ? null : request.Bags[Math.Min(table, request.Bags.Count - 1)];
 
-    private static DraftTable WithBags(DraftTable table, string? folder, string data, string encoder)
+    private static DraftTable WithBags(DraftTable table, string? folder, string data, StudyDraftRequest request)
     {
         if (folder is null)
             return table;
+        if (request.Planned is { } planned)
+        {
+            var present = File.Exists(Path.Combine(folder, SlideStoreFolder.SlidesName)) ? ReadSlides(folder) : null;
+            return WithStore(table, folder, data, planned.ToTable(present));
+        }
+
         var bags = SlideStoreFolder.BagsIn(folder);
         table = table with
         {
             Bags = DraftTables.Relative(data, bags),
             BagNames = BagStore.Open(bags).Patients.ToHashSet(ComposedText.Comparer),
-            Declared = ForeignFeatures.Propose(bags, encoder),
+            Declared = ForeignFeatures.Propose(bags, request.Encoder),
         };
-        if (!SlideStoreFolder.IsStore(folder))
-            return table;
+        return SlideStoreFolder.IsStore(folder) ? WithStore(table, folder, data, ReadSlides(folder)) : table;
+    }
 
-        var slides = DelimitedTable.Read(folder, new TableMap(SlideStoreFolder.SlidesName, "patient"));
+    private static DraftTable WithStore(DraftTable table, string store, string data, DraftTable slides) => table with
+    {
+        Bags = DraftTables.Relative(data, Path.Combine(store, SlideStoreFolder.BagsName)),
+        Slides = DraftTables.Relative(data, Path.Combine(store, SlideStoreFolder.SlidesName)),
+        Store = slides,
+        LinkedPatients = CommonColumns.Named(slides, "patient")!.Cells.ToHashSet(),
+    };
+
+    private static DraftTable ReadSlides(string store)
+    {
+        var slides = DelimitedTable.Read(store, new TableMap(SlideStoreFolder.SlidesName, "patient"));
 
         // The row of a slide that a pathologist has excluded names no slide.
-        var offered = slides.Rows.Index().Where(row => slides.Cell(row.Item, "slide").Length > 0).ToList();
-        return table with
-        {
-            Slides = DraftTables.Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)),
-            Store = DraftTables.ColumnsOf(slides).WithRows([.. offered.Select(row => row.Index)]),
-            LinkedPatients = offered.Select(row => slides.Cell(row.Item, slides.Map.Patient)).ToHashSet(),
-        };
+        var offered = slides.Rows.Index().Where(row => slides.Cell(row.Item, "slide").Length > 0);
+        return DraftTables.ColumnsOf(slides).WithRows([.. offered.Select(row => row.Index)]);
     }
 
     /// <returns>The folder of the maps.</returns>
@@ -99,11 +116,11 @@ public static class StudyDrafter
     }
 
     /// <summary>Gets the nearest folder that contains all tables and the bags; paths in the maps are relative to it.</summary>
-    private static string DataFolder(StudyDraftRequest request)
+    internal static string DataFolder(StudyDraftRequest request)
     {
         foreach (var table in request.Tables.Where(t => !File.Exists(t)))
             throw new LamellaException(ErrorCodes.FileMissing, $"The table '{table}' does not exist.",
-                "Check the path given with --table.");
+                "Check the path.");
         var folder = Path.GetDirectoryName(Path.GetFullPath(request.Tables[0]))!;
         while (request.Tables.Concat(request.Bags).Concat(request.Join.Where(File.Exists))
             .Any(p => DraftTables.Relative(folder, p).Split('/')[0] == "..")

@@ -5,6 +5,9 @@ namespace Lamella.Worker;
 /// <summary>Writes the files of a case book, names them, and deletes those of earlier patients.</summary>
 internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePictures
 {
+    /// <summary>Name of the folder with the features that a prediction has extracted.</summary>
+    public const string ExtractedName = "extracted";
+
     private const string Index = CaseBookFiles.Index, QuPath = CaseBookFiles.QuPath;
 
     /// <summary>um/px of slides that are not shown at full size.</summary>
@@ -28,7 +31,8 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
     /// <exception cref="LamellaException">It has other files.</exception>
     public static void Require(string folder)
     {
-        if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any() && !new CaseBookFiles(folder).IsUsed)
+        var entries = Directory.Exists(folder) ? Directory.EnumerateFileSystemEntries(folder) : [];
+        if (entries.Any(entry => Path.GetFileName(entry) != ExtractedName) && !new CaseBookFiles(folder).IsUsed)
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' contains other files.",
                 "Choose an empty folder with --out.");
     }

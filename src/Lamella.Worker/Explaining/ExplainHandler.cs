@@ -78,7 +78,8 @@ internal static class ExplainHandler
         var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, study.Site, source.ScaledBy);
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, study, protocol, seed, totals, changes);
-        var cautions = CasePage.Write(job, protocol, models, patients, changes, progress, cancellation);
+        var shown = SiblingModels.AddTo([.. models], job, study, seed);
+        var cautions = CasePage.Write(job, protocol, shown, patients, changes, progress, cancellation);
         return new ModelApplied(patients.Predicted.Count, Unlike: null, HasPage: true) { Cautions = [.. changes, .. cautions] };
     }
 }

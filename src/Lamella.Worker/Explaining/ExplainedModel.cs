@@ -11,6 +11,9 @@ public sealed record ExplainedModel(string Name, float[] Weights)
     /// <summary>Gets its study, if that is another than the first model's; otherwise null.</summary>
     public StudyProtocol? Protocol { get; init; }
 
+    /// <summary>Gets whether it is another model of the first one's study.</summary>
+    internal bool IsSibling { get; init; }
+
     /// <summary>Gets how a patient of the first model's study is prepared for this model.</summary>
     public Func<Example, Example> Prepare { get; init; } = patient => patient;
 }

@@ -52,6 +52,9 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
         var fitted = patients.Any(p => IsHeldOut(protocol, p))
             ? " Each is explained by the model of their fold, which never saw them."
             : protocol.Plan.Methods[0].HasFinalFit ? " The model was fitted to all training patients of the study." : "";
+        if (models.Any(model => model.IsSibling))
+            fitted = string.Concat(models.Select(DescribeFit));
+
         return new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {whose}{fitted}".Trim(), outcome.Output,
             outcome.Classes, explained[0].IsMarkedFor, [.. explained.Select(m => m.Prove(explained[0].IsMarkedFor))],
             [.. range.Select(EndOf)], [.. ListEntries()])
@@ -64,6 +67,10 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
     }
 
     public void Dispose() => explained.ForEach(m => m.Dispose());
+
+    private string DescribeFit(ExplainedModel model) => FoldFits.AveragesFolds(model.Protocol ?? protocol)
+        ? $" {model.Name}: each patient is explained by the model of their fold, which never saw them."
+        : $" {model.Name}: the model was fitted to all training patients.";
 
     /// <summary>Gets the value at which colours end: a few tiles may have more.</summary>
     private static double EndOf(List<double> values) => values.Order().ElementAt((int)(0.99 * (values.Count - 1)));

@@ -62,7 +62,8 @@ internal static class SlidesHandler
     private static SlidePatients? ReadTable(SlidesJob asked) => (asked.Table, asked.Archive) switch
     {
         (null, null) => null,
-        ({ } table, null) => SlidePatients.Read(table, asked.PatientColumn, asked.SlideColumn),
+        ({ } table, null) => SlidePatients.Read(
+            new TableMap(table, asked.PatientColumn ?? "") { Sheet = asked.Sheet ?? "", HeaderRow = asked.HeaderRow }, asked.SlideColumn),
         ({ } table, _) => SlidePatients.ReadIdentifiers(table, asked.PatientColumn, asked.SlideColumn),
         _ => throw new LamellaException(ErrorCodes.UsageWrong, "Slides from an archive need a table that lists them.",
             "Choose a table (--table) with the patients and their accession numbers, study numbers or file names."),

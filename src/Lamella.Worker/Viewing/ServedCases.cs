@@ -28,6 +28,7 @@ internal sealed class ServedCases : IDisposable
         models = [new(protocol.Setting.Label, ModelFile.Read(shape, job.Model, isShared: true, job.Seed))];
         if (job.OwnModel is { } own)
             models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own, isShared: false, job.Seed)));
+        models = SiblingModels.AddTo(models, job, job.Study, job.Seed);
         outcome = new ExplainedOutcome(protocol, (protocol.Task as MulticlassTask)?.Classes[^1]);
         using var totals = job.Totals is { } file ? File.OpenRead(file) : null;
         patients = others is not null ? new SiteExamples([], []) { Test = others.All }

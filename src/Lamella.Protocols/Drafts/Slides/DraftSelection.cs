@@ -37,7 +37,7 @@ internal sealed class DraftSelection
         var criteria = new DraftCriteria([.. ofRows], tables, new CommonColumns(tables));
         var hospitals = tables.Select((table, i) => new DraftSelection(slides[i], table, patients[i], criteria, included)).ToList();
         var stain = options.BagDimension > 0 ? ChooseStain(hospitals) : null;
-        return hospitals.ConvertAll(hospital => hospital.Select(stain));
+        return hospitals.ConvertAll(hospital => hospital.Select(stain, requiresSlides: options.IsPilot));
 
         // An outcome belongs to the whole patient.
         bool SelectsRows(string name)
@@ -58,7 +58,7 @@ internal sealed class DraftSelection
             hospital.ListSlides(rows).ConvertAll(row => hospital.slides.StatedStains[row])).Where(stains => stains.Count > 0)]);
     }
 
-    private DraftTable Select(string? stain)
+    private DraftTable Select(string? stain, bool requiresSlides)
     {
         var found = new SelectedSlides { Stain = stain, StainColumn = Stains.Selects(stain) ? slides.StainColumn?.Name : null };
         found.Columns.UnionWith(slides.StoreColumns);
@@ -72,7 +72,8 @@ internal sealed class DraftSelection
             var selected = ListSlides(rows);
             var used = selected.FindAll(row => Stains.Matches(stain, slides.StatedStains[row]));
             found.OtherStains.AddRange(selected.Except(used).Select(row => slides.StatedStains[row]));
-            if (selected.Count > 0 && used.Count == 0)
+            var lacksBags = requiresSlides && !rows.Any(slides.HasBag);
+            if (lacksBags || (selected.Count > 0 && used.Count == 0))
                 withoutSlide.UnionWith(rows);
             NoteMixtures(kinds, used, found);
         }

@@ -14,7 +14,7 @@ internal static class SlideNotes
 
         var excluded = plan.Tables.Sum(table =>
             table.Selection.RowsWithoutSlide.DistinctBy(row => plan.PatientOf(table).Cells[row]).Count());
-        if (excluded > 0)
+        if (excluded > 0 && others.Count > 0)
             yield return $"That excludes {Readable.Counted(excluded, "patient")} without such a slide.";
         foreach (var mixed in plan.Tables.SelectMany(table => table.Selection.Mixtures)
             .GroupBy(mixture => mixture.Column, mixture => mixture.Values, StringComparer.OrdinalIgnoreCase))

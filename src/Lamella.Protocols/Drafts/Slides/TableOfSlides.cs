@@ -52,13 +52,20 @@ internal sealed class TableOfSlides
     /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
     public static DraftColumn? FindBagColumn(DraftTable table, DraftColumn patients)
     {
-        int Named(DraftColumn column) => column.Cells.Distinct().Select(c => c[(c.LastIndexOf('\\') + 1)..])
-            .Count(c => table.BagNames.Contains(c) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(c)));
+        int Named(DraftColumn column) => column.Cells.Distinct().Count(cell => NamesBag(table, cell));
         return table.BagNames.Count > 0 && table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
     }
 
     /// <summary>Gets the row of the hospital's table that a row repeats.</summary>
     public int OriginOf(int row) => origins[row].Own;
+
+    public bool HasBag(int row) => own.Store is null ? NamesBag(own, Slides[row]) : Slides[row].Length > 0;
+
+    private static bool NamesBag(DraftTable table, string cell)
+    {
+        var name = cell[(cell.LastIndexOf('\\') + 1)..];
+        return table.BagNames.Contains(name) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(name));
+    }
 
     /// <summary>Gives each row the slides that it names; all those of its patient, if no column names slides.</summary>
     /// <returns>Whether a column names them.</returns>

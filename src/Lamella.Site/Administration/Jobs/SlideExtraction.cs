@@ -59,6 +59,9 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
         return cluster is null ? found : found with { Time = found.Time / Math.Clamp(found.Slides, 1, count) };
     }
 
+    /// <summary>Gets whether one slide can cause a trial's error. The extraction then names it, and extracts the others.</summary>
+    internal static bool MayBeOfOneSlide(LamellaException fault) => fault.Code is ErrorCodes.WorkerDied or ErrorCodes.FeatureNotFinite;
+
     private SlidesJob AddWithdrawals(SlidesJob job)
     {
         if (Path.GetDirectoryName(Policy) is not { } folder || !Directory.Exists(Path.Combine(folder, SiteFolder.IdentityName)))
@@ -85,9 +88,8 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
             var trial = await TryAsync(job, cancellation);
             OnTrial?.Invoke(trial);
         }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.WorkerDied or ErrorCodes.FeatureNotFinite)
+        catch (LamellaException fault) when (MayBeOfOneSlide(fault))
         {
-            // One slide can cause these. The extraction names it, and extracts the others.
             OnWorkerFailed(fault);
         }
     }

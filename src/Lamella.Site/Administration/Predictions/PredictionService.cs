@@ -74,25 +74,11 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         return job with { Store = Path.Combine(place, "store"), Contract = job.Contract ?? contract ?? RequireContract(map) };
     }
 
-    /// <summary>Keeps the study's columns, codes and units, and replaces its files and its choice of patients.</summary>
     /// <param name="store">The store that the slides will be extracted into; null if they are not.</param>
     private SiteMap MapPatients(PredictionRequest request, SiteMap study, string? store)
     {
-        var first = study.Tables[0];
-        var map = study with
-        {
-            Tables = request.Table is not { } table ? []
-                : [new TableMap(data.Require(table, choices => choices.Tables), first.Patient) { Dates = first.Dates }],
-
-            // A filter for biopsies says which slides the model knows; one for a centre or a year chose the study's patients.
-            Where = study.Where.RemoveRange(study.Where.Keys.Where(name => request.Table is null || !SlideColumns.DescribesSlides(name))),
-            Columns = request.Table is null ? study.Columns.Clear() : study.Columns,
-            Split = null,
-            Limit = null,
-            Without = [],
-            Slides = null,
-            Bags = "",
-        };
+        var table = request.Table is null ? null : data.Require(request.Table, choices => choices.Tables);
+        var map = PredictionMap.Create(study, table is null ? [] : [new TableMap(table, study.Tables[0].Patient)]);
         if (request.Slides is not { } slides)
             return map;
         var bags = store ?? data.Require(slides, choices => choices.Bags);

@@ -8,6 +8,9 @@ internal sealed record ViewerWork(string Study, ViewerJob Job, bool AllowsUnconf
     /// <summary>Gets the progress of the study's tile review; null if there is none.</summary>
     public TissueTask? Tissue { get; init; }
 
+    /// <summary>Gets the folder of the study's blinded review.</summary>
+    public string Review { get; init; } = ReviewIn(Job.Output);
+
     /// <summary>Gets the names of the lists of patients that the folder may have.</summary>
     public static ImmutableArray<string> Lists { get; } = [SaveLists.Cases, SaveLists.Predictions, ModelJob.Predictions];
 

@@ -17,9 +17,9 @@ const review = (() => {
     $('reader').value = server?.reader ?? kept('lamella-reader') ?? '';
     if (server) {
       $('reader').readOnly = $('save').hidden = $('save-all').hidden = true;
-      $('keeping').textContent = 'Each answer is saved at once, at the hospital. You can stop at any time, and continue on any computer.';
+      $('keeping').textContent = 'Each answer is saved at once. You can stop at any time, and continue later.';
       if (server.answers.length > 0) $('start').querySelector('button').textContent = 'Continue';
-      $('last').textContent = 'A data steward can now send the counts to the study.';
+      $('last').textContent = server.next;
     }
     // The digit 0 stands for any other tissue, whatever the number of categories.
     [...tiles.categories, 'other, or cannot tell'].forEach((name, i, all) => {

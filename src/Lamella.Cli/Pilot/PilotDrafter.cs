@@ -1,0 +1,69 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Cli;
+
+/// <summary>Writes a pilot's protocol and maps, unless a person has edited them. It says each note of the draft once.</summary>
+internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
+{
+    private readonly HashSet<string> said = [];
+
+    /// <summary>Gets whether the protocol or a map differs from the draft.</summary>
+    public bool IsEdited => File.Exists(folder.Protocol) && folder.Read().DraftSha256 is { } drafted && drafted != HashFiles();
+
+    /// <returns>The request with the answers that were needed.</returns>
+    /// <exception cref="LamellaException">The table is invalid, or the options would undo an edit.</exception>
+    public async Task<StudyDraftRequest> DraftAsync(StudyDraftRequest request)
+    {
+        var open = StudyDrafter.Draft(request with { Output = "" }, SayOnce).Draft.OpenCodes;
+        if (!open.IsEmpty)
+            request = request with { Positive = [await terminal.ChooseAsync("Which outcome counts as positive?", "--positive CODE", open)] };
+
+        if (IsEdited && !request.Force)
+            KeepEdits(request);
+        else
+            Write(request);
+        return request;
+    }
+
+    private static string Hash(IEnumerable<string> texts) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(texts)));
+
+    private static string HashOptions(StudyDraftRequest request) =>
+        Hash([JsonSerializer.Serialize(request with { Force = false }), JsonSerializer.Serialize(request.Predictors)]);
+
+    private void Write(StudyDraftRequest request)
+    {
+        // Files that an interruption leaves half replaced must not count as edited.
+        folder.Save(folder.Read() with { DraftSha256 = null });
+        ListMaps().ForEach(File.Delete);
+        var draft = StudyDrafter.Draft(request with { Force = true }, SayOnce).Draft;
+        folder.Save(folder.Read() with { DraftSha256 = HashFiles(), OptionsSha256 = HashOptions(request) });
+
+        // A heading and its indented lines are one note.
+        var text = string.Join('\n', draft.ColumnNotes.Concat(draft.Doubts).Concat(draft.Maps.Count > 1 ? draft.SiteNotes : []));
+        foreach (var note in Regex.Split(text, @"\n(?! )"))
+            SayOnce(note);
+    }
+
+    private void KeepEdits(StudyDraftRequest request)
+    {
+        if (folder.Read().OptionsSha256 != HashOptions(request))
+        {
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"These options would replace your edits of {folder.Protocol} or its map.",
+                "Repeat the earlier command to keep the edits. To draft again without them, add: --force");
+        }
+
+        SayOnce($"{folder.Protocol} and its map are used as you have edited them. To draft them again, add: --force");
+    }
+
+    private List<string> ListMaps() =>
+        Directory.Exists(folder.Maps) ? [.. Directory.GetFiles(folder.Maps, "*.map.yaml").Order(StringComparer.Ordinal)] : [];
+
+    private string HashFiles() => Hash(ListMaps().Prepend(folder.Protocol).Select(File.ReadAllText));
+
+    private void SayOnce(string note)
+    {
+        if (said.Add(note))
+            terminal.Say(note);
+    }
+}

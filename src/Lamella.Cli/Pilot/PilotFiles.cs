@@ -1,0 +1,65 @@
+namespace Lamella.Cli;
+
+/// <summary>Writes the pages of a pilot as files, where nobody waits for a browser. Those that exist are kept.</summary>
+internal static class PilotFiles
+{
+    public static async Task WriteAsync(PilotStudy pilot, TextWriter output, CancellationToken cancellation)
+    {
+        var site = pilot.Hospitals[0];
+        if (pilot.Store is { } place)
+        {
+            using var store = SlideStore.OpenForReading(place);
+            var page = pilot.Folder.PathOf("slides.html");
+            SlideReport.Write(page, store, new SlideReportOptions { IncludesNames = true });
+            output.WriteLine($"Slides with their masks: {page}");
+        }
+
+        if (pilot.HasHeatmaps)
+            await WriteHeatmapsAsync(pilot, site, output, cancellation);
+        else
+            output.WriteLine("There are no heatmaps, because these features come without their slides.");
+        if (pilot.HasReview)
+            await WriteReviewAsync(pilot, site, output, cancellation);
+
+        var table = pilot.Primary.Inputs.Clinical.IsEmpty ? "" : " --table TABLE";
+        var model = ShellWord.Quote(pilot.Folder.FullName);
+        output.WriteLine($"For new patients: ./lamella predict {model} --slides SLIDES{table} --out predictions");
+        output.WriteLine("To invite other hospitals: docs/guides/researcher/questions.md#from-a-pilot");
+        output.WriteLine("To work in the browser, repeat the command with --open.");
+    }
+
+    private static async Task WriteHeatmapsAsync(PilotStudy pilot, SiteId site, TextWriter output, CancellationToken cancellation)
+    {
+        var folder = pilot.Folder.Heatmaps;
+        if (!Directory.Exists(folder))
+        {
+            var unfinished = folder + DurableFile.TemporaryExtension;
+            DurableFile.Delete(unfinished);
+            await ConfinedWorker.ApplyAsync(pilot.CreateHeatmapsJob(site) with { Output = unfinished }, pilot.IsUnconfined, cancellation);
+            DurableFile.PlaceFolder(unfinished, folder);
+        }
+
+        output.WriteLine($"Heatmaps: {Path.Combine(folder, CasesJob.Page)}");
+    }
+
+    private static async Task WriteReviewAsync(PilotStudy pilot, SiteId site, TextWriter output, CancellationToken cancellation)
+    {
+        var review = new TileReviewFolder(pilot.ReviewOf(site));
+        try
+        {
+            if (!File.Exists(review.Page))
+            {
+                var job = await pilot.BeginReviewAsync(site, cancellation);
+                await ConfinedWorker.RunAsync(job, result => result.Tiles, "patients", pilot.IsUnconfined, cancellation);
+            }
+        }
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.CohortEmpty or ErrorCodes.FileMissing)
+        {
+            output.WriteLine($"There is no tissue review. {fault.Fault}");
+            return;
+        }
+
+        output.WriteLine($"Tissue review: {review.Page}");
+        output.WriteLine($"  Its answers enter the report: ./lamella review-tiles import {ShellWord.Quote(pilot.ReviewOf(site))} FILE");
+    }
+}

@@ -1,0 +1,117 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Cli;
+
+/// <summary>Finds out what a table's columns mean: from the options, then from the pilot's earlier answers, then by asking.</summary>
+internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord earlier, PilotTerminal terminal)
+{
+    /// <summary>The answer for no predictor, or no column of hospitals.</summary>
+    public const string None = "none";
+
+    private const string Survival = "the time to an event (survival)";
+
+    private readonly List<DraftColumn> columns = sheets.Columns;
+
+    /// <summary>Reads a list of predictors. A comma separates names, unless it is a part of one.</summary>
+    public List<string> ReadPredictors(IEnumerable<string> written)
+    {
+        const StringSplitOptions Tidy = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+        return [.. written.SelectMany(text => Has(text) ? [text] : text.Split(',', Tidy)).Where(name => name != None)];
+    }
+
+    /// <exception cref="LamellaException">Nobody can say which column has the patient's id.</exception>
+    public async Task<StudyDraftRequest> CompleteAsync(StudyDraftRequest request)
+    {
+        request = Recall(request);
+        var patient = await FindPatientAsync(request.Patients.FirstOrDefault(""));
+        request = request with { Patients = [patient], Site = FindHospitals(request.Site) };
+        if (!terminal.CanAsk || request.Outcome.Length > 0)
+            return request;
+
+        var candidates = columns.FindAll(column => column.Name != patient && column.Name != request.Site);
+        if (NamesOutcome(request))
+            return await AskSurvivalAsync(request, candidates);
+
+        var (time, eventColumn) = DraftGuess.Survival(candidates);
+        var seemsSurvival = time is not null && (eventColumn ?? DraftGuess.Censoring(candidates)) is not null;
+        var usual = seemsSurvival ? Survival : DraftGuess.Outcomes(candidates).FirstOrDefault()?.Name;
+        var outcome = await terminal.ChooseAsync("What should be predicted?", "--outcome COLUMN", [.. Names(candidates), Survival], usual);
+        if (outcome == Survival || (seemsSurvival && outcome == time!.Name))
+            return await AskSurvivalAsync(request, candidates);
+        return request with { Outcome = outcome };
+    }
+
+    private static bool NamesOutcome(StudyDraftRequest request) => $"{request.Outcome}{request.Time}{request.Event}{request.Censored}" != "";
+
+    private static List<string> Names(IEnumerable<DraftColumn> some) => [.. some.Select(column => column.Name)];
+
+    private bool Has(string name) => columns.Exists(column => column.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Adds the earlier answers that the options leave open. Those about another outcome do not apply.</summary>
+    private StudyDraftRequest Recall(StudyDraftRequest request)
+    {
+        if (earlier.Answers is not { } answers)
+            return request;
+        if (request.Patients.Count == 0 && answers.Patients.All(Has))
+            request = request with { Patients = answers.Patients };
+
+        var isSameOutcome = !NamesOutcome(request) || (request.Outcome == answers.Outcome && request.Time == answers.Time);
+        if (!isSameOutcome)
+            return request;
+
+        if (!NamesOutcome(request))
+            request = request with { Outcome = answers.Outcome, Time = answers.Time, FurtherTimes = answers.FurtherTimes };
+        if (request.Event + request.Censored == "")
+            request = request with { Event = answers.Event, Censored = answers.Censored };
+        if (request is { Positive.Count: 0, IsOutcomeNumber: false })
+            request = request with { Positive = answers.Positive, IsOutcomeNumber = answers.IsOutcomeNumber };
+        if (request.Predictors is null && earlier.ArePredictorsChosen)
+            request = request with { Predictors = earlier.Predictors };
+        return request;
+    }
+
+    private async Task<string> FindPatientAsync(string named)
+    {
+        if (named.Length > 0 || !terminal.CanAsk || DraftGuess.Patient(sheets.Table) is not null)
+            return sheets.FindPatientColumn(named);
+        return await terminal.ChooseAsync("Which column has the patient's id?", "--id COLUMN", Names(sheets.Table.Columns));
+    }
+
+    /// <returns>The column that names several hospitals; empty for none.</returns>
+    private string FindHospitals(string named)
+    {
+        if (named.Length > 0)
+            return named == None ? "" : named;
+
+        var found = columns.Find(column => HospitalName().IsMatch(ColumnName.ToWords(column.Name)));
+        if (found is null || DraftGuess.Spellings(found).Count < 2 || !DraftGuess.HasFewPatients(found))
+            return "";
+
+        terminal.Say($"Column '{found.Name}' names several hospitals, so they are simulated as a consortium. To pool them: --site {None}");
+        return found.Name;
+    }
+
+    private async Task<StudyDraftRequest> AskSurvivalAsync(StudyDraftRequest request, List<DraftColumn> candidates)
+    {
+        var guess = DraftGuess.Survival(candidates);
+        if (request.Time.Length == 0)
+        {
+            const string Question = "Which column has the time or date of the event, or else of the last contact?";
+            request = request with { Time = await terminal.ChooseAsync(Question, "--time COLUMN", Names(candidates), guess.Time?.Name) };
+        }
+
+        if (request.Event + request.Censored != "")
+            return request;
+
+        var usual = guess.Event ?? DraftGuess.Censoring(candidates);
+        var name = await terminal.ChooseAsync("Which column says who had the event?", "--event COLUMN", Names(candidates), usual?.Name);
+        var spellings = DraftGuess.Spellings(candidates.First(column => column.Name == name)).Values;
+        var values = spellings.Select(CodeNormaliser.Of).Order(StringComparer.Ordinal).ToList();
+        var value = await terminal.ChooseAsync($"Which value of {name} means that the event happened?", "--event COLUMN=VALUE", values);
+        return request with { Event = $"{name}={value}" };
+    }
+
+    /// <summary>A column "site" may name a place in the body, and a "cohort" may be a period.</summary>
+    [GeneratedRegex(@"^(study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
+    private static partial Regex HospitalName();
+}

@@ -1,0 +1,20 @@
+namespace Lamella.Cli;
+
+/// <summary>What a pilot remembers, so that the same command asks nothing twice.</summary>
+internal sealed record PilotRecord
+{
+    /// <summary>Gets the options and answers of the last confirmed study; null before the first.</summary>
+    public StudyDraftRequest? Answers { get; init; }
+
+    /// <summary>Gets the predictors that were confirmed with them.</summary>
+    public ImmutableArray<string> Predictors { get; init; } = [];
+
+    /// <summary>Gets whether a person has named those, where otherwise the draft has guessed them.</summary>
+    public bool ArePredictorsChosen { get; init; }
+
+    /// <summary>Gets the hash of protocol and maps as they were drafted, by which an edit is noticed; null before a draft.</summary>
+    public string? DraftSha256 { get; init; }
+
+    /// <summary>Gets the hash of the options with which they were drafted.</summary>
+    public string? OptionsSha256 { get; init; }
+}

@@ -1,0 +1,8 @@
+namespace Lamella.Cli;
+
+/// <summary>The arguments of <c>pilot</c>.</summary>
+/// <param name="Slides">The extraction, without its table yet. Its folder may have features in place of slides.</param>
+/// <param name="AddDevice">Gives the extraction the graphics card, once its encoder is known.</param>
+/// <param name="Licence">The licence of an encoder's weights; null if it is not given.</param>
+internal sealed record PilotRequest(
+    StudyDraftRequest Draft, SlidesJob Slides, Func<SlidesJob, SlidesJob> AddDevice, string? Licence, bool IsUnconfined);

@@ -1,0 +1,119 @@
+namespace Lamella.Cli;
+
+/// <summary>Turns the slides and table of new patients into a map. Slides are extracted as those of the model's study were.</summary>
+/// <param name="model">The folder of a passport, or of a study's results.</param>
+/// <param name="output">The folder of the prediction, which gets the features.</param>
+internal sealed class NewPatientMapper(string model, string output, ConfinedJobs workers, Action<JobProgress> progress)
+{
+    /// <summary>What messages call such a map.</summary>
+    public const string MapName = "the study's map";
+
+    private readonly string passport = Path.GetFullPath(ResultsPassport.Find(model));
+    private readonly string extracted = Path.GetFullPath(Path.Combine(output, CaseBookFolder.ExtractedName));
+
+    /// <summary>Gets whether the table has the study's own names, codes and units, and not those of the hospital's map.</summary>
+    public bool IsInStudyTerms { get; init; }
+
+    /// <exception cref="LamellaException">Something that the model reads is missing or invalid.</exception>
+    public async Task<SiteMap> MapAsync(NewPatientFiles files, CancellationToken cancellation)
+    {
+        var protocol = PassportFolder.Open(passport).ReadProtocol();
+        var study = ReadStudyMap(protocol);
+        UsableModel.Of(protocol.Study, protocol, study).Select(new(protocol.Study) { Slides = files.Slides, Table = files.Table });
+
+        var sheets = files.Table is null ? null : new PatientSheets(TableOptions.None with { Tables = [files.Table] });
+        var known = sheets is null ? null : CommonColumns.Find(sheets.Table, study.Tables[0].Patient);
+        var patient = sheets?.FindPatientColumn(files.PatientColumn ?? known?.Name ?? "") ?? "";
+        var map = PredictionMap.Create(study, sheets?.ToMaps(patient) ?? []);
+        if (protocol.Inputs.Bags is null)
+            return map;
+
+        // A mistake in the table should not wait for the extraction.
+        if (sheets is not null)
+            CohortReader.ReadAll(protocol, map, extracted);
+
+        var slides = RequireFolder(Path.GetFullPath(files.Slides!));
+        if (!PatientSheets.HasFeatures(slides))
+        {
+            var job = Plan(files, slides);
+            if (sheets is not null)
+                job = (await sheets.LinkSlidesAsync(job, patient, workers, cancellation)).Job;
+            slides = await ExtractAsync(job, cancellation);
+        }
+
+        if (SlideStoreFolder.IsStore(slides))
+            return SlideStoreFolder.In(map, slides);
+        var bags = SlideStoreFolder.BagsIn(slides);
+        return map with { Bags = bags, Slides = sheets?.LinkBags(bags, patient) };
+    }
+
+    /// <summary>Reads the map of a simulation whose hospitals share one table. Other tables must be in the study's terms.</summary>
+    private SiteMap ReadStudyMap(StudyProtocol protocol)
+    {
+        var plain = new SiteMap
+        {
+            Tables = [new TableMap("", "patient")],
+            DeclaredContract = PassportFolder.Open(passport).Passport.Features is { Declared: true } features ? features : null,
+        };
+        var results = Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(passport))!;
+        var files = protocol.Sites.Select(site => Path.Combine(results, SiteMapLocator.Beside(protocol.Study, site.Id))).ToList();
+        if (IsInStudyTerms || !files.TrueForAll(File.Exists))
+            return plain;
+
+        var maps = files.ConvertAll(MapReader.ReadOrThrow);
+        var isShared = maps.Count == 1 || maps.TrueForAll(map => map.Tables[0] == maps[0].Tables[0] && map.Convert.IsEmpty);
+        return isShared ? maps[0] : plain;
+    }
+
+    /// <summary>Copies a single slide into a folder of its own, because workers read whole folders.</summary>
+    private string RequireFolder(string slides)
+    {
+        if (Directory.Exists(slides))
+            return slides;
+        if (!File.Exists(slides))
+            throw new LamellaException(ErrorCodes.FileMissing, $"'{slides}' does not exist.", "Check the path of the slides.");
+
+        var folder = Path.Combine(extracted, "slides");
+        DurableFile.Delete(folder);
+        DurableFile.CreatePrivateFolder(folder);
+        File.Copy(slides, Path.Combine(folder, Path.GetFileName(slides)));
+        return folder;
+    }
+
+    private SlidesJob Plan(NewPatientFiles files, string slides)
+    {
+        var contract = files.Contract ?? Path.Combine(passport, PassportFolder.Extraction);
+        if (files.Contract is null && !File.Exists(contract))
+        {
+            const string Advice = "Choose features that were made like the study's";
+            throw new LamellaException(ErrorCodes.UsageWrong, "The model does not say how its slides were extracted.",
+                new NextStep($"{Advice}, or add: --contract FILE") { OnPage = $"{Advice}." });
+        }
+
+        // A store keeps its slides, so those of another folder must not join them.
+        var source = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Path.GetFullPath(files.Slides!))));
+        return new SlidesJob
+        {
+            Slides = slides,
+            Store = Path.Combine(extracted, Readable.Hash(source)),
+            Contract = Path.GetFullPath(contract),
+            Encoders = new EncoderRegistry().Folder,
+            SlideColumn = files.SlideColumn,
+            MicronsPerPixel = files.MicronsPerPixel,
+        };
+    }
+
+    /// <returns>The store.</returns>
+    private async Task<string> ExtractAsync(SlidesJob job, CancellationToken cancellation)
+    {
+        DurableFile.CreatePrivateFolder(extracted);
+        var extraction = new SlideExtraction(workers, 1, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true };
+        var done = await extraction.ExtractAsync(job, cancellation);
+        if (done.Summary.Made + done.Summary.Kept > 0)
+            return job.Store!;
+
+        using var store = SlideStore.OpenForReading(job.Store!);
+        var refusal = store.Catalogue.Slides().SelectMany(slide => slide.Findings).MaxBy(finding => finding.Verdict);
+        throw new LamellaException(ErrorCodes.CohortEmpty, "No slide is usable.", refusal?.Words ?? "Choose other slides.");
+    }
+}

@@ -1,0 +1,162 @@
+using System.Net;
+using Microsoft.Playwright;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>One researcher's first hour. A script names the tiles by the review's key.</summary>
+[Trait("Tier", "long")]
+public sealed class PilotJourneyTests : PilotTests
+{
+    private const int Patients = 30;
+
+    private BrowserPerson person = null!;
+
+    [Fact]
+    public async Task One_command_resumes_ends_in_the_browser_and_takes_in_new_slides()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await BrowserPerson.LaunchAsync(playwright);
+        var late = Paint();
+        WriteTable(Patients + 2);
+
+        using var interrupted = new Watcher("3/4");
+        interrupted.OnSeen = interrupted.Stop.Cancel;
+        Assert.Equal(2, await StartAsync("Result\ngood\n\n", interrupted, [], interrupted.Stop.Token));
+
+        using var output = new Watcher("Open http");
+        var running = StartAsync(typed: "", output, ["--open"], output.Stop.Token);
+        Assert.True(await Task.WhenAny(running, output.Seen.Task) != running, $"{output}");
+        var address = new Uri((await output.Seen.Task)["Open ".Length..]);
+        await RequireClosedAsync(address);
+        person = await BrowserPerson.OpenAsync(browser, $"{address}");
+        await ReviewTissueAsync();
+        await CompareHeatmapsAsync();
+        await PredictAsync(late[0]);
+        await ExcludeSlideAsync();
+        Assert.Empty(await person.LeaveAsync());
+        await output.Stop.CancelAsync();
+        Assert.Equal(0, await running);
+        Assert.Contains($"Slides encoded: 0; kept from earlier: {Patients}", $"{output}");
+
+        late.ForEach(slide => File.Move(slide, Path.Combine(Slides, Path.GetFileName(slide))));
+        var (_, said) = await RunAsync(typed: null);
+        Assert.Matches($"(?s)Slides encoded: 2;.* {Patients + 1} patients.*Tissue review: ", said);
+        Assert.Matches("Network.*Regression|Regression.*Network", File.ReadAllText(Path.Combine(Output, "heatmaps", CaseBookFiles.Index)));
+        Assert.True(new TileReviewFolder(Path.Combine(Output, "earlier", "1", "tissue")).HasAnswers);
+    }
+
+    private static async Task RequireClosedAsync(Uri address)
+    {
+        using var client = new HttpClient();
+        foreach (var path in new[] { "/", "/report.html", $"/{new string('0', 32)}/report.html", "/assets/../stores/pilot/slides" })
+            Assert.Equal(HttpStatusCode.Forbidden, (await client.GetAsync(new Uri(address, path))).StatusCode);
+
+        using var home = await client.GetAsync(address);
+        Assert.False(home.Headers.Contains("Set-Cookie"));
+        Assert.Equal(["no-referrer"], home.Headers.GetValues("Referrer-Policy"));
+        client.DefaultRequestHeaders.Host = "pages.example";
+        Assert.Equal(HttpStatusCode.MisdirectedRequest, (await client.GetAsync(address)).StatusCode);
+    }
+
+    /// <returns>Two slides that are not in the folder yet.</returns>
+    private List<string> Paint()
+    {
+        var hospitals = SyntheticConsortium.Write(PathOf("painted"), new SyntheticOptions { PatientsPerSite = 8, SlideWidth = 1400 });
+        Directory.CreateDirectory(Slides);
+        foreach (var (index, slide) in hospitals.SelectMany(hospital => Directory.GetFiles(hospital.SlideFolder).Order()).Index())
+            File.Move(slide, Path.Combine(index < Patients ? Slides : Folder, SlideOf(index + 1)));
+        return [PathOf(SlideOf(Patients + 1)), PathOf(SlideOf(Patients + 2))];
+    }
+
+    private async Task ReviewTissueAsync()
+    {
+        await person.ClickAsync("Review the tissue");
+        await person.ClickAsync("Start");
+        var tiles = new TileReviewFolder(Path.Combine(Output, "tissue")).ReadKey().Tiles;
+        foreach (var tile in tiles)
+            await person.Page.Keyboard.PressAsync(tile.Kind == TileKind.Random ? "2" : "3");
+        await person.ClickAsync("See the galleries");
+        await person.SeeAsync("They are saved with your answers");
+        await person.ClickAsync("Pilot");
+        await person.SeeAsync("relies most on lymphocytes");
+        await person.InspectAsync("pilot");
+        await person.ClickAsync("Open the report");
+        await person.SeeAsync("relies most on lymphocytes");
+        await person.InspectAsync("pilot-report");
+        await person.ClickAsync("Back to");
+    }
+
+    private async Task CompareHeatmapsAsync()
+    {
+        await person.ClickAsync("See the heatmaps");
+        await WaitForMapAsync();
+        await person.InspectAsync("pilot-heatmaps");
+
+        // The network explains each patient by the model of her fold, so the page shows the scores that were tested.
+        var index = await person.Page.EvaluateAsync<JsonElement>("fetch('cases.json').then(response => response.json())");
+        var network = index.GetProperty("models").EnumerateArray().ToList().FindIndex(model => $"{model.GetProperty("name")}" == "Network");
+        var tested = ReadColumn(Path.Combine(Output, "results/by-model/network/predictions/federated-network-seed42.csv"), "score");
+        Assert.Equal(Patients, index.GetProperty("cases").GetArrayLength());
+        Assert.All(index.GetProperty("cases").EnumerateArray(),
+            shown => Assert.Equal(tested[$"{shown.GetProperty("name")}"], shown.GetProperty("scores")[network].GetDouble(), 1e-3));
+        await person.ClickAsync("Pilot");
+    }
+
+    private async Task PredictAsync(string slide)
+    {
+        await person.ClickAsync("Predict");
+        await person.TypeAsync("Path of their folder", PathOf("absent"));
+        await person.TypeAsync("Path of their table", Table);
+        await person.ClickAsync("Predict all");
+        await person.SeeAsync("does not exist");
+        await person.TypeAsync("Patient's id", "P031");
+        await person.Page.GetByLabel("Slide").SetInputFilesAsync(slide);
+        await person.Page.GetByLabel("Age").FillAsync("52");
+        await person.Page.GetByLabel("Ki67").FillAsync("51");
+        await person.InspectAsync("pilot-predict");
+        await person.ClickAsync("Predict");
+        var typed = ReadColumn(await person.DownloadAsync("Download as CSV"), "probability of good");
+        await person.InspectAsync("pilot-prediction");
+        await person.ClickAsync("Heatmap");
+        await WaitForMapAsync();
+        await person.ClickAsync("Pilot");
+
+        // The workbook has the same values for this patient.
+        await Terminal.DoAsync("predict", Output, "--slides", slide, "--table", Table, "--out", PathOf("new"), "--unconfined");
+        Assert.Equal(typed["P031"], ReadColumn(PathOf("new", ModelJob.Predictions), "probability of good")["P031"], 1e-5);
+    }
+
+    private async Task ExcludeSlideAsync()
+    {
+        await person.ClickAsync("Check the slides");
+        await person.ClickAsync("Exclude");
+        await person.SeeAsync("Saved.");
+        await person.ClickAsync("Pilot");
+        await person.SeeAsync("from before your corrections");
+    }
+
+    private Task WaitForMapAsync() => person.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").First.WaitForAsync();
+
+    private static Dictionary<string, double> ReadColumn(string file, string column)
+    {
+        var rows = File.ReadLines(file).Select(line => line.Split(',')).ToList();
+        return rows.Skip(1).ToDictionary(row => row[0], row => double.Parse(row[rows[0].IndexOf(column)]));
+    }
+
+    /// <summary>Keeps a command's output, and notices the line with some words.</summary>
+    private sealed class Watcher(string words) : StringWriter
+    {
+        public CancellationTokenSource Stop { get; } = new();
+
+        public TaskCompletionSource<string> Seen { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Action? OnSeen { get; set; }
+
+        public override void WriteLine(string? value)
+        {
+            base.WriteLine(value);
+            if (value?.Contains(words) is true && Seen.TrySetResult(value))
+                OnSeen?.Invoke();
+        }
+    }
+}
