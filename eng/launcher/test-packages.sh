@@ -2,10 +2,11 @@
 # Installs what a tier of tests needs, after saying so. A test whose program is missing is skipped by name.
 : "${root:?}"
 
-# The everyday tests need a browser and a linter, neither of which brings a service.
+# The everyday tests need a browser, a linter and a mail server, none of which brings a service.
 list_missing_tools() {
   command -v shellcheck >/dev/null || echo shellcheck
   command -v chromium-headless-shell >/dev/null || printf '%s\n' chromium-headless-shell fonts-liberation
+  [[ -d /usr/lib/python3/dist-packages/aiosmtpd ]] || echo python3-aiosmtpd
 }
 
 # The long tests start servers of their own from these packages, and build firewalls in network namespaces of their own.

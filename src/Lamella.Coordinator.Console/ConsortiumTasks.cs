@@ -1,12 +1,9 @@
 namespace Lamella.Coordinator.Console;
 
-/// <summary>Finds what waits for the people of the consortium, and what waits for hospitals.</summary>
+/// <summary>Finds what waits for the people of the consortium.</summary>
 /// <param name="questions">The questions, the newest first.</param>
 internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> studies, List<QuestionState> questions, DateTimeOffset now)
 {
-    /// <summary>After so long, a researcher has evidently decided against a study.</summary>
-    private static readonly TimeSpan DraftPatience = TimeSpan.FromDays(30);
-
     public IEnumerable<ConsortiumTask> ListForOperators()
     {
         foreach (var finding in view.Health.Where(finding => finding.Verdict == HealthVerdict.Fail))
@@ -21,7 +18,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
         foreach (var study in view.Studies)
         {
             foreach (var site in study.ListAskingSites())
-                yield return new ConsortiumTask(study.Name, $"{site.Site} has asked for a change: {site.RequestedChange}",
+                yield return new ConsortiumTask(TitleOf(study), $"{site.Site} has asked for a change: {site.RequestedChange}",
                     "Read the request", StudyPage.AddressOf(study.Study));
         }
 
@@ -29,7 +26,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
         {
             var declined = string.Join(", ", study.Sites.Where(site => site.DeclinedBecause is not null).Select(site => site.Site));
             if (declined.Length > 0)
-                yield return new ConsortiumTask(study.Name, $"The study has not started, and was declined by {declined}.", "Read why",
+                yield return new ConsortiumTask(TitleOf(study), $"The study has not started, and was declined by {declined}.", "Read why",
                     StudyPage.AddressOf(study.Study));
         }
 
@@ -41,30 +38,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
         }
     }
 
-    public IEnumerable<(string Hospital, string What, string Address)> ListAwaitedHospitals()
-    {
-        foreach (var site in view.Invited)
-            yield return (site, "to join with its code", "/hospitals");
-        foreach (var study in view.Studies.Where(study => !study.IsOver))
-        {
-            foreach (var site in study.Sites.Where(site => IsAwaited(study, site)))
-            {
-                var reason = site.WhyNot ?? (site.NeedsNewApproval ? "must approve again" : "is not connected");
-                yield return (site.Site, $"{reason}: {study.Name}", StudyPage.AddressOf(study.Study));
-            }
-        }
-    }
-
-    private bool IsAwaited(StudyView study, StudySiteView site)
-    {
-        if (view.Sites.Any(member => member.Site == site.Site && member.Removal is not null))
-            return false;
-        if (site.RequestedChange is not null)
-            return false;
-        if (site.WhyNot is null)
-            return !site.IsConnected || site.NeedsNewApproval;
-        return site.NeedsNewApproval || (site.DeclinedBecause is null && study.Status != StudyStatus.Running);
-    }
+    private string TitleOf(StudyView study) => studies.First(listed => listed.Study.Study == study.Study).Progress.Title;
 
     /// <summary>A draft keeps its question's title or name, by which its study is recognised.</summary>
     private bool AwaitsDraft(QuestionState asked)
@@ -74,7 +48,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
         var lastNews = DateTimeOffset.FromUnixTimeMilliseconds(asked.CountedAt.Values.Append(asked.Time).Max());
         var later = studies.Where(listed => listed.Proposed.ToUnixTimeMilliseconds() >= asked.Time);
         var isProposed = later.Any(listed => listed.Progress.Title == asked.Question.Title || listed.Study.Name == asked.Question.Study);
-        return !isProposed && now - lastNews < DraftPatience;
+        return !isProposed && now - lastNews < StudyWaits.QuestionPatience;
     }
 }
 

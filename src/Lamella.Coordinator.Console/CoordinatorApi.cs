@@ -39,6 +39,9 @@ internal static class CoordinatorApi
         api.MapUpdateApi();
         api.MapEncoderApi();
         MapReading(api.MapGroup("").Allow(Kind.Everyone));
+        api.MapPost("/contact", (ContactRequest request, HttpContext call) => ActAsync(call, "Name an e-mail address",
+            client => client.SetContactAsync(request with { By = call.GetName() }, CancellationToken.None)))
+            .Allow(Researcher).WithSummary("Name where you hear of answers, refusals, stalls and results.");
         api.MapPost("/invitations", (InviteRequest request, HttpContext call) =>
             ActAsync(call, $"Invite {request.Site}", client => client.InviteAsync(request, CancellationToken.None)))
             .Allow(Operator).WithSummary("Create a join code for a hospital.");

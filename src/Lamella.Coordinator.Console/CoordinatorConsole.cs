@@ -59,6 +59,8 @@ public static class CoordinatorConsole
         app.MapCoordinatorApi();
         app.MapPage<OverviewPage>("/").Allow(Kind.Everyone);
         app.MapLive<Overview>("/live").Allow(Kind.Everyone);
+        app.MapPage<ContactPage>(ContactPage.Route).Allow(Researcher);
+        app.MapAct<ContactPage>(ContactPage.Route, "Name an e-mail address", ContactPage.SaveAsync).Allow(Researcher);
         app.MapPage<LedgerPage>("/ledger").Allow(Kind.Everyone);
         app.MapGet("/ledger.txt", LedgerCopies.DownloadAsync).Allow(Kind.Everyone);
         app.MapAct<LedgerPage>("/ledger/verification", "Verify the ledger", async act =>

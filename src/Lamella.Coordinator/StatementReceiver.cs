@@ -80,7 +80,7 @@ internal sealed partial class StatementReceiver
         catch (LamellaException fault) when (fault.Code is ErrorCodes.SiteOutdated)
         {
             // A request that waited for another hospital's upgrade would hold back all later statements of its site.
-            if (statement is ChangeRequested)
+            if (statement is ChangeRequested or TissueReported)
                 return new StatementReply(StatementReplyKind.Rejected, next, fault.Code, "another hospital must upgrade to read it");
             return new StatementReply(StatementReplyKind.RetryLater, next, fault.Code, fault.Fault);
         }

@@ -50,6 +50,8 @@ public static class SiteConsole
         app.MapStudies();
         app.MapSlides();
         app.MapHospital();
+        app.MapPage<ContactsPage>(ContactsPage.Route).Allow(Staff);
+        app.MapAct<ContactsPage>(ContactsPage.Route, "Name the contacts", ContactsPage.SaveAsync).Allow(Staff);
         app.MapResults();
         app.MapHospitalApi();
         return app;

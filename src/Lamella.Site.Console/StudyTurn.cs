@@ -22,6 +22,8 @@ internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision =
         { Answer: null, NeedsNewApproval: false } => new("needs a decision", "warn", NeedsDecision: true),
         { WhyNot: not null } or { NeedsNewApproval: true } => new("needs a new approval", "warn", NeedsDecision: true),
         { Status: not StudyStatus.Running } or { Restriction: not null } => new("approved", "good"),
+        _ when study.Waits.FirstOrDefault(wait => wait.IsHoldingUp) is { } wait =>
+            new($"waiting for {wait.Site}", wait.IsBlocking ? "warn" : "busy"),
         { OnlyTests: true } => new("running", "busy"),
         _ => new("training", "busy"),
     };

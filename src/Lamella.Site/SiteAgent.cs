@@ -129,6 +129,13 @@ public sealed class SiteAgent
             refusal.Code == ErrorCodes.PolicyRefused ? allow : approve);
     }
 
+    /// <summary>Says who has a study's tissue review now, unless the ledger knows it.</summary>
+    internal void ReportTissue(string study, TissueTurn turn)
+    {
+        Append((number, seen) => new TissueReported(setup.Site, number, seen, study, turn));
+        Advance();
+    }
+
     /// <summary>Answers a question with noisy counts, or declines it with a reason.</summary>
     /// <param name="book">Books the counts against the privacy budget, before they can leave.</param>
     internal void AnswerQuestion(string question, string person, string reason, QuestionCounts? counts, Action book) =>
@@ -160,8 +167,8 @@ public sealed class SiteAgent
         if (reply.Kind != StatementReplyKind.Rejected || Unsent is not [var first, ..] || first.Statement.Number != number)
             return;
 
-        // Nobody needs a warning if the site's own ledger shows that the statement came too late.
-        if (!StatementRules.CanBeOvertaken(copy.State, first.Statement))
+        // Nobody needs a warning if the site's own ledger shows that the statement came too late, or if it only said whose turn it is.
+        if (first.Statement is not TissueReported && !StatementRules.CanBeOvertaken(copy.State, first.Statement))
             statements.RecordRejection(first.Statement, reply.Reason);
 
         // A hospital's no is valid at this site in any case; the next tick sends it again.

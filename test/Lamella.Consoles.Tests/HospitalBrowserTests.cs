@@ -32,6 +32,7 @@ public sealed class HospitalBrowserTests : ConsoleTests
 
         var steward = await BrowserPerson.OpenAsync(browser, $"{stewardLink}");
         await steward.ClickAsync("Continue");
+        await steward.InspectAsync("steward-inbox");
         await steward.ClickAsync("Policy");
         await Assertions.Expect(steward.Page.GetByText("Save the choices")).ToBeHiddenAsync();
         await steward.InspectAsync("policy-read-only");

@@ -39,6 +39,7 @@ public sealed partial class QuestionJourneyTests
 
     private async Task ReviewAtBirchAsync()
     {
+        await HearAsync(PathologistAddress, "A tissue review waits");
         await Birch.ClickAsync("Studies");
         await Birch.SeeAsync("asks which tissue matters");
         await Birch.InspectAsync("tissue-task");
@@ -68,7 +69,9 @@ public sealed partial class QuestionJourneyTests
         await Birch.SeeAsync("Saved.");
         await Birch.InspectAsync("galleries");
         Assert.Contains("answers are final", await SendNoAnswersAsync());
+        await HearAsync(StewardAddress, "Tissue counts wait for a signature");
         await SignCountsAsync(Birch);
+        await HearAsync(ResearcherAddress, "birch has sent its tissue review");
     }
 
     private async Task ReviewAtElmAsync()

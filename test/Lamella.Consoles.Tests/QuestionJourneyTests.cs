@@ -4,8 +4,8 @@ using static Lamella.Consoles.Tests.BrowserPerson;
 namespace Lamella.Consoles.Tests;
 
 /// <summary>
-/// The journey of a researcher who has no table and writes no YAML, with hospitals that have only slides and tables. The encoder is
-/// DINOv2-S, or a tiny one to save time. Birch and Cedar train, and Alder and Elm only test. Birch later gains patients.
+/// The journey of a researcher who begins with a pilot and writes no YAML, with hospitals that have only slides and tables.
+/// The encoder is DINOv2-S, or a tiny one to save time. Birch and Cedar train, and Alder and Elm only test. Birch later gains patients.
 /// </summary>
 [Trait("Tier", "long")]
 public sealed partial class QuestionJourneyTests : Journey
@@ -25,12 +25,12 @@ public sealed partial class QuestionJourneyTests : Journey
         var published = hasRealEncoder ? SharedData.Require("dinov2-small") : null;
         var options = new SyntheticOptions { PatientsPerSite = FirstPatients["birch"] + LaterPatients, SlideWidth = 512 };
         var hospitals = SyntheticConsortium.Write(PathOf("painted"), options with { HasFocalPattern = true });
+        foreach (var hospital in hospitals)
+            Export(hospital, FirstPatients[hospital.Id]);
+        await RunPilotAsync(published ?? PublishedModel.Dinov2().Save(PathOf("tiny")));
         await FoundAsync();
         foreach (var hospital in hospitals)
-        {
-            Export(hospital, FirstPatients[hospital.Id]);
             await AdmitAsync(hospital.Id);
-        }
 
         People["alder"] = await OpenConsoleAsync("alder");
         await StartWebAsync("site", "viewer", "birch");
@@ -38,14 +38,19 @@ public sealed partial class QuestionJourneyTests : Journey
         var encoder = await ShareEncoderAsync(published);
 
         // From here on, nobody uses a terminal.
-        await AskAsync(encoder);
-        await Task.WhenAll(hospitals.Select(AnswerAsync));
+        using var server = await StartMailAsync();
+        await AskAsync();
+        await SeeWhoIsToldAsync();
+        await Task.WhenAll(hospitals.Select(hospital => hospital.Id == PilotHospital ? AnswerWithPilotAsync() : AnswerAsync(hospital)));
+        await HearAsync(ResearcherAddress, "birch has answered");
         await DraftAsync();
         await Task.WhenAll(hospitals.Select(hospital => ApproveAsync(People[hospital.Id], Title)));
         await Operator.ClickAsync("Read the report");
         await Operator.SeeAsync("72 patients");
         await Operator.SeeAsync("External hospitals");
         await Operator.ClickAsync("Back to the study");
+        await HearAsync(ResearcherAddress, "Your study has finished");
+        RequireOnlyPilotFeatures();
         await OpenNewHeatmapAsync();
         await ReadSlideReportAsync();
         await ReviewTissueAsync();
@@ -138,19 +143,17 @@ public sealed partial class QuestionJourneyTests : Journey
             return "DINOv2-S";
         }
 
-        await Terminal.ShareAsync(PathOf("registry"), PublishedModel.Dinov2().Save(PathOf("tiny")), PathOf("c"), "--license", Markup,
-            "--send-weights");
+        await Terminal.ShareAsync(PathOf("registry"), PathOf("tiny"), PathOf("c"), "--license", Markup, "--send-weights");
         return "tiny";
     }
 
-    private async Task AskAsync(string encoder)
+    private async Task AskAsync()
     {
         await Operator.ClickAsync("Ask");
-        await Operator.ClickAsync("Response to therapy");
+        await ChoosePilotAsync();
         await Operator.TypeAsync("Title", Title);
         await Operator.TypeAsync("Purpose", $"To predict response {Markup}");
         await Operator.TypeAsync("Meaning", $"Response {Markup}");
-        await Operator.Page.GetByRole(AriaRole.Radio, new() { NameRegex = new($"^{encoder}") }).CheckAsync();
         await Operator.ClickAsync("Make H0-mini available");
         await Operator.InspectAsync("ask");
         await Operator.ClickAsync("Send the question");

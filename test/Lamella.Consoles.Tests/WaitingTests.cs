@@ -1,3 +1,5 @@
+using Microsoft.Playwright;
+
 namespace Lamella.Consoles.Tests;
 
 public sealed class WaitingTests : ConsoleTests
@@ -20,6 +22,31 @@ public sealed class WaitingTests : ConsoleTests
         Assert.Contains("New work is paused.", await ReadTasksAsync(manager));
         Assert.DoesNotContain("Study small", await ReadTasksAsync(manager));
         Assert.Matches("(?s)Nothing waits for you.*Study small.*Question first", await pathologist.ReadAsync("/"));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task A_study_shows_no_time_left_once_its_hospital_is_lost()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await BrowserPerson.LaunchAsync(playwright);
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        var link = (await StartAsync(CoordinatorConsole.Kind)).Links["researcher"];
+        var researcher = await BrowserPerson.OpenAsync(browser, $"{link}");
+        await File.WriteAllTextAsync(PathOf("long.yaml"), Protocol.Replace("small", "long").Replace("rounds: 3", "rounds: 10000"));
+        await Terminal.DoAsync("study", "propose", PathOf("long.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
+        await MatchAsync(steward);
+        await ApproveWithCohortAsync(steward, "long", new CohortStore(Site).List().Single().Name);
+        await researcher.ClickAsync("Continue");
+        await researcher.Page.GotoAsync($"{new Uri(link, "/studies/long")}");
+        await researcher.SeeAsync("rounds · about");
+
+        await StopSiteAsync();
+
+        await researcher.SeeAsync("cannot continue without north");
+        await Assertions.Expect(researcher.Page.GetByText("rounds · about")).ToBeHiddenAsync();
+        await researcher.InspectAsync("study-blocked");
+        Assert.Empty(await researcher.LeaveAsync());
     }
 
     private static async Task<string> ReadTasksAsync(ConsoleVisitor person) => (await person.ReadAsync("/")).Split("</section>")[0];

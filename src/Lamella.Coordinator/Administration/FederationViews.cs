@@ -104,6 +104,7 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
     {
         var views = new StudyViewFactory(coordinator.State, connections.Connected, coordinator.WorkInProgress, coordinator.StuckRuns,
             ListUnadmitted(), time.GetUtcNow().ToUnixTimeMilliseconds());
-        return [.. studies.Select(views.Of)];
+        var isPaused = coordinator.Paused is not null;
+        return [.. studies.Select(views.Of).Select(view => isPaused && !view.IsOver ? view with { IsBlocked = true } : view)];
     }
 }

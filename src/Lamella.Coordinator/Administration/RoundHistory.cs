@@ -37,7 +37,7 @@ internal sealed class RoundHistory(IBlobStore blobs) : ILedgerListener
         var study = state.Studies[view.Study];
         List<RunProgress> recorded = [.. study.Runs.Where(runs.ContainsKey).Select(r => new RunProgress(r.Strategy, r.Seed, [.. runs[r]]))];
         var edition = DeployedStudy.EditionOf(state, study);
-        var isMoving = view.Status == StudyStatus.Running && study.Runs.All(run => state.RunOf(run).Phase != RunPhase.Waiting);
+        var isMoving = view is { Status: StudyStatus.Running, IsBlocked: false };
         return new StudyProgress(view, study.Protocol.Title, recorded, isMoving ? EstimateSecondsLeft(view, recorded) : null, edition)
         {
             Tissue = TissueView.Of(state, study),

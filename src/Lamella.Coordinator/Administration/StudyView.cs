@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Coordinator;
 
 /// <summary>Describes a study.</summary>
@@ -20,6 +22,18 @@ public sealed record StudyView(string Study, string Name, string Purpose, string
 
     /// <summary>Gets the warning of hospitals that withhold their totals; null for none.</summary>
     public string? Warning { get; init; }
+
+    /// <summary>Gets whom the study waits for.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<StudyWait> Waits { get; init; } = [];
+
+    /// <summary>Gets the hospitals that cannot answer the study's question about tissue.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string> TissueRefusals { get; init; } = [];
+
+    /// <summary>Gets whether the study has stopped, for a hospital or for an error of the coordinator.</summary>
+    [JsonInclude]
+    internal bool IsBlocked { get; init; }
 
     /// <summary>Gets whether every run has ended.</summary>
     public bool IsOver => !Status.IsOpen();

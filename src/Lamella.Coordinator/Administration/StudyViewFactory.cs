@@ -10,7 +10,29 @@ internal sealed class StudyViewFactory(
     FederationState state, IReadOnlyCollection<SiteId> connected, IReadOnlyDictionary<SiteId, WorkProgress> atWork,
     IReadOnlyDictionary<RunId, LamellaException> stuck, IReadOnlyCollection<SiteId> unadmitted, long now)
 {
-    public StudyView Of(StudyState study) => new(
+    public StudyView Of(StudyState study)
+    {
+        var waits = new StudyWaits(state, now) { Lost = [.. state.Sites.Keys.Except(connected)] }.List(study);
+        return Describe(study) with
+        {
+            Waits = waits,
+            IsBlocked = waits.Exists(wait => wait.IsBlocking) || study.Runs.Any(stuck.ContainsKey),
+            TissueRefusals = [.. ListTissueRefusals(study).Select(site => site.Value)],
+        };
+    }
+
+    private IEnumerable<SiteId> ListTissueRefusals(StudyState study)
+    {
+        if (TissueQuestion.Of(study) is null || TissueQuestion.FindRun(state, study) is null)
+            return [];
+
+        return from site in study.Protocol.Sites.Select(site => site.Id).Except(study.TileReviews.Keys)
+               let lacksApproval = study.GetTileReviewBlockingReason(state.Sites.GetValueOrDefault(site), now) is not null
+               where lacksApproval || study.FindTissueTurn(site) == TissueTurn.Refused
+               select site;
+    }
+
+    private StudyView Describe(StudyState study) => new(
         study.Study,
         study.Protocol.Study,
         study.Proposal.Purpose,

@@ -26,6 +26,7 @@ public static class CoordinatorExtensions
 
         // They stop in reverse order, so monitoring covers the start and the stop.
         services.AddHosted<OperationsPort>().AddHosted<CoordinatorHost>().AddHosted<SitePort>();
+        services.AddSingleton<ContactBook>().AddSingleton<SentLetters>().AddSingleton<WaitViews>().AddHosted<Mailer>();
         return services.AddSingleton<CoordinatorGauges>().AddHostedService<CoordinatorMonitor>();
     }
 
@@ -45,6 +46,7 @@ public static class CoordinatorExtensions
     {
         routes.MapQuestions();
         routes.MapEncoders();
+        routes.MapMail();
         routes.OnGet("/name", (CoordinatorSettings settings) => Results.Json(settings.Federation));
         routes.OnGet("/studies/{study}/progress", (string study, FederationViews views) => views.ShowProgressAsync(study));
         routes.OnGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>

@@ -26,6 +26,15 @@ public sealed class CoordinatorFolder
     /// <summary>Gets the file with what is known about the sites' programs.</summary>
     internal string KnownPrograms => PathOf("site-programs.json");
 
+    /// <summary>Gets the file with the addresses of hospitals and researchers.</summary>
+    internal string Contacts => PathOf("contacts.json");
+
+    /// <summary>Gets the file that names the mail server.</summary>
+    internal string MailSettings => PathOf("mail.json");
+
+    /// <summary>Gets the file that records which e-mails were sent.</summary>
+    internal string SentMail => PathOf("mail-sent.json");
+
     /// <summary>Gets the administrators' socket.</summary>
     public string Socket => PathOf("admin.sock");
 

@@ -5,7 +5,7 @@ namespace Lamella.Coordinator;
 /// </summary>
 /// <param name="enrolment">Provides the authority.</param>
 internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, SiteConnections connections, CoordinatorFolder folder,
-    EnrolmentHandler enrolment, VersionHealth versions, TimeProvider time)
+    EnrolmentHandler enrolment, VersionHealth versions, Mailer mail, TimeProvider time)
 {
     /// <summary>How long the coordinator's thread may take to answer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -27,6 +27,7 @@ internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, Sit
         CheckSites(),
         .. versions.Check(host.State, enrolment.ListTooOld()),
         CheckAuthority(),
+        mail.Health,
     ];
 
     /// <summary>Checks that the coordinator's thread answers, and that the ledger is readable.</summary>
@@ -71,7 +72,7 @@ internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, Sit
         return problems.Count == 0
             ? new("runs", HealthVerdict.Pass, $"{coordinator.State.OpenRuns.Length} open, no run is blocked.")
             : new HealthFinding("runs", HealthVerdict.Warn, string.Join("; ", problems) + ".")
-                .With(new NextStep("Call these hospitals. Details", "coordinator status"));
+                .With(new NextStep("Call these hospitals. Details", "coordinator status") { OnPage = "The overview has their contacts." });
     }
 
     private HealthFinding CheckMachines() => connections.Duplicates.ToList() is [var first, ..] all

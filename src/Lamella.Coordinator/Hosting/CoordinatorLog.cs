@@ -106,4 +106,7 @@ internal static partial class CoordinatorLog
 
     [LoggerMessage(2046, LogLevel.Warning, "Study {Study}: {Run} ended: {Status}. {Reason}")]
     public static partial void RunEnded(this ILogger log, LogText study, LogText run, string status, LogText reason);
+
+    [LoggerMessage(2022, LogLevel.Warning, "The contacts of {Site} were not saved: {Reason}")]
+    public static partial void ContactsRefused(this ILogger log, SiteId site, LogText reason);
 }

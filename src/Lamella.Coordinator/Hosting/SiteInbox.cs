@@ -2,7 +2,7 @@ namespace Lamella.Coordinator;
 
 /// <summary>Passes what sites send to the coordinator.</summary>
 internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connections, KnownPrograms programs, FormatGuard guard,
-    StoppedSites stopped) : ISiteInbox
+    StoppedSites stopped, ContactBook book) : ISiteInbox, IContactInbox
 {
     private readonly Dictionary<SiteId, SiteReport> reported = [];
 
@@ -47,6 +47,8 @@ internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connection
             c.Receive(newest);
         });
     }
+
+    public void Receive(SiteId site, HospitalContacts contacts) => book.Replace(site, contacts);
 
     public Task<StatementReply> ReceiveAsync(SiteId site, ReadOnlyMemory<byte> body, ReadOnlyMemory<byte> signature) =>
         host.Inputs.AskAsync(c => c.Receive(site, body, signature));

@@ -15,6 +15,7 @@ internal static class MessageTexts
         ("renew", "Asks for a new certificate for the same key.", Coordinator, NotKept),
         ("hello", "Opens the connection.", Coordinator, "until the connection closes"),
         ("report", "Reports that the site is running, and its progress.", Coordinator, "until the next report"),
+        ("contacts", "Names the staff who are told when a study waits.", Coordinator, "until the hospital changes them; not in the ledger"),
         ("request", "Requests a file of a round in which the site takes part.", Coordinator, NotKept),
         ("statement", "Puts something on record with the hospital's signature. Every kind is listed below.",
             "the coordinator; through the ledger also every site and everyone who is given a copy", "without time limit, in the ledger"),

@@ -34,6 +34,8 @@ internal static class StatementTexts
             + "decision of its own, and no part of a study.", Fields(("study", "hash of the question"),
                 ("answeredBy", $"name of the person ({Free})"), ("reason", $"the reason, if the hospital declines ({Free})"),
                 ("counts", "numbers of patients with noise, and how the slides were extracted"))),
+        (TissueReported.Name, "The site says whom its tissue review waits for, so that this person is told.", Fields(("study", Study),
+            ("turn", "a pathologist, a data steward, or nobody, because the hospital cannot answer; the reason stays at the hospital"))),
         ("head-seen", "Confirms how much of the ledger the site has received.", Fields()),
         ("mask-key-offered", "The site takes part in an attempt of a masked study, with a new key for its masks.", Fields(
             ("study", Study), ("attempt", "number of the attempt"), ("publicKey", "public half of the key; it depends on no patient"))),

@@ -53,5 +53,15 @@ public static class EgressKinds
         long.MaxValue,
         false);
 
-    public static ImmutableArray<EgressKind> All { get; } = [Join, Renew, Hello, Report, Request, Statement, Update];
+    /// <summary>Names whom the coordinator tells when a study waits.</summary>
+    internal static EgressKind Contacts { get; } = new(
+        "contacts",
+        [
+            new("steward", "e-mail addresses of data stewards"), new("pathologist", "those of pathologists"),
+            new("administrator", "those of administrators"),
+        ],
+        4 << 10,
+        false);
+
+    public static ImmutableArray<EgressKind> All { get; } = [Join, Renew, Hello, Report, Request, Statement, Update, Contacts];
 }

@@ -58,6 +58,7 @@ public static class EventValidator
             ?? Number(x.Expires ?? 0, 0, MaxTime) ?? Number(x.LeastSamples) ?? Number(x.MostSamples)
             ?? (x.Cohort is null ? null : Hash(x.Cohort)),
         StudyRefused x => Hash(x.Study) ?? Text(x.RefusedBy) ?? Whole(x.Reason),
+        TissueReported x => Hash(x.Study) ?? Named(x.Turn),
         ChangeRequested x => Hash(x.Study) ?? Text(x.RequestedBy) ?? Text(x.Reason),
         QuestionAnswered x => Hash(x.Study) ?? Text(x.AnsweredBy) ?? Whole(x.Reason)
             ?? (x.Counts?.Slides is { } slides ? Hash(slides.Contract) ?? Number(slides.Dimension, 1) : null),

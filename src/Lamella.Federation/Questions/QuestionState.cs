@@ -16,6 +16,9 @@ internal sealed record QuestionState(
     public ImmutableSortedDictionary<string, long> CountedAt { get; init; } =
         ImmutableSortedDictionary.Create<string, long>(StringComparer.Ordinal);
 
+    /// <summary>Gets when each hospital last answered or declined, milliseconds since 1970 UTC.</summary>
+    internal ImmutableDictionary<SiteId, long> RepliedAt { get; init; } = [];
+
     /// <summary>Finds a question by the first digits of its hash, or the newest one with a short name.</summary>
     /// <exception cref="LamellaException">There is no such question.</exception>
     public static QuestionState Find(IReadOnlyCollection<QuestionState> all, string name) =>
@@ -32,7 +35,7 @@ internal sealed record QuestionState(
     /// <param name="all">The ledger's questions, to one of which the hospital may have sent the same counts.</param>
     public QuestionState Add(QuestionAnswered answer, long time, IEnumerable<QuestionState> all)
     {
-        var answered = this with { Answers = Answers.Add(answer) };
+        var answered = this with { Answers = Answers.Add(answer), RepliedAt = RepliedAt.SetItem(answer.Site, time) };
         if (answer.Counts is null)
             return answered;
         var counts = ProtocolEncoding.EncodeText(answer.Counts);

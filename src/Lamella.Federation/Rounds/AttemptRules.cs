@@ -75,10 +75,13 @@ public static class AttemptRules
             return null;
         var used = sites.Where(attempt.Sites.ContainsKey).Max(s => (int?)study.UseOf(s).Attempts + (attempt.Keys.ContainsKey(s) ? 0 : 1));
         var left = study.Plan.Sum.Attempts - used;
+        var canLoseOne = attempt.Sites.Keys.Intersect(study.TrainingSites)
+            .Any(lost => GetShortfall(study, [.. attempt.Sites.Remove(lost).Keys], attempt.OpenedAt) is null);
+        var causes = canLoseOne ? "a withdrawal, a restore or a lost hospital" : "a withdrawal or a restore";
         return $"attempt {attempt.Number} with {Names(attempt.Sites.Keys)}"
             + (attempt.Reason.Length > 0 ? $", because {attempt.Reason}" : "")
             + (left is null ? "" : left < 0 ? "; the study needs a new approval"
-                : "; a withdrawal, a restore or a lost hospital begins a new attempt, "
+                : $"; {causes} begins a new attempt, "
                     + (left == 0 ? "which needs a new approval" : $"and the approval covers {left} more"));
     }
 

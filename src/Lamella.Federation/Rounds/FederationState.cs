@@ -54,7 +54,8 @@ public sealed record FederationState
 
     /// <param name="time">Its time, milliseconds since 1970 UTC.</param>
     /// <param name="head">The head after it.</param>
-    public FederationState Apply(LedgerEvent e, long time, Head head) => Fold(e, time, head) with { Head = head, Time = time };
+    public FederationState Apply(LedgerEvent e, long time, Head head) =>
+        StudyTimes.Record(Fold(e, time, head), e, time) with { Head = head, Time = time };
 
     /// <summary>
     /// Reads the next entry for a site. If this program cannot read a study that does not name the site, the study's events are replaced:
@@ -215,6 +216,8 @@ public sealed record FederationState
                 if (ScoreRules.GetRejectionReason(over, StudyOf(scored.Run), SiteOf(scored.Site), scored, time) is { } why)
                     throw Invalid($"{scored.Site}'s score is invalid: {why}.");
                 return WithRun(over with { Scores = over.Scores.Add(scored) });
+            case TissueReported report:
+                return RecordTissueTurn(report);
             case TilesReviewed reviewed:
                 return AddTileCounts(reviewed, time);
             default:
@@ -285,6 +288,14 @@ public sealed record FederationState
             throw Invalid($"{reviewed.Site}'s counts of tiles are invalid: {reason}.");
         var study = StudyOf(reviewed.Run);
         return WithStudy(study with { TileReviews = study.TileReviews.SetItem(reviewed.Site, reviewed) });
+    }
+
+    private FederationState RecordTissueTurn(TissueReported report)
+    {
+        var study = StudyNamed(report.Study);
+        if (study.Protocol.Sites.All(s => s.Id != report.Site) || TissueQuestion.Of(study) is null)
+            throw Invalid($"The study asks {report.Site} for no tissue review.");
+        return WithStudy(study with { TissueReports = study.TissueReports.SetItem(report.Site, report) });
     }
 
     private FederationState Propose(StudyProposed proposed, long time)

@@ -24,7 +24,7 @@ public sealed record RoundState(int Round, RoundKind Kind, string Base, Immutabl
     /// </summary>
     public Head? Context { get; init; }
 
-    /// <summary>Gets when a masked round was published, milliseconds since 1970 UTC.</summary>
+    /// <summary>Gets when the round was published, milliseconds since 1970 UTC.</summary>
     public long PublishedAt { get; init; }
 
     /// <summary>Gets what the sum of a masked round tells; null before R7, and without masks.</summary>

@@ -85,7 +85,7 @@ internal static class RunReducer
     public static RunState Publish(RunState run, ModelPublished e, Head head, long time)
     {
         var round = RoundOf(run, e.Round);
-        return run.Masks is null ? run : run with { CurrentRound = round with { Context = head, PublishedAt = time } };
+        return run with { CurrentRound = round with { Context = run.Masks is null ? null : head, PublishedAt = time } };
     }
 
     public static RunState Move(RunState run, int number, SiteId id, RunStep step, string reason)

@@ -29,7 +29,8 @@ public static class StatementRules
 
     /// <summary>Gets whether a site can repeat such a statement without limit, so that only a rate limit helps.</summary>
     public static bool IsRepeatable(SiteStatement e) =>
-        e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed or QuestionAnswered or ChangeRequested;
+        e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed or QuestionAnswered or ChangeRequested
+            or TissueReported;
 
     /// <summary>Gets what is wrong with a statement whenever it arrives; null for nothing.</summary>
     private static string? GetBreach(FederationState state, SiteStatement e) => e switch
@@ -55,6 +56,8 @@ public static class StatementRules
             ? "the site has already rejected the study" : null,
         ApprovalRevoked x => Answer(state, x.Study, x.Site) is StudyApproved ? null : "there is no approval to revoke",
         ChangeRequested x => ValidateRequest(state, x),
+        TissueReported x => state.Studies.GetValueOrDefault(x.Study)?.FindTissueTurn(x.Site) == x.Turn
+            ? "the site has already reported this" : null,
         DataChecked x => state.Studies.GetValueOrDefault(x.Study)?.Checks.GetValueOrDefault(x.Site) is { } last
             && (last.Code, last.TrainingPatients) == (x.Code, x.TrainingPatients) ? "the last check found the same" : null,
         QuestionAnswered x => state.Questions.GetValueOrDefault(x.Study)?.AnswerOf(x.Site) is { } given

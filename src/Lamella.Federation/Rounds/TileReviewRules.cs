@@ -56,4 +56,15 @@ internal static class TileReviewRules
     /// <summary>Gets whether the ledger accepts counts about a run.</summary>
     public static bool IsAsked(FederationState state, StudyState study, RunId run) =>
         study.AskedTissue is null ? TileCounts.IsAsked(study.Protocol, run) : TissueQuestion.FindRun(state, study)?.Run == run;
+
+    /// <summary>Gets whether the ledger would accept a site's counts now.</summary>
+    /// <param name="time">Milliseconds since 1970 UTC.</param>
+    public static bool IsDue(FederationState state, StudyState study, SiteId site, long time)
+    {
+        if (TissueQuestion.Of(study) is null || study.TileReviews.ContainsKey(site))
+            return false;
+        if (study.GetTileReviewBlockingReason(state.Sites.GetValueOrDefault(site), time) is not null)
+            return false;
+        return TissueQuestion.FindRun(state, study) is { } run && IsAsked(state, study, run.Run);
+    }
 }

@@ -23,6 +23,11 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     /// <summary>Gets the question about tissue that a researcher has added to the study; null for none.</summary>
     internal TissueQuestion? AskedTissue { get; init; }
 
+    /// <summary>Gets what each site last said about its tissue review.</summary>
+    internal ImmutableDictionary<SiteId, TissueReported> TissueReports { get; init; } = [];
+
+    internal StudyTimes Times { get; init; } = StudyTimes.None;
+
     /// <summary>Gets its runs, in the order of their requests.</summary>
     public ImmutableArray<RunId> Runs { get; init; } = [];
 
@@ -68,6 +73,13 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
 
     /// <summary>Gets whether a site takes part only in the rounds of the tally.</summary>
     internal bool IsTester(SiteId site) => SummingSites.Contains(site) && !TrainingSites.Contains(site);
+
+    /// <summary>Gets whether a hospital's people have rejected the study, or revoked their approval.</summary>
+    internal bool HasDeclined(SiteId site) =>
+        Answers.GetValueOrDefault(site) is { } answer and not StudyApproved && !Reapprovals.IsAutomatic(answer);
+
+    /// <summary>Finds who has a site's tissue review; null if the site has not said.</summary>
+    internal TissueTurn? FindTissueTurn(SiteId site) => TissueReports.GetValueOrDefault(site)?.Turn;
 
     /// <summary>Gets the sites that a kind of round asks, unless a strategy selects fewer.</summary>
     internal ImmutableArray<SiteId> ListAsked(RoundKind kind) => kind == RoundKind.Tally ? SummingSites : TrainingSites;

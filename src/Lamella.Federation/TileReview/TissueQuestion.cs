@@ -24,6 +24,24 @@ internal sealed record TissueQuestion(ImmutableArray<string> Kinds, bool IsPresp
 
     public static bool ReadsTiles(StudyProtocol protocol) => protocol.Inputs.Bags is { Kind: BagKind.Tiles };
 
+    /// <summary>Gets the patients that a hospital's review needs: the counts of each direction must rest on the smallest cell.</summary>
+    public static int GetMinPatients(StudyProtocol protocol) => 2 * Math.Max(1, protocol.Reporting.MinimumCell);
+
+    /// <summary>Creates the refusal of a review with too few patients.</summary>
+    /// <param name="counted">The number of patients who are left out because other studies count them.</param>
+    public static LamellaException RefuseFew(int needed, int found, int counted)
+    {
+        var fault = $"A tile review needs {Readable.Counted(needed, "test patient")} with several tiles, and this one has {found}.";
+        var remedy = "This hospital cannot answer.";
+        if (counted > 0)
+        {
+            fault += $" The review of another study has {Readable.Counted(counted, "further patient")}, and nobody is counted twice.";
+            remedy += " If that review was not sent, deleting its study's data or its folder of tiles frees these patients.";
+        }
+
+        return new LamellaException(ErrorCodes.CohortEmpty, fault, remedy);
+    }
+
     /// <summary>
     /// Finds the run whose tiles all hospitals review: that of the primary model under the first seed, unless only another model reads
     /// tiles. Returns null until the study has ended with a model.

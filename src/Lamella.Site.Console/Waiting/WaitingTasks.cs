@@ -46,6 +46,6 @@ internal static class WaitingTasks
     }
 
     private static IEnumerable<WaitingTask> ListFindings(SiteStatus status, HealthVerdict verdict) =>
-        status.Health.Where(finding => finding.Verdict == verdict).Select(InboxEntry.Of)
+        status.Health.Where(finding => finding.Verdict == verdict && finding.Check != WaitingHealth.Check).Select(InboxEntry.Of)
             .Select(entry => new WaitingTask(Administrator, "See what to do", entry.Address, entry));
 }

@@ -147,6 +147,10 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
     internal Task DownloadPassportAsync(StudyState study, string? model, string path, CancellationToken cancellation) => blobs
         .DownloadSignedAsync(PassportArchive.NameOf(study.Study, model), path, PassportArchive.GetMaxBytes(study.Protocol), cancellation);
 
+    /// <exception cref="LamellaException">The contacts are invalid, or cannot be logged.</exception>
+    internal void Send(HospitalContacts contacts) =>
+        line.Send(contacts.Normalise(), (bytes, sha256) => log.Append(EgressKinds.Contacts.Name, identity.Site.Value, bytes, sha256));
+
     /// <summary>Renews the certificate on a separate connection, and reconnects with it.</summary>
     public async Task RenewAsync(CancellationToken cancellation)
     {

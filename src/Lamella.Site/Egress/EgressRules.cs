@@ -24,9 +24,9 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
         return Forbid(policy?.GetBlockingReason(study, statement));
     }
 
-    /// <summary>Gets whether a statement is a decision of the hospital, or has nothing that was computed from patients.</summary>
+    /// <summary>Gets whether a statement is a decision of the hospital, or has no figure that was computed from patients.</summary>
     private static bool NeedsNoApproval(SiteStatement statement) => statement is StudyApproved or StudyRefused or ApprovalRevoked
-        or ChangeRequested or QuestionAnswered { Counts: null } or HeadSeen or MaskKeyOffered or WorkFailed;
+        or ChangeRequested or QuestionAnswered { Counts: null } or HeadSeen or MaskKeyOffered or WorkFailed or TissueReported;
 
     private static (string Code, string Reason)? Forbid(string? against) =>
         against is null ? null : (ErrorCodes.PolicyRefused, $"this hospital's policy forbids it: {against}");

@@ -27,7 +27,7 @@ public static class SiteExtensions
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
         services.AddSingleton<SiteDossiers>().AddSingleton<MatchedCohorts>().AddSingleton<QuestionService>().AddConsoleServices();
-        services.AddSingleton<RosterService>();
+        services.AddSingleton<RosterService>().AddSingleton<ContactService>().AddHostedService<TissueReporter>();
         services.AddSingleton<StoreService>().AddSingleton<CorrectionService>();
         services.AddSingleton<StudySlidesService>().AddSingleton<StudyEncoders>().AddSingleton<StudyStores>();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
@@ -53,6 +53,8 @@ public static class SiteExtensions
         console.OnGet("/egress", (SiteHost site) => site.CheckEgressAsync());
         routes.OnGet("/metrics", (SiteHost site) => Results.Text(site.Metrics.Write(), PrometheusPage.ContentType));
         routes.MapHealthChecks("/health");
+        console.OnGet($"/{ContactService.Route}", (ContactService contacts) => contacts.Show());
+        console.OnPost($"/{ContactService.Route}", (HospitalContacts typed, ContactService contacts) => contacts.Replace(typed));
         console.OnPost("/pause", (PauseRequest request, SiteAdministration people) => people.PauseAsync(request));
         routes.OnPost("/reviews", (ReviewRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.ReviewAsync(request, cancellation));

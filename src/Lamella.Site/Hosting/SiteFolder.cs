@@ -108,6 +108,9 @@ public sealed class SiteFolder
     /// <summary>Gets the folder of the maps that were written in the console.</summary>
     internal string Maps => Path.Combine(folder, "maps");
 
+    /// <summary>Gets the file with the hospital's contacts.</summary>
+    internal string Contacts => Path.Combine(folder, "contacts.json");
+
     /// <summary>Gets the folder of the slide stores that were extracted from the console.</summary>
     internal string Stores => Path.Combine(folder, "stores");
 

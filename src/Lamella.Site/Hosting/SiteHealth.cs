@@ -27,6 +27,7 @@ internal static class SiteHealth
             KnownStudies.GetApproved(agent.View, site.Identity.Site, site.Time.GetUtcNow())
                 .Sum(s => DiskCheck.GetNeededBytes(site.Folder, s))),
         WithFolder(KeyCheck.Judge(site.Identity, site.Time.GetUtcNow()), site.Folder),
+        WaitingHealth.Judge(agent.View, site.Identity.Site, site.Time.GetUtcNow()),
         new("runs", HealthVerdict.Pass, Runs(agent, site.Identity.Site)),
     ];
 
@@ -91,7 +92,7 @@ internal static class SiteHealth
     {
         var open = agent.View.OpenRuns.Where(run => agent.View.StudyOf(run).Protocol.Sites.Any(s => s.Id == site))
             .Select(agent.View.RunOf).Select(run => $"{agent.View.StudyOf(run.Run).Protocol.Study} ({Readable.Run(run.Run)}): "
-                + run.Round switch { < 0 => "queued", 0 => "preparing", _ => $"round {run.Round}" }
+                + run switch { { Phase: RunPhase.Queued } => "queued", { Round: <= 0 } => "preparing", _ => $"round {run.Round}" }
                 + (run.WaitingReason.Length > 0 ? $", waiting for {run.WaitingReason}" : "")).ToList();
         return open.Count == 0 ? "No run is open." : string.Join("; ", open);
     }

@@ -135,6 +135,13 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
     internal Task DownloadWeightsAsync(WeightsFile file, string path, CancellationToken cancellation) =>
         gate.DownloadAsync(file.Sha256, path, file.Bytes, cancellation);
 
+    /// <summary>Sends the hospital's contacts, if it has named any. Every new connection repeats this, so none are lost.</summary>
+    internal void SendContacts() => Post(_ =>
+    {
+        if (ContactService.Read(components.Folder) is { } contacts)
+            gate.Send(contacts);
+    });
+
     public Task<Head> GetHeadAsync() => mailbox.RunAsync(() => agent.Head);
 
     public void OnConnected()
@@ -142,6 +149,7 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
         Disconnection = null;
         components.Log.Connected();
         Post(Tick);
+        SendContacts();
     }
 
     public void OnDuplicate() => Post(a =>

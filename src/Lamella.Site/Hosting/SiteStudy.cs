@@ -56,6 +56,10 @@ public sealed record SiteStudy(
     [JsonInclude]
     internal TissueTask? Tissue { get; init; }
 
+    /// <summary>Gets whom the study waits for, at any hospital.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<StudyWait> Waits { get; init; } = [];
+
     internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
 
     /// <summary>Lists the studies that name a site.</summary>
@@ -104,6 +108,7 @@ public sealed record SiteStudy(
         },
         HasCases = ViewerJobs.FindRun(agent.View, study, site.Folder) is not null,
         Tissue = TissueTask.Of(agent, study, site.Folder, site.Identity.Site),
+        Waits = new StudyWaits(agent.View, now.ToUnixTimeMilliseconds()).List(study),
         HasResult = FinishedStudy.IsFinished(agent.View, study, site.Folder),
         NeedsNewApproval = AttemptRules.GetUncoveredReason(study, site.Identity.Site) is not null
             || Reapprovals.IsDue(agent.View, study, site.Identity.Site),

@@ -19,6 +19,7 @@ public static class SiteVerb
         SiteHealthVerb.Create(),
         SiteRollCallVerb.Create(),
         SitePolicyVerb.Create(),
+        SiteContactsVerb.Create(),
         SiteCohortVerb.Create(),
         SiteMoveVerbs.CreateConfirm(),
         SiteQuestionVerbs.CreateList(),

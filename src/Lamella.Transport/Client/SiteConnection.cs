@@ -1,5 +1,6 @@
 using System.Net;
 using System.Threading.Channels;
+using Google.Protobuf;
 using Grpc.Core;
 
 namespace Lamella.Transport;
@@ -103,6 +104,22 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
                 return;
             }
         }
+    }
+
+    /// <summary>Sends a hospital's contacts if connected.</summary>
+    /// <param name="onSending">Receives the size and the hash of the frame, before it leaves.</param>
+    internal void Send(HospitalContacts contacts, Action<long, string> onSending)
+    {
+        if (outgoing is not { } frames)
+            return;
+
+        var frame = new Wire.SiteFrame
+        {
+            Contacts = new() { Steward = contacts.Steward, Pathologist = contacts.Pathologist, Administrator = contacts.Administrator },
+        };
+        var bytes = frame.ToByteArray();
+        onSending(bytes.Length, Convert.ToHexStringLower(SHA256.HashData(bytes)));
+        frames.TryWrite(frame);
     }
 
     private TimeSpan GetPause(LamellaException why) => why.Code switch

@@ -90,6 +90,10 @@ internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, Call
                 var reply = await lines.ReceiveAsync(stream.Site, frame.Statement.Body.Memory, frame.Statement.Signature.Memory);
                 stream.Write(new Wire.HubFrame { Reply = WireMapping.ToWire(frame.Statement.Number, reply) });
                 break;
+            case Wire.SiteFrame.FrameOneofCase.Contacts:
+                var named = frame.Contacts;
+                (lines as IContactInbox)?.Receive(stream.Site, new HospitalContacts(named.Steward, named.Pathologist, named.Administrator));
+                break;
             case Wire.SiteFrame.FrameOneofCase.Hello:
                 throw WireMapping.Malformed("hello was sent twice");
             default:

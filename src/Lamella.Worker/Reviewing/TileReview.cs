@@ -84,19 +84,9 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// <param name="counted">The number of patients who were left out because other studies count them.</param>
     private void RequireEnough(List<ChosenTiles> chosen, int counted)
     {
-        // The counts of each direction must rest on the smallest cell.
-        var needed = Counted is null ? 1 : 2 * Math.Max(1, protocol.Reporting.MinimumCell);
-        if (chosen.Count >= needed)
-            return;
-        var fault = $"A tile review needs {Readable.Counted(needed, "test patient")} with several tiles, and this one has {chosen.Count}.";
-        var remedy = "Tell the researcher that this hospital cannot answer.";
-        if (counted > 0)
-        {
-            fault += $" The review of another study has {Readable.Counted(counted, "further patient")}, and nobody is counted twice.";
-            remedy += " If that review was not sent, deleting its study's data or its folder of tiles frees these patients.";
-        }
-
-        throw new LamellaException(ErrorCodes.CohortEmpty, fault, remedy);
+        var needed = Counted is null ? 1 : TissueQuestion.GetMinPatients(protocol);
+        if (chosen.Count < needed)
+            throw TissueQuestion.RefuseFew(needed, chosen.Count, counted);
     }
 
     /// <summary>Finds a patient's tiles on their slides.</summary>

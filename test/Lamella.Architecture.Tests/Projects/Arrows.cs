@@ -25,7 +25,7 @@ internal static class Arrows
                 ["Federation", "Protocols", "Storage", "Transport", "Evidence"],
                 ["OpenTelemetry", "OpenTelemetry.Exporter.OpenTelemetryProtocol", "Spectre.Console", "System.CommandLine"]
             ),
-            ["Coordinator"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands"], ["Npgsql"]),
+            ["Coordinator"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands"], ["MailKit", "Npgsql"]),
             ["Site"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands"], []),
             ["Simulation"] =
                 (["Federation", "Protocols", "Storage", "Evidence", "Pathology", "Learning", "Worker", "Coordinator", "Site"], []),
@@ -59,7 +59,7 @@ internal static class Arrows
         new Dictionary<string, (string[], string[])>
         {
             ["Worker.Program"] = (["Transport", "Site", "Coordinator", "Commands", "Fetcher"], ["Grpc.*", "Npgsql", "OpenTelemetry*"]),
-            ["Site.Program"] = (["Learning", "Pathology", "Worker", "Coordinator", "Fetcher"], SeesPatients),
+            ["Site.Program"] = (["Learning", "Pathology", "Worker", "Coordinator", "Fetcher"], [.. SeesPatients, "MailKit"]),
             ["Fetcher"] = (["Learning", "Pathology", "Worker", "Transport", "Site"], SeesPatients),
             ["Coordinator.Program"] = (["Learning", "Pathology", "Worker", "Site", "Viewer"], SeesPatients),
         };

@@ -37,6 +37,8 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     /// <summary>Gets the clock of the consoles.</summary>
     protected ShiftedTime Time { get; } = new();
 
+    protected virtual TimeProvider CoordinatorTime => TimeProvider.System;
+
     protected RunningCoordinator Coordinator { get; private set; } = null!;
 
     protected string CoordinatorFolder => PathOf("c");
@@ -147,6 +149,16 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         await Eventually.HoldsAsync(async () => (await Terminal.DoAsync("site", "questions", Site.FullName)).Contains($"Question {name} "));
     }
 
+    /// <summary>Checks a study with a cohort, and approves it with all that it asks for.</summary>
+    protected async Task ApproveWithCohortAsync(ConsoleVisitor steward, string study, string cohort)
+    {
+        var page = $"/studies/{study}";
+        await steward.SendAsync(page, $"{page}/check", ("cohort", cohort));
+        await Eventually.HoldsAsync(async () => !(await steward.ReadAsync(page)).Contains("continues by itself"));
+        var metrics = (await SiteHost.GetStudyAsync(study)).Metrics.Select(metric => ("metrics", metric));
+        Assert.Contains("Approved and signed", (await steward.SendAsync(page, $"{page}/approval", [.. metrics])).Page);
+    }
+
     /// <summary>Matches the table with all its codes, and waits for the check.</summary>
     protected async Task MatchAsync(ConsoleVisitor steward, params (string, string)[] more)
     {
@@ -176,7 +188,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     }
 
     private async Task StartCoordinatorAsync() =>
-        Coordinator = await RunningCoordinator.StartAsync(Lamella.Coordinator.CoordinatorFolder.Open(CoordinatorFolder));
+        Coordinator = await RunningCoordinator.StartAsync(Lamella.Coordinator.CoordinatorFolder.Open(CoordinatorFolder), CoordinatorTime);
 
     protected sealed record RunningConsole(WebApplication App, ConsoleOptions Options, Dictionary<string, Uri> Links,
         Func<ConsoleVisitor, ConsoleVisitor> Keep)

@@ -20,6 +20,7 @@ internal static class SampleEvents
         new StudyApproved(North, 1, Seen, Blob, "purpose", ["training-loss"], "Dr B", "data steward", 1_790_000_000_000, 5, 10, Blob),
         new DataChecked(North, 1, Seen, Blob, "LML2001", 12),
         new StudyRefused(North, 1, Seen, Blob, "Dr B", "why"),
+        new TissueReported(North, 1, Seen, Blob, TissueTurn.Signing),
         new ChangeRequested(North, 1, Seen, Blob, "Dr B", "why"),
         new ApprovalRevoked(North, 1, Seen, Blob, "Dr B", "why"),
         new HeadSeen(North, 1, Seen),

@@ -9,6 +9,10 @@ internal static class StudyStatusWriter
             ? $" by {study.Sites.Count(s => s.WhyNot is null)} of {Readable.Counted(study.Sites.Count, "hospital")}, not started" : "";
         output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}{approvals}. "
             + $"Proposed by {EventDescriber.Plain(study.By)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
+        foreach (var wait in study.Waits)
+            output.WriteLine($"  {wait.Describe()} {wait.Advise()}");
+        if (study.TissueRefusals.Count > 0)
+            output.WriteLine($"  These hospitals cannot answer the tissue review: {string.Join(", ", study.TissueRefusals)}.");
         WriteRequests(study, output);
         if (study.Runs.Any(r => r.Rounds > 0))
             output.WriteLine($"  {study.Disclosure}");

@@ -14,6 +14,7 @@ public static class StudyVerb
             .. StudyQuestionVerbs.All(),
             StudyProposeVerb.Create(), StudyStatusVerb.Create(), StudyWatchVerb.Create(), StudyCancelVerb.Create(), StudyFetchVerb.Create(),
             StudyTissueVerb.Create(),
+            StudyContactVerb.Create(),
             StudyDossierVerb.Create(),
         ]))
         {

@@ -34,6 +34,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(WorkFailed), "work-failed")]
 [JsonDerivedType(typeof(ModelScored), "model-scored")]
 [JsonDerivedType(typeof(TilesReviewed), "tiles-reviewed")]
+[JsonDerivedType(typeof(TissueReported), TissueReported.Name)]
 [JsonDerivedType(typeof(TissueAsked), "tissue-asked")]
 [JsonDerivedType(typeof(UpdateAccepted), "update-accepted")]
 [JsonDerivedType(typeof(UpdateRejected), "update-rejected")]

@@ -47,6 +47,7 @@ internal static class FormatNames
         ]),
         (6,
         [
+            TissueReported.Name,
             "secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact", "study-proposed.metrics: exact-totals",
             "extraction.outlines", "extraction.ignoreOutlines", "analyses.countCorrections", "extraction.tissue: structure",
             "strategies.blendRidge", "model.clinicalPenalty", "blocks.function: leakyRelu", "optimiser.risingDecay",

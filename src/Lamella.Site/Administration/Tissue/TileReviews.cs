@@ -37,7 +37,7 @@ internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService 
         if (!request.IsDrawn && releases.TilesOf(study.Study) is null)
         {
             RequireAskedModel(new TileReleases(folder, site).RequireSendable(agent, study), request);
-            job = job with { Counted = [.. releases.ListCounted(), .. ListReserved(agent.View, study)] };
+            job = job with { Counted = new ReviewPatients(folder, site).ListCounted(agent.View, study) };
         }
 
         job.RequireReviewable();
@@ -52,16 +52,4 @@ internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService 
             throw new LamellaException(ErrorCodes.RequestRefused, $"The study asks for the tiles of its model '{asked}'.",
                 $"Name the folder {StudyFiles.ByModelName}/{asked} inside the results.");
     }
-
-    /// <summary>
-    /// Lists the patients of other studies' reviews. Whichever review was sent first would make the site refuse the other.
-    /// </summary>
-    private IEnumerable<string> ListReserved(FederationState view, StudyState study) =>
-        from other in SiteStudy.List(view, site)
-        where other.Study != study.Study && !other.TileReviews.ContainsKey(site)
-        from page in pages.List(other.Study)
-        let review = new TileReviewFolder(page.Folder)
-        where page.Kind == TissuePageKind.TileReview && review.IsDrawn
-        from patient in review.ReadKey().Patients
-        select patient;
 }

@@ -23,11 +23,13 @@ internal sealed record TissueTask(TissueStage Stage, ImmutableArray<string> Kind
         var task = new TissueTask(TissueStage.Naming, question.Kinds) { Class = question.Class };
         try
         {
-            task = task.WithProgress(ViewerWork.ReviewIn(folder.ViewerOf(study.Study)));
+            var place = ViewerWork.ReviewIn(folder.ViewerOf(study.Study));
+            task = task.WithProgress(place);
             if (study.TileReviews.ContainsKey(site))
                 return task with { Stage = TissueStage.Sent, Obstacle = null };
             new TileReleases(folder, site).RequireSendable(agent, study);
-            return task;
+            var isKnown = new TileReviewFolder(place).IsDrawn || new ReviewPatients(folder, site).TryRequireEnough(agent.View, study);
+            return isKnown ? task : task with { Stage = TissueStage.Checking };
         }
         catch (LamellaException refusal)
         {
@@ -72,4 +74,7 @@ internal enum TissueStage
     Signing,
 
     Sent,
+
+    /// <summary>The site finds out whether other reviews have left enough patients.</summary>
+    Checking,
 }

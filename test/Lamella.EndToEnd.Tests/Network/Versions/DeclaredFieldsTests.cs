@@ -15,6 +15,7 @@ public class DeclaredFieldsTests
         [EgressKinds.Request] = [DownloadRequest.Descriptor, FindRequest.Descriptor],
         [EgressKinds.Statement] = [Statement.Descriptor],
         [EgressKinds.Update] = [UploadFrame.Descriptor],
+        [EgressKinds.Contacts] = [Contacts.Descriptor],
     };
 
     [Fact]

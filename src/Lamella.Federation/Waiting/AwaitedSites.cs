@@ -1,4 +1,4 @@
-namespace Lamella.Coordinator;
+namespace Lamella.Federation;
 
 /// <summary>Finds the sites that a run waits for.</summary>
 internal static class AwaitedSites
