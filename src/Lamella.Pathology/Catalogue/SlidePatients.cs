@@ -82,7 +82,8 @@ public sealed class SlidePatients
             return byIds.table.Has(slideColumn) ? [Read(source, slideColumn)] : [];
 
         // A column that only counts the rows would fit slides that are numbered, but in another order.
-        var byColumns = byIds.ListByColumns().Where(way => way.SlideColumn != way.PatientColumn && way.Identifiers.Any(IsDistinctive));
+        var byColumns = byIds.ListByColumns()
+            .Where(way => way.SlideColumn != way.PatientColumn && 2 * way.Identifiers.Count(IsDistinctive) > way.bySlide.Count);
         var usual = Read(source, slideColumn: null);
         return usual.SlideColumn is null ? [.. byColumns, byIds] : [usual, .. byColumns, byIds];
     }
