@@ -8,7 +8,9 @@ namespace Lamella.Commands;
 /// </summary>
 public static partial class CommandName
 {
-    private const string Variable = "LAMELLA_COMMAND", InCheckout = "./lamella", Tool = "lamella";
+    internal const string InCheckout = "./lamella";
+
+    private const string Variable = "LAMELLA_COMMAND", Tool = "lamella";
 
     public static string Current => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } set ? set
         : Path.GetFileNameWithoutExtension(Environment.ProcessPath) == Tool ? Tool : InCheckout;

@@ -7,7 +7,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
     public IEnumerable<ConsortiumTask> ListForOperators()
     {
         foreach (var finding in view.Health.Where(finding => finding.Verdict == HealthVerdict.Fail))
-            yield return new ConsortiumTask("The coordinator has a problem", PageWording.Reword(finding.Found), "See what to do",
+            yield return new ConsortiumTask("The coordinator has a problem", finding.Found, "See what to do",
                 "#health");
         foreach (var site in view.Waiting)
             yield return new ConsortiumTask(site, "It has joined, and waits for admission.", "Admit it", "/hospitals");

@@ -48,6 +48,7 @@ public static class CoordinatorConsole
     /// <summary>Builds the console from a host of <see cref="ConsoleProgram.CreateBuilder"/>.</summary>
     public static WebApplication Build(WebApplicationBuilder builder)
     {
+        builder.Services.AddSingleton<AskForms>();
         builder.Services.AddSingleton<FetchedResults>().AddSingleton<StudyFigures>().AddSingleton<Rehearsals>().AddCoordinatorApi();
         builder.Services.AddSingleton<QuestionStarts>();
         var app = builder.BuildConsole(typeof(CoordinatorConsole).Assembly);
@@ -102,6 +103,8 @@ public static class CoordinatorConsole
             await act.Client.CancelAsync(act["study"], new CancelRequest(act.By, act["reason"]), CancellationToken.None);
             return new Done(StudyPage.AddressOf(act["study"]), "The study is cancelled.");
         }).Allow(Cancellers);
+        app.MapPage<CorrectionPage>(CorrectionPage.Route).Allow(Researcher);
+        app.MapAct<CorrectionPage>(CorrectionPage.Route, "Correct study {study}", ProposalForm.RewordAsync).Allow(Researcher);
         app.MapPage<ValidationPage>("/studies/{study}/validation").Allow(Researcher);
         app.MapAct<ValidationPage>("/studies/{study}/validation", "Propose a validation of study {study}", ExternalValidation.ProposeAsync)
             .Allow(Researcher);

@@ -2,15 +2,19 @@ using Microsoft.AspNetCore.Http.Extensions;
 
 namespace Lamella.Coordinator.Console;
 
-/// <summary>A proposed study under a free short name, from which a researcher makes a changed one.</summary>
-internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose)
+/// <summary>A proposed study, from which a researcher makes a changed one.</summary>
+/// <param name="Replaces">Its hash if it is open. The copy of an ended study is a new one, with a free short name.</param>
+internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose, string? Replaces = null)
 {
     /// <exception cref="LamellaException">The study does not exist.</exception>
     public static async Task<StudyCopy> ReadAsync(LocalClient client, string study, CancellationToken cancellation)
     {
         var proposal = await client.GetProposalAsync(study, cancellation);
+        var protocol = proposal.ReadProtocol();
+        if (proposal.Status.IsOpen())
+            return new StudyCopy(protocol, proposal.Purpose, Readable.Hash(proposal.Study));
+
         var federation = await client.GetFederationAsync(cancellation);
-        var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(proposal.Protocol));
         var name = FreeName.Choose(protocol.Study, "-changed", federation.Studies.Select(other => other.Name));
         return new StudyCopy(protocol with { Study = name }, proposal.Purpose);
     }
@@ -25,6 +29,9 @@ internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose)
         if (asked is null || Protocol.IsEvaluation || Protocol.Updates is not null)
             return null;
         var query = new QueryBuilder { { "study", Protocol.Study }, { "purpose", Purpose }, { "predictor", Protocol.Inputs.Clinical } };
+        query.Add("title", Protocol.Title);
+        query.Add(DraftForm.Question, Protocol.Question);
+        query.Add(ProposalForm.Replaces, Replaces ?? "");
         foreach (var site in new Feasibility(asked).Usable.Select(hospital => hospital.Site.Id))
             query.Add(DraftForm.Role + site, RoleOf(site));
         var factors = Protocol.Analyses?.AdjustFor ?? [];
@@ -38,7 +45,7 @@ internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose)
 
     private static bool AreEqual<T>(T one, T other) => ProtocolEncoding.EncodeText(one) == ProtocolEncoding.EncodeText(other);
 
-    private bool IsDraftedFrom(StudyQuestion question) => question.Title == Protocol.Title
+    private bool IsDraftedFrom(StudyQuestion question) => Protocol.Sites.All(site => question.Names(site.Id))
         && question.Updates is null
         && AreEqual(question.Dictionary, Protocol.Dictionary)
         && AreEqual(question.Include, Protocol.Include)

@@ -59,9 +59,10 @@ public sealed class FederationCoordinator
     public void Remove(SiteId site, string reason) => Ask(new SiteRemoved(site, reason));
 
     /// <summary>Proposes a study to the sites in its protocol.</summary>
-    public void Propose(StudyProtocol protocol, string purpose, string person) => Ask(new StudyProposed(
-        ProtocolEncoding.Hash(protocol), System.Text.Encoding.UTF8.GetString(ProtocolEncoding.Encode(protocol)), purpose,
-        SiteMetrics.AskedBy(protocol), person));
+    public void Propose(StudyProtocol protocol, string purpose, string person) => Ask(CreateProposal(protocol, purpose, person));
+
+    internal static StudyProposed CreateProposal(StudyProtocol protocol, string purpose, string person) =>
+        new(ProtocolEncoding.Hash(protocol), ProtocolEncoding.EncodeText(protocol), purpose, SiteMetrics.AskedBy(protocol), person);
 
     /// <summary>Cancels a study and its open runs.</summary>
     public void Cancel(string study, string person, string reason) => Ask(new StudyCancelled(study, person, reason));

@@ -12,6 +12,7 @@ public static class MapWriter
         Section("missingIn", map.MissingIn, cells => YamlText.ListOf(cells)),
         Section("convert", map.Convert, conversion => conversion.ToYaml()),
         map.Absent.IsEmpty ? null : $"absent: {YamlText.ListOf(map.Absent)}",
+        Section("always", map.Always ?? [], YamlText.Of),
         map.Confirmed.IsEmpty ? null : $"confirmed: {YamlText.ListOf(map.Confirmed)}",
         map.Split is not { } split ? null
             : $"split: {{column: {YamlText.Of(split.Column)}, train: {YamlText.ListOf(split.Train)}, test: {YamlText.ListOf(split.Test)}}}",

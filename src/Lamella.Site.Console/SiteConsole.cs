@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Site.Console;
 
 /// <summary>
-/// The hospital's console: a process beside the site, which it reaches through its own socket. It sees no tissue and no row.
+/// The hospital's console: a process beside the site, which it reaches through its own socket. It shows no tissue and no row.
 /// </summary>
 public static class SiteConsole
 {
@@ -49,6 +49,7 @@ public static class SiteConsole
         app.MapQuestions();
         app.MapStudies();
         app.MapSlides();
+        app.MapTableUploads();
         app.MapHospital();
         app.MapPage<ContactsPage>(ContactsPage.Route).Allow(Staff);
         app.MapAct<ContactsPage>(ContactsPage.Route, "Name the contacts", ContactsPage.SaveAsync).Allow(Staff);

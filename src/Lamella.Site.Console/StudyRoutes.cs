@@ -58,7 +58,7 @@ internal static class StudyRoutes
         await act.Client.MapAsync(new MappingRequest(study.Study, form.ToMap(act["table"]), act.Find("bags"), act.GetText("more")),
             CancellationToken.None);
         act.Call.RequestServices.GetRequiredService<SavedForms>().Keep(study.Study, act.Form);
-        return new Done(AddressOf(study.Study), $"The table is matched to {study.Name}, and the check has started.") { IsPassing = true };
+        return new Done(AddressOf(study.Study), "The table is matched, and the check has started.") { IsPassing = true };
     }
 
     private static async Task<Done> ApproveAsync(Act act)
@@ -80,8 +80,8 @@ internal static class StudyRoutes
         try
         {
             return new Done(AddressOf(study.Study), await act.Client.AnswerAsync(answer, CancellationToken.None)
-                ? $"Approved and signed: this hospital takes part in {study.Name}."
-                : $"Your approval of {study.Name} is saved. The policy requires a second data steward to approve the same."
+                ? $"Approved and signed: this hospital takes part in “{study.Title}”."
+                : $"Your approval of “{study.Title}” is saved. The policy requires a second data steward to approve the same."
                     + (details.FirstApproval is { } other && other.By != act.By
                         ? $" It replaces that of {other.By}, whose dossier, last day or results were different." : ""));
         }
@@ -101,9 +101,9 @@ internal static class StudyRoutes
             CancellationToken.None);
         return new Done(AddressOf(study.Study), kind switch
         {
-            StudyAnswerKind.Refuse => $"Rejected: this hospital does not take part in {study.Name}.",
-            StudyAnswerKind.RequestChange => $"Your request is signed. You can still approve or reject {study.Name}.",
-            _ => $"Revoked: all work for {study.Name} has stopped here.",
+            StudyAnswerKind.Refuse => $"Rejected: this hospital does not take part in “{study.Title}”.",
+            StudyAnswerKind.RequestChange => $"Your request is signed. You can still approve or reject “{study.Title}”.",
+            _ => $"Revoked: all work for “{study.Title}” has stopped here.",
         });
     }
 
@@ -112,7 +112,7 @@ internal static class StudyRoutes
         var study = await FindAsync(act);
         var proof = await act.Client.PurgeAsync(new PurgeRequest(study.Study), CancellationToken.None);
         return proof.IsComplete
-            ? new Done(AddressOf(study.Study), $"The data of {study.Name} are deleted here, and the site keeps a proof.")
+            ? new Done(AddressOf(study.Study), $"The data of “{study.Title}” are deleted here, and the site keeps a proof.")
             : throw new LamellaException(ErrorCodes.RequestRefused, $"Not everything was deleted. {string.Join(' ', proof.Words)}",
                 "Ask the administrator to check these files, then try again.");
     }

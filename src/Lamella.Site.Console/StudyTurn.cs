@@ -14,6 +14,7 @@ internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision =
     public static StudyTurn Of(SiteStudy study) => study switch
     {
         { Purged: not null } => new("data deleted", ""),
+        { Version.Next: not null } => new("replaced", ""),
         { Answer: StudyAnswerKind.Refuse } => new("rejected", ""),
         { Answer: StudyAnswerKind.Revoke } => new("revoked", ""),
         _ when !IsOpen(study) =>

@@ -38,6 +38,6 @@ internal static class TissueRoutes
         if (counted.Release?.Counts is not { } counts || FingerprintOf(counts) != act[FingerprintField])
             throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the counts have changed.", "Read the new counts.");
         await act.Client.SendTissueAsync(study.Study, counts.KeepProposals(act.GetAll("proposals")), CancellationToken.None);
-        return new Done(StudyRoutes.AddressOf(study.Study), $"The tissue counts of {study.Name} are signed and sent.");
+        return new Done(StudyRoutes.AddressOf(study.Study), $"The tissue counts of “{study.Title}” are signed and sent.");
     }
 }

@@ -49,7 +49,7 @@ public sealed class JobRunner : IDisposable
         }
         catch (Exception e) when ((e as LamellaException ?? LoaderFault.Find(e)) is { } fault)
         {
-            result = new JobResult(job) { Refusal = new JobRefusal(fault.Code, fault.Fault, fault.Remedy) };
+            result = new JobResult(job) { Refusal = JobRefusal.Of(fault) };
         }
 
         folder.WriteResult(result);

@@ -21,11 +21,6 @@ public sealed class ChangeRequestTests : ConsoleTests
         Assert.Matches("(?s)Nothing waits for you.*hange requested", await steward.ReadAsync("/"));
         Assert.Contains("already asked for this", (await steward.SendAsync(Study, $"{Study}/change-request", ("reason", Wish))).Page);
 
-        var copy = await researcher.ReadAsync($"/propose?from={Study.Split('/')[^1]}");
-        var protocol = copy.Split("</textarea>")[0].Split('>')[^1];
-        var (_, proposed) = await researcher.SendAsync("/propose", "/propose", ("purpose", "a test"), ("protocol", protocol));
-        Assert.Contains("Study small-changed is proposed", proposed);
-
         Assert.Contains("Approved and signed", (await steward.SendAsync(Study, $"{Study}/approval")).Page);
         await Eventually.HoldsAsync(async () => !(await ReadStatusAsync()).Contains("CHANGE REQUESTED"));
     }

@@ -69,16 +69,16 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Theory]
-    [InlineData("site resume", "Do it: open the page “Health”.", null)]
-    [InlineData("coordinator invite", null, "Do it: open the page “Hospitals”.")]
+    [InlineData("site resume", "Health", null)]
+    [InlineData("coordinator invite", null, "Hospitals")]
     [InlineData("site join", null, null)]
     public void A_remedy_names_the_page_of_its_own_console_and_keeps_any_other_command(string verb, string? site, string? coordinator)
     {
         var sent = LocalFault.Of(new LamellaException(ErrorCodes.UsageWrong, "No.", new NextStep("Do it", verb)));
         var fault = JsonSerializer.Deserialize<LocalFault>(JsonSerializer.Serialize(sent, LocalJson.Options), LocalJson.Options)!;
 
-        Assert.Equal(($"Do it: ./lamella {verb} FOLDER", site ?? fault.Remedy, coordinator ?? fault.Remedy),
-            (fault.Remedy, SiteConsole.Kind.NamePages($"{fault.Step}"), CoordinatorConsole.Kind.NamePages($"{fault.Step}")));
+        Assert.Equal(($"Do it: ./lamella {verb} FOLDER", site, coordinator),
+            (fault.Remedy, SiteConsole.Kind.FindPage(fault.Step!.Verb!), CoordinatorConsole.Kind.FindPage(fault.Step!.Verb!)));
     }
 
     [Fact]

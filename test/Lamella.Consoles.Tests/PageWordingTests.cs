@@ -5,16 +5,24 @@ namespace Lamella.Consoles.Tests;
 /// <summary>Besides these tests, <see cref="TerminalWords"/> checks every page that a test of the consoles reads.</summary>
 public sealed class PageWordingTests : FolderTests
 {
-    [Theory]
-    [InlineData("Choose another folder with --out.", "Enter another name under “Name of the result”.")]
-    [InlineData("Set it with --mpp or in a table of overrides.", "Set it under “Micrometres per pixel”.")]
-    [InlineData("Use a contract with fewer: ./lamella encoder contract e --mpp 0.5 --out FILE.", "Use a contract with fewer.")]
-    [InlineData("Hold one: ./lamella site roll-call FOLDER", "Hold one: open the page “Roll call”.")]
-    [InlineData("Free space (studies: ./lamella site purge FOLDER STUDY), or move.", "Free space, or move.")]
-    [InlineData("Check the driver. Or use --device cpu. To list them: ./lamella encoder list", "Check the driver.")]
-    [InlineData("Column a--b of /var/lib/lamella is empty.", "Column a--b of /var/lib/lamella is empty.")]
-    public void A_page_names_its_own_fields_and_pages(string terminal, string page) =>
-        Assert.Equal(page, PageWording.Reword(SiteConsole.Kind.NamePages(terminal)));
+    [Fact]
+    public void A_step_keeps_its_words_for_a_page_on_the_way_from_a_worker()
+    {
+        var step = new NextStep("Add --mpp.") { OnPage = "Enter the resolution." };
+        var sent = JsonSerializer.Serialize(JobRefusal.Of(new LamellaException(ErrorCodes.UsageWrong, "Unknown.", step)));
+
+        Assert.Equal(step, JsonSerializer.Deserialize<JobRefusal>(sent)!.ToException().Step);
+    }
+
+    [Fact]
+    public void A_slides_finding_names_an_option_in_a_terminal_and_a_field_on_a_page()
+    {
+        var finding = new Finding(FindingCodes.NoResolution, SlideVerdict.Refused, "Set it").Then(SlideSteps.SetResolution);
+        var stored = JsonSerializer.Deserialize<Finding>(JsonSerializer.Serialize(finding))!;
+
+        Assert.Equal("Set it with --mpp or in a table of overrides.", stored.Words);
+        Assert.Equal("Set it under “Micrometres per pixel”.", stored.OnPage);
+    }
 
     [Theory]
     [InlineData("nr,scan", "a.svs", "Choose it under “Column with the patient's id”, one of: nr, scan.")]
@@ -25,7 +33,7 @@ public sealed class PageWordingTests : FolderTests
         File.WriteAllLines(PathOf("table.csv"), [header, "P-1,a.svs", "P-2,b.svs"]);
         void Link() => throw SlidePatients.Read(PathOf("table.csv")).CreateMismatchException([(slide, [])]);
 
-        Assert.Contains(words, PageWording.Reword(Assert.Throws<LamellaException>(Link).Remedy));
+        Assert.Contains(words, Assert.Throws<LamellaException>(Link).Step?.OnPage);
     }
 
     [Fact]

@@ -160,8 +160,7 @@ public sealed class QuestionTests : ConsoleTests
     public async Task The_form_sends_each_example_as_it_is_and_names_the_variable_of_a_mistake()
     {
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
-        async Task<string> SendAsync(Dictionary<string, string> form) => (await researcher.SendAsync("/ask", "/ask",
-            [.. form.Select(field => (field.Key, field.Value)), ("sites", "north"), ("purpose", "a test")])).Page;
+        Task<string> SendAsync(Dictionary<string, string> form) => researcher.AskAsync("/ask", form);
 
         Assert.Contains("sites:\n  - {id: north, role: train}\ndictionary",
             await Terminal.DoAsync("study", "question", "survival", "--at", CoordinatorFolder));
@@ -174,7 +173,7 @@ public sealed class QuestionTests : ConsoleTests
         var refused = await SendAsync(new(QuestionForm.Fill(QuestionFile.Examples[0])) { ["v3-only"] = "positve" });
         Assert.Contains("node: 'positve' is not a code", refused);
         Assert.Contains("value=\"positve\"", refused);
-        Assert.Contains("value=\"G1, G2, G3\"", await researcher.ReadAsync("/ask?copy=small"));
+        Assert.Contains("value=\"Grade and response\"", await researcher.ReadAsync("/ask?copy=small"));
     }
 
     [Fact]

@@ -136,9 +136,11 @@ public sealed class SlideCorrectionTests : ConsoleTests
         await person.ClickAsync("Ask");
         await person.ClickAsync("Response to therapy");
         await person.TypeAsync("Purpose", "a test");
-        await person.Page.GetByRole(AriaRole.Radio, new() { NameRegex = new("^Built-in") }).CheckAsync();
+        foreach (var step in new[] { "Continue", "Continue", "Continue", "Choose the stain" })
+            await person.ClickAsync(step);
         await person.TypeAsync("Read only inside outlines of", "Tumor, Stroma");
         await person.InspectAsync("ask-for-outlines");
+        await person.ClickAsync("Continue");
         await person.ClickAsync("Send the question");
         await person.Page.GotoAsync($"{stewardsLink}");
         await person.ClickAsync("Continue");

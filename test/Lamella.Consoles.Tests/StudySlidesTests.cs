@@ -179,13 +179,13 @@ public sealed class StudySlidesTests : ConsoleTests
         async Task<StudyExtraction?> SendAsync(string page, string name, string encoder, string budget)
         {
             Dictionary<string, string> form = new(QuestionForm.Fill(QuestionFile.Examples[0])) { ["study"] = name, ["encoder"] = encoder };
-            await researcher.SendAsync(page, "/ask",
-                [.. form.Select(field => (field.Key, field.Value)), ("budget", budget), (SlidesChoice.WordsField, "own"),
-                    ("sites", "north"), ("purpose", "a test")]);
+            await researcher.AskAsync(page, new(form) { ["budget"] = budget, [SlidesChoice.WordsField] = "own" });
             return QuestionState.Find([.. Coordinator.State.Questions.Values], name).Question.Extraction;
         }
 
-        Assert.Matches("(?s)H0-mini</b>.{0,99}Recommended.*CC-BY-NC-ND.*share . --like H0-mini", await researcher.ReadAsync("/ask"));
+        var unshared = new Dictionary<string, string>(QuestionForm.Fill(QuestionFile.Examples[0])) { ["encoder"] = "H0-mini" };
+        var refused = await researcher.AskAsync("/ask", new(unshared) { ["budget"] = "overnight" });
+        Assert.Matches("(?s)H0-mini</b>.{0,99}Recommended.*CC-BY-NC-ND.*share . --like H0-mini", refused);
         Assert.Equal(0, (await SendAsync("/ask", "one", "built-in", "thorough"))?.MaxTiles);
         Assert.Equal(0, (await SendAsync("/ask?copy=one", "two", SlidesChoice.Copied, "overnight"))?.MaxTiles);
         Assert.Null(await SendAsync("/ask", "foreign", SlidesChoice.InWords, "overnight"));

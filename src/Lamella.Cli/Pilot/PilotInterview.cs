@@ -22,6 +22,10 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
     /// <exception cref="LamellaException">Nobody can say which column has the patient's id.</exception>
     public async Task<StudyDraftRequest> CompleteAsync(StudyDraftRequest request)
     {
+        // Beside a time, the outcome can only mean its event.
+        if (request is { Outcome: not "", Time: not "", Event: "", Censored: "" })
+            request = request with { Outcome = "", Event = request.Outcome };
+
         request = Recall(request);
         var patient = await FindPatientAsync(request.Patients.FirstOrDefault(""));
         request = request with { Patients = [patient], Site = FindHospitals(request.Site) };

@@ -114,6 +114,7 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
 
         using var store = SlideStore.OpenForReading(job.Store!);
         var refusal = store.Catalogue.Slides().SelectMany(slide => slide.Findings).MaxBy(finding => finding.Verdict);
-        throw new LamellaException(ErrorCodes.CohortEmpty, "No slide is usable.", refusal?.Words ?? "Choose other slides.");
+        var step = new NextStep(refusal?.Words ?? "Choose other slides.") { OnPage = refusal?.OnPage };
+        throw new LamellaException(ErrorCodes.CohortEmpty, "No slide is usable.", step);
     }
 }

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Lamella.Cli;
 
 /// <summary><c>compare OUT1 OUT2 ...</c>: compares the results and protocols of finished studies.</summary>
@@ -44,7 +42,8 @@ internal static class CompareVerb
         // The table of arms is about each study's primary model, so it needs these to be alike.
         if (compared.DistinctBy(study => study.Primary.Kind).Count() == 1)
             ResultText.Write(output, folders.Zip(protocols, ReportFindings.Read).ToList());
-        var differences = Differences("", [.. protocols.Select(protocol => JsonNode.Parse(ProtocolEncoding.Encode(protocol)))]).ToList();
+        var differences = ProtocolDifferences.List(protocols)
+            .ConvertAll(found => (found.Key, Values: found.Values.Select(value => value?.ToJsonString() ?? "not set")));
         var seeds = Array.ConvertAll(finished, f => string.Join(", ", f.Results.Runs.Select(r => r.Seed).Distinct().Order()));
         if (seeds.Distinct().Count() > 1)
             output.WriteLine($"The studies ran with other seeds, and may have tested other patients: {string.Join(" | ", seeds)}");
@@ -76,26 +75,4 @@ internal static class CompareVerb
         terminal.WriteParagraph(StudyDifference.Method);
         terminal.WriteLine();
     }
-
-    /// <summary>Gets the keys at which documents differ, as <c>--set</c> writes them, with the value of each document.</summary>
-    private static IEnumerable<(string Key, IEnumerable<string> Values)> Differences(string path, JsonNode?[] nodes)
-    {
-        if (nodes.All(n => JsonNode.DeepEquals(n, nodes[0])))
-            return [];
-        var maps = Array.ConvertAll(nodes, ToMap);
-        return maps.Any(m => m is null) ? [(path, nodes.Select(n => n?.ToJsonString() ?? "not set"))]
-            : maps.SelectMany(m => m!.Select(e => e.Key)).Distinct().SelectMany(key =>
-                Differences(path.Length == 0 ? key : $"{path}.{key}", Array.ConvertAll(maps, m => m![key])));
-    }
-
-    /// <summary>Gets a group, or a list whose elements have distinct names, as a map.</summary>
-    private static JsonObject? ToMap(JsonNode? node) => node switch
-    {
-        JsonObject map => map,
-        JsonArray { Count: > 0 } list when list.Select(NameOf).OfType<string>().Distinct().Count() == list.Count =>
-            new JsonObject(list.Select(e => KeyValuePair.Create(NameOf(e)!, e?.DeepClone()))),
-        _ => null,
-    };
-
-    private static string? NameOf(JsonNode? element) => element is JsonObject group ? (string?)(group["id"] ?? group["name"]) : null;
 }

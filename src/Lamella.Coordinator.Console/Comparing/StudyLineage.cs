@@ -21,7 +21,7 @@ internal sealed class StudyLineage(IReadOnlyList<ListedStudy> studies)
     /// <summary>Says how a study follows from another; null if it does not.</summary>
     public string? Describe(ListedStudy listed)
     {
-        var parent = Find(listed.Parent)?.Study.Name ?? "a model from elsewhere";
+        var parent = Find(listed.Parent) is { } earlier ? $"“{earlier.Progress.Title}”" : "a model from elsewhere";
         return listed.Descent switch
         {
             Descent.Update => $"Update of {parent}",

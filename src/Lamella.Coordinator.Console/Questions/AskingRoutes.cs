@@ -14,10 +14,13 @@ internal static class AskingRoutes
         var researchers = app.MapGroup("").Allow(Researcher);
         researchers.MapPage<AskPage>("/ask");
         researchers.MapAct<AskPage>("/ask/pilot", "Start a question from a pilot", QuestionStarts.ChoosePilotAsync);
-        researchers.MapAct<AskPage>("/ask", "Ask question {study}", async act =>
+        researchers.MapAct<AskPage>(AskForms.Route, "Enter step {step} of a question",
+            act => act.Call.RequestServices.GetRequiredService<AskForms>().ContinueAsync(act));
+        researchers.MapAct<AskPage>("/ask", "Ask question {title}", async act =>
         {
-            var question = QuestionForm.Read(act, await SlidesChoice.ReadAsync(act));
+            var question = QuestionForm.Read(act, await SlidesChoice.ReadAsync(act), act.GetAll("sites"));
             var asked = await act.Client.AskAsync(new QuestionRequest(question, act["purpose"], act.By), CancellationToken.None);
+            act.Call.RequestServices.GetRequiredService<AskForms>().Forget(act);
             return new Done(AddressOf(asked.Hash),
                 asked.Answers.IsEmpty ? "The question is sent. Each hospital's data steward decides on it."
                 : "This question was asked already. These are its answers.");

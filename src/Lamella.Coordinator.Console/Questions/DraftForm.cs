@@ -16,8 +16,11 @@ internal static class DraftForm
     /// <summary>The buttons that change the protection, and their values.</summary>
     public const string Protection = "protection", Masks = "masks", Guarantee = "guarantee";
 
-    /// <summary>Reads the purpose; null if it is that of the question.</summary>
-    public static string? ReadPurpose(string query) => QueryHelpers.ParseQuery(query).GetValueOrDefault("purpose").FirstOrDefault();
+    /// <summary>The field of the research question. The route has a value "question" of its own.</summary>
+    public const string Question = "research-question";
+
+    /// <summary>Reads one field; null if it is missing.</summary>
+    public static string? Find(string query, string name) => QueryHelpers.ParseQuery(query).GetValueOrDefault(name).FirstOrDefault();
 
     /// <exception cref="LamellaException">The epsilon is no number.</exception>
     public static DraftChoices Read(string query)
@@ -29,6 +32,8 @@ internal static class DraftForm
         return !sent.ContainsKey("study") ? new DraftChoices() : new DraftChoices
         {
             Study = All("study").FirstOrDefault()?.Trim(),
+            Title = All("title").FirstOrDefault()?.Trim(),
+            Question = All(Question).FirstOrDefault()?.Trim(),
             External = With(Tests),
             Without = With(LeftOut),
             Predictors = All("predictor"),

@@ -39,8 +39,18 @@ internal static partial class QuestionForm
         return fields.ToDictionary();
     }
 
+    /// <summary>Reads the short name, which is made of the title unless it is given.</summary>
+    /// <exception cref="LamellaException">It is invalid.</exception>
+    public static string ReadName(Act act)
+    {
+        var name = act.Find("study") ?? DraftSites.IdOf(act["title"]).TrimEnd('-');
+        if (!SiteId.IsValid(name))
+            throw Refuse($"A short name has up to {SiteId.MaxLength} lower-case letters, digits and hyphens.").InField("study");
+        return name;
+    }
+
     /// <exception cref="LamellaException">Something is missing or invalid; the message names the variable.</exception>
-    public static string Read(Act act, SlidesChoice slides)
+    public static string Read(Act act, SlidesChoice slides, IEnumerable<string> sites)
     {
         var outcome = VariableForm.Read(act, Outcome, isNumber: act["task"] is "survival" or "regression", isLater: true);
         var task = ReadTask(act, outcome.Variable);
@@ -51,10 +61,10 @@ internal static partial class QuestionForm
             variables.Add((ReadEvent(act, survival), null));
         var question = new StudyQuestion
         {
-            Study = act["study"],
+            Study = ReadName(act),
             Title = act["title"],
             Question = act["question"],
-            Sites = [.. act.GetAll("sites").Where(SiteId.IsValid).Select(site => new SiteSpec(new SiteId(site), SiteRole.Train))],
+            Sites = [.. sites.Where(SiteId.IsValid).Select(site => new SiteSpec(new SiteId(site), SiteRole.Train))],
             Dictionary = [.. variables.Select(v => v.Variable)],
             Include = variables.Select(v => v.Criterion).OfType<Criterion>().ToImmutableArray() is [_, ..] criteria ? criteria : null,
             Task = task,

@@ -16,6 +16,14 @@ internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction
     /// <summary>The fields for the classes of outlines.</summary>
     public const string OutlinesField = "outlines", IgnoredField = "ignored-outlines";
 
+    /// <summary>Chooses the encoder of a new question: one that hospitals can use at once, and the recommended one if they can.</summary>
+    public static string ChooseUsual(List<StudyExtraction> shared)
+    {
+        var trusted = shared.FindAll(offer => offer.Weights?.FindDoubt() is null);
+        var recommended = trusted.Find(offer => offer.Weights?.Like == EncoderCatalogue.Recommended.Name);
+        return (recommended ?? trusted.FirstOrDefault())?.Encoder ?? StudyExtraction.BuiltInName;
+    }
+
     /// <exception cref="LamellaException">The coordinator has no such encoder.</exception>
     public static async Task<SlidesChoice> ReadAsync(Act act)
     {
@@ -48,5 +56,5 @@ internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction
     }
 
     private static LamellaException Refuse(string fault, string step) =>
-        new(ErrorCodes.UsageWrong, fault, $"Nothing was sent. {step} under 'Slides' below.");
+        new(ErrorCodes.UsageWrong, fault, $"Nothing was sent. {step} under 'Slides'.");
 }

@@ -94,19 +94,27 @@ internal sealed class CoordinatorAdministration(
         var protocol = Read(request.Protocol);
         if (Capability.Refused(protocol).FirstOrDefault() is { } simulated)
             throw new LamellaException(ErrorCodes.UsageWrong, simulated.Reason, simulated.Remedy!);
-        var (study, purpose, by) = (ProtocolEncoding.Hash(protocol), RequireText(request.Purpose, "purpose"),
-            RequireText(request.By, "name"));
+        var purpose = RequireText(request.Purpose, "purpose");
+        var by = RequireText(request.By, "name");
         await DoAsync(coordinator =>
         {
+            var replaced = request.Replaces is null ? null : FederationViews.Find(coordinator.State, request.Replaces);
+            if (replaced is not null)
+                protocol = StudyCorrection.Prepare(coordinator.State, replaced, protocol, purpose);
+
+            var study = ProtocolEncoding.Hash(protocol);
             if (!coordinator.State.Studies.ContainsKey(study))
             {
                 StartModel.Require(protocol, blobs);
                 if (protocol.Updates is { } earlier)
                     _ = FederationViews.Find(coordinator.State, earlier);
                 encoders.RequireShared(protocol.Inputs.Bags?.Extraction);
-                coordinator.Propose(protocol, purpose, by);
+                coordinator.Ask(FederationCoordinator.CreateProposal(protocol, purpose, by) with { Replaces = replaced?.Study });
                 log.StudyProposed(protocol.Study, by, account);
             }
+
+            if (replaced is { Cancellation: null })
+                coordinator.Cancel(replaced.Study, by, $"A new version replaces it: {Readable.Hash(study)}.");
 
             if (coordinator.State.StatusOf(coordinator.State.Studies[study]) is (StudyStatus.Cancelled or StudyStatus.Failed) and var end)
             {
@@ -127,7 +135,7 @@ internal sealed class CoordinatorAdministration(
                     coordinator.Queue(run, by);
             }
         });
-        return await views.ShowStudyAsync(study);
+        return await views.ShowStudyAsync(ProtocolEncoding.Hash(protocol));
     }
 
     /// <summary>Cancels a study and its open runs.</summary>

@@ -55,12 +55,13 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
     public Task<StudyProgress> ShowProgressAsync(string study) =>
         host.AskAsync(c => history.Describe(c.State, ViewsOf(c, [Find(c.State, study)])[0], time.GetUtcNow().ToUnixTimeMilliseconds()));
 
-    /// <summary>Lists the studies, the oldest first.</summary>
+    /// <summary>Lists the studies in their last versions, the oldest first.</summary>
     public Task<List<ListedStudy>> ListStudiesAsync() => host.AskAsync(coordinator =>
     {
         var state = coordinator.State;
         var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-        var views = ViewsOf(coordinator, state.Studies.Values.OrderBy(study => study.ProposedAt));
+        var current = state.Studies.Values.Where(study => study.Cancellation is null || state.FindNextVersion(study) is null);
+        var views = ViewsOf(coordinator, current.OrderBy(study => study.ProposedAt));
         return views.ConvertAll(view => ListedStudy.Of(state.Studies[view.Study], history.Describe(state, view, now)));
     });
 
@@ -74,7 +75,10 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
         var state = host.State;
         var found = Find(state, study);
         return new StudyProposal(found.Study, found.Proposal.Protocol, found.Proposal.Purpose, [.. found.Proposal.Metrics],
-            found.Proposal.ProposedBy, state.Federation, state.StatusOf(found));
+            found.Proposal.ProposedBy, state.Federation, state.StatusOf(found))
+        {
+            Version = StudyVersion.Of(state, found, reader: null),
+        };
     }
 
     /// <summary>Watches a study until its runs have ended and are scored; returns a line of JSON after each change.</summary>

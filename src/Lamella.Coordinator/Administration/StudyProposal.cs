@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Coordinator;
 
 /// <summary>Describes a study's proposal and status.</summary>
@@ -9,10 +11,15 @@ namespace Lamella.Coordinator;
 public sealed record StudyProposal(string Study, string Protocol, string Purpose, IReadOnlyList<string> Metrics, string ProposedBy,
     string Federation, StudyStatus Status)
 {
+    [JsonInclude]
+    internal StudyVersion? Version { get; init; }
+
+    internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
+
     /// <summary>Gets what the dossier for all hospitals describes.</summary>
     internal DossierSubject ToDossier(DateTimeOffset now) => new()
     {
-        Protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol)),
+        Protocol = ReadProtocol(),
         Purpose = Purpose,
         ProposedBy = ProposedBy,
         Metrics = [.. Metrics],

@@ -67,7 +67,7 @@ public sealed class Invitations(string path, TimeProvider time)
     }
 
     private static LamellaException Refused(string why) => new(ErrorCodes.JoinRefused, $"Invalid join code: {why}.",
-        "Ask the coordinator's administrator for a new one: ./lamella coordinator invite FOLDER SITE");
+        new NextStep("Ask the coordinator's administrator for a new one", "coordinator invite", "FOLDER SITE"));
 
     private List<Entry> Read() => JsonFile.Read<List<Entry>>(path) ?? [];
 

@@ -15,7 +15,7 @@ internal sealed class VersionHealth(KnownPrograms programs, StoppedSites stopped
     private HealthFinding CheckCopies() => stopped.List() is { Count: > 0 } sites
         ? new("copies", HealthVerdict.Warn,
             $"Stopped accepting the ledger: {string.Join(", ", sites.Select(s => $"{s.Site} (after entry {s.Index})"))}.",
-            $"Ask these hospitals to run './lamella site status FOLDER'. If a program is older, upgrade it to {own.Program}.",
+            $"A program that is older than {own.Program} needs an upgrade. Ask these hospitals to run: ./lamella site status FOLDER",
             ErrorCodes.SiteStopped)
         : new("copies", HealthVerdict.Pass, "No connected site has stopped.");
 

@@ -7,7 +7,8 @@ internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadO
     public static ReportAnswers Read(ReadOnlySpan<byte> json)
     {
         var findings = ResultsFile.Parse<ReportFindings>(ReportFindings.FileName, json);
-        ReportAnswer?[] answers = [findings.Accuracy, findings.Together, findings.Slides, findings.Tissue?.Answer];
+        var together = findings.IsLocal ? null : findings.Together;
+        ReportAnswer?[] answers = [findings.Accuracy, together, findings.Slides, findings.Tissue?.Answer, findings.SampleSize?.Answer];
         return new ReportAnswers([.. answers.OfType<ReportAnswer>()], [.. findings.Warnings.Select(warning => warning.ToString())]);
     }
 }

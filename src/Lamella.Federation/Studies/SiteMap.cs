@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>
@@ -39,6 +41,11 @@ public sealed record SiteMap
     /// <summary>Gets the variables that the hospital has not recorded; they are missing for every patient.</summary>
     public ImmutableArray<string> Absent { get; init; } = [];
 
+    /// <summary>Gets the variables that have the same code for all patients and slides, and need no column; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableDictionary<string, string>? Always { get; init; }
+
     /// <summary>Gets the column that separates training and test patients; null if the protocol draws the split.</summary>
     public SplitColumn? Split { get; init; }
 
@@ -58,6 +65,8 @@ public sealed record SiteMap
     /// Gets the patients to exclude after the split into training and test sets. The site's cohort sets it, not the map's file.
     /// </summary>
     public ImmutableArray<string> Without { get; init; } = [];
+
+    internal bool HasNoColumnFor(string variable) => Absent.Contains(variable) || Always?.ContainsKey(variable) is true;
 }
 
 /// <summary>A table in delimited text or a workbook. What is not given is detected.</summary>

@@ -9,8 +9,9 @@ internal sealed class ArchiveExtraction
     /// <summary>Number of identifiers that are asked for in advance; the fetcher decides how many slides are on disk.</summary>
     private const int Ahead = 16;
 
-    private static readonly Finding Interrupted = new(FindingCodes.Unreachable, SlideVerdict.Refused, "The extraction stopped at the "
-        + "slides of this identifier. Repeat it. If it stops here again, exclude the identifier with --overrides.");
+    private static readonly Finding Interrupted = new Finding(FindingCodes.Unreachable, SlideVerdict.Refused,
+        "The extraction stopped at the slides of this identifier. Repeat it. If it stops here again, exclude the identifier")
+        .Then(SlideSteps.Exclude);
 
     private static readonly FetchFailure NoSlide = new(FetchFailureKind.Slide, "The fetched files are not a slide.",
         "Check them in the archive. A command must keep the file's extension, such as .svs.");

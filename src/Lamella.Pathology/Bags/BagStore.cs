@@ -32,7 +32,7 @@ public sealed class BagStore
         options ??= new BagStoreOptions();
         if (!Directory.Exists(folder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder of bags '{folder}' does not exist.",
-                "Check 'bags' in map.yaml, or create the bags: ./lamella slides extract SLIDES --out STORE");
+                new NextStep("Check 'bags' in map.yaml, or create the bags", "slides extract", "SLIDES --out STORE"));
         var files = new SortedDictionary<string, string[]>(ComposedText.Comparer);
         var bags = new BagFolder(folder);
         if (options.Slides.Count == 0)
@@ -90,7 +90,7 @@ public sealed class BagStore
         }
 
         return first?.Contract ?? throw new LamellaException(ErrorCodes.CohortEmpty, $"'{Folder}' contains no bags.",
-            "Check the path, or create the bags: ./lamella slides extract SLIDES --out STORE");
+            new NextStep("Check the path, or create the bags", "slides extract", "SLIDES --out STORE"));
     }
 
     /// <summary>Reads the headers of a patient's files.</summary>

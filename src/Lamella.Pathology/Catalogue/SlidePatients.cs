@@ -68,7 +68,7 @@ public sealed class SlidePatients
         var slides = slideColumn ?? Usual(table, SlideColumns);
         var patient = patientColumn ?? table.Columns.FirstOrDefault(PatientColumnName.IsUsual) ?? throw new LamellaException(
             ErrorCodes.ColumnUnknown, $"'{Path.GetFileName(path)}' has no column with a usual "
-                + "name for the patient's id.", $"Name the column (--patient-column), one of: {string.Join(", ", table.Columns)}.");
+                + "name for the patient's id.", AskForColumn("the column (--patient-column)", FieldLabels.PatientColumn, table));
         return new SlidePatients(table, patient, slides is "" ? null : slides);
     }
 
@@ -122,12 +122,9 @@ public sealed class SlidePatients
             .Select(link => (link.Option, link.Column, Slides: slides.Count(slide => link.Table.Of(slide.File, slide.Ids) is not null)))
             .MaxBy(link => link.Slides);
         var from = SlideColumn is null ? $"ids of column '{PatientColumn}' in file names" : $"column '{SlideColumn}'";
-        return new LamellaException(ErrorCodes.SlideTableInvalid, $"'{table.Map.File}' lists none of the slides, by {from}. Nothing was "
-            + "changed.", best.Slides > 0
-                ? $"Column '{best.Column}' fits {best.Slides} of {Readable.Counted(slides.Count, "slide")}: add {best.Option} "
-                    + $"\"{best.Column}\"{(best.Option == IdOption && SlideColumn is not null ? $", and remove {SlideOption}" : "")}"
-                : $"Name the column with the slides' file names with {SlideOption}, or the one whose ids are in the file names with "
-                    + $"{IdOption}. Columns: {string.Join(", ", table.Columns)}.");
+        var fault = $"'{table.Map.File}' lists none of the slides, by {from}. Nothing was changed.";
+        var step = best.Slides > 0 ? Suggest(best.Option, best.Column, best.Slides, slides.Count) : AskForLink();
+        return new LamellaException(ErrorCodes.SlideTableInvalid, fault, step);
     }
 
     /// <summary>Reads a table whose column of slides has the identifiers for an archive.</summary>
@@ -142,7 +139,7 @@ public sealed class SlidePatients
         return listed.bySlide.Count > 0 ? listed : throw new LamellaException(ErrorCodes.SlideTableInvalid,
             listed.SlideColumn is { } empty ? $"Column '{empty}' of '{Path.GetFileName(path)}' is empty."
                 : $"It is unclear which column of '{Path.GetFileName(path)}' has the archive's identifiers.",
-            $"Name the column of slides ({SlideOption}), one of: {string.Join(", ", read.table.Columns)}.");
+            AskForColumn($"the column of slides ({SlideOption})", FieldLabels.SlideColumn, read.table));
     }
 
     /// <summary>Finds the patient of a slide that was fetched by one of <see cref="Identifiers"/>; null if it is not one.</summary>
@@ -167,6 +164,30 @@ public sealed class SlidePatients
             if (new SlidePatients(table, column, slideColumn: null) is var link && link.patients.Length * 3 >= table.Rows.Count)
                 yield return (IdOption, column, link);
         }
+    }
+
+    private static NextStep AskForColumn(string option, string label, DelimitedTable table)
+    {
+        var columns = $"one of: {string.Join(", ", table.Columns)}.";
+        return new NextStep($"Name {option}, {columns}") { OnPage = $"Choose it under “{label}”, {columns}" };
+    }
+
+    private NextStep Suggest(string option, string column, int fitting, int slides)
+    {
+        var found = $"Column '{column}' fits {fitting} of {Readable.Counted(slides, "slide")}";
+        var inTerminal = $"{found}: add {option} \"{column}\"";
+        var onPage = $"{found}: choose it under “{(option == IdOption ? FieldLabels.PatientColumn : FieldLabels.SlideColumn)}”";
+        if (option == IdOption && SlideColumn is not null)
+            return new($"{inTerminal}, and remove {SlideOption}") { OnPage = $"{onPage}, and none under “{FieldLabels.SlideColumn}”." };
+        return new(inTerminal) { OnPage = $"{onPage}." };
+    }
+
+    private NextStep AskForLink()
+    {
+        string Advise(string verb, string slides, string ids) => $"{verb} the column with the slides' file names {slides}, or the one "
+            + $"whose ids are in the file names {ids}. Columns: {string.Join(", ", table.Columns)}.";
+        var onPage = Advise("Choose", $"under “{FieldLabels.SlideColumn}”", $"under “{FieldLabels.PatientColumn}”");
+        return new NextStep(Advise("Name", $"with {SlideOption}", $"with {IdOption}")) { OnPage = onPage };
     }
 
     private IEnumerable<SlidePatients> ListByColumns()

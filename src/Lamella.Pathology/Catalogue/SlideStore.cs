@@ -121,12 +121,12 @@ public sealed class SlideStore : IDisposable
     public static SlideStore OpenForWriting(string folder, ExtractionContract contract, Action? wait = null)
     {
         if (File.Exists(folder))
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' is a file.", "Choose a folder with --out.");
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' is a file.", AskForOther("Choose a folder with --out."));
         var contractFile = Path.Combine(folder, SlideStoreFolder.ContractName);
         if (!File.Exists(contractFile) && Directory.Exists(folder)
             && Directory.EnumerateFileSystemEntries(folder).Any(e => Path.GetFileName(e) is not "private" && !IsHalfContract(e)))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' contains other "
-                + "files; nothing was changed.", "Choose an empty folder or a store with --out.");
+                + "files; nothing was changed.", AskForOther("Choose an empty folder or a store with --out."));
         var inner = Path.Combine(folder, "private");
         Directory.CreateDirectory(inner);
         if (!OperatingSystem.IsWindows())
@@ -138,7 +138,7 @@ public sealed class SlideStore : IDisposable
                 contract.Write(contractFile);
             else if (Difference(ExtractionContract.Read(contractFile), contract) is { } difference)
                 throw new LamellaException(ErrorCodes.ContractMismatch, $"The bags in '{folder}' have another contract. {difference}",
-                    $"Choose another folder with --out. To copy the features that fit, add: --reuse {ShellWord.Quote(folder)}");
+                    AskForOther($"Choose another folder with --out. To copy the features that fit, add: --reuse {ShellWord.Quote(folder)}"));
             var store = new SlideStore(folder, held);
             foreach (var half in store.CreateFolders().Append(store.PrivateFolder).Append(store.Folder)
                 .SelectMany(f => Directory.EnumerateFiles(f, "*" + DurableFile.TemporaryExtension)))
@@ -259,4 +259,6 @@ public sealed class SlideStore : IDisposable
         var wanted = asked.ToFeatureContract(dimension: 1);
         return found == wanted ? null : ContractDifference.Describe(found, wanted);
     }
+
+    private static NextStep AskForOther(string advice) => new(advice) { OnPage = $"Enter another name under “{FieldLabels.StoreName}”." };
 }

@@ -57,7 +57,7 @@ internal sealed class EligiblePatients
     private static bool SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined, Criterion criterion)
     {
         var name = criterion.Variable;
-        if (protocol.Task.OutcomeVariables.Contains(name) || map.Times.ContainsKey(name) || map.Absent.Contains(name))
+        if (protocol.Task.OutcomeVariables.Contains(name) || map.Times.ContainsKey(name) || map.HasNoColumnFor(name))
             return false;
         var variable = protocol.Dictionary.First(v => v.Name == name);
         var column = VariableReader.SourceOf(map, name).To[0];

@@ -14,6 +14,12 @@ internal static class MapValidator
             .Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
             problems.Add(ErrorCodes.MapInvalid, $"The map contains the variable '{name}', which is not in the "
                 + $"study.{Spelling.Suggest(name, variables.Keys)}", Remedy);
+        foreach (var (name, code) in map.Always ?? [])
+        {
+            if (protocol.Task.OutcomeVariables.Contains(name) || variables.GetValueOrDefault(name)?.Codes.Contains(code) is not true)
+                problems.Add(ErrorCodes.MapInvalid, $"'{name}' cannot always be '{code}': it is the outcome, or has no such code.", Remedy);
+        }
+
         foreach (var name in map.Convert.Keys.Where(name => variables.GetValueOrDefault(name)?.Type is not (null or VariableType.Number)))
             problems.Add(ErrorCodes.MapInvalid, $"The map converts the variable '{name}', which is no number.", Remedy);
 

@@ -13,11 +13,16 @@ internal sealed class VariableColumn
     private readonly Dictionary<string, (CellKind Kind, int Count, int Line)> unusual = [];
     private readonly List<int> contradictions = [];
 
+    /// <summary>The value that the map states for all patients; NaN for none.</summary>
+    private readonly double constant;
+
     /// <summary>Finds the column, and adds an error if it is missing.</summary>
     public VariableColumn(JoinedTables joined, SiteMap map, TaskSpec task, Variable variable, string column, bool holdsDates)
     {
         (this.joined, this.task, this.variable, this.holdsDates) = (joined, task, variable, holdsDates);
-        reader = !map.Absent.Contains(variable.Name) && joined.Require(column, $"variable '{variable.Name}'") is { } table
+        var code = variable.Codes.IndexOf(map.Always?.GetValueOrDefault(variable.Name) ?? "");
+        constant = code < 0 ? double.NaN : code;
+        reader = !map.HasNoColumnFor(variable.Name) && joined.Require(column, $"variable '{variable.Name}'") is { } table
             ? new CellReader(table, column, variable, map, holdsDates, joined.IsolatesPatients) : null;
     }
 
@@ -28,7 +33,7 @@ internal sealed class VariableColumn
     /// <param name="mayDiffer">Whether the first value counts, and others in further rows are no error.</param>
     public double Read(string patient, bool mayDiffer = false)
     {
-        var (result, contradicts) = (double.NaN, false);
+        var (result, contradicts) = (constant, false);
         foreach (var row in reader is null ? [] : joined.RowsOf(reader.Table, patient))
         {
             var cell = reader!.Table.Cell(row, reader.Column);

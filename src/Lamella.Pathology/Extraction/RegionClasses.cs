@@ -32,7 +32,7 @@ internal sealed class RegionClasses(ExtractionContract contract)
             return null;
 
         return new Finding(FindingCodes.NoOutline, SlideVerdict.Refused, $"The slide has no outline of {string.Join(" or ", wanted)}, "
-            + "which the contract requires. Draw one in QuPath, export it as GeoJSON, and add --regions FOLDER.");
+            + "which the contract requires. Draw one in QuPath, export it as GeoJSON, and").Then(SlideSteps.AddOutlines);
     }
 
     private RegionUse UseOf(Region region)

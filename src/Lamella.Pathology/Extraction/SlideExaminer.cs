@@ -146,8 +146,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         if ((long)Math.Min(grid.Tiles.Count, job.Contract.MaxTiles == 0 ? int.MaxValue : job.Contract.MaxTiles) * job.Encoder.Dimension
             > MaxBagValues)
             findings.Add(new Finding(FindingCodes.TooManyTiles, SlideVerdict.Refused, $"The slide has {grid.Tiles.Count} tiles of "
-                + $"{job.Encoder.Dimension} features, more than a bag can contain. Use a contract with fewer: "
-                + $"./lamella encoder contract {encoder} --max-tiles 10000 --out FILE."));
+                + $"{job.Encoder.Dimension} features, more than a bag can contain.")
+                .Then(SlideSteps.ChangeContract("Use a contract with fewer", encoder, "--max-tiles 10000")));
         findings.AddRange(ReadingFindings.OfResolution(slide.Info.Resolution, resolution, job));
         findings.AddRange(ReadingFindings.OfTags(slide.Info, resolution, job.Quality));
         findings.AddRange(ReadingFindings.OfColours(slide.Info));

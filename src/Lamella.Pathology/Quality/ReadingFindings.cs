@@ -19,7 +19,7 @@ internal static class ReadingFindings
         {
             yield return used == stated
                 ? new Finding(FindingCodes.UnequalPixels, SlideVerdict.Ok, $"{states}. Tiles are resampled to square pixels.")
-                : new Finding(FindingCodes.UnequalPixels, SlideVerdict.Warning, $"{states}, but --mpp and overrides set square pixels. "
+                : new Finding(FindingCodes.UnequalPixels, SlideVerdict.Warning, $"{states}, but the given resolution has square pixels. "
                     + "Check that the tissue is not stretched in the report.");
         }
 
@@ -28,12 +28,12 @@ internal static class ReadingFindings
             // Programs write the resolution of a screen or printer into the tags of any picture.
             yield return new Finding(FindingCodes.OtherResolution,
                 stated.Source == ResolutionSource.TiffTags ? SlideVerdict.Ok : SlideVerdict.Warning,
-                $"The file's own resolution reads as {stated.Mean:0.####} um/px, which no scanner has, so --mpp "
+                $"The file's own resolution reads as {stated.Mean:0.####} um/px, which no scanner has, so the given "
                     + $"{used.Mean:0.####} applies. To confirm it, set it in a table of overrides.");
         }
         else if (used == stated && job.MicronsPerPixel is { } option && Math.Abs((option / stated.Mean) - 1) > MaxRounding)
         {
-            yield return new Finding(FindingCodes.OtherResolution, SlideVerdict.Ok, $"{states}, which applies instead of --mpp "
+            yield return new Finding(FindingCodes.OtherResolution, SlideVerdict.Ok, $"{states}, which applies instead of the given "
                 + $"{option:0.####}. If the file is wrong, set the correct value in a table of overrides.");
         }
     }

@@ -46,11 +46,11 @@ internal sealed class RescanCheck
         }
     }
 
-    private static Finding CreateFinding(SlideRecord used) => new(FindingCodes.Rescan, SlideVerdict.Warning,
-        "Another series shows the same glass slide, and studies use only that one. To use this one, exclude the other with --overrides.")
+    private static Finding CreateFinding(SlideRecord used)
     {
-        UsedFile = used.File,
-    };
+        const string Words = "Another series shows the same glass slide, and studies use only that one. To use this one, exclude the other";
+        return new Finding(FindingCodes.Rescan, SlideVerdict.Warning, Words) { UsedFile = used.File }.Then(SlideSteps.Exclude);
+    }
 
     /// <summary>Prefers the finest level of a scan, then a sharp scan, and then the latest: a failed scan is repeated.</summary>
     private static IEnumerable<SlideRecord> OrderBestFirst(List<SlideRecord> own) => own

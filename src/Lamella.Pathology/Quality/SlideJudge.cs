@@ -36,13 +36,13 @@ public static class SlideJudge
         if ((slide.MicronsPerPixel ?? slide.ClaimedMicronsPerPixel) is not { } resolution)
         {
             yield return Refused(FindingCodes.NoResolution, "The size of a pixel is unknown. Ask the scanner's operator for the "
-                + "micrometres per pixel, and set it with --mpp or in a table of overrides.");
+                + "micrometres per pixel, and set it").Then(SlideSteps.SetResolution);
         }
         else if (slide.MicronsPerPixel is null || !options.IsPlausible(resolution, resolution))
         {
             yield return Refused(FindingCodes.AbsurdResolution, $"The file states {resolution:0.####} um/px, which is wrong: slides have "
-                + $"pixels of {options.MinMicronsPerPixel:0.##} to {options.MaxMicronsPerPixel:0.##} um. Set the correct value with "
-                + "--mpp or in a table of overrides.");
+                + $"pixels of {options.MinMicronsPerPixel:0.##} to {options.MaxMicronsPerPixel:0.##} um. Set the correct value")
+                .Then(SlideSteps.SetResolution);
         }
         else if (slide.WantedMicronsPerPixel is { } wanted && resolution > wanted * options.CoarseFactor)
         {
@@ -51,8 +51,9 @@ public static class SlideJudge
                 FindingCodes.CoarseResolution,
                 refused ? SlideVerdict.Refused : SlideVerdict.Warning,
                 $"The slide has {resolution:0.###} um/px, but the contract requires {wanted:0.###}, so tiles are enlarged "
-                    + $"{resolution / wanted:0.0} times. Scan it again at a higher resolution. If most slides are like this, use a "
-                    + $"contract with theirs: ./lamella encoder contract {encoder} --mpp {resolution:0.##} --out FILE.");
+                    + $"{resolution / wanted:0.0} times. Scan it again at a higher resolution.")
+                .Then(SlideSteps.ChangeContract("If most slides are like this, use a contract with theirs", encoder,
+                    $"--mpp {resolution:0.##}"));
         }
 
         if (slide.UsableLevels is { } usable && usable < slide.Levels)
@@ -71,30 +72,29 @@ public static class SlideJudge
     {
         if (slide.TissueSquareMillimetres is not { } area)
             yield break;
-        var outlineAdvice = "outline the tissue in QuPath with the class Tissue, and add --regions FOLDER. If the contract has another "
-            + $"method, use one for pale stains: ./lamella encoder contract {encoder} --tissue structure --out FILE.";
+        const string LessTissue = "--minimum-tissue 0.3";
         if (!(area > 0))
         {
             yield return slide.WhiteShare >= options.BlankWhiteShare
                 ? Refused(FindingCodes.White, $"The slide is blank: {Percent(slide.WhiteShare)} of it is pure white, and it has no "
                     + "tissue. Check the slide, and scan it again.")
-                : Refused(FindingCodes.NoTissue, $"No tissue found. Check the slide. If it is pale, {outlineAdvice}");
+                : Refused(FindingCodes.NoTissue, "No tissue found. Check the slide. If it is pale,").Then(SlideSteps.OutlineTissue(encoder));
             yield break;
         }
 
         if (area < options.MinTissueSquareMillimetres)
             yield return Warning(FindingCodes.LittleTissue, $"The slide has only {Math.Floor(area * 1000) / 1000:0.###} mm² of tissue "
-                + $"(less than {options.MinTissueSquareMillimetres:0.###}). Check the tissue mask. If it misses tissue, {outlineAdvice}");
+                + $"(less than {options.MinTissueSquareMillimetres:0.###}). Check the tissue mask. If it misses tissue,")
+                .Then(SlideSteps.OutlineTissue(encoder));
         if (slide.TilesFound is not { } tiles)
             yield break;
         if (tiles == 0)
-            yield return Refused(FindingCodes.NoTile, $"The slide has {area:0.##} mm² of tissue, but no tile has enough of it. Exclude "
-                + "the slide, or use a contract that requires less: "
-                + $"./lamella encoder contract {encoder} --minimum-tissue 0.3 --out FILE.");
+            yield return Refused(FindingCodes.NoTile, $"The slide has {area:0.##} mm² of tissue, but no tile has enough of it.")
+                .Then(SlideSteps.ChangeContract("Exclude the slide, or use a contract that requires less", encoder, LessTissue));
         else if (tiles < options.MinTiles)
             yield return Warning(FindingCodes.FewTiles, $"The slide has only {Readable.Counted(tiles, "tile")} (fewer than "
-                + $"{options.MinTiles}). Add other slides of the patient, or use a contract that requires less tissue in a tile: "
-                + $"./lamella encoder contract {encoder} --minimum-tissue 0.3 --out FILE.");
+                + $"{options.MinTiles}). Add other slides of the patient, or")
+                .Then(SlideSteps.ChangeContract("use a contract that requires less tissue in a tile", encoder, LessTissue));
     }
 
     private static IEnumerable<Finding> Sharpness(SlideMeasures slide, QualityOptions options)

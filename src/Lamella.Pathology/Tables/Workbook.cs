@@ -58,7 +58,7 @@ internal static partial class Workbook
         if (chosen.Hidden is [var first, ..])
             notes.Add($"In {map.File}, hidden rows are read like all others: {Readable.Counted(chosen.Hidden.Count, "row")}, first line "
                 + $"{first}. "
-                + "To leave patients out, delete their rows, or select patients with --include or the map's 'where'.");
+                + "To leave patients out, delete their rows, or select patients by an inclusion criterion or the map's 'where'.");
         if (chosen.Filled > 0)
             notes.Add($"In {map.File}, a cell that is merged over several rows counts for each of them.");
 

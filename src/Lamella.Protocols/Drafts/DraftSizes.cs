@@ -24,7 +24,7 @@ internal sealed class DraftSizes
         external = FindExternal([.. basis.Hospitals.Where(hospital => hospital.All > 0)], options.External);
         candidates = [.. basis.Hospitals.Except(external).Where(hospital => hospital.ForTraining > 0)];
         if (candidates.Count == 0 && external.Count > 0)
-            throw new LamellaException(ErrorCodes.UsageWrong, "--external names every hospital that could train, so none would train.",
+            throw new LamellaException(ErrorCodes.UsageWrong, "Every hospital that could train only tests the model, so none would train.",
                 "Name fewer hospitals.");
 
         var largest = candidates.OrderByDescending(hospital => hospital.ForTraining).Take(FixedPoint.MaxSites).ToList();
@@ -57,7 +57,7 @@ internal sealed class DraftSizes
         foreach (var name in names.SelectMany(SplitNames))
         {
             var hospital = Find(name) ?? throw new LamellaException(ErrorCodes.UsageWrong,
-                $"--external names '{name}', which is no hospital with patients in this study.", $"Choose from: {Names(all)}.");
+                $"'{name}' is to test only, but is no hospital with patients in this study.", $"Choose from: {Names(all)}.");
             found.Add(hospital);
         }
         return all.FindAll(found.Contains);

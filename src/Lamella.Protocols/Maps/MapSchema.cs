@@ -27,6 +27,8 @@ internal static class MapSchema
         new("convert", new DictionarySchema(ConversionSchema(), "variable: {multiplyBy: number, divideBy: number, add: number}"),
             "Numbers in another unit than the study's."),
         new("absent", Texts, "Variables that the hospital has not recorded; they are missing for every patient."),
+        new("always", new DictionarySchema(Text, "variable: study's code"),
+            "Variables that have the same code for all patients and slides, and so need no column."),
         new("confirmed", Texts, "Variables whose unit or meaning is right, although the checks doubt it."),
         new("split", SplitSchema(), "The column that assigns patients to the training set or the test set."),
         new("slides", SlideSchema(), "A table that names each slide's patient. By default, bags are named after patients."),

@@ -47,8 +47,8 @@ internal static class AnswerDrafter
         {
             Heading = $"Drafted from the answers to question {question.Study} ({Readable.Hash(asked.Hash)}). Hospitals can reuse their "
                 + "matching if the dictionary stays as it is.",
-            Title = question.Title,
-            Question = question.Question,
+            Title = choices.Title ?? question.Title,
+            Question = choices.Question ?? question.Question,
             Dictionary = question.Dictionary,
             DictionaryLines = PatientLines.Dictionary(question.Dictionary),
             Clinical = [.. question.Predictors.Select(v => v.Name)

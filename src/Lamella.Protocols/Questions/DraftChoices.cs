@@ -6,6 +6,10 @@ internal sealed record DraftChoices
     /// <summary>Gets the study's short name.</summary>
     public string? Study { get; init; }
 
+    public string? Title { get; init; }
+
+    public string? Question { get; init; }
+
     /// <summary>Gets the hospitals that only test.</summary>
     public IReadOnlyList<string>? External { get; init; }
 

@@ -18,9 +18,9 @@ internal sealed class EarlierAnswers(string subject, string table, IReadOnlyList
     {
         foreach (var past in ranked.Where(past => past.Has(variable)))
         {
-            // That a variable is not recorded, or that odd values are right, says nothing about another table.
-            var map = past.Table.File == table ? past.Map : past.Map with { Absent = [], Confirmed = [] };
-            if (map.Absent.Contains(variable.Name) || columns.Contains(map.Columns.GetValueOrDefault(variable.Name, variable.Name)))
+            // That a variable has no column, or that odd values are right, says nothing about another table.
+            var map = past.Table.File == table ? past.Map : past.Map with { Absent = [], Always = null, Confirmed = [] };
+            if (map.HasNoColumnFor(variable.Name) || columns.Contains(map.Columns.GetValueOrDefault(variable.Name, variable.Name)))
                 return map;
         }
 

@@ -79,6 +79,20 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         : ReadConversion(answer) is not { } conversion ? "The column is right as it is"
         : conversion.DivideBy != 1 ? $"Divide by {conversion.DivideBy}" : $"Multiply by {conversion.MultiplyBy}";
 
+    /// <summary>Lists the columns, and what a steward can say in place of one.</summary>
+    public List<string> ListSources(Variable variable) => [.. Columns, .. ListIncluded(variable).Select(ForAll), NotRecorded];
+
+    /// <summary>Lists the codes that an inclusion criterion asks for. A hospital may have only such slides, and so no column.</summary>
+    public List<string> ListIncluded(Variable variable)
+    {
+        if (protocol.Task.OutcomeVariables.Contains(variable.Name))
+            return [];
+        return [.. (protocol.Include ?? []).Where(criterion => criterion.Variable == variable.Name).SelectMany(own => own.Codes ?? [])];
+    }
+
+    /// <summary>Gets the answer in place of a column that gives all patients and slides one code.</summary>
+    public static string ForAll(string code) => $"(all are “{code}”)";
+
     /// <summary>Gets the answers that a variable's cells can have.</summary>
     public static IReadOnlyList<string> OptionsOf(Variable variable) => [.. variable.Codes.Select(code => Sign + code), Unknown];
 
@@ -112,19 +126,20 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         // Further lines can compute a variable.
         if (Read("more") is null && Variables.Where(v => ColumnOf(v) is null).ToList() is [_, ..] open)
             throw new LamellaException(ErrorCodes.MapInvalid, $"No column is chosen for {string.Join(", ", open.Select(v => v.Name))}.",
-                $"Choose one for each below. If your table has none, ask for another export, or choose '{NotRecorded}'.")
+                "Choose one for each below. If your table has none, upload a corrected one, or choose an answer in brackets.")
                 .InField(FieldOf(open[0]));
         if (Variables.Select(v => (v.Name, Column: ColumnOf(v))).Prepend((Name: "the patient's id", Column: Read("patient")))
             .GroupBy(use => use.Column, use => use.Name)
-            .FirstOrDefault(uses => uses.Key is not (null or NotRecorded) && uses.Count() > 1) is { } twice)
+            .FirstOrDefault(uses => Columns.Contains(uses.Key) && uses.Count() > 1) is { } twice)
             throw new LamellaException(ErrorCodes.MapInvalid, $"{twice.Key} is chosen for {string.Join(" and for ", twice)}.",
                 "Choose a different column for each.").InField(FieldOf(Variables.Last(v => ColumnOf(v) == twice.Key)));
         var map = new SiteMap
         {
             Tables = [new TableMap(file, Read("patient") ?? "")],
             Absent = [.. protocol.Dictionary.Where(v => ColumnOf(v) == NotRecorded).Select(v => v.Name)],
+            Always = Variables.Where(v => FindCodeOfAll(v) is not null).ToImmutableDictionary(v => v.Name, v => FindCodeOfAll(v)!),
         };
-        foreach (var variable in Variables.Where(v => ColumnOf(v) is not (null or NotRecorded)))
+        foreach (var variable in Variables.Where(v => ColumnOf(v) is not (null or NotRecorded) && FindCodeOfAll(v) is null))
         {
             if (variable.Type == VariableType.Code && table.Columns.Any(c => c.IsUnique && c.Name == ColumnOf(variable)))
                 throw new LamellaException(ErrorCodes.MapInvalid,
@@ -165,12 +180,16 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// <summary>Gets a field's answer; null for none.</summary>
     private string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
 
+    private string? FindCodeOfAll(Variable variable) => ListIncluded(variable).Find(code => ForAll(code) == ColumnOf(variable));
+
     private string? RecallColumn(Variable variable)
     {
         if (ReferenceEquals(variable, Split))
             return Earlier.Split?.Column;
         if (Earlier.FindMap(variable) is not { } map)
             return null;
+        if (map.Always?.GetValueOrDefault(variable.Name) is { } code)
+            return ForAll(code);
         return map.Absent.Contains(variable.Name) ? NotRecorded : map.Columns.GetValueOrDefault(variable.Name, variable.Name);
     }
 

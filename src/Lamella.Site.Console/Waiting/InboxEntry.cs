@@ -16,11 +16,13 @@ internal sealed record InboxEntry(string Title, string Address, string Standing,
     {
         var turn = StudyTurn.Of(study);
         var protocol = study.ReadProtocol();
-        var name = $"{(protocol.IsEvaluation ? "Validation" : "Study")} {study.Name}";
+        var name = protocol.IsEvaluation ? "Validation" : "Study";
+        if (study.Version is { } version)
+            name += $", version {version.Number}";
         return new InboxEntry(study.Title, StudyRoutes.AddressOf(study.Study), turn.Words, turn.Tone)
         {
             Time = study.Proposed,
-            Facts = [.. Identify(name, study.Study, protocol.Inputs.Bags?.Extraction?.Encoder), $"by {study.ProposedBy}", study.Purpose],
+            Facts = [.. Identify(name, protocol.Inputs.Bags?.Extraction?.Encoder), $"by {study.ProposedBy}", study.Purpose],
         };
     }
 
@@ -30,17 +32,17 @@ internal sealed record InboxEntry(string Title, string Address, string Standing,
         return new InboxEntry(question.Title, QuestionRoutes.AddressOf(asked.Hash), asked.Standing, asked.Answer is null ? "warn" : "")
         {
             Time = asked.Asked,
-            Facts = [.. Identify($"Question {question.Study}", asked.Hash, question.Encoder), $"by {asked.AskedBy}", asked.Purpose],
+            Facts = [.. Identify("Question", question.Encoder), $"by {asked.AskedBy}", asked.Purpose],
         };
     }
 
     public static InboxEntry Of(HealthFinding finding) => finding.Verdict == HealthVerdict.Fail
-        ? new InboxEntry(PageWording.Reword(finding.Found), "/health", "problem", "bad")
-        : new InboxEntry(PageWording.Reword(finding.Found), "/health", "warning", "warn");
+        ? new InboxEntry(finding.Found, "/health", "problem", "bad")
+        : new InboxEntry(finding.Found, "/health", "warning", "warn");
 
-    private static IEnumerable<string> Identify(string name, string hash, string? encoder)
+    private static IEnumerable<string> Identify(string name, string? encoder)
     {
-        yield return $"{name} ({Readable.Hash(hash)})";
+        yield return name;
         if (encoder is not null)
             yield return $"encoder {encoder}";
     }

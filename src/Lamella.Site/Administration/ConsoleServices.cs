@@ -22,6 +22,7 @@ internal static class ConsoleServices
             });
         services.AddSingleton<SiteJobs>().AddSingleton<StudyService>().AddSingleton<HospitalService>().AddSingleton<ExtractionService>()
             .AddSingleton<TissueService>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>().AddSingleton<TableOutlines>();
+        services.AddSingleton<EgressTotals>();
         services.AddSingleton<ResultArchives>().AddSingleton<ResultService>().AddSingleton<PredictionService>()
             .AddSingleton<PredictionJobs>().AddSingleton<ViewerFetchers>().AddSingleton<TableHistory>().AddHostedService<JobResumer>();
     }
@@ -62,6 +63,7 @@ internal static class ConsoleServices
         routes.OnGet("/protection", (HospitalService service) => service.ShowProtection());
         routes.OnPost("/withdrawals", (Withdrawal request, SiteAdministration people) =>
             people.WithdrawAsync(request, CancellationToken.None));
+        routes.OnGet("/egress/totals", (EgressTotals totals) => totals.ListAsync());
         routes.OnGet("/egress/lines", (HospitalService service) => service.ReadEgress());
         routes.OnPost("/viewer/tickets", (ViewerVisit visit, ViewerTickets tickets) => tickets.Issue(visit));
         routes.MapResults();

@@ -24,6 +24,9 @@ internal static class SiteRequests
     public static Task<List<EgressRecord>> GetEgressAsync(this LocalClient client, CancellationToken cancellation) =>
         client.GetAsync<List<EgressRecord>>("egress/lines", cancellation);
 
+    public static Task<List<StudyEgress>> GetEgressTotalsAsync(this LocalClient client, CancellationToken cancellation) =>
+        client.GetAsync<List<StudyEgress>>("egress/totals", cancellation);
+
     public static Task<StudyDetails> GetStudyAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<StudyDetails>(RouteOf(study), cancellation);
 

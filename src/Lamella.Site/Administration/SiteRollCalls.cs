@@ -48,7 +48,7 @@ internal sealed class SiteRollCalls(
                 new NextStep("Start the site, and check that it is admitted and connected", "site health"));
         if (own.IsRemoved)
             throw new LamellaException(ErrorCodes.CallerRefused, $"{identity.Site} was revoked, so it is no longer a member.",
-                "Ask the coordinator's administrator for a new join code, then run: ./lamella site rejoin FOLDER");
+                new NextStep("Ask the coordinator's administrator for a new join code, then run", "site rejoin"));
         if (own.PublicKey != EcdsaP256.SignerOf(identity.Key).PublicKey)
             throw new LamellaException(ErrorCodes.SiteReplaced, $"The ledger lists {identity.Site} with another key than this site's own.",
                 new NextStep("Tell the other hospitals to confirm nothing. If this site has just rejoined, wait until it is connected; "

@@ -301,8 +301,8 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             : throw new LamellaException(
             ErrorCodes.CohortChanged,
                 $"The map, a table or the bags of cohort '{cohort.Name}' have changed since study {study.Protocol.Study} was approved.",
-            "Approve the study again with the data as they are now, or restore the earlier files. To exclude a patient: ./lamella site "
-                + "cohort exclude FOLDER NAME PATIENT --by NAME");
+            new NextStep("Approve the study again with the data as they are now, or restore the earlier files. To exclude a patient",
+                "site cohort exclude", "FOLDER NAME PATIENT --by NAME"));
     }
 
     /// <summary>Gets the roster of an approved study, and makes it before the first work on these files.</summary>
@@ -343,7 +343,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         catch (LamellaException fault) when (fault.Code == ErrorCodes.MapInvalid && !bindings.Find(study.Study)!.SelectsSlides)
         {
             // An earlier release accepted this map. The study waits for the hospital to correct it, and does not fail.
-            throw new LamellaException(ErrorCodes.CohortChanged, fault.Fault, fault.Remedy, fault);
+            throw new LamellaException(ErrorCodes.CohortChanged, fault.Fault, fault.Remedy, fault) { Step = fault.Step };
         }
 
         if (description.Fingerprint == fingerprint)

@@ -32,7 +32,7 @@ public sealed partial class CohortStore(SiteFolder folder)
     /// <exception cref="LamellaException">The cohort does not exist.</exception>
     public SiteCohort Require(string name) => Find(name) ?? throw new LamellaException(
         ErrorCodes.CohortChanged, $"This hospital has no cohort '{name}'.{Spelling.Suggest(name, List().Select(c => c.Name))}",
-        "Add it: ./lamella site cohort add FOLDER NAME --map MAP --table FILE --store STORE");
+        new NextStep("Add it", "site cohort add", "FOLDER NAME --map MAP --table FILE --store STORE"));
 
     /// <summary>Saves a cohort; replaces one with the same name.</summary>
     public void Save(SiteCohort cohort) => JsonFile.Replace(FileOf(cohort.Name), cohort, Json);

@@ -90,5 +90,5 @@ public static class EgressAudit
 
     private static bool IsDeclared(string kind) => EgressKinds.All.Any(k => kind == k.Name || kind == EgressRecord.BlockedPrefix + k.Name);
 
-    private static string HashOf(ReadOnlySpan<byte> body) => Convert.ToHexStringLower(SHA256.HashData(body));
+    internal static string HashOf(ReadOnlySpan<byte> body) => Convert.ToHexStringLower(SHA256.HashData(body));
 }

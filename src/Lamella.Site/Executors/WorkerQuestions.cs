@@ -34,7 +34,7 @@ public sealed class WorkerQuestions(IExecutor executor, string folder)
         return await executor.RunAsync(job, progress ?? (_ => { }), cancellation) switch
         {
             JobCompleted done when read(done.Result) is { } answer => answer,
-            JobRejected { Reason: var why } => throw new LamellaException(why.Code, why.Fault, why.Remedy),
+            JobRejected { Reason: var why } => throw why.ToException(),
             var other => throw new LamellaException(
                 ErrorCodes.WorkerDied, "The worker did not answer: "
                     + $"{(other is WorkerCrashed died ? died.Cause : "it returned an invalid result")}.", executor.CrashRemedy),

@@ -60,6 +60,10 @@ public sealed record SiteStudy(
     [JsonInclude]
     internal IReadOnlyList<StudyWait> Waits { get; init; } = [];
 
+    /// <summary>Gets what has changed, from the hospital's own copy of the ledger; null if the proposal was never corrected.</summary>
+    [JsonInclude]
+    internal StudyVersion? Version { get; init; }
+
     internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
 
     /// <summary>Lists the studies that name a site.</summary>
@@ -94,6 +98,7 @@ public sealed record SiteStudy(
             ?? (!new LostRecords(site.Folder, site.Identity.Site).HasLostSplit(agent.View, study) ? null
                 : "sends no further accuracy figures, because its folder no longer knows which patients the model has learned from"),
         Title = study.Protocol.Title,
+        Version = StudyVersion.Of(agent.View, study, site.Identity.Site),
         Proposed = DateTimeOffset.FromUnixTimeMilliseconds(study.ProposedAt),
         OnlyTests = !study.TrainingSites.Contains(site.Identity.Site),
         Failure = study.Failures.GetValueOrDefault(site.Identity.Site),

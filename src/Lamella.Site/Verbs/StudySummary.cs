@@ -39,6 +39,8 @@ internal static class StudySummary
         var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != dossier.Site.Value).Order(StringComparer.Ordinal).ToList();
         if (asked.Against is { } against)
             Line("POLICY", $"forbids this study, so an approval will be refused: {EventDescriber.Plain(against)}");
+        foreach (var change in asked.Version?.Changes ?? [])
+            Line("CHANGED", EventDescriber.Plain($"{change.What}: '{change.Old}' is now '{change.New}'"));
         Line("title", EventDescriber.Plain(protocol.Title));
         Line("question", protocol.Question.Length > 0 ? EventDescriber.Plain(protocol.Question) : "not stated");
         Line("purpose", EventDescriber.Plain(review.Purpose));

@@ -31,7 +31,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
             return await executor.RunAsync(job, progress, cancellation) switch
             {
                 JobCompleted done => done.Result,
-                JobRejected { Reason: var why } => throw new LamellaException(why.Code, why.Fault, why.Remedy),
+                JobRejected { Reason: var why } => throw why.ToException(),
                 var end => throw RecordCrash(order, spec.ReadProtocol(), (WorkerCrashed)end),
             };
         }

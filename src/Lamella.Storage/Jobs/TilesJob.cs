@@ -68,7 +68,7 @@ public sealed record TilesJob : PatientsJob
                 "Choose a study that predicts one class against the others.");
         return Store is not null ? this : throw new LamellaException(ErrorCodes.UsageWrong,
             "There is nothing to show: the tiles come without slides.",
-            "Extract them from slides: ./lamella slides extract SLIDES --out STORE");
+            new NextStep("Extract them from slides", "slides extract", "SLIDES --out STORE"));
     }
 }
 

@@ -35,7 +35,13 @@ class PredictionForm {
       await PredictionForm.#send(`${address}/files/${encodeURIComponent(file.name)}`, { method: 'PUT', body: file });
     }
 
-    const question = { patient: fields.get('patient'), values: fields.getAll('value'), slides: fields.get('slides'), table: fields.get('table') };
+    const question = {
+      patient: fields.get('patient'),
+      values: fields.getAll('value'),
+      slides: fields.get('slides'),
+      table: fields.get('table'),
+      mpp: Number(fields.get('mpp')) || null,
+    };
     const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(question) };
     for (;;) {
       const response = await PredictionForm.#send(address, request);

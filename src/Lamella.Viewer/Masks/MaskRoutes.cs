@@ -34,7 +34,7 @@ internal static class MaskRoutes
     {
         var work = await call.GetSource().FindMasksAsync(call, store);
         if (work.Extraction?.Fault is { } fault)
-            throw new LamellaException(fault.Code, fault.Fault, PageWording.Reword(fault.Remedy));
+            throw new LamellaException(fault.Code, fault.Fault, fault.Step?.OnPage ?? fault.Remedy);
         return work.Extraction is { State: SiteJobState.Running };
     }
 }

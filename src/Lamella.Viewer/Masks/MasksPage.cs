@@ -9,7 +9,7 @@ namespace Lamella.Viewer;
 /// </summary>
 internal static class MasksPage
 {
-    public const string Title = "Check the slides", SearchField = "search", CorrectedField = "corrected";
+    public const string Title = FieldLabels.Masks, SearchField = "search", CorrectedField = "corrected";
 
     /// <param name="obstacle">Why nothing can be corrected now; null if it can.</param>
     public static XElement Build(MasksJob asked, MaskList list, LocalFault? obstacle) => El(

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.Web;
 
 /// <summary>Describes the console of a coordinator or of a hospital.</summary>
@@ -28,18 +26,11 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     /// <summary>Gets what reads the acts that its host has recorded for other programs; null if it records none.</summary>
     internal Func<LocalClient, CancellationToken, Task<List<ActivityEntry>>>? ReadOtherActs { get; init; }
 
-    /// <summary>Replaces each command that ends a sentence by the page that does the same, if this console has one.</summary>
-    internal string NamePages(string text)
+    /// <summary>Finds the label of the page that does what a <see cref="NextStep.Verb"/> does; null if this console has none.</summary>
+    internal string? FindPage(string verb)
     {
-        foreach (var (verb, route) in PagesOfVerbs)
-        {
-            var label = Pages.FirstOrDefault(page => page.Route == route).Label;
-            if (label is null)
-                continue;
-            text = Regex.Replace(text, $@": \./lamella ({Host} )?{verb} [^()\n]*?(\.(?= [A-Z])|$)", $": open the page “{label}”.");
-        }
-
-        return text;
+        var route = PagesOfVerbs.FirstOrDefault(known => verb == known.Verb || verb == $"{Host} {known.Verb}").Route;
+        return Pages.FirstOrDefault(page => page.Route == route).Label;
     }
 
     /// <summary>Puts the folder of this console's coordinator or site into commands. Those for another machine stay as they are.</summary>

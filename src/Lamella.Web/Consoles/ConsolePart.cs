@@ -34,10 +34,18 @@ public abstract class ConsolePart : ComponentBase
         return CommandName.Rename(kind?.FillFolder(remedy, Call.RequestServices.GetRequiredService<ConsoleOptions>().Host) ?? remedy);
     }
 
-    /// <summary>Words a note or warning with this console's fields and pages.</summary>
-    private protected string Reword(string text) => PageWording.Reword(NamePages(text));
+    /// <summary>Shows a text whole. A command at its end is set as code, and works when it is pasted.</summary>
+    private protected RenderFragment Show(string text) => tree =>
+    {
+        var start = text.IndexOf(CommandName.InCheckout, StringComparison.Ordinal);
+        tree.AddContent(0, start < 0 ? text : text[..start]);
+        if (start < 0)
+            return;
 
-    private protected string NamePages(string text) => Call.RequestServices.GetService<ConsoleKind>()?.NamePages(text) ?? text;
+        tree.OpenElement(1, "code");
+        tree.AddContent(2, Advise(text[start..]));
+        tree.CloseElement();
+    };
 
     /// <summary>Reads what the part shows.</summary>
     /// <exception cref="LamellaException">It does not exist, or the program does not answer.</exception>

@@ -72,6 +72,6 @@ internal static class CohortFingerprint
 
     private static LamellaException Missing(string path) => new(
         ErrorCodes.CohortChanged, $"The cohort's file '{path}' is missing.",
-        "Restore it and restart the site, or add the cohort again with the new path: "
-            + "./lamella site cohort add FOLDER NAME --map MAP --table FILE --store STORE");
+        new NextStep("Restore it and restart the site, or add the cohort again with the new path", "site cohort add",
+            "FOLDER NAME --map MAP --table FILE --store STORE"));
 }

@@ -77,7 +77,7 @@ internal static class StudyTrial
             }
             catch (LamellaException found)
             {
-                faults.Add(new JobRefusal(found.Code, found.Fault, found.Remedy));
+                faults.Add(JobRefusal.Of(found));
             }
         }
     }

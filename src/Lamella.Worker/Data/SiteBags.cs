@@ -78,7 +78,7 @@ public sealed class SiteBags
         }
         catch (LamellaException fault)
         {
-            throw new LamellaException(fault.Code, Name(site) + fault.Fault, fault.Remedy, fault);
+            throw new LamellaException(fault.Code, Name(site) + fault.Fault, fault.Remedy, fault) { Step = fault.Step };
         }
     }
 

@@ -52,7 +52,7 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
         var fitted = patients.Any(p => IsHeldOut(protocol, p))
             ? " Each is explained by the model of their fold, which never saw them."
             : protocol.Plan.Methods[0].HasFinalFit ? " The model was fitted to all training patients of the study." : "";
-        if (models.Any(model => model.IsSibling))
+        if (models.Any(model => model.IsSibling && FoldFits.AveragesFolds(model.Protocol!) != FoldFits.AveragesFolds(protocol)))
             fitted = string.Concat(models.Select(DescribeFit));
 
         return new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {whose}{fitted}".Trim(), outcome.Output,

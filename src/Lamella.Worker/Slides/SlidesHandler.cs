@@ -66,7 +66,7 @@ internal static class SlidesHandler
             new TableMap(table, asked.PatientColumn ?? "") { Sheet = asked.Sheet ?? "", HeaderRow = asked.HeaderRow }, asked.SlideColumn),
         ({ } table, _) => SlidePatients.ReadIdentifiers(table, asked.PatientColumn, asked.SlideColumn),
         _ => throw new LamellaException(ErrorCodes.UsageWrong, "Slides from an archive need a table that lists them.",
-            "Choose a table (--table) with the patients and their accession numbers, study numbers or file names."),
+            "Give the extraction a table with the patients and their accession numbers, study numbers or file names."),
     };
 
     private sealed class Reporter(Action<JobProgress> report) : IProgress<ExtractionProgress>

@@ -92,13 +92,17 @@ public sealed class PilotJourneyTests : PilotTests
         await WaitForMapAsync();
         await person.InspectAsync("pilot-heatmaps");
 
-        // The network explains each patient by the model of her fold, so the page shows the scores that were tested.
+        // Each patient is explained by the models of her fold, so the page shows the scores that were tested.
         var index = await person.Page.EvaluateAsync<JsonElement>("fetch('cases.json').then(response => response.json())");
-        var network = index.GetProperty("models").EnumerateArray().ToList().FindIndex(model => $"{model.GetProperty("name")}" == "Network");
-        var tested = ReadColumn(Path.Combine(Output, "results/by-model/network/predictions/federated-network-seed42.csv"), "score");
-        Assert.Equal(Patients, index.GetProperty("cases").GetArrayLength());
-        Assert.All(index.GetProperty("cases").EnumerateArray(),
-            shown => Assert.Equal(tested[$"{shown.GetProperty("name")}"], shown.GetProperty("scores")[network].GetDouble(), 1e-3));
+        Assert.Equal((2, Patients), (index.GetProperty("models").GetArrayLength(), index.GetProperty("cases").GetArrayLength()));
+        foreach (var (place, model) in index.GetProperty("models").EnumerateArray().Index())
+        {
+            var name = $"{model.GetProperty("name")}".ToLowerInvariant();
+            var tested = ReadColumn(Path.Combine(Output, $"results/by-model/{name}/predictions/federated-{name}-seed42.csv"), "score");
+            Assert.All(index.GetProperty("cases").EnumerateArray(),
+                shown => Assert.Equal(tested[$"{shown.GetProperty("name")}"], shown.GetProperty("scores")[place].GetDouble(), 1e-3));
+        }
+
         await person.ClickAsync("Pilot");
     }
 

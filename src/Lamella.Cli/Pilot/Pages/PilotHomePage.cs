@@ -21,12 +21,8 @@ internal sealed class PilotHomePage(PilotStudy pilot)
     private static XElement Step(string words, string button, string address) =>
         El("li", El("span", words), El("a", Class("button"), At("href", address), button));
 
-    private static XElement BuildAnswer(ReportAnswer answer) => El(
-        "div",
-        Class("answer"),
-        El("h3", answer.Question),
-        El("p", Class("headline"), answer.Headline),
-        El("p", Class("soft"), string.Join(' ', answer.Sentences)));
+    private static XElement BuildAnswer(ReportAnswer answer) =>
+        El("div", Class("answer"), El("h3", answer.Question), El("p", Class("headline"), answer.Headline));
 
     private XElement BuildAnswers()
     {

@@ -44,7 +44,8 @@ internal sealed class PilotPredictPage(PilotStudy pilot)
             El("button", Class("main"), "Predict"),
             Field("patient", "Patient's id", Input("patient")),
             Field("files", pilot.Store is null ? "File of features" : "Slide", files, "You can choose several files of this patient."),
-            variables.IsEmpty ? null : El("div", Class("fields"), variables.Select(BuildValue)));
+            variables.IsEmpty ? null : El("div", Class("fields"), variables.Select(BuildValue)),
+            BuildResolution("mpp"));
     }
 
     private XElement BuildValue(string name, int index)
@@ -58,12 +59,23 @@ internal sealed class PilotPredictPage(PilotStudy pilot)
         return Field($"value-{index}", needsUnit ? $"{name} ({variable.Unit})" : name, control);
     }
 
+    private XElement? BuildResolution(string id)
+    {
+        if (pilot.Store is null)
+            return null;
+
+        var usual = At("value", $"{pilot.Extraction?.MicronsPerPixel}");
+        var field = Field(id, FieldLabels.Resolution, El("input", At("name", "mpp"), At("type", "number"), At("step", "any"), usual));
+        return El("details", El("summary", "If a file does not state its resolution"), field);
+    }
+
     private XElement BuildForSeveral()
     {
         var table = Field("table", "Path of their table", Input("table"), "It has the columns of your first table, and needs no outcome.");
         return Form(
             El("button", "Predict all"),
             Field("slides", "Path of their folder", Input("slides"), "Use this also for a MIRAX slide, which has a folder of its own."),
-            variables.IsEmpty ? null : table);
+            variables.IsEmpty ? null : table,
+            BuildResolution("mpp-of-all"));
     }
 }

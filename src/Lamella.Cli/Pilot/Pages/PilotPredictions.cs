@@ -83,7 +83,7 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
             Passport = passport,
             Model = Path.Combine(passport, StartSpec.ModelName),
             Seed = pilot.Protocol.Seeds[0],
-            Map = await mapper.MapAsync(files with { MicronsPerPixel = pilot.Extraction?.MicronsPerPixel }, stop),
+            Map = await mapper.MapAsync(files with { MicronsPerPixel = SlideArguments.RequireResolution(form.Mpp) }, stop),
             MapFile = NewPatientMapper.MapName,
             Output = place,
             Edition = "1",
@@ -112,7 +112,7 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
 }
 
 /// <summary>Names one patient, whose slides were uploaded, or the paths of a folder and a table.</summary>
-internal sealed record PredictionForm(string? Patient, IReadOnlyList<string> Values, string? Slides, string? Table);
+internal sealed record PredictionForm(string? Patient, IReadOnlyList<string> Values, string? Slides, string? Table, double? Mpp);
 
 /// <param name="Name">The patient, or the folder of slides.</param>
 internal sealed record PilotPrediction(Guid Id, string Name, ViewerJob Job)

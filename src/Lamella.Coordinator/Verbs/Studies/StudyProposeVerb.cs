@@ -23,8 +23,12 @@ internal static class StudyProposeVerb
             Description = "key=value that replaces a part of the protocol.",
             AllowMultipleArgumentsPerToken = true
         };
+        var replaces = new Option<string?>("--replaces")
+        {
+            Description = "The open study that this protocol corrects. It is cancelled, and hospitals see what has changed.",
+        };
         var command = new Command("propose",
-            "Propose a study to the sites in its protocol. Its runs start when enough sites have approved.") { file, at, purpose, by, set };
+            "Propose a study to the sites in its protocol. Its runs start when enough sites have approved.") { file, at, purpose, by, set, replaces };
         command.SetAction(async (parsed, cancellation) =>
         {
             var person = StudyVerbOptions.RequireName(parsed.GetValue(by), parsed.GetRequiredValue(at));
@@ -37,7 +41,8 @@ internal static class StudyProposeVerb
             RequireKnownKeys(protocol, (await client.GetFederationAsync(cancellation)).LedgerFormat);
             foreach (var path in start)
                 await client.ImportModelAsync(File.OpenRead(path), cancellation);
-            var view = await client.ProposeAsync(protocol, parsed.GetRequiredValue(purpose), person, cancellation);
+            var request = new ProposalRequest(ProtocolEncoding.EncodeText(protocol), parsed.GetRequiredValue(purpose), person);
+            var view = await client.ProposeAsync(request with { Replaces = parsed.GetValue(replaces) }, cancellation);
             var output = parsed.InvocationConfiguration.Output;
             StudyStatusWriter.Write(view, output);
             output.WriteLine();

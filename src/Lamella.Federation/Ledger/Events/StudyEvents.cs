@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>A study is proposed to the sites its protocol names.</summary>
@@ -7,7 +9,12 @@ namespace Lamella.Federation;
 /// <param name="Metrics">Figures about its patients that a site is asked for, from <see cref="SiteMetrics"/>.</param>
 /// <param name="ProposedBy">The person who proposes it.</param>
 public sealed record StudyProposed(string Study, string Protocol, string Purpose, ImmutableArray<string> Metrics, string ProposedBy)
-    : LedgerEvent;
+    : LedgerEvent
+{
+    /// <summary>Gets the hash of the proposal of which this is a corrected version; null for a first version.</summary>
+    [JsonInclude]
+    internal string? Replaces { get; init; }
+}
 
 /// <summary>A study was cancelled; its open runs end.</summary>
 /// <param name="CancelledBy">The person who cancelled it.</param>

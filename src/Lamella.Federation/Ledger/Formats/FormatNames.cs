@@ -50,6 +50,7 @@ internal static class FormatNames
             TissueReported.Name,
             "secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact", "study-proposed.metrics: exact-totals",
             "extraction.outlines", "extraction.ignoreOutlines", "analyses.countCorrections", "extraction.tissue: structure",
+            "study-proposed.replaces",
             "strategies.blendRidge", "model.clinicalPenalty", "blocks.function: leakyRelu", "optimiser.risingDecay",
         ]),
     ];

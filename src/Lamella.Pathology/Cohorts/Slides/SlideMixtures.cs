@@ -34,7 +34,7 @@ internal sealed class SlideMixtures(List<List<StudySlide>> patients)
     /// <returns>The warnings. Errors go to <paramref name="problems"/>.</returns>
     public List<string> ReportUnnamed(List<SlideRows> tables, CohortProblems problems)
     {
-        const string Remedy = "Give the table a row for each slide, with the slide's name. For a store, then repeat 'slides extract' "
+        const string Remedy = "Give the table a row for each slide, with the slide's name. For a store, then repeat the extraction "
             + "with this table: it records the names, and encodes nothing again.";
         var conditions = tables.SelectMany(rows => rows.Conditions);
         var applied = tables.Where(rows => rows.Conditions.Count > 0 && rows.NamesSlides).SelectMany(rows => rows.Conditions);

@@ -52,7 +52,7 @@ internal sealed class SlideSelection
         if (joined.IsStore && Stains.Selects(protocol.Stain) && overall.StainColumnOf.Count == 0)
         {
             warnings.Add($"Warning: no table states the slides' stain, so all count as {protocol.Stain}. If 0.3.0 or earlier made the "
-                + "store, repeat 'slides extract': it records the stains, and encodes nothing again.");
+                + "store, repeat the extraction: it records the stains, and encodes nothing again.");
         }
 
         return warnings;

@@ -37,7 +37,7 @@ internal sealed class DraftSelection
         var criteria = new DraftCriteria([.. ofRows], tables, new CommonColumns(tables));
         var hospitals = tables.Select((table, i) => new DraftSelection(slides[i], table, patients[i], criteria, included)).ToList();
         var stain = options.BagDimension > 0 ? ChooseStain(hospitals) : null;
-        return hospitals.ConvertAll(hospital => hospital.Select(stain, requiresSlides: options.IsPilot));
+        return hospitals.ConvertAll(hospital => hospital.Select(stain, options.IsPilot));
 
         // An outcome belongs to the whole patient.
         bool SelectsRows(string name)
@@ -58,10 +58,12 @@ internal sealed class DraftSelection
             hospital.ListSlides(rows).ConvertAll(row => hospital.slides.StatedStains[row])).Where(stains => stains.Count > 0)]);
     }
 
-    private DraftTable Select(string? stain, bool requiresSlides)
+    private DraftTable Select(string? stain, bool isPilot)
     {
         var found = new SelectedSlides { Stain = stain, StainColumn = Stains.Selects(stain) ? slides.StainColumn?.Name : null };
         found.Columns.UnionWith(slides.StoreColumns);
+        if (isPilot && slides.LinkColumn is not null)
+            found.Columns.Add(slides.LinkColumn);
         if (found.StainColumn is not null)
             found.Columns.Add(found.StainColumn);
 
@@ -72,7 +74,7 @@ internal sealed class DraftSelection
             var selected = ListSlides(rows);
             var used = selected.FindAll(row => Stains.Matches(stain, slides.StatedStains[row]));
             found.OtherStains.AddRange(selected.Except(used).Select(row => slides.StatedStains[row]));
-            var lacksBags = requiresSlides && !rows.Any(slides.HasBag);
+            var lacksBags = isPilot && !rows.Any(slides.HasBag);
             if (lacksBags || (selected.Count > 0 && used.Count == 0))
                 withoutSlide.UnionWith(rows);
             NoteMixtures(kinds, used, found);

@@ -43,6 +43,9 @@ internal sealed class TableOfSlides
     /// <summary>Gets whether the hospital's own rows are about single slides, and not about visits.</summary>
     public bool NamesSlides { get; }
 
+    /// <summary>Gets the hospital's column that names the slides of its store; null for none.</summary>
+    public string? LinkColumn { get; private set; }
+
     /// <summary>Gets each row's slide; empty for none.</summary>
     public List<string> Slides { get; }
 
@@ -83,6 +86,7 @@ internal sealed class TableOfSlides
         var best = own.Columns.MaxBy(CountNamed)!;
         var isNamed = 2 * CountNamed(best) > CountPatients(withSlides);
 
+        LinkColumn = isNamed ? best.Name : null;
         foreach (var (row, patient) in ids.Cells.Index())
         {
             var slides = isNamed ? ListNamed(best, row) : ofPatient[patient];

@@ -8,7 +8,7 @@ internal sealed record PilotMap(string Text, string Folder)
 {
     public const string ProtocolName = "study.yaml", StoreName = "store";
 
-    private static readonly string[] KeysByVariable = ["columns", "codes", "missingIn", "times", "convert"];
+    private static readonly string[] KeysByVariable = ["columns", "codes", "missingIn", "times", "convert", "always"];
 
     /// <summary>Gets whether a folder has a protocol, with maps beside it.</summary>
     public static bool IsPilot(string folder) => File.Exists(Path.Combine(folder, ProtocolName))

@@ -8,6 +8,8 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 {
     private const int MaxWorkers = 1000;
 
+    private const string RemoveSlide = "One slide may end every worker. Remove it from the folder or the table, then try again.";
+
     /// <summary>How often in a row a worker is started again although no slide was finished meanwhile.</summary>
     private const int MaxFailures = 3;
 
@@ -109,8 +111,9 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
             catch (LamellaException fault) when (fault.Code == ErrorCodes.WorkerDied)
             {
                 if (failures == MaxFailures)
-                    throw new LamellaException(fault.Code, fault.Fault, "One slide may end every worker. Exclude it with --overrides. It "
-                        + $"is 'unreachable' in this report: ./lamella slides report {ShellWord.Quote(job.Store!)} --with-names", fault);
+                    throw new LamellaException(fault.Code, fault.Fault, new NextStep(
+                        "One slide may end every worker. Exclude it with --overrides. It is 'unreachable' in this report", "slides report",
+                        $"{ShellWord.Quote(job.Store!)} --with-names") { OnPage = RemoveSlide });
                 OnWorkerFailed(fault);
             }
         }
@@ -210,7 +213,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
     private static LamellaException WithSlides(LamellaException fault, IReadOnlyList<string> slides) =>
         new(fault.Code, $"{fault.Fault} It was reading {string.Join(", ", slides)}.",
-            "One of these slides may end every worker. Exclude it with --overrides, then try again.", fault);
+            new NextStep("One of these slides may end every worker. Exclude it with --overrides, then try again.") { OnPage = RemoveSlide });
 
     /// <summary>Adds up the progress of all workers.</summary>
     private sealed class SharedProgress(int total, Action<JobProgress> report)

@@ -119,7 +119,7 @@ internal sealed class StoreService(SiteHost host, SiteIdentity identity, SiteFol
                 continue;
             var isApproved = study.Answers.GetValueOrDefault(identity.Site) is StudyApproved;
             var isUnfinished = view.StatusOf(study) is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running;
-            yield return new Reader(study.Protocol.Study, cohort.ToMap().Bags, IsOpen: isApproved && isUnfinished);
+            yield return new Reader($"\u201C{study.Protocol.Title}\u201D", cohort.ToMap().Bags, IsOpen: isApproved && isUnfinished);
         }
     }
 

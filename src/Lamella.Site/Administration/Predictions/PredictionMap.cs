@@ -12,6 +12,7 @@ internal static class PredictionMap
         // A filter for biopsies says which slides the model knows; one for a centre or a year chose the study's patients.
         Where = study.Where.RemoveRange(study.Where.Keys.Where(name => tables.IsEmpty || !SlideColumns.DescribesSlides(name))),
         Columns = tables.IsEmpty ? study.Columns.Clear() : study.Columns,
+        Always = study.Always?.RemoveRange(study.Always.Keys.Where(name => !SlideColumns.DescribesSlides(name))),
         Split = null,
         Limit = null,
         Without = [],

@@ -24,7 +24,7 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         request = UsableModel.Of(model, protocol.ForModel(model), map).Select(request);
         var patients = string.Join(" and ", new[] { request.Slides, request.Table }.OfType<string>().Select(name => $"'{name}'"));
         var which = protocol.Models is null ? "the model" : $"model '{model}'";
-        var job = predictions.Create($"Predict {patients} with {which} of study {protocol.Study}", account);
+        var job = predictions.Create($"Predict {patients} with {which} of \u201C{protocol.Title}\u201D", account);
         var place = predictions.PlaceOf(study.State.Study, job.Id);
         var passport = Path.Combine(place, ResultsPassport.FolderName);
         var contract = protocol.Inputs.Bags?.Extraction is null ? null : Path.Combine(passport, PassportFolder.Extraction);

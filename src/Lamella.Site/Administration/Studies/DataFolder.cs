@@ -9,8 +9,6 @@ internal sealed class DataFolder
     /// <summary>Start of the names of extracted stores.</summary>
     private const string Extracted = "extracted/";
 
-    private static readonly string[] TableEndings = [".csv", ".tsv", ".txt", ".xlsx", ".xls"];
-
     private readonly SiteFolder site;
 
     /// <param name="root">The folder; null if the administrator has named none.</param>
@@ -18,6 +16,7 @@ internal sealed class DataFolder
     public DataFolder(string? root, SiteFolder site)
     {
         (Root, this.site) = (root is null ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(root)), site);
+        Uploads = new UploadedTables(site);
         if (Root is not null && !Directory.Exists(Root))
             throw new LamellaException(ErrorCodes.FileMissing, $"The data folder '{root}' does not exist.", "Correct --data.");
         if (Root is not null
@@ -28,6 +27,8 @@ internal sealed class DataFolder
 
     public string? Root { get; }
 
+    public UploadedTables Uploads { get; }
+
     /// <summary>Gets the policy, whose archives can be chosen like folders of slides.</summary>
     public SitePolicies? Policies { get; init; }
 
@@ -37,7 +38,7 @@ internal sealed class DataFolder
         var pilots = ListPilots();
         var pilotStores = pilots.Select(pilot => $"{pilot}/{PilotMap.StoreName}").Where(name => HasBags(PathOf(name)));
         var folders = NamesIn(Root, Directory.EnumerateDirectories).Concat(pilotStores).ToLookup(name => HasBags(PathOf(name)));
-        return new DataChoices(Root is not null, files.FindAll(name => TableEndings.Contains(Path.GetExtension(name).ToLowerInvariant())),
+        return new DataChoices(Root is not null, [.. files.Union(NamesIn(Uploads.Folder, Directory.EnumerateFiles)).Where(IsTable)],
             [.. folders[false].Except(pilots),
                 .. (Policies?.ListArchives() ?? []).Select(archive => ArchivedSlide.Prefix + archive.Name)],
             [.. NamesIn(site.Stores, Directory.EnumerateDirectories).Select(name => Extracted + name), .. folders[true]],
@@ -53,7 +54,7 @@ internal sealed class DataFolder
     public string Require(string name, Func<DataChoices, IReadOnlyList<string>> kind) => !kind(List()).Contains(name)
         ? throw new LamellaException(ErrorCodes.FileMissing, $"The data folder has no '{name}'.",
             kind(List()) is [_, ..] names ? $"Choose one of: {string.Join(", ", names)}."
-                : "Ask the administrator to put it into the folder that the site was started with (--data).")
+                : "Ask the administrator to put it into the site's data folder.")
         : PathOf(name);
 
     /// <summary>Gets the full path of a name that <see cref="List"/> has returned.</summary>
@@ -61,8 +62,10 @@ internal sealed class DataFolder
     {
         if (name.StartsWith(Extracted, StringComparison.Ordinal))
             return Path.Combine(site.Stores, name[Extracted.Length..]);
-        return ArchivedSlide.IsArchived(name) ? name : Path.Combine(Root!, name);
+        return ArchivedSlide.IsArchived(name) ? name : Uploads.Find(name) ?? Path.Combine(Root!, name);
     }
+
+    private static bool IsTable(string name) => UploadedTables.Endings.Contains(Path.GetExtension(name).ToLowerInvariant());
 
     private static List<string> NamesIn(string? folder, Func<string, IEnumerable<string>> list) => !Directory.Exists(folder) ? []
         : [.. list(folder).Select(path => Path.GetFileName(path)).Where(name => name[0] != '.').Order(StringComparer.Ordinal)];

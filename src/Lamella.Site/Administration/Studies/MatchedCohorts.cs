@@ -8,8 +8,9 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
     /// <exception cref="LamellaException">A choice is not in the data folder, or the map is invalid.</exception>
     public Task<string> AddAsync(MappingRequest request, string name, string hash, CancellationToken cancellation)
     {
-        _ = data.Require(request.Map.Tables[0].File, choices => choices.Tables);
-        return AddAsync(new CohortRequest(NameOf(name, hash), "", data.Root!, Store: FindBags(request.Bags)),
+        var table = request.Map.Tables[0].File;
+        _ = data.Require(table, choices => choices.Tables);
+        return AddAsync(new CohortRequest(NameOf(name, hash), "", data.Root!, data.Uploads.Find(table), FindBags(request.Bags)),
             MapWriter.Write(request.Map) + request.MoreLines, cancellation);
     }
 
@@ -29,8 +30,24 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
         return request.Name;
     }
 
+    /// <summary>Finds what the hospital has matched for an earlier version of a study, or else for its question; null for none.</summary>
+    public EarlierMatch? Find(FederationState view, StudyState study)
+    {
+        static string EncodeVariables(StudyState version) =>
+            ProtocolEncoding.EncodeText(version.Protocol.Dictionary.Select(v => (string[])[v.Name, v.Unit, .. v.Codes]).ToList());
+
+        foreach (var earlier in view.ListEarlierVersions(study).Where(version => EncodeVariables(version) == EncodeVariables(study)))
+        {
+            var name = new StudyCohorts(folder).Find(earlier.Study)?.Cohort ?? NameOf(earlier.Protocol.Study, earlier.Study);
+            if (new CohortStore(folder).Find(name) is { } cohort)
+                return new EarlierMatch(earlier.Protocol.Title, cohort.Name, HasBagsFor(cohort, study.Protocol));
+        }
+
+        return Find(view, study.Protocol);
+    }
+
     /// <summary>Finds the newest question with a study's dictionary that the hospital answered, and its cohort; null for none.</summary>
-    public EarlierMatch? Find(FederationState view, StudyProtocol study) =>
+    private EarlierMatch? Find(FederationState view, StudyProtocol study) =>
         (from asked in view.Questions.Values
          where ProtocolEncoding.EncodeText(asked.Question.Dictionary) == ProtocolEncoding.EncodeText(study.Dictionary)
          orderby asked.Time descending

@@ -91,7 +91,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt,
                     review.Membership);
                 if (review.ReleaseConflict is { } conflict)
-                    throw new LamellaException(conflict.Code, conflict.Fault, conflict.Remedy);
+                    throw conflict.ToException();
                 if (!HasEnough(answer, account, out var first))
                 {
                     Note(answer, account, "approves, first of two");
@@ -185,7 +185,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.SumsReleased or ErrorCodes.BudgetSpent)
         {
-            return new JobRefusal(fault.Code, fault.Fault, fault.Remedy);
+            return JobRefusal.Of(fault);
         }
     }
 

@@ -16,7 +16,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         return new StudyDetails(identity.Site.Value, view.Federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
             [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
         {
-            Matched = answer is null ? matched.Find(view, view.Studies[found.Study].Protocol) : null,
+            Matched = answer is null ? matched.Find(view, view.Studies[found.Study]) : null,
             Situation = situation,
             CheckJob = check?.Job,
             IsRequestRejected = await host.RunAsync(agent => agent.IsRequestRejected(found.Study)),
@@ -59,7 +59,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     public async Task<SiteJob> CheckAsync(ReviewRequest request, string account)
     {
         var study = await host.GetStudyAsync(request.Study);
-        return jobs.Start(SubjectOf(study.Study), $"Check study {study.Name} with cohort {request.Cohort}", account,
+        return jobs.Start(SubjectOf(study.Study), $"Check the data for \u201C{study.Title}\u201D", account,
             async (progress, stop) =>
         {
             progress(new JobProgress(0, 2));

@@ -12,7 +12,7 @@ internal sealed class TableOutlines(DataFolder data, SiteFolder folder, IExecuto
     /// <summary>Starts on the newest table, which a steward will most likely choose, unless that was tried.</summary>
     public void Prepare()
     {
-        if (data.List().Tables.Select(name => Describe(Path.Combine(data.Root!, name))).MaxBy(table => table.Changed) is { } newest)
+        if (data.List().Tables.Select(name => Describe(data.PathOf(name))).MaxBy(table => table.Changed) is { } newest)
             _ = Start(newest, repeatsFailure: false);
     }
 

@@ -36,7 +36,7 @@ internal static class MaskLister
         var findings = DoubtOrder.ListFindings(row).ToList();
         var name = ArchivedSlide.Parse(row.File)?.ToRelativePath() ?? Path.GetFileName(row.File);
         var facts = $"{row.Measures.TissueSquareMillimetres ?? 0:0.##} mm\u00b2 of tissue, {SlideReport.Tiles(row)} tiles read";
-        return new MaskedSlide(row.Slide, name, facts, [.. findings.Select(finding => PageWording.Reword(finding.Words))])
+        return new MaskedSlide(row.Slide, name, facts, [.. findings.Select(finding => finding.OnPage ?? finding.Words)])
         {
             IsRefused = row.Verdict == SlideVerdict.Refused,
             IsDoubtful = SlideJudge.Overall(findings) != SlideVerdict.Ok,

@@ -72,7 +72,7 @@ public static class SlideReport
     };
 
     private static SlideRecord WordForConsole(SlideRecord slide) =>
-        slide with { Findings = [.. slide.Findings.Select(finding => finding with { Words = PageWording.Reword(finding.Words) })] };
+        slide with { Findings = [.. slide.Findings.Select(finding => finding with { Words = finding.OnPage ?? finding.Words })] };
 
     private static XElement Page(SlideStore store, IReadOnlyList<SlideRecord> slides, SlideReportOptions options) => El(
         "html",

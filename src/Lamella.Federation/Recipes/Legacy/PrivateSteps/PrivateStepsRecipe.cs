@@ -54,7 +54,7 @@ internal class PrivateStepsRecipe(TrainingPlan plan) : SignedFiguresRecipe(plan)
             new("inputs", "A hospital's own scale lets one patient change the rows of all others.",
                 "standardise: declared; for bags, no standardise")),
         (p.Task is SurvivalTask && p.Plan.HasNetwork, new("privacy",
-            "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with --head linear")),
+            "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with the head 'linear'")),
         (p.Task is SurvivalTask
             ? privacy.Cuts is not { IsEmpty: false } cuts || cuts.Prepend(0).Zip(cuts).Any(c => c.First >= c.Second)
                 : privacy.Cuts is not null,

@@ -1,0 +1,24 @@
+namespace Lamella.Federation;
+
+/// <summary>Links the versions of a proposal. Each is a study with its own hash and signatures, and cancels the last (ADR 64).</summary>
+internal static class StudyVersions
+{
+    /// <summary>Lists the earlier versions of a study, the newest first.</summary>
+    public static List<StudyState> ListEarlierVersions(this FederationState state, StudyState study)
+    {
+        List<StudyState> versions = [study];
+
+        // The coordinator writes these links, so a site does not rely on their being valid.
+        while (state.Studies.GetValueOrDefault(versions[^1].Proposal.Replaces ?? "") is { } earlier
+            && versions.TrueForAll(known => known.Study != earlier.Study))
+        {
+            versions.Add(earlier);
+        }
+
+        return versions[1..];
+    }
+
+    /// <summary>Finds the version that has replaced a study; null for none.</summary>
+    public static StudyState? FindNextVersion(this FederationState state, StudyState study) =>
+        state.Studies.Values.FirstOrDefault(other => other.Proposal.Replaces == study.Study);
+}
