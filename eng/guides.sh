@@ -43,8 +43,6 @@ follow() {
   echo "== $page"
   while IFS= read -r command <&3; do
     type_command "$command"
-    # The protocol's author writes the two lines that nobody can guess.
-    [[ $command != *'study new --table '* ]] || sed -i 's/^title: .*/title: Response/; s/^question: .*/question: Who will respond?/' study.yaml
   done 3< <(commands_of "$page")
   jobs -rp | xargs -r kill; wait
   echo "== $page: $((SECONDS - start)) s"

@@ -25,7 +25,7 @@ public sealed partial class QuestionJourneyTests
     private async Task AnswerWithPilotAsync()
     {
         var steward = People[PilotHospital];
-        await steward.ClickAsync(Title);
+        await steward.ClickAsync(MistypedTitle);
         await steward.SeeAsync("Your slides are extracted");
         await steward.InspectAsync("question-pilot");
         await steward.ClickAsync("Count with the pilot");

@@ -12,6 +12,8 @@ public sealed partial class QuestionJourneyTests : Journey
 {
     private const int LaterPatients = 30;
 
+    private const string MistypedTitle = "Repsonse " + Markup;
+
     /// <summary>With 36 patients, noise hardly ever makes a hospital seem too small to train.</summary>
     private static readonly Dictionary<string, int> FirstPatients = new() { ["alder"] = 20, ["birch"] = 36, ["cedar"] = 36, ["elm"] = 20 };
 
@@ -44,6 +46,7 @@ public sealed partial class QuestionJourneyTests : Journey
         await Task.WhenAll(hospitals.Select(hospital => hospital.Id == PilotHospital ? AnswerWithPilotAsync() : AnswerAsync(hospital)));
         await HearAsync(ResearcherAddress, "birch has answered");
         await DraftAsync();
+        await CorrectTitleAsync();
         await Task.WhenAll(hospitals.Select(hospital => ApproveAsync(People[hospital.Id], Title)));
         await Operator.ClickAsync("Read the report");
         await Operator.SeeAsync("72 patients");
@@ -102,7 +105,7 @@ public sealed partial class QuestionJourneyTests : Journey
     {
         await Birch.ClickAsync("Console");
         await Birch.ClickAsync("Slides and jobs");
-        await Birch.SeeAsync("Used by: response");
+        await Birch.SeeAsync($"Used by: {Title}");
         await Birch.InspectAsync("stores");
         await Birch.ClickAsync("Slide report");
         await Birch.SeeAsync("Slide quality report");
@@ -151,13 +154,32 @@ public sealed partial class QuestionJourneyTests : Journey
     {
         await Operator.ClickAsync("Ask");
         await ChoosePilotAsync();
-        await Operator.TypeAsync("Title", Title);
+        await Operator.TypeAsync("Title", MistypedTitle);
         await Operator.TypeAsync("Purpose", $"To predict response {Markup}");
+        await ContinueAsync("What should be predicted?");
         await Operator.TypeAsync("Meaning", $"Response {Markup}");
+        await ContinueAsync("Which clinical variables");
+        await ContinueAsync("How should the slides be read?");
+        await Operator.ClickAsync("Use a foundation model that the consortium does not have yet");
         await Operator.ClickAsync("Make H0-mini available");
         await Operator.InspectAsync("ask");
+        await ContinueAsync("Check your question");
         await Operator.ClickAsync("Send the question");
         await Operator.SeeAsync("Waiting for the hospitals");
+    }
+
+    private async Task ContinueAsync(string heading)
+    {
+        await Operator.ClickAsync("Continue");
+        await Operator.SeeAsync(heading);
+    }
+
+    private async Task CorrectTitleAsync()
+    {
+        await Operator.ClickAsync("Correct the proposal");
+        await Operator.TypeAsync("Title", Title);
+        await Operator.ClickAsync("Propose the new version");
+        await Operator.SeeAsync("Version 2: 1 change");
     }
 
     private async Task AnswerAsync(SyntheticSite hospital)
@@ -166,7 +188,7 @@ public sealed partial class QuestionJourneyTests : Journey
         Task InspectAsync(string name) => steward == Birch ? steward.InspectAsync(name) : Task.CompletedTask;
         await steward.SeeAsync("Needs an answer");
         await InspectAsync("question-inbox");
-        await steward.ClickAsync(Title);
+        await steward.ClickAsync(MistypedTitle);
         await steward.ChooseAsync("Folder of slides", "slides");
         await steward.ChooseAsync("Column with the patient's id", hospital.PatientColumn);
         await steward.ChooseAsync("Column with the slide's file", hospital.SlideColumn);

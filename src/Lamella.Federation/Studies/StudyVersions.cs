@@ -1,6 +1,6 @@
 namespace Lamella.Federation;
 
-/// <summary>Links the versions of a proposal. Each is a study with its own hash and signatures, and cancels the last (ADR 64).</summary>
+/// <summary>Links the versions of a proposal. Each is a study with its own hash and signatures, and cancels the last (ADR 65).</summary>
 internal static class StudyVersions
 {
     /// <summary>Lists the earlier versions of a study, the newest first.</summary>
