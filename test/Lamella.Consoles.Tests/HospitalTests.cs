@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Consoles.Tests;
 
 public sealed class HospitalTests : ConsoleTests
@@ -147,7 +149,8 @@ public sealed class HospitalTests : ConsoleTests
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
         await MatchAsync(steward);
         Assert.Matches("(?s)What is asked.*predicts response.*Which data.*48 patients: age, grade and response.*What leaves.*"
-            + "Who sees it.*individually.*Main risk.*this hospital's updates", (await steward.ReadAsync(Study)).Split("<details")[0]);
+            + "Who sees it.*individually.*Main risk.*this hospital's updates",
+            Regex.Replace(await steward.ReadAsync(Study), "(?s)<details.*?</details>", ""));
 
         await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", "F-001"), ("again", "F-001"), ("reason", "by letter"));
         await MatchAsync(steward);
@@ -174,7 +177,7 @@ public sealed class HospitalTests : ConsoleTests
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
 
-        Assert.Matches($"(?s)Ask the administrator to start it\\..*In a terminal.*lamella site viewer {Site.FullName}",
+        Assert.Matches($"(?s)Ask the administrator to start it: <code>.*lamella site viewer {Site.FullName}",
             await steward.ReadAsync($"{Study}/roster"));
         Assert.Equal("./lamella coordinator invite FOLDER north, then ./lamella site egress verify '/a $1'",
             SiteConsole.Kind.FillFolder("./lamella coordinator invite FOLDER north, then ./lamella site egress verify FOLDER", "/a $1"));

@@ -207,13 +207,12 @@ public sealed class QuestionTests : ConsoleTests
         await Terminal.DoAsync("site", "request-change", Site.FullName, "chosen", "--by", "Steward", "--reason", "Add noise.");
         await Eventually.HoldsAsync(async () => (await researcher.ReadAsync("/studies/chosen")).Contains("Add noise."));
 
-        var link = (await researcher.ReadAsync("/studies/chosen")).Split("\">Draft a changed study")[0].Split('"')[^1];
+        var link = (await researcher.ReadAsync("/studies/chosen/correction")).Split("\">Change hospitals")[0].Split('"')[^1];
         var form = await researcher.ReadFormAsync(link, link.Split("/draft")[0] + "/proposal");
 
         var copy = Protocols.ProtocolReader.Read(form["protocol"]).Protocol!;
-        Assert.Equal("chosen-changed", copy.Study);
         var original = Coordinator.State.Studies.Values.Single(study => study.Protocol.Study == "chosen").Protocol;
-        Assert.Equal(ProtocolEncoding.EncodeText(original), ProtocolEncoding.EncodeText(copy with { Study = "chosen" }));
+        Assert.Equal(ProtocolEncoding.EncodeText(original), ProtocolEncoding.EncodeText(copy));
     }
 
     [Fact]

@@ -16,12 +16,12 @@ public sealed class WaitingTests : ConsoleTests
         var proposed = DateTimeOffset.FromUnixTimeMilliseconds(Coordinator.State.Studies.Values.Single().ProposedAt);
 
         Assert.True(proposed > DateTimeOffset.UnixEpoch);
-        Assert.Matches($"(?s)Question first.*Count and answer.*{proposed:d MMM yyyy, HH:mm} UTC · Study small.*Read and decide",
+        Assert.Matches($"(?s)Question.*Count and answer.*Grade and response.*{proposed:d MMM yyyy, HH:mm} UTC.*Read and decide",
             await ReadTasksAsync(steward));
         Assert.DoesNotContain("paused", await ReadTasksAsync(steward));
         Assert.Contains("New work is paused.", await ReadTasksAsync(manager));
-        Assert.DoesNotContain("Study small", await ReadTasksAsync(manager));
-        Assert.Matches("(?s)Nothing waits for you.*Study small.*Question first", await pathologist.ReadAsync("/"));
+        Assert.DoesNotContain("Grade and response", await ReadTasksAsync(manager));
+        Assert.Matches("(?s)Nothing waits for you.*Grade and response.*Question", await pathologist.ReadAsync("/"));
     }
 
     [Fact]

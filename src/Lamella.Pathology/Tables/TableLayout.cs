@@ -58,8 +58,11 @@ internal sealed class TableLayout
     public static LamellaException Unreadable(TableMap map, int line, string reason) => new(
         ErrorCodes.TableUnreadable,
         $"Invalid table '{map.File}', line {line}: {reason}.",
-        "Correct the line. If the column names are missing, add them as the first line. If they are in another line, name it with "
-            + "--header-row, or headerRow in the map. If the separator was not recognised, add a first line such as: sep=;");
+        new NextStep("Correct the line. If the column names are missing, add them as the first line. If they are in another line, name it "
+            + "with --header-row, or headerRow in the map. If the separator was not recognised, add a first line such as: sep=;")
+        {
+            OnPage = "Correct the line, and put the column names into the first line. Then upload the table.",
+        });
 
     /// <summary>Finds the rows that were skipped although their id may be a patient's, or kept although it is a label.</summary>
     public TableGuess? FindGuessedRows(int idColumn)
