@@ -88,7 +88,7 @@ internal static class SiteQuestionVerbs
         CancellationToken cancellation)
     {
         var site = await client.GetSiteAsync(cancellation);
-        var request = PilotCohort.Prepare(pilot, asked, new SiteId(site.Site), PilotCohort.ListParents(pilot), SiteVerb.Open(folder));
+        var request = PilotCohort.Prepare(pilot, asked, new SiteId(site.Site), PilotCohort.ListRoots(pilot), SiteVerb.Open(folder));
         _ = await client.PostAsync<AddedCohort>("cohorts", request, cancellation);
         return request.Name;
     }

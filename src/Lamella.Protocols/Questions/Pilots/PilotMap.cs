@@ -84,6 +84,6 @@ internal sealed record PilotMap(string Text, string Folder)
         var endings = Enumerable.Range(0, parts.Length).Select(first => string.Join('/', parts[first..]));
         entry[key] = endings.FirstOrDefault(ending => Path.Exists(Path.Combine(root, ending)))
             ?? throw new LamellaException(ErrorCodes.FileMissing, $"The pilot has read '{parts[^1]}', which is missing.",
-                "Put it beside the pilot's folder.");
+                $"Put it into '{root}'.");
     }
 }

@@ -14,14 +14,24 @@ internal static class PilotCohort
         return new CohortRequest(name, file, map.Folder, Store: PilotMap.FindStore(pilot));
     }
 
-    /// <summary>Lists the folders above a pilot, the nearest first. The paths of its map begin at one of them.</summary>
-    public static List<string> ListParents(string pilot)
+    /// <summary>Lists the folders at which the paths of a pilot's map may begin: those above its table, or above the pilot.</summary>
+    public static List<string> ListRoots(string pilot)
     {
-        List<string> parents = [];
-        for (var above = new DirectoryInfo(pilot).Parent; above is not null; above = above.Parent)
-            parents.Add(above.FullName);
-        return [.. parents, pilot];
+        var record = JsonFile.Read<RecordedPilot>(Path.Combine(pilot, SlideStoreFolder.PilotName), JsonSerializerOptions.Web);
+        var aboveTables = (record?.Answers?.Tables ?? []).Where(File.Exists).SelectMany(ListParents);
+        return [.. aboveTables, .. ListParents(pilot), pilot];
     }
+
+    private static IEnumerable<string> ListParents(string path)
+    {
+        for (var above = new DirectoryInfo(path).Parent; above is not null; above = above.Parent)
+            yield return above.FullName;
+    }
+
+    /// <summary>The part of a pilot's record that says where its table is.</summary>
+    private sealed record RecordedPilot(RecordedAnswers? Answers);
+
+    private sealed record RecordedAnswers(IReadOnlyList<string>? Tables);
 }
 
 /// <summary>Requests the counts of a pilot in the data folder.</summary>
