@@ -22,6 +22,12 @@ internal sealed record PilotMap(string Text, string Folder)
         var study = Path.Combine(pilot, ProtocolName);
         var protocol = PilotQuestion.ReadProtocol(SourceFile.ReadText(study, "pilot's protocol"), study);
         var own = protocol.Sites is [var only] ? only.Id : site;
+        if (protocol.Sites.All(hospital => hospital.Id != own))
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The pilot's table has several hospitals, and none is called '{site}'.",
+                "Match a table with only this hospital's patients. It can use the pilot's features.");
+        }
+
         var file = Path.Combine(pilot, SiteMapLocator.Beside(protocol.Study, own));
         var text = MapReader.TextOf(file);
         var table = MapReader.ParseOrThrow(text, file).Tables[0].File;
