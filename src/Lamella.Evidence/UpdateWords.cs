@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Says what it means that a study updates another, for data stewards and for the readers of its report.</summary>
 internal static class UpdateWords
 {
+    public const string NoComparison = "The comparison with the earlier model is left out. It needs a current draft without the "
+        + "guarantee, whose whole epsilon goes to the new model and its report.";
+
     /// <summary>Gets some sentences; null if the study updates none.</summary>
     public static string? Describe(StudyProtocol protocol)
     {
@@ -12,6 +15,21 @@ internal static class UpdateWords
             return $"Only patients who were not in the study {earlier} are tested. A hospital can take part without any.";
 
         return $"This study repeats the study {earlier} with further patients, so the two are not independent. "
-            + protocol.Texts.DescribeRepetition();
+            + protocol.Texts.DescribeRepetition() + DescribeComparison(protocol);
+    }
+
+    public static string DescribeLeftOut(StudyProtocol protocol) =>
+        $"A hospital compares nobody if its new patients, or its earlier ones, are fewer than {ExactBins.GetSmallestCell(protocol)}, "
+        + "unless all are new.";
+
+    /// <summary>Says what the comparison with the earlier model releases, after a space; empty without one.</summary>
+    private static string DescribeComparison(StudyProtocol protocol)
+    {
+        if (protocol.Plan.EarlierModel is null)
+            return "";
+
+        return " Each hospital receives the earlier model, and tests both models on its new patients. The totals give their exact number "
+            + $"and, from {Tally.MinGroup} in all, noisy sums of both models' accuracy. If only one hospital has new patients, these "
+            + $"describe that hospital. {DescribeLeftOut(protocol)}";
     }
 }

@@ -25,7 +25,7 @@ public static class StudyExplainer
             Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, hospital.Secret, TriesLeak: false)
             {
                 Model = model,
-                Roster = SimulatedRosters.Read(results, site),
+                Roster = SimulatedRosters.Read(OutputFolder.FindResults(results) ?? results, site),
             },
             Map = hospital.Map,
             MapFile = hospital.MapFile,

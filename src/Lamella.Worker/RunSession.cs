@@ -25,7 +25,8 @@ internal sealed class RunSession : IDisposable
         plan = SiteRunPlan.Create(protocol, spec.Run, data, shape);
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
         scoring = new ModelScoring(folder, study, Run, data, shape, trainer, bags);
-        handler = new SiteRoundHandler(plan with { Compared = scoring }, trainer, new SiteStateStore(folder.StateOf(spec.Run)));
+        var comparing = plan with { Compared = scoring, UpdateScoring = new UpdateScoring(folder, study, data, source, bags) };
+        handler = new SiteRoundHandler(comparing, trainer, new SiteStateStore(folder.StateOf(spec.Run)));
     }
 
     public RunId Run => plan.Run;
@@ -39,7 +40,10 @@ internal sealed class RunSession : IDisposable
         using var model = Open(spec, JobFolder.Model)!;
         using var control = Open(spec, JobFolder.Control);
         using var totals = Open(spec, JobFolder.Aggregates);
-        return handler.Handle(spec.Order, new RoundInputs(model, control, totals) { AreChecked = true }, progress, cancellation).Update;
+        var earlier = spec.Inputs.Where(input => input.Name is JobFolder.EarlierWeights or JobFolder.EarlierScaling);
+        var earlierBytes = earlier.Sum(input => new FileInfo(folder.GetInputFile(input.Name)).Length);
+        var inputs = new RoundInputs(model, control, totals) { AreChecked = true, EarlierBytes = earlierBytes };
+        return handler.Handle(spec.Order, inputs, progress, cancellation).Update;
     }
 
     /// <summary>Tests the final federated model, and the site's own and fine-tuned ones, on the site's test patients.</summary>

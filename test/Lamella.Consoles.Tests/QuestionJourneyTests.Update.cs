@@ -5,48 +5,47 @@ namespace Lamella.Consoles.Tests;
 /// <summary>The steps of an update with more patients, and the comparison of its studies.</summary>
 public sealed partial class QuestionJourneyTests
 {
-    /// <summary>Only the training hospitals are asked, which keeps the journey short. Cedar has no new patients.</summary>
+    /// <summary>Only the training hospitals take part, which keeps the journey short. Cedar has no new patients.</summary>
     private async Task UpdateAsync(SyntheticSite birch)
     {
+        const int LateSlides = 12;
         await Operator.ClickAsync("Update this model");
         await Operator.InspectAsync("update");
-        await Operator.Page.GetByLabel("alder").UncheckAsync();
-        await Operator.Page.GetByLabel("elm").UncheckAsync();
-        await Operator.ClickAsync("Ask for the new patients");
+        await Operator.ChooseAsync("alder", DraftForm.LeftOut);
+        await Operator.ChooseAsync("elm", DraftForm.LeftOut);
+        await Operator.ClickAsync("Propose the update");
 
+        Export(birch, FirstPatients["birch"] + LaterPatients - LateSlides);
+        await ExtractNewAsync(LaterPatients - LateSlides);
         Export(birch, FirstPatients["birch"] + LaterPatients);
-        await Task.WhenAll(CountNewAsync(Birch, LaterPatients), CountNewAsync(People["cedar"], 0));
-        await Operator.ClickAsync("Overview");
-        await Operator.SeeAsync("2 of 2 hospitals have replied");
-        await Operator.InspectAsync("overview-waiting");
-        await Operator.ClickAsync("Read the answers");
-        await Operator.InspectAsync("update-answers");
-        await Operator.ClickAsync("Draft the update");
-        await Operator.InspectAsync("update-draft");
-        await Operator.ClickAsync("Propose to the hospitals");
-        foreach (var title in new[] { "Test on new patients", "Update:" })
-            await Task.WhenAll(ApproveAsync(Birch, title), ApproveAsync(People["cedar"], title));
+        await ExtractNewAsync(LateSlides);
+        await Task.WhenAll(ApproveAsync(Birch, "Update:"), ApproveAsync(People["cedar"], "Update:"));
 
-        await Assertions.Expect(Operator.Page.Locator(".generations dd"))
-            .ToContainTextAsync(["72 patients", "30 patients", "102 patients"]);
+        await Operator.SeeAsync($"On {LaterPatients} new patients of 1 hospital");
+        await Operator.SeeAsync("Over all 102 patients");
         await Operator.InspectAsync("update-result");
+        await Birch.SeeAsync("Is the new model better?");
+        AssertFewSignatures();
     }
 
-    private static async Task CountNewAsync(BrowserPerson steward, int patients)
+    private async Task ExtractNewAsync(int slides)
     {
-        await steward.ClickAsync("Studies");
-        await steward.ClickAsync("Update:");
-        if (patients > 0)
-        {
-            foreach (var step in new[] { "Extract further slides", "Estimate the time", "Extract for this study" })
-                await steward.ClickAsync(step);
-            await steward.SeeAsync("Your slides are extracted");
-            await steward.InspectAsync("update-question");
-        }
+        await Birch.ClickAsync("Studies");
+        await Birch.ClickAsync("Update:");
+        await Birch.SeeAsync($"{slides} slide files arrived");
+        await Assertions.Expect(Birch.Page.GetByText("Check with the same data")).ToBeHiddenAsync();
+        await Birch.InspectAsync("update-slides");
+        await Birch.ClickAsync("Estimate the time");
+        await Birch.ClickAsync("Extract for this study");
+        await Birch.SeeAsync($"({slides} new)");
+    }
 
-        await steward.ClickAsync("Count in the same table");
-        await steward.SeeAsync($"{patients} new patients. These exact counts");
-        await steward.ClickAsync("Send noisy counts");
+    /// <summary>A hospital's people sign the answer, the study, the counts of tissue and the update.</summary>
+    private void AssertFewSignatures()
+    {
+        using var ledger = LedgerSource.Open(PathOf("c", "ledger.db"));
+        var signed = ledger.Where(entry => EventEncoding.Decode(entry.Body.AsSpan()) is QuestionAnswered or StudyApproved or TilesReviewed);
+        Assert.Equal(4, signed.CountBy(entry => entry.Signer).Max(hospital => hospital.Value));
     }
 
     private async Task CompareAsync(string encoder)

@@ -28,6 +28,44 @@ public sealed class UpdateTests : ConsoleTests
 
     private bool hasSlides;
 
+    [Theory]
+    [Trait("Tier", "long")]
+    [InlineData("task: {kind: survival, time: months, event: event}")]
+    [InlineData(Binary + "encoder: own", Explicit = true)]
+    public async Task One_study_compares_both_models_on_the_new_patients(string task)
+    {
+        hasSlides = task.Contains("encoder");
+        await RunDraftAsync(task);
+
+        var update = await UpdateAtOnceAsync();
+
+        // Cedar's two new patients wait. The size carries the signal, with an AUC of 0.76 and a similar C-index.
+        Assert.Equal(100, update.Patients);
+        Assert.InRange(update.Earlier!.Mean, 0.62, 0.92);
+        Assert.InRange(update.Difference!.Mean, -0.15, 0.15);
+        Assert.Equal([110, 40, 40, 70], CountUsed("first-update"));
+        Assert.Contains("receives the earlier model", await File.ReadAllTextAsync(PathOf("elmfirst-update", DossierWriter.PageName)));
+        await Terminal.DoAsync("site", "purge", PathOf("alder"), "first");
+        await Terminal.DoAsync("site", "purge", PathOf("elm"), "first-update");
+
+        var earlier = Find("first-update");
+        var next = StudyUpdates.Draft(Coordinator.State, earlier, new UpdateChoices(Train: ["elm"])).Read();
+        Assert.Equal((0, 3), (earlier.Protocol.Quorum.Sites, next.Quorum.Sites));
+        var changed = next with { Dictionary = next.Dictionary.SetItem(0, next.Dictionary[0] with { Spread = 6 }) };
+        Assert.ThrowsCode(ErrorCodes.RequestRefused, () => StudyUpdates.RequireEarlierModel(Coordinator.State, changed));
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Under_the_guarantee_nothing_leaves_for_a_comparison()
+    {
+        await RunDraftAsync(Binary, "--epsilon", "5");
+
+        var update = await UpdateAtOnceAsync();
+
+        Assert.Equal(UpdateWords.NoComparison, update.Answer.Sentences[0]);
+        Assert.DoesNotContain("new-patients", await File.ReadAllTextAsync(PathOf("fetched", "totals.csv")));
+    }
+
     [Theory(Explicit = true)]
     [InlineData("task: {kind: survival, time: months, event: event}", "Clinical regression")]
     [InlineData(Binary + "encoder: own", "Network on slides")]
@@ -96,13 +134,26 @@ public sealed class UpdateTests : ConsoleTests
         await RunAsync("first");
     }
 
-    /// <summary>Lets the tables grow, and takes the researcher's two steps.</summary>
+    private async Task<UpdateFindings> UpdateAtOnceAsync()
+    {
+        foreach (var (site, added) in Added)
+            await WriteCohortAsync(site, FirstPatients + added);
+
+        await Terminal.DoAsync("study", "update", "first", "--at", CoordinatorFolder, "--out", PathOf("update.yaml"));
+        await SendAsync("propose", "update.yaml");
+        await RunAsync("first-update");
+        var printed = await Terminal.DoAsync("study", "fetch", "first-update", "--at", CoordinatorFolder, "--out", PathOf("fetched"));
+        Assert.Contains("Is the new model better?", printed);
+        return ReportFindings.Read(PathOf("fetched"), Find("first-update").Protocol).Update!;
+    }
+
+    /// <summary>Lets the tables grow, and takes the steps of 0.4.0: a question and two studies.</summary>
     /// <param name="counted">The patients whom each hospital must count as new.</param>
     private async Task<ConsoleVisitor> UpdateAsync(Dictionary<string, int> counted)
     {
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
-        await researcher.SendAsync("/studies/first/update", "/studies/first/update",
-            [("purpose", "a test"), .. Added.Keys.Select(site => ("sites", site))]);
+        using var client = StudyVerbOptions.CreateClient(CoordinatorFolder);
+        await client.AskForUpdateAsync("first", new UpdateRequest([.. Added.Keys], "a test", "test"), default);
         foreach (var (site, added) in Added)
         {
             await WriteCohortAsync(site, FirstPatients + added);

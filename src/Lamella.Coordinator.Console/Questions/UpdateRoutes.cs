@@ -2,10 +2,10 @@ using static Lamella.Coordinator.Console.CoordinatorConsole;
 
 namespace Lamella.Coordinator.Console;
 
-/// <summary>Maps the two acts of an update: the question about new patients, and the proposal of its two studies.</summary>
+/// <summary>Maps the proposal of an update, and the question and the two studies of one that 0.4.0 or a program began.</summary>
 internal static class UpdateRoutes
 {
-    public const string Question = "/studies/{study}/update", Proposal = "/questions/{question}/update";
+    public const string Update = "/studies/{study}/update", Proposal = "/questions/{question}/update";
 
     /// <summary>The box that asks for the test of the earlier model.</summary>
     public const string TestField = "test";
@@ -13,22 +13,36 @@ internal static class UpdateRoutes
     public static void MapUpdatePages(this WebApplication app)
     {
         var researchers = app.MapGroup("").Allow(Researcher);
-        researchers.MapPage<UpdatePage>(Question);
-        researchers.MapAct<UpdatePage>(Question, "Ask for the new patients since study {study}", AskAsync);
+        researchers.MapPage<UpdatePage>(Update);
+        researchers.MapAct<UpdatePage>(Update, "Propose the update of study {study}", UpdateAsync);
         researchers.MapAct<DraftPage>(Proposal, "Propose an update from question {question}", ProposeAsync);
     }
 
-    public static void MapUpdateApi(this RouteGroupBuilder api) =>
-        api.MapPost(Question, (string study, UpdateRequest request, HttpContext call) => ApiActs.ActAsync(call,
+    public static void MapUpdateApi(this RouteGroupBuilder api)
+    {
+        api.MapPost($"{Update}/draft", (string study, UpdateChoices choices, HttpContext call) =>
+                call.GetClient().DraftUpdateAsync(study, choices, call.RequestAborted))
+            .Allow(Researcher).WithSummary("Draft the protocol that updates a study, and compares both models on the new patients.");
+        api.MapPost(Update, (string study, UpdateRequest request, HttpContext call) => ApiActs.ActAsync(call,
             $"Ask for the new patients since study {Readable.Hash(study)}",
             client => client.AskForUpdateAsync(study, request with { By = call.GetName() }, CancellationToken.None)))
             .Allow(Researcher).WithSummary("Ask how many patients are new since a study. The question's draft is the study's update.");
+    }
 
-    private static async Task<Done> AskAsync(Act act)
+    private static async Task<Done> UpdateAsync(Act act)
     {
-        var request = new UpdateRequest(act.GetAll("sites"), act["purpose"], act.By);
-        var asked = await act.Client.AskForUpdateAsync(act["study"], request, CancellationToken.None);
-        return new Done(AskingRoutes.AddressOf(asked.Hash), "The question is sent. Each hospital now counts its new patients.");
+        var members = ExternalValidation.ListMembers(await act.Client.GetFederationAsync(CancellationToken.None));
+        var byRole = members.ToLookup(site => act[DraftForm.Role + site]);
+        var choices = new UpdateChoices([.. byRole[DraftForm.Trains]], [.. byRole[DraftForm.Tests]], [.. byRole[DraftForm.LeftOut]]);
+        var draft = await act.Client.DraftUpdateAsync(act["study"], choices, CancellationToken.None);
+
+        // The page has chosen the name, so a form that is sent twice proposes one study.
+        var update = draft.Read();
+        if (update.Study != act["name"])
+            throw new LamellaException(ErrorCodes.RequestRefused, "An update was proposed meanwhile.", "Look for it in the overview.");
+
+        var done = await ProposalForm.ProposeAsync(act, update);
+        return done with { Message = string.Join(' ', draft.Notes.Prepend(done.Message)) };
     }
 
     private static async Task<Done> ProposeAsync(Act act)

@@ -108,6 +108,7 @@ internal sealed class CoordinatorAdministration(
                 StartModel.Require(protocol, blobs);
                 if (protocol.Updates is { } earlier)
                     _ = FederationViews.Find(coordinator.State, earlier);
+                StudyUpdates.RequireEarlierModel(coordinator.State, protocol);
                 encoders.RequireShared(protocol.Inputs.Bags?.Extraction);
                 coordinator.Ask(FederationCoordinator.CreateProposal(protocol, purpose, by) with { Replaces = replaced?.Study });
                 log.StudyProposed(protocol.Study, by, account);

@@ -6,6 +6,9 @@ namespace Lamella.Coordinator;
 /// <param name="Parent">The hash of the study that it descends from; null if this federation has none.</param>
 internal sealed record ListedStudy(StudyProgress Progress, DateTimeOffset Proposed, string? Encoder, string? Parent, Descent Descent)
 {
+    /// <summary>Gets whether it is an update whose own report compares both models.</summary>
+    public bool ComparesModels { get; init; }
+
     internal StudyView Study => Progress.Study;
 
     public static ListedStudy Of(StudyState study, StudyProgress progress)
@@ -14,7 +17,10 @@ internal sealed record ListedStudy(StudyProgress Progress, DateTimeOffset Propos
         var encoder = bags is null ? null : bags.Extraction?.Encoder ?? $"{bags.Dimension:N0} features, not named";
         var parent = study.Updated?.Study ?? study.ModelRuns.Select(run => run.ProtocolSha256).FirstOrDefault();
         var proposed = DateTimeOffset.FromUnixTimeMilliseconds(study.ProposedAt);
-        return new ListedStudy(progress with { Runs = [] }, proposed, encoder, parent, DescentOf(study.Protocol));
+        return new ListedStudy(progress with { Runs = [] }, proposed, encoder, parent, DescentOf(study.Protocol))
+        {
+            ComparesModels = study.Plan.EarlierModel is not null,
+        };
     }
 
     private static Descent DescentOf(StudyProtocol protocol) => protocol switch

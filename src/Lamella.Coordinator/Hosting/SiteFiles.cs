@@ -24,6 +24,7 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     public Task<Stream> OpenAsync(SiteId site, string sha256)
     {
         var mayRead = RunsOf(site).SelectMany(run => PublishedFor(site, run))
+            .Concat(RunsOf(site).SelectMany(run => EarlierModel.FindForRound(state(), run)?.Files ?? []))
             .Concat(ScoredBy(site).SelectMany(ToScore))
             .Contains(sha256);
         // The site checks the file's hash; the coordinator need not hash it for each site.

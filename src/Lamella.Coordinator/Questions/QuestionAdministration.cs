@@ -24,9 +24,13 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
     /// <exception cref="LamellaException">The study has no finished model, or a hospital is no member.</exception>
     public Task<QuestionState> AskForUpdateAsync(string study, UpdateRequest request, string account) => host.AskAsync(coordinator =>
     {
-        var question = StudyUpdates.CreateQuestion(coordinator.State, FederationViews.Find(coordinator.State, study), request.Sites);
+        var question = UpdateQuestions.CreateQuestion(coordinator.State, FederationViews.Find(coordinator.State, study), request.Sites);
         return Ask(coordinator, question, request.Purpose, request.By, account);
     });
+
+    /// <inheritdoc cref="StudyUpdates.Draft"/>
+    public AnsweredDraft DraftUpdate(string study, UpdateChoices choices) =>
+        StudyUpdates.Draft(host.State, FederationViews.Find(host.State, study), choices);
 
     /// <summary>Drafts a protocol from a question's answers; unless it is chosen, its name is one that no study has.</summary>
     /// <exception cref="LamellaException">The answers allow no study yet, or a choice is invalid.</exception>
@@ -36,7 +40,7 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
         var used = host.State.Studies.Values.Select(study => study.Protocol.Study);
         choices = choices with { Study = choices.Study ?? FreeName.Choose(asked.Question.Study, "", used) };
         if (asked.Question.Updates is { } earlier)
-            return StudyUpdates.Draft(FederationViews.Find(host.State, earlier).Protocol, asked, choices);
+            return UpdateQuestions.Draft(FederationViews.Find(host.State, earlier).Protocol, asked, choices);
         return AnswerDrafter.Draft(asked, choices);
     }
 

@@ -14,6 +14,8 @@ internal static class QuestionRequests
         routes.OnPost("/studies/{study}/update",
             (string study, UpdateRequest request, QuestionAdministration questions, HttpContext call) =>
             questions.AskForUpdateAsync(study, request, LocalCaller.AccountOf(call)));
+        routes.OnPost("/studies/{study}/update/draft", (string study, UpdateChoices choices, QuestionAdministration questions) =>
+            questions.DraftUpdate(study, choices));
         routes.OnGet("/questions/{name}", (string name, QuestionAdministration questions) => questions.Find(name));
         routes.OnGet("/questions/{name}/copy", (string name, QuestionAdministration questions) => questions.Copy(name));
         routes.OnPost("/questions/{name}/draft", (string name, DraftChoices choices, QuestionAdministration questions) =>
@@ -29,6 +31,10 @@ internal static class QuestionRequests
     public static Task<QuestionState> AskForUpdateAsync(this LocalClient client, string study, UpdateRequest request,
         CancellationToken cancellation) =>
         client.PostAsync<QuestionState>($"studies/{Uri.EscapeDataString(study)}/update", request, cancellation);
+
+    public static Task<AnsweredDraft> DraftUpdateAsync(this LocalClient client, string study, UpdateChoices choices,
+        CancellationToken cancellation) =>
+        client.PostAsync<AnsweredDraft>($"studies/{Uri.EscapeDataString(study)}/update/draft", choices, cancellation);
 
     public static Task<QuestionState> GetQuestionAsync(this LocalClient client, string name, CancellationToken cancellation) =>
         client.GetAsync<QuestionState>(RouteOf(name), cancellation);

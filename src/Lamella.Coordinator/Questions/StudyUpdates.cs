@@ -1,60 +1,111 @@
 namespace Lamella.Coordinator;
 
-/// <summary>Copies a finished study: first as a question about new patients, and then as the protocol that trains again (ADR 56).</summary>
+/// <summary>Copies a finished study into one that trains again, and compares both models on the new patients (ADR 56).</summary>
 internal static class StudyUpdates
 {
     private const string TitlePrefix = "Update: ", NameSuffix = "-update";
 
-    /// <summary>Creates the question. It has the study's whole dictionary, so that the hospitals' maps still fit.</summary>
-    /// <exception cref="LamellaException">The study has trained no model, or no hospital is chosen.</exception>
-    public static StudyQuestion CreateQuestion(FederationState state, StudyState study, IReadOnlyList<string> sites)
+    /// <exception cref="LamellaException">The study has trained no model, or the hospitals are invalid.</exception>
+    public static AnsweredDraft Draft(FederationState state, StudyState study, UpdateChoices choices)
     {
-        var protocol = study.Protocol;
-        if (protocol.IsEvaluation || state.StatusOf(study) is not (StudyStatus.Completed or StudyStatus.CompletedDegraded))
-            throw new LamellaException(ErrorCodes.RequestRefused, $"Study {protocol.Study} has trained no finished model.",
-                "Update a study whose training has completed.");
-        if (sites.Count == 0)
-            throw new LamellaException(ErrorCodes.UsageWrong, "No hospital is chosen.", "Choose the hospitals to ask.");
-
-        // The updates of an update are numbered, so that names and titles do not grow.
-        var stem = protocol.Updates is null ? protocol.Study : protocol.Study.Split(NameSuffix)[0];
-        var used = state.Studies.Values.Select(other => other.Protocol.Study)
-            .Concat(state.Questions.Values.Select(asked => asked.Question.Study));
-        var asked = sites.Distinct().Select(CoordinatorAdministration.RequireSite).Order();
-        return StudyQuestion.Of(protocol) with
+        RequireFinished(state, study);
+        var earlier = study.Protocol;
+        var copy = Adapt(earlier with
         {
-            Study = FreeName.Choose(stem, NameSuffix, used),
-            Title = protocol.Updates is null ? TitlePrefix + protocol.Title : protocol.Title,
-            Sites = [.. asked.Select(id => protocol.Sites.FirstOrDefault(site => site.Id == id) ?? new SiteSpec(id, SiteRole.External))],
-            Dictionary = protocol.Dictionary,
-            Task = protocol.Task,
-            Clinical = protocol.Inputs.Clinical,
+            Study = ChooseName(state, earlier),
+            Title = ChooseTitle(earlier),
+            Sites = ChooseSites(state, study, choices),
             Updates = Readable.Hash(study.Study),
-        };
+        });
+
+        var comparing = NameEarlierModel(copy, StudyModels.FindPrimary(state, study) ?? earlier.Strategies[0].Name);
+        var canCompare = EarlierModel.Find(state, comparing) is not null;
+        var text = ProtocolYaml.Write(canCompare ? comparing : copy, copy.Seeds);
+        var notes = ListWarnings(earlier, AnswerDrafter.Read(text)).ToList();
+        if (!canCompare)
+            notes.Add(UpdateWords.NoComparison);
+
+        return new AnsweredDraft(text, [.. notes]);
     }
 
-    /// <summary>Drafts the copy. A hospital that has not answered stays in it, because the protocol depends on no count.</summary>
-    /// <exception cref="LamellaException">A choice is invalid.</exception>
-    public static AnsweredDraft Draft(StudyProtocol earlier, QuestionState asked, DraftChoices choices)
+    /// <exception cref="LamellaException">The protocol names an earlier model that hospitals could not apply.</exception>
+    public static void RequireEarlierModel(FederationState state, StudyProtocol update)
     {
-        RequireSameModels(choices);
-        var declined = asked.Question.Sites.Where(site => asked.AnswerOf(site.Id) is { Counts: null }).ToList();
-        var copy = earlier with
-        {
-            Study = choices.Study ?? asked.Question.Study,
-            Title = asked.Question.Title,
-            Sites = ChooseSites(asked.Question, declined, choices),
-            Updates = asked.Question.Updates,
-            Inputs = AddNoiseToSums(earlier.Inputs),
-        };
-        copy = AskForExactTotals(FitToSites(copy));
-        var text = ProtocolYaml.Write(copy, copy.Seeds);
-        var protocol = AnswerDrafter.Read(text);
+        if (update.Plan.EarlierModel is not { } name || EarlierModel.Find(state, update) is not null)
+            return;
 
-        var notes = declined.ConvertAll(site => $"{site.Id} has declined, and is left out.");
-        notes.AddRange(ListWarnings(earlier, protocol, asked));
-        notes.AddRange(DraftSizes.ListObjections(protocol));
-        return new AnsweredDraft(text, [.. notes]);
+        throw new LamellaException(ErrorCodes.RequestRefused,
+            $"The study {update.Updates} has no finished model '{name}' with this protocol's variables and inputs.",
+            "Restore these, or delete analyses.earlierModel from the protocol.");
+    }
+
+    public static void RequireFinished(FederationState state, StudyState study)
+    {
+        if (!study.Protocol.IsEvaluation && state.StatusOf(study) is StudyStatus.Completed or StudyStatus.CompletedDegraded)
+            return;
+
+        throw new LamellaException(ErrorCodes.RequestRefused, $"Study {study.Protocol.Study} has trained no finished model.",
+            "Update a study whose training has completed.");
+    }
+
+    /// <summary>The updates of an update are numbered, so that names do not grow.</summary>
+    public static string ChooseName(FederationState state, StudyProtocol earlier)
+    {
+        var stem = earlier.Updates is null ? earlier.Study : earlier.Study.Split(NameSuffix)[0];
+        var ofStudies = state.Studies.Values.Select(other => other.Protocol.Study);
+        return FreeName.Choose(stem, NameSuffix, ofStudies.Concat(state.Questions.Values.Select(asked => asked.Question.Study)));
+    }
+
+    public static string ChooseTitle(StudyProtocol earlier) => earlier.Updates is null ? TitlePrefix + earlier.Title : earlier.Title;
+
+    /// <summary>Gives a copy the defaults of a fresh draft for its hospitals.</summary>
+    /// <exception cref="LamellaException">No hospital trains.</exception>
+    public static StudyProtocol Adapt(StudyProtocol copy)
+    {
+        if (!copy.Sites.Any(site => site.Role == SiteRole.Train))
+            throw new LamellaException(ErrorCodes.UsageWrong, "No hospital would train the model.", "Let at least one train.");
+
+        copy = NameEarlierModel(copy, name: null) with { Inputs = AddNoiseToSums(copy.Inputs) };
+        return AskForExactTotals(FitToSites(copy));
+    }
+
+    public static IEnumerable<string> ListWarnings(StudyProtocol earlier, StudyProtocol copy)
+    {
+        var changed = earlier.MainSites.ToImmutableSortedSet().SymmetricExcept(copy.MainSites);
+        if (!changed.IsEmpty && copy.Plan.Sum.HidesHospitals)
+        {
+            yield return $"Training in only one of the two studies: {string.Join(", ", changed)}. The difference between the studies' "
+                + "sums describes these hospitals, despite the masks. Tell their data stewards.";
+        }
+
+        foreach (var objection in DraftSizes.ListObjections(copy))
+            yield return objection;
+    }
+
+    private static StudyProtocol NameEarlierModel(StudyProtocol copy, string? name) =>
+        copy.Analyses?.Version is null ? copy : copy with { Analyses = copy.Analyses with { EarlierModel = name } };
+
+    /// <summary>Members that took part in the study keep their role, unless the researcher chooses otherwise.</summary>
+    private static ImmutableArray<SiteSpec> ChooseSites(FederationState state, StudyState study, UpdateChoices choices)
+    {
+        var members = state.Sites.Values.Where(site => !site.IsRemoved).Select(site => site.Site).Order().ToList();
+        string[] named = [.. choices.Train ?? [], .. choices.External ?? [], .. choices.Without ?? []];
+        AnswerDrafter.RequireKnown(named, members.Select(site => site.Value), "hospital");
+        if (named.Distinct().Count() < named.Length)
+            throw new LamellaException(ErrorCodes.UsageWrong, "A hospital is named twice.", "Give each hospital one role.");
+
+        var tookPart = UpdatedStudy.Find(state, Readable.Hash(study.Study))!.Sites;
+        var sites = new List<SiteSpec>();
+        foreach (var id in members.ExceptBy(choices.Without ?? [], site => site.Value))
+        {
+            var site = study.Protocol.Sites.FirstOrDefault(known => known.Id == id) ?? new SiteSpec(id, SiteRole.External);
+            if (named.Contains(id.Value))
+                sites.Add(site with { Role = choices.Train?.Contains(id.Value) is true ? SiteRole.Train : SiteRole.External });
+            else if (tookPart.Contains(id))
+                sites.Add(site);
+        }
+
+        return [.. sites];
     }
 
     /// <summary>A hospital that joins, or whose earlier sums do not serve, would otherwise release exact ones.</summary>
@@ -72,32 +123,13 @@ internal static class StudyUpdates
         return exact.Plan.Recipe.PermitsExactTotals ? exact : copy;
     }
 
-    private static void RequireSameModels(DraftChoices choices)
-    {
-        if (choices is not { Predictors: null or [], AdjustFor: null or [], Head: null or "", Epsilon: null })
-            throw new LamellaException(ErrorCodes.UsageWrong, "An update keeps the models, variables and protection of its study.",
-                "Choose only its name and hospitals, or ask a new question.");
-    }
-
-    private static ImmutableArray<SiteSpec> ChooseSites(StudyQuestion question, List<SiteSpec> declined, DraftChoices choices)
-    {
-        var named = (choices.Without ?? []).Concat(choices.External ?? []);
-        AnswerDrafter.RequireKnown(named, question.Sites.Select(site => site.Id.Value), "hospital");
-        var sites = question.Sites.Except(declined).ExceptBy(choices.Without ?? [], site => site.Id.Value).ToList();
-        if (choices.External is { } external)
-            sites = sites.ConvertAll(site => site with { Role = external.Contains(site.Id.Value) ? SiteRole.External : SiteRole.Train });
-        if (!sites.Exists(site => site.Role == SiteRole.Train))
-            throw new LamellaException(ErrorCodes.UsageWrong, "No hospital would train the model.", "Let at least one train.");
-        return [.. sites];
-    }
-
-    /// <summary>Removes from the quorum and the split the hospitals that have left or changed their role.</summary>
+    /// <summary>Sets the quorum of a fresh draft, and forgets the hospitals that have left or changed their role.</summary>
     private static StudyProtocol FitToSites(StudyProtocol copy)
     {
         var training = copy.MainSites;
         var quorum = copy.Quorum with
         {
-            Sites = Math.Min(copy.Quorum.Sites, training.Length),
+            Sites = DraftSizes.ChooseQuorum(training.Length, certain: training.Length),
             Required = copy.Quorum.Required?.RemoveAll(site => !training.Contains(site)),
         };
         if (copy.Split is not CrossValidation { OutsideTestSet: { } outside } folds)
@@ -105,26 +137,8 @@ internal static class StudyUpdates
         var external = copy.Sites.Select(site => site.Id).Except(training);
         return copy with { Quorum = quorum, Split = folds with { OutsideTestSet = [.. outside.Intersect(external)] } };
     }
-
-    private static IEnumerable<string> ListWarnings(StudyProtocol earlier, StudyProtocol copy, QuestionState asked)
-    {
-        var silent = copy.Sites.Select(site => site.Id).Where(site => asked.AnswerOf(site) is null).ToList();
-        var answers = copy.Sites.Select(site => asked.AnswerOf(site.Id)?.Counts).OfType<QuestionCounts>().ToList();
-        var added = answers.Sum(counts => counts.Eligible);
-        var margin = Interval.Z95 * Math.Sqrt(answers.Sum(counts => counts.EligibleNoise * counts.EligibleNoise));
-        if (silent.Count > 0)
-            yield return $"Not answered yet, but in the study: {string.Join(", ", silent)}.";
-        else if (added < Tally.MinGroup)
-            yield return $"There are about {QuestionWords.Show(added)} new patients, and noise can hide {margin:0} more. The earlier "
-                + $"model's test gives no figure below {Tally.MinGroup}, so consider waiting.";
-
-        var changed = earlier.MainSites.ToImmutableSortedSet().SymmetricExcept(copy.MainSites);
-        if (!changed.IsEmpty && copy.Plan.Sum.HidesHospitals)
-            yield return $"Training in only one of the two studies: {string.Join(", ", changed)}. The difference between the studies' "
-                + "sums describes these hospitals, despite the masks. Tell their data stewards.";
-    }
 }
 
-/// <summary>Requests the counts of the patients who are new since a study.</summary>
-/// <param name="Sites">The hospitals to ask.</param>
-internal sealed record UpdateRequest(IReadOnlyList<string> Sites, string Purpose, string By = "");
+/// <summary>The hospitals whose role in an update differs from that in its study.</summary>
+internal sealed record UpdateChoices(
+    IReadOnlyList<string>? Train = null, IReadOnlyList<string>? External = null, IReadOnlyList<string>? Without = null);

@@ -11,6 +11,7 @@ internal static class OptionalKeys
         ["analyses.exact"] = "its totals have noise",
         ["analyses.countOutliers"] = "outliers are not counted",
         ["analyses.countCorrections"] = "corrected slides are not counted",
+        ["analyses.earlierModel"] = "the earlier model is not compared",
         ["secureAggregation.mergeRareCodes"] = "rare codes are not merged",
     };
 

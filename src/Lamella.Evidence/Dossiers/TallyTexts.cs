@@ -28,6 +28,8 @@ internal static class TallyTexts
                 + ReportFormat.List([.. protocol.Inputs.Bags is null ? [] : (string[])["the slide score"], .. terms]);
         if (protocol.Plan.Methods.Any(method => method.Tally!.SlideGain is not null))
             yield return "what the slide score adds to all clinical data";
+        if (protocol.Plan.EarlierModel is not null)
+            yield return "the comparison with the earlier model on the new patients";
         if (analyses.Subgroups is { } groups)
             yield return $"subgroups by {ReportFormat.List([.. groups.Select(group => group.Variable)])}";
         if (protocol.Plan.Methods[0].Tally!.Effects.RiskGroups is { } risks)

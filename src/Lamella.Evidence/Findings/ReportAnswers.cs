@@ -8,7 +8,8 @@ internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadO
     {
         var findings = ResultsFile.Parse<ReportFindings>(ReportFindings.FileName, json);
         var together = findings.IsLocal ? null : findings.Together;
-        ReportAnswer?[] answers = [findings.Accuracy, together, findings.Slides, findings.Tissue?.Answer, findings.SampleSize?.Answer];
+        ReportAnswer?[] answers =
+            [findings.Update?.Answer, findings.Accuracy, together, findings.Slides, findings.Tissue?.Answer, findings.SampleSize?.Answer];
         return new ReportAnswers([.. answers.OfType<ReportAnswer>()], [.. findings.Warnings.Select(warning => warning.ToString())]);
     }
 }

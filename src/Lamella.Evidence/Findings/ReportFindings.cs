@@ -41,6 +41,10 @@ internal sealed record ReportFindings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TissueFindings? Tissue { get; init; }
 
+    /// <summary>Gets whether the model is better than that of the study which this one updates; null in other studies.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UpdateFindings? Update { get; init; }
+
     /// <summary>Gets how many patients would give a useful interval; null unless a local study has its figure.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SampleSizeFindings? SampleSize { get; init; }

@@ -20,10 +20,11 @@ internal static class EvaluationProtocol
     public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)
     {
         var plain = Strip(trained, strategy, name, sites, start);
+        var analyses = trained.Analyses ?? new AnalysesSpec();
         var tallied = plain with
         {
             SecureAggregation = new SecureAggregationSpec(),
-            Analyses = (trained.Analyses ?? new AnalysesSpec()) with { Version = AnalysesSpec.NewestVersion, Exact = true },
+            Analyses = analyses with { EarlierModel = null, Version = AnalysesSpec.NewestVersion, Exact = true },
         };
         return MaskRequirements.FindConflicts(tallied).Any() ? plain : tallied;
     }

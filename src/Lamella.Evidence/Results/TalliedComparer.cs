@@ -10,7 +10,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     private readonly StudyProtocol protocol = model.Report.Protocol;
 
     /// <summary>Where these figures choose the primary model, verdicts have Bonferroni's correction for two candidates.</summary>
-    private readonly bool isChosen = study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
+    private readonly bool isChosen = ChoosesByResult(study);
 
     private double? Level => isChosen ? 0.975 : null;
 
@@ -26,6 +26,9 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
         var first = summaries.FirstOrDefault(summary => summary.Scope is ScopeNames.Pooled or ScopeNames.WithinSites);
         return first?.Low <= ReportFormat.Chance(metric);
     }
+
+    /// <summary>Gets whether the figures choose the primary model among several.</summary>
+    public static bool ChoosesByResult(StudyProtocol study) => study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
 
     /// <summary>Lists the figures over all patients, within hospitals and of held-out groups, as far as the totals have them.</summary>
     public IEnumerable<ArmSummary> Summarise()

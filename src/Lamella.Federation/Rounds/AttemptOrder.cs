@@ -24,6 +24,9 @@ public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> 
     /// <summary>Gets whether the site has taken no part in the training.</summary>
     internal bool IsForTester { get; init; }
 
+    /// <summary>Gets the <see cref="EarlierModel"/> of an update's tally; the worker gets it among its files.</summary>
+    internal StartSpec? Earlier { get; init; }
+
     /// <summary>Gets the ledger entry that published the round, under which the site masks; the worker does not get it.</summary>
     [JsonIgnore]
     public Head Context { get; init; } = Head.Empty;

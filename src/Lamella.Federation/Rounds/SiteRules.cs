@@ -116,6 +116,7 @@ public static class SiteRules
                     Members = isTally && !study.Plan.Groups.HeldOut.IsEmpty ? study.ListMasking(RoundKind.Tally) : null,
                     Tally = isTally ? masks.Tally : null,
                     Exact = isTally ? CreateExactOrder(study, run, approval) : null,
+                    Earlier = EarlierModel.FindForRound(view, run),
                     View = view,
                 },
         };

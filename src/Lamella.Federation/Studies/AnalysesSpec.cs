@@ -40,6 +40,9 @@ public sealed record AnalysesSpec
     /// <summary>Gets whether the hospitals count the slides that they have excluded or outlined by hand; null: they do not.</summary>
     public bool? CountCorrections { get; init; }
 
+    /// <summary>Gets the model of the updated study with which the new ones are compared on the new patients; null: none.</summary>
+    public string? EarlierModel { get; init; }
+
     /// <summary>Gets whether the tally is that of version 2 or later.</summary>
     internal bool IsFull => Version >= 2;
 

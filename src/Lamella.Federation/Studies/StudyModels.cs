@@ -26,7 +26,7 @@ public static class StudyModels
             Training = model.Training,
             Strategies = [study.Strategies.First(s => s.Name == strategy)],
             Analyses = study.Analyses is null || study.ListCandidates().Contains(strategy) ? study.Analyses
-                : study.Analyses with { AdjustFor = null, Subgroups = null },
+                : study.Analyses with { AdjustFor = null, Subgroups = null, EarlierModel = null },
             Models = null,
             Primary = null,
         };

@@ -18,6 +18,8 @@ internal sealed class MaskedTallyPlan : TallyPlan
             TileCount = new TileCountCheck(model.Task);
         if (SlideGain.AppliesTo(model) && !model.IsEvaluation)
             SlideGain = new SlideGain(model, Bins);
+        if (model is { Updates: not null, Analyses.EarlierModel: not null, IsEvaluation: false })
+            Update = new UpdateComparison(model, Bins);
     }
 
     protected override Protection Protection => Protection.Perturbation;
@@ -47,6 +49,7 @@ internal sealed class MaskedTallyPlan : TallyPlan
 
         foreach (var group in Model.Plan.Groups.HeldOut)
             tallies.AddRange(new HeldOutTallies(Model, group).Declare(Declare(group)));
+        tallies.AddRange(Update?.Declare() ?? []);
         return tallies;
     }
 

@@ -10,6 +10,9 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets their scores by the federated model on clinical variables alone; null without one.</summary>
     public float[]? Clinical { get; init; }
 
+    /// <summary>Gets their scores by the model of the study that is updated; null unless they are new since then.</summary>
+    public float[]? Earlier { get; init; }
+
     /// <summary>Gets their scores by the federated model with all clinical values at 0; null unless the analyses need them.</summary>
     public float[]? OfSlides { get; init; }
 

@@ -46,6 +46,8 @@ internal abstract class TallyPlan
 
     public SlideGain? SlideGain { get; protected init; }
 
+    public UpdateComparison? Update { get; protected init; }
+
     public bool HasBrierScore { get; protected init; }
 
     /// <summary>Gets what a group with exact totals adds; null if the protocol permits none.</summary>

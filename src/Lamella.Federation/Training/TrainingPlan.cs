@@ -56,6 +56,9 @@ internal sealed class TrainingPlan
 
     public bool CountsCodes => Methods.Any(m => m.CountsCodes);
 
+    /// <summary>Gets the earlier study's model with which an update compares its own; null if it compares none.</summary>
+    public string? EarlierModel => Methods.Any(m => m.Tally?.Update is not null) ? Study.Analyses!.EarlierModel : null;
+
     /// <summary>Gets whether the study's answers rest on masked totals, and not on the figures that single hospitals sign.</summary>
     public bool HasTotals => Study.Analyses is not null && Sum.IsMasked;
 

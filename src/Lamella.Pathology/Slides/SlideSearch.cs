@@ -12,11 +12,7 @@ public sealed record SlideFolderContent(IReadOnlyList<string> Slides, int OtherF
 public static class SlideSearch
 {
     /// <summary>File extensions of slides: vendor pyramids, DICOM, plain images.</summary>
-    public static FrozenSet<string> Extensions { get; } = FrozenSet.ToFrozenSet(
-        [
-            ".svs", ".tif", ".tiff", ".btf", ".tf2", ".tf8", ".ndpi", ".mrxs", ".scn", ".bif", ".vms", ".vmu", ".svslide", ".czi", ".dcm",
-            ".png", ".jpg", ".jpeg",
-        ], StringComparer.OrdinalIgnoreCase);
+    public static FrozenSet<string> Extensions => SlideEndings.All;
 
     /// <summary>Gets whether a file exists and has the extension or the mark of a slide. Nothing in it is parsed.</summary>
     public static bool LooksLikeSlide(string file)

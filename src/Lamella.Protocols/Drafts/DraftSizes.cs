@@ -36,7 +36,8 @@ internal sealed class DraftSizes
         training = CanDeploy ? admitted : largest;
         if (training.Count < largest.Count)
             study = builder.Build(ListSites(training));
-        Protocol = study with { Split = WithExternal(study.Split), Quorum = ChooseQuorum() };
+        var quorum = ChooseQuorum(training.Count, certain: training.Count(hospital => !hospital.MayBeEmpty));
+        Protocol = study with { Split = WithExternal(study.Split), Quorum = new QuorumSpec { Sites = quorum } };
         Notes = [.. DescribeMarks(), .. DescribeSizes()];
     }
 
@@ -50,6 +51,11 @@ internal sealed class DraftSizes
 
     public static IEnumerable<string> ListObjections(StudyProtocol study) =>
         PolicyObjections.OfProtocol(StartingPolicy.Value, study).Select(o => $"The starting policy objects: {o.Reason}. {o.Remedy}");
+
+    /// <summary>A study may lose one hospital, or all that may have no patients, as long as the masks still hide the others.</summary>
+    /// <returns>The hospitals that it needs; 0 for all.</returns>
+    public static int ChooseQuorum(int training, int certain) =>
+        training <= SecureAggregationSpec.UsualMinSites ? 0 : Math.Clamp(certain, SecureAggregationSpec.UsualMinSites, training - 1);
 
     private static List<DraftHospital> FindExternal(List<DraftHospital> all, IReadOnlyList<string> names)
     {
@@ -96,16 +102,6 @@ internal sealed class DraftSizes
         if (split is not CrossValidation { TestSet: true } folds || external.Count == 0)
             return split;
         return folds with { OutsideTestSet = [.. external.Select(hospital => hospital.Id)] };
-    }
-
-    /// <summary>A study may lose one hospital, or all that may have no patients, as long as the masks still hide the others.</summary>
-    private QuorumSpec ChooseQuorum()
-    {
-        if (training.Count <= SecureAggregationSpec.UsualMinSites)
-            return new QuorumSpec { Sites = 0 };
-
-        var certain = training.Count(hospital => !hospital.MayBeEmpty);
-        return new QuorumSpec { Sites = Math.Clamp(certain, SecureAggregationSpec.UsualMinSites, training.Count - 1) };
     }
 
     /// <summary>Names the hospitals whose role follows from their patients' outcomes and marks.</summary>

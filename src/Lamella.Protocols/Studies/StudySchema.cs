@@ -62,6 +62,9 @@ internal static class StudySchema
             "With true and privacy, the hospitals count extreme errors of a predicted number, and R2 is withheld if there are many."),
         new("countCorrections", new FlagSchema(),
             "With true, the report counts the slides that were excluded or outlined by hand. It has no effect with privacy."),
+        new("earlierModel", new TextSchema(),
+            "In an update: the earlier study's model with which the new ones are compared on the new patients. It has no effect with "
+                + "privacy."),
         new("thresholds", new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),
             "Binary tasks: probabilities from which a patient is called positive. Default: none."),
         new("adjustFor", Texts, "The variables for which the slide score's odds or hazard ratio is adjusted, in binary and survival "

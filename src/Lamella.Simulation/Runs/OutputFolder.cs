@@ -73,6 +73,16 @@ internal sealed class OutputFolder : IDisposable
 
     public static bool IsStarted(string path) => File.Exists(Path.Combine(path, IdentityFile));
 
+    /// <summary>Finds a simulation's folder from itself or from that of one of its models; null for other results.</summary>
+    public static string? FindResults(string folder)
+    {
+        if (IsStarted(folder))
+            return folder;
+
+        var parent = new DirectoryInfo(folder).Parent;
+        return parent is { Name: StudyFiles.ByModelName } ? FindResults(parent.Parent!.FullName) : null;
+    }
+
     /// <summary>Gets whether a folder was started with another protocol or other data.</summary>
     public static bool IsOutdated(string path, Identity now)
     {

@@ -15,7 +15,7 @@ internal static class SimulatedTissue
     {
         var source = StudyTiles.Read(review);
         var tiles = new TileReviewFolder(review);
-        if (source.Data is null || !tiles.HasAnswers || FindResults(source.Results) is not { } results)
+        if (source.Data is null || !tiles.HasAnswers || OutputFolder.FindResults(source.Results) is not { } results)
             return null;
 
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
@@ -72,16 +72,6 @@ internal static class SimulatedTissue
 
         throw new LamellaException(ErrorCodes.UsageWrong, $"The tiles in '{review}' were drawn for another model.",
             "Draw them again into an empty folder, with 'review-tiles make'.");
-    }
-
-    /// <summary>Finds a simulation's folder from itself or from that of one of its models; null for other results.</summary>
-    private static string? FindResults(string folder)
-    {
-        if (OutputFolder.IsStarted(folder))
-            return folder;
-
-        var parent = new DirectoryInfo(folder).Parent;
-        return parent is { Name: StudyFiles.ByModelName } ? FindResults(parent.Parent!.FullName) : null;
     }
 
     private static List<Counted> ReadCounts(OutputFolder folder) => JsonFile.Read<List<Counted>>(folder.PathOf(CountsFile)) ?? [];

@@ -78,8 +78,8 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
     {
         var job = new JobFolder(folder.JobsOf(study));
         var all = Below(new DirectoryInfo(job.FullName)).ToList();
-        yield return ("received models and totals",
-            [.. Take(job.InFolder, JobFolder.Model, JobFolder.Control, JobFolder.Aggregates), .. Inbox(hashes)]);
+        string[] received = [JobFolder.Model, JobFolder.Control, JobFolder.Aggregates, JobFolder.EarlierWeights, JobFolder.EarlierScaling];
+        yield return ("received models and totals", [.. Take(job.InFolder, received), .. Inbox(hashes)]);
         yield return ("states of training, with the updates made", Take(job.StateFolder));
         yield return ("models of the hospital alone", Take(job.LocalFolder));
         yield return ("updates to be sent", Take(Path.Combine(job.FullName, JobFolder.Updates)));

@@ -32,11 +32,7 @@ internal sealed class Inbox(SiteFolder site, EgressGate gate, StepChecker steps)
         await GetAsync(needed, order.Run, study.Protocol, cancellation);
         KeepOnly([.. needed, .. run?.GetReferencedBlobs() ?? [], .. ListReferenced(study)]);
 
-        var (model, control, totals) = RoundFiles.HashesOf(order);
-        return new RoundFiles(PathOf(model), control is null ? null : PathOf(control), totals is null ? null : PathOf(totals))
-        {
-            Previous = previous.ToDictionary(sha256 => sha256, PathOf),
-        };
+        return RoundFiles.Locate(order, PathOf) with { Previous = previous.ToDictionary(sha256 => sha256, PathOf) };
     }
 
     private async Task GetAsync(HashSet<string> files, RunId run, StudyProtocol protocol, CancellationToken cancellation)

@@ -9,6 +9,9 @@ public sealed record RoundFiles(string Model, string? Control, string? Aggregate
     /// <summary>Gets the path of each file of the round before, by its hash; the worker does not get them.</summary>
     internal IReadOnlyDictionary<string, string> Previous { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>Gets the files of an update's earlier model; null for none.</summary>
+    private StartSpec? Earlier { get; init; }
+
     /// <summary>Gets the bytes of all files.</summary>
     public long Length => All().Sum(f => new FileInfo(f.Path).Length);
 
@@ -24,10 +27,20 @@ public sealed record RoundFiles(string Model, string? Control, string? Aggregate
     };
 
     /// <summary>Gets the inputs of an order's job.</summary>
-    internal static ImmutableArray<JobInput> InputsOf(SiteOrder order)
+    internal static ImmutableArray<JobInput> InputsOf(SiteOrder order) =>
+        [.. Locate(order, sha256 => sha256).All().Select(file => new JobInput(file.Name, file.Path))];
+
+    /// <summary>Gets the files of an order from their hashes.</summary>
+    internal static RoundFiles Locate(SiteOrder order, Func<string, string> getPath)
     {
         var (model, control, totals) = HashesOf(order);
-        return [.. new RoundFiles(model, control, totals).All().Select(file => new JobInput(file.Name, file.Path))];
+        var earlier = (order as RoundOrder)?.Attempt?.Earlier;
+        return new RoundFiles(getPath(model), Find(control), Find(totals))
+        {
+            Earlier = earlier is null ? null : new StartSpec(getPath(earlier.Model), Find(earlier.Scaling)),
+        };
+
+        string? Find(string? sha256) => sha256 is null ? null : getPath(sha256);
     }
 
     /// <summary>Checks the hashes of files that did not come through the <see cref="Inbox"/>.</summary>
@@ -36,7 +49,13 @@ public sealed record RoundFiles(string Model, string? Control, string? Aggregate
         : throw new LamellaException(ErrorCodes.BlobCorrupt, $"The round's {wrong.Name} does not have the hash {wrong.Sha256}.",
             "Download the file again.");
 
-    private IEnumerable<(string Name, string Path)> All() =>
-        new[] { (JobFolder.Model, Model), (JobFolder.Control, Control),
-            (JobFolder.Aggregates, Aggregates) }.Where(f => f.Item2 is not null).Select(f => (f.Item1, f.Item2!));
+    private IEnumerable<(string Name, string Path)> All()
+    {
+        (string Name, string? Path)[] files =
+        [
+            (JobFolder.Model, Model), (JobFolder.Control, Control), (JobFolder.Aggregates, Aggregates),
+            (JobFolder.EarlierWeights, Earlier?.Model), (JobFolder.EarlierScaling, Earlier?.Scaling),
+        ];
+        return files.Where(file => file.Path is not null).Select(file => (file.Name, file.Path!));
+    }
 }

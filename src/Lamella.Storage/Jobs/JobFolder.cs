@@ -23,6 +23,9 @@ public sealed partial class JobFolder(string folder)
     /// <summary>Name of the folder for updates that wait to be sent.</summary>
     public const string Updates = "updates";
 
+    /// <summary>Names of the inputs with which an update scores the earlier study's model.</summary>
+    internal const string EarlierWeights = "earlier.safetensors", EarlierScaling = "earlier-scaling.json";
+
     /// <summary>Name of the update in the folder of a committed round.</summary>
     public const string Update = "update.safetensors";
 

@@ -10,5 +10,8 @@ public sealed record RoundInputs(Stream Model, Stream? ServerControl = null, Str
     public bool AreChecked { get; init; }
 
     /// <summary>Gets the number of bytes received.</summary>
-    public long Bytes => Model.Length + (ServerControl?.Length ?? 0) + (Aggregates?.Length ?? 0);
+    public long Bytes => Model.Length + (ServerControl?.Length ?? 0) + (Aggregates?.Length ?? 0) + EarlierBytes;
+
+    /// <summary>Gets the bytes of an update's earlier model, which <see cref="UpdateScoring"/> reads.</summary>
+    internal long EarlierBytes { get; init; }
 }

@@ -54,6 +54,9 @@ public sealed record SiteRunPlan
     /// <summary>Gets the models with which the tally compares; null in a study without one.</summary>
     internal IComparedModels? Compared { get; init; }
 
+    /// <summary>Gets what compares an update with its earlier model; null in a simulation.</summary>
+    internal UpdateScoring? UpdateScoring { get; init; }
+
     /// <summary>Creates a site's settings from the protocol.</summary>
     public static SiteRunPlan Create(StudyProtocol protocol, RunId run, SiteData data, ModelShape shape)
     {

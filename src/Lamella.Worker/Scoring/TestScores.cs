@@ -20,8 +20,13 @@ internal static class TestScores
         CancellationToken cancellation)
     {
         // Predict in reading order: the last bits of a product depend on its neighbours in the batch.
+        return Sort(protocol, patients, FoldModels.Score(protocol, trainer, weights, patients, cancellation));
+    }
+
+    /// <summary>Puts patients and their scores, [patients, outputs], into the order of their ids.</summary>
+    public static SeedScores Sort(StudyProtocol protocol, IReadOnlyList<Example> patients, float[] all)
+    {
         var width = protocol.Task.Outputs;
-        var all = FoldModels.Score(protocol, trainer, weights, patients, cancellation);
         var rowsById = Enumerable.Range(0, patients.Count).OrderBy(row => patients[row].PatientId, StringComparer.Ordinal).ToList();
 
         var sorted = rowsById.ConvertAll(row => patients[row]);

@@ -13,7 +13,7 @@ public sealed class LocalStudyTests : DraftTests
     [InlineData("--outcome response")]
     [InlineData("--outcome subtype")]
     [InlineData("--outcome size")]
-    [InlineData("--outcome death --time months")]
+    [InlineData("--event death --time months")]
     public void A_table_gets_one_exact_figure(string options) => AssertIsLocal(DraftTable(options));
 
     [Theory]
@@ -53,7 +53,7 @@ public sealed class LocalStudyTests : DraftTests
     [Fact]
     public void Under_a_policy_it_keeps_its_protection_and_has_no_further_files()
     {
-        var study = DraftTable("--outcome death --time months");
+        var study = DraftTable("--event death --time months");
         Simulate(study);
         Directory.Move(Results, PathOf("local"));
         Simulate(study, "--policy", DefaultPolicy.Name);

@@ -13,6 +13,7 @@ public static class StudyVerb
         foreach (var verb in others.Concat([
             .. StudyQuestionVerbs.All(),
             StudyProposeVerb.Create(), StudyStatusVerb.Create(), StudyWatchVerb.Create(), StudyCancelVerb.Create(), StudyFetchVerb.Create(),
+            StudyUpdateVerb.Create(),
             StudyTissueVerb.Create(),
             StudyContactVerb.Create(),
             StudyDossierVerb.Create(),

@@ -87,6 +87,7 @@ internal abstract class FindingsReader(ResultIndex results)
                 Shortcuts = model.SlideShortcuts,
             }),
             Tissue = TissueAnswer.Read(model, IsAtChance),
+            Update = UpdateAnswer.Read(model),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures)],
             Limits =

@@ -19,6 +19,7 @@ internal static class MethodsSection
             El("p", string.Join(' ', DescribeTraining(view))),
             El("h3", "Statistical analysis"),
             El("p", DescribeAnalysis(view)),
+            UpdateAnswer.DescribeMethod(view.Findings.Update).Select(paragraph => El("p", paragraph)),
             effects.Select(paragraph => El("p", paragraph)),
             El("p", $"Software: Lamella {version}. SHA-256 of the protocol: {Readable.Hash(view.Model.Results.ProtocolSha256)}."));
     }

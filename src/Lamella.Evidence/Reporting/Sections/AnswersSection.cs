@@ -8,6 +8,7 @@ internal static class AnswersSection
         "Main results",
         BuildAnswer(view.Findings.Accuracy, "overall"),
         view.Layout.BuildOverview(view),
+        BuildVerdict(view.Findings.Update?.Answer),
         view.Findings.IsLocal ? null : BuildVerdict(view.Findings.Together),
         view.Findings.Remarks.Select(remark => El("p", remark)),
         BuildVerdict(view.Findings.Slides),

@@ -37,6 +37,17 @@ internal sealed class SummaryPictures(ReportView view)
         return Compose($"{caption} Bars: 95 % intervals.", curve, DrawMetric([.. ListAccuracies()]));
     }
 
+    public XElement? DrawUpdate()
+    {
+        if (findings.Update is not { Difference: { } difference } update)
+            return null;
+
+        var shown = $"{ReportFormat.Difference(difference.Mean)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
+        var row = new ForestRow($"{update.Patients:#,0} new patients", difference, shown);
+        var panel = new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
+        return Compose($"New minus earlier model; {ReportFormat.Level(update.Level)} interval.", panel);
+    }
+
     public XElement? DrawTogether()
     {
         if (view.Protocol.IsEvaluation)

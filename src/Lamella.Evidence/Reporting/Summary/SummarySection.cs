@@ -16,6 +16,7 @@ internal static class SummarySection
             "div",
             Class("glance"),
             BuildAnswer(findings.Accuracy, pictures.DrawAccuracy),
+            BuildAnswer(findings.Update?.Answer, pictures.DrawUpdate),
             findings.IsLocal ? null : BuildAnswer(findings.Together, pictures.DrawTogether),
             BuildAnswer(findings.Slides, pictures.DrawSlides),
             BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue),

@@ -52,6 +52,7 @@ internal static class FormatNames
             "extraction.outlines", "extraction.ignoreOutlines", "analyses.countCorrections", "extraction.tissue: structure",
             "study-proposed.replaces",
             "strategies.blendRidge", "model.clinicalPenalty", "blocks.function: leakyRelu", "optimiser.risingDecay",
+            "analyses.earlierModel",
         ]),
     ];
 

@@ -26,6 +26,7 @@ public static class ScopeNames
         PatientGroup.Development => Pooled,
         PatientGroup.TestSet => TestSet,
         PatientGroup.External => External,
+        PatientGroup.New => "new-patients",
         _ => throw new ArgumentOutOfRangeException(nameof(group)),
     };
 

@@ -11,4 +11,7 @@ internal enum PatientGroup
 
     /// <summary>The patients of hospitals that did not train, in the same study or in a later validation.</summary>
     External,
+
+    /// <summary>The patients of any other group who were not in the study that is updated. They only compare the two models.</summary>
+    New,
 }

@@ -25,6 +25,8 @@ internal sealed class PatientGroups
     {
         if (group == Main)
             return study.MainSites;
+        if (group == PatientGroup.New)
+            return study.Plan.Recipe.SummingSites;
         return [.. study.Sites.Where(site => study.Plan.Recipe.FindHeldOut(site) == group).Select(site => site.Id).Order()];
     }
 }

@@ -8,6 +8,9 @@ internal sealed record StudySlides(StudyExtraction? Extraction, IReadOnlyList<st
     /// <summary>Gets a finished store with the contract; null for none.</summary>
     public string? Store { get; init; }
 
+    /// <summary>Gets what has arrived since that store was extracted, in an update; otherwise null.</summary>
+    public string? Late { get; init; }
+
     /// <summary>Gets why each of the hospital's other stores does not fit.</summary>
     public IReadOnlyList<string> Misfits { get; init; } = [];
 

@@ -12,13 +12,14 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
     /// <exception cref="LamellaException">The question or study does not exist.</exception>
     public async Task<StudySlides> ShowAsync(SlidesSubject subject)
     {
-        var (extraction, _) = await ReadAsync(subject);
+        var (extraction, _, isUpdate) = await ReadAsync(subject);
         if (extraction is null || ExtractionSchema.FindFault(extraction) is not null)
             return new StudySlides(null, stores.ListAll());
         var finished = stores.ListFinished(extraction);
         var slides = new StudySlides(extraction, [.. finished, .. stores.ListPlainFolders()])
         {
             Store = finished.FirstOrDefault(),
+            Late = isUpdate && finished is [var newest, ..] ? stores.DescribeLate(newest) : null,
             Misfits = [.. stores.DescribeOthers(extraction)],
             LacksEncoder = !encoders.Has(extraction),
             Wanted = encoders.ListWanted(extraction),
@@ -92,7 +93,7 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
 
     private async Task<StudyExtraction> RequireAsync(SlidesSubject subject)
     {
-        var (extraction, against) = await ReadAsync(subject);
+        var (extraction, against, _) = await ReadAsync(subject);
         if (extraction is null)
             throw new LamellaException(ErrorCodes.RequestRefused, "The researcher has set no extraction.",
                 "Extract the slides under 'Slides and jobs'.");
@@ -106,16 +107,17 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
         return extraction;
     }
 
-    private async Task<(StudyExtraction? Extraction, string? Against)> ReadAsync(SlidesSubject subject)
+    private async Task<(StudyExtraction? Extraction, string? Against, bool IsUpdate)> ReadAsync(SlidesSubject subject)
     {
         if (subject.Kind == SlidesSubject.Questions)
         {
             var asked = await questions.FindAsync(subject.Name);
-            return (asked.Question.Extraction, asked.Against);
+            return (asked.Question.Extraction, asked.Against, asked.Question.Updates is not null);
         }
 
         var study = await host.GetStudyAsync(subject.Name);
-        return (study.ReadProtocol().Inputs.Bags?.Extraction, study.Against);
+        var protocol = study.ReadProtocol();
+        return (protocol.Inputs.Bags?.Extraction, study.Against, protocol.Updates is not null);
     }
 
     private sealed record TriedExtraction(SlidesJob Slides, ExtractionTrial Trial);

@@ -47,6 +47,17 @@ internal sealed class StudyStores(DataFolder data, SiteFolder folder, Extraction
         .Where(saved => saved.Slides.Contract == new StudyContractFile(folder, extraction).FullName)
         .Select(saved => saved.Job).MaxBy(job => job.Started);
 
+    /// <summary>Says what a store may lack; null for nothing. One from elsewhere, such as a pilot's, may stem from any folder.</summary>
+    public string? DescribeLate(string name)
+    {
+        var store = data.PathOf(name);
+        if (extractions.List().Find(saved => saved.Slides.Store == store) is { } last)
+            return LateSlides.Describe([last.Slides.Slides], last.Slides.Table, last.Job.Started);
+
+        var extracted = LateSlides.GetArrival(Path.Combine(store, SlideStoreFolder.SlidesName));
+        return LateSlides.Describe(data.List().Folders.Select(data.PathOf), table: null, extracted);
+    }
+
     /// <summary>Writes the contract's file, and adds it and a store to a job.</summary>
     public SlidesJob Plan(StudyExtraction extraction, SlidesJob source)
     {

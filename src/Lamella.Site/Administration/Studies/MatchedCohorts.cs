@@ -46,14 +46,26 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
         return Find(view, study.Protocol);
     }
 
-    /// <summary>Finds the newest question with a study's dictionary that the hospital answered, and its cohort; null for none.</summary>
-    private EarlierMatch? Find(FederationState view, StudyProtocol study) =>
-        (from asked in view.Questions.Values
-         where ProtocolEncoding.EncodeText(asked.Question.Dictionary) == ProtocolEncoding.EncodeText(study.Dictionary)
-         orderby asked.Time descending
-         let cohort = new StudyCohorts(folder).Find(asked.Hash) is { } bound ? new CohortStore(folder).Find(bound.Cohort) : null
-         where cohort is not null
-         select new EarlierMatch(asked.Question.Title, cohort.Name, HasBagsFor(cohort, study))).FirstOrDefault();
+    /// <summary>
+    /// Finds the cohort of the study that is updated, or of a question with the study's dictionary. The newest counts; null for none.
+    /// </summary>
+    private EarlierMatch? Find(FederationState view, StudyProtocol study)
+    {
+        var dictionary = ProtocolEncoding.EncodeText(study.Dictionary);
+        var questions = view.Questions.Values
+            .Where(asked => ProtocolEncoding.EncodeText(asked.Question.Dictionary) == dictionary && asked.Question.Updates == study.Updates)
+            .Select(asked => (asked.Hash, asked.Question.Title, asked.Time));
+        var updated = view.Studies.Values
+            .Where(earlier => Readable.Hash(earlier.Study) == study.Updates)
+            .Select(earlier => (Hash: earlier.Study, earlier.Protocol.Title, Time: earlier.ProposedAt));
+        foreach (var (hash, title, _) in questions.Concat(updated).OrderByDescending(source => source.Time))
+        {
+            if (new StudyCohorts(folder).Find(hash) is { } bound && new CohortStore(folder).Find(bound.Cohort) is { } cohort)
+                return new EarlierMatch(title, cohort.Name, HasBagsFor(cohort, study));
+        }
+
+        return null;
+    }
 
     /// <summary>Gets whether a cohort has bags, unless their store is deleted or has another contract than the study sets.</summary>
     private static bool HasBagsFor(SiteCohort cohort, StudyProtocol study)

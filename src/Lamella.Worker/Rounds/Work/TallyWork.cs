@@ -7,11 +7,13 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
 {
     private (RoundOrder Order, Dictionary<PatientGroup, TalliedPatients> Patients)? scored;
 
+    private bool IsUpdate => statistics.Layout.Tally!.Update is not null;
+
     public CreatedUpdate Run(SiteRound round)
     {
         var isApproved = round.Order.Metrics.Contains(SiteMetrics.Analyses);
         var cells = new float[statistics.Layout.Tally!.Format.Count];
-        foreach (var group in ListGroups())
+        foreach (var group in IsUpdate ? ListGroups().Append(PatientGroup.New) : ListGroups())
         {
             var ofGroup = statistics.Tally(round.Order, group, isApproved ? GetPatients(round)[group] : null);
             TensorPrimitives.Add(cells, ofGroup, cells);
@@ -78,6 +80,12 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
                 RareColumns = [.. round.Order.Attempt!.Dropped.Select(name => columns.IndexOf(name))],
                 Tiles = model.Inputs.Bags is null ? null : [.. byId.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
             };
+        }
+
+        if (IsUpdate)
+        {
+            var paired = round.Plan.UpdateScoring?.Pair(predictions, round.Order.Run.Seed, round.Cancellation);
+            groups[PatientGroup.New] = paired ?? UpdateScoring.Nobody;
         }
 
         compared.Keep(predictions);
