@@ -18,9 +18,15 @@ internal static class UpdateWords
             + protocol.Texts.DescribeRepetition() + DescribeComparison(protocol);
     }
 
+    /// <summary>Gets the short form with which a steward's page begins. The details follow before she signs.</summary>
+    public static string? Summarise(StudyProtocol protocol) => protocol.Plan.EarlierModel is null
+        ? Describe(protocol)
+        : "It repeats an earlier study with further patients, and compares both models on the new ones. The difference between the two "
+            + "studies describes the patients who joined or left.";
+
     public static string DescribeLeftOut(StudyProtocol protocol) =>
-        $"A hospital compares nobody if its new patients, or its earlier ones, are fewer than {ExactBins.GetSmallestCell(protocol)}, "
-        + "unless all are new.";
+        $"A hospital compares nobody if it has fewer than {ExactBins.GetSmallestCell(protocol)} new patients, or so few earlier ones "
+        + "that a subtraction would describe them.";
 
     /// <summary>Says what the comparison with the earlier model releases, after a space; empty without one.</summary>
     private static string DescribeComparison(StudyProtocol protocol)

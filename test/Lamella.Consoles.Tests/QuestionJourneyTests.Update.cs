@@ -21,11 +21,11 @@ public sealed partial class QuestionJourneyTests
         await ExtractNewAsync(LateSlides);
         await Task.WhenAll(ApproveAsync(Birch, "Update:"), ApproveAsync(People["cedar"], "Update:"));
 
-        await Operator.SeeAsync($"On {LaterPatients} new patients of 1 hospital");
+        await Operator.SeeAsync("New minus earlier model");
         await Operator.SeeAsync("Over all 102 patients");
         await Operator.InspectAsync("update-result");
-        await Birch.SeeAsync("Is the new model better?");
-        AssertFewSignatures();
+        await Birch.SeeAsync($"On {LaterPatients} new patients of 1 hospital");
+        await AssertFewSignaturesAsync();
     }
 
     private async Task ExtractNewAsync(int slides)
@@ -41,9 +41,10 @@ public sealed partial class QuestionJourneyTests
     }
 
     /// <summary>A hospital's people sign the answer, the study, the counts of tissue and the update.</summary>
-    private void AssertFewSignatures()
+    private async Task AssertFewSignaturesAsync()
     {
-        using var ledger = LedgerSource.Open(PathOf("c", "ledger.db"));
+        await Terminal.DoAsync("study", "fetch", "response-update", "--at", PathOf("c"), "--out", PathOf("fetched"));
+        using var ledger = LedgerSource.Open(PathOf("fetched", StudyDownload.Ledger));
         var signed = ledger.Where(entry => EventEncoding.Decode(entry.Body.AsSpan()) is QuestionAnswered or StudyApproved or TilesReviewed);
         Assert.Equal(4, signed.CountBy(entry => entry.Signer).Max(hospital => hospital.Value));
     }

@@ -56,8 +56,6 @@ public static class ResultText
             WriteSlides(terminal, protocol, findings);
         }
 
-        if (findings.Update?.Answer is { } update)
-            terminal.WriteParagraph($"{update.Question} {update.Headline} {update.Sentences[0]}");
         if (findings.Tissue is { Effects.IsEmpty: false } tissue)
             terminal.WriteParagraph(string.Join(' ', tissue.Answer.Sentences.Prepend(tissue.Answer.Headline)));
         if (findings.SampleSize is { } size)

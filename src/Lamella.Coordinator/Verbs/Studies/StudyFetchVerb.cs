@@ -26,6 +26,8 @@ internal static class StudyFetchVerb
             if (Directory.Exists(Path.Combine(folder, StudyDownload.Passport)))
                 text.WriteLine($"Model with its passport, to give away: {Path.Combine(folder, StudyDownload.Passport)}");
             text.WriteLine($"Report: {outcome.ReportFile}");
+            if (ResultsFile.Read<ReportFindings>(Path.Combine(outcome.Folder, ReportFindings.FileName)).Update?.Answer is { } update)
+                text.WriteLine($"{update.Question} {update.Headline} {update.Sentences[0]}");
             if (!view.IsOver)
                 text.WriteLine($"The study has not ended ({StatusText.Of(view.Status)}). Repeat the command when it has.");
             else if (view.Sites.Any(s => s.ScoresDue > 0))

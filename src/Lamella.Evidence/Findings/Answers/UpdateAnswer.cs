@@ -51,6 +51,9 @@ internal sealed class UpdateAnswer(StudyProtocol study)
         var interval = difference.GetInterval(isChosen ? Interval.Z975 : Interval.Z95);
         var verdict = VerdictRule.Decide(interval, margin: null);
         var before = earlier.GetMetricInterval();
+        if (study.Task is not RegressionTask)
+            before = before with { Low = Math.Max(0, before.Low) };
+
         var evidence = $"On {patients} of {ReportFormat.Count(found.Hospitals, "hospital")}, the earlier model reached {metric} "
             + $"{ReportFormat.Value(earlier.Value)} within hospitals (95 % interval {ReportFormat.Range(before.Low, before.High)}). "
             + $"On the same patients, the new model differs by {ReportFormat.Difference(difference.Value)} ({ReportFormat.Level(level)} "

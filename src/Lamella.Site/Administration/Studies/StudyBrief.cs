@@ -24,7 +24,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     {
         var (others, outcome) = (protocol.Sites.Length - 1, protocol.Task is SurvivalTask ? "survival" : protocol.Task.OutcomeVariables[0]);
         return $"To {(trains ? "train and test" : "test")} {(protocol.Models is null ? "a model that predicts" : "models that predict")} "
-            + $"{outcome}{(others == 0 ? "" : $", with {Counted(others, "other hospital")}")}. {UpdateWords.Describe(protocol)}".TrimEnd();
+            + $"{outcome}{(others == 0 ? "" : $", with {Counted(others, "other hospital")}")}. {UpdateWords.Summarise(protocol)}".TrimEnd();
     }
 
     private string DescribeData()
