@@ -2,6 +2,7 @@
 # Root is needed for another user and no network; otherwise it is said that both are left out. One to two minutes each after the first build.
 # ./lamella bundle-check federation goes by the install pages instead, on machines of their own (check-federation.sh). They are of the Debian 12 whose root
 # is named, as debootstrap makes one, or else of this system's own.
+#   debootstrap --variant=minbase --include=systemd,systemd-sysv,openssl,ca-certificates bookworm FOLDER
 # ./lamella bundle-check containers runs a study in the bundles' containers (check-containers.sh), on the named root or on one that debootstrap makes.
 source "$root/eng/bundle/machine.sh"
 source "$root/eng/bundle/pages.sh"

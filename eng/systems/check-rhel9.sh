@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs a site's bundle and runs its demo on a stand-in for RHEL 9: this system with glibc 2.34 and libstdc++ 11 from conda-forge,
 # without its own OpenSlide, and with a bubblewrap that lacks --disable-userns, as 0.6 does. Argument: a bundle; without one, it is built.
+# It needs micromamba. It does not test RHEL's kernel, systemd, OpenSSL, bubblewrap, dnf, SELinux or FIPS mode.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "$0")/../.." && pwd)
 tools=$root/artifacts/tools/rhel9

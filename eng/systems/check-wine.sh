@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Runs a researcher's commands as a Windows build under Wine, and compares their files with those of Linux.
 # Arguments: the folder of a Windows build, and the command for Linux. One that is missing or empty is built.
+# It needs wine, wine64 and binutils. Windows' key agreement and one source of random bytes, which Wine 8 lacks, are imitated.
+# It does not test lamella.cmd, OpenSlide, ONNX encoders, TLS, coordinators, sites, consoles, or a real federation's signatures.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "$0")/../.." && pwd)
 program=${1:-$root/artifacts/windows/program}

@@ -4,6 +4,10 @@ using System.Net;
 namespace Lamella.Fetcher;
 
 /// <summary>Retrieves slides by WADO-RS (DICOM PS3.18, 10.4): as a series, or else instance by instance.</summary>
+/// <remarks>
+/// A cut or partial transfer is tried up to seven times, and Retry-After is obeyed for up to 15 minutes. Redirects are followed,
+/// but credentials go only to the policy's host and port.
+/// </remarks>
 internal sealed class DicomWebClient(SlideArchive archive, TimeProvider time) : IArchiveClient, IDisposable
 {
     /// <summary>The transfer syntaxes of JPEG, JPEG 2000 and uncompressed pixels.</summary>

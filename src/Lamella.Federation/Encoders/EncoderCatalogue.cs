@@ -1,6 +1,12 @@
 namespace Lamella.Federation;
 
-/// <summary>The published encoders that Lamella knows by name. docs/guides/researcher/encoders.md names the sources.</summary>
+/// <summary>The published encoders that Lamella knows by name.</summary>
+/// <remarks>
+/// The scores are from the leaderboards of these projects on GitHub: MedARC-AI/nanopath, MICS-Lab/thunder, mahmoodlab/HEST,
+/// kaiko-ai/eva (the mean of ten tasks) and bifold-pathomics/PathoROB (robustness between hospitals). Higher is better. Most
+/// licences are from the lists of CraigMyles/raw2features and rendeirolab/lazyslide-models. Hashes and commits are those that
+/// raw2features and other users of these models list.
+/// </remarks>
 internal static class EncoderCatalogue
 {
     private static readonly EncoderLicence Apache = new("Apache-2.0");

@@ -6,6 +6,10 @@ namespace Lamella.Pathology;
 /// Measures how well approximate features keep the differences between tiles: cos(a - m, e - m), where m is the mean of the exact
 /// features e. The plain cosine hides a loss, because all tiles share most of their features.
 /// </summary>
+/// <remarks>
+/// Each hospital's trial compares 32 of its own tiles, and refuses 8 bits below an average of 0.9. With fewer than three slides,
+/// the figure is only shown. A store that already has three bags is not compared again.
+/// </remarks>
 internal static class CentredCosine
 {
     /// <summary>Calculates the mean over tiles; null if the exact features of all tiles are equal.</summary>

@@ -1,6 +1,11 @@
 namespace Lamella.Pathology;
 
 /// <summary>Finds a patient's DICOM series that show the same glass slide: rescans, and levels that are stored as series.</summary>
+/// <remarks>
+/// The latest scan is used, unless only an earlier one is sharp and fine enough. Different stains and separate areas of one scan
+/// all count. A barcode is a placeholder if several patients have it, if it has no digit from 1 to 9, or if it is the number of the
+/// case or the patient.
+/// </remarks>
 internal sealed class RescanCheck
 {
     /// <summary>A shorter label, such as A1, recurs in a patient's next case.</summary>

@@ -1,9 +1,14 @@
 namespace Lamella.Protocols;
 
 /// <summary>
-/// Says from numbers of patients and inputs what each of a draft's two protections is likely to cost and to reveal
-/// (docs/guides/researcher/protection.md has the measurements).
+/// Says from numbers of patients and inputs what each of a draft's two protections is likely to cost and to reveal.
 /// </summary>
+/// <remarks>
+/// The loss in AUC or C-index is estimated as 0.35 * noise * sqrt(columns) / patients, where the patients are those of the rarest
+/// class times half the number of classes. The factor was fitted to simulations of a prototype on seven real tasks with 200 to
+/// 1,491 patients, against a pooled ridge regression. The loss stayed within the estimate in 67 of these 69 settings, and was often
+/// far below it.
+/// </remarks>
 internal sealed class ProtectionForecast
 {
     /// <summary>About the highest loss of AUC on real cohorts, over the noise that each patient of the rarest class bears.</summary>

@@ -1,6 +1,10 @@
 namespace Lamella.Protocols;
 
 /// <summary>Joins tables and sheets of the same patients for a draft, as a site's map will.</summary>
+/// <remarks>
+/// Sheets are joined if they have mostly the same ids and mostly other columns. So are files, unless their ids are small numbers,
+/// which two hospitals may share.
+/// </remarks>
 public static class TableJoin
 {
     /// <summary>Numbers below this may just count the patients of each hospital.</summary>

@@ -12,16 +12,17 @@ internal static partial class PolicyArchives
     private static readonly TextSchema Address = new(@"^https?://[^\s@?#]+$", "an http or https address without password or query");
 
     public static Field Field { get; } = new(Key, new DictionarySchema(new GroupSchema(
-        new("dicomweb", Address, "Address of a DICOMweb service."),
+        new("dicomweb", Address, "Address of a DICOMweb service, without /studies."),
         new("match", new ChoiceSchema(SlideArchive.Accession, SlideArchive.StudyUid, SlideArchive.StudyId, SlideArchive.SeriesUid,
-            SlideArchive.Barcode), "What the table lists."),
-        new("tokenFile", FullPath, "File with a bearer token."),
-        new("passwordFile", FullPath, "File with user:password."),
+            SlideArchive.Barcode), "What the table lists. Default: UIDs of studies or series, and accession numbers."),
+        new("tokenFile", FullPath, "File with a bearer token. It is read for each request, so another program can renew it."),
+        new("passwordFile", FullPath, "File with user:password. Passwords and tokens need https, except on loopback."),
         new("authorityFile", FullPath, "PEM file of the authority that signed the archive's certificate."),
-        new("proxy", Address, "Proxy on the way to the archive."),
+        new("proxy", Address, "Proxy on the way to the archive. HTTPS_PROXY is ignored."),
         new("command", new ListSchema(SharedSchemas.Text, min: 2), "Program and arguments that copy the slides of {id} into {folder}."),
-        new("atOnce", new IntegerSchema(1, 16), "Maximum number of fetched slides on disk."),
-        new("maxBytes", new IntegerSchema(1_000, 1_000_000_000_000), "Maximum size of a fetched slide.")), "archives by name"),
+        new("atOnce", new IntegerSchema(1, 16), "Maximum number of fetched slides on disk. Default: 4."),
+        new("maxBytes", new IntegerSchema(1_000, 1_000_000_000_000), "Maximum size of a fetched slide. Default: 20 GB.")),
+        "archives by name"),
         "Archives that slides may be fetched from.");
 
     /// <summary>Reads the archives of a policy, or of a file that has only this part.</summary>

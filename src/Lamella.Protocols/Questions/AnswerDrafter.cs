@@ -1,6 +1,11 @@
 namespace Lamella.Protocols;
 
 /// <summary>Drafts a protocol from the answers to a question, by the recipe for tables.</summary>
+/// <remarks>
+/// The draft leaves out a hospital that has not answered, has next to no outcomes, or has another contract. With three or more
+/// hospitals, all train. With two, one that answers fewer than 20 patients only tests. A variable that most patients lack does not
+/// predict. The draft adjusts for variables that are nearly complete and have no rare code, as far as the events allow.
+/// </remarks>
 internal static class AnswerDrafter
 {
     /// <summary>A hospital that answers fewer patients trains only among three or more, where its size does not matter.</summary>

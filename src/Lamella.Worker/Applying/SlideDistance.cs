@@ -5,6 +5,11 @@ namespace Lamella.Worker;
 /// Euclidean distance). By the definition of a variance, the study's own patients have an average distance of 1. The sums that scale the
 /// model's inputs are all that this needs.
 /// </summary>
+/// <remarks>
+/// One patient is marked above the 97.5th percentile of ordinary patients, whose scatter is estimated from the new ones. All are
+/// marked if their median exceeds 1.2 by more than chance. With fewer than 10 patients, only a distance above 3.84 is marked. The
+/// check notices less if many features are sparse.
+/// </remarks>
 internal sealed class SlideDistance
 {
     /// <summary>A z-score counts up to this, so that one feature which hardly varied in the study cannot decide alone.</summary>

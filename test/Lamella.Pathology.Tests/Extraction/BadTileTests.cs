@@ -19,7 +19,7 @@ public sealed class BadTileTests : ExtractionTests
         Assert.DoesNotContain(Row("slide.tif").Findings, finding => finding.Code == FindingCodes.BadTiles);
     }
 
-    /// <summary>Stated in docs/guides/administrator/slides.md: all blurred tiles are found, and no sharp one.</summary>
+    /// <summary>All blurred tiles are found, and no sharp one.</summary>
     [Theory, MemberData(nameof(Hospitals))]
     public void The_blurred_half_of_a_slide_is_left_out(string hospital)
     {

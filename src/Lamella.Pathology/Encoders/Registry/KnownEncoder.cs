@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>The architecture of a named encoder; docs/guides/researcher/encoders.md names the sources.</summary>
+/// <summary>The architecture of a named encoder, from its model card and the code of TRIDENT, STAMP and CONCH.</summary>
 /// <param name="InputSide">Side in pixels of what the model takes.</param>
 /// <param name="Dimension">Features per tile.</param>
 /// <param name="TileSize">Side in pixels of the tiles to cut, at <see cref="MicronsPerPixel"/>; they are resized to the input.</param>

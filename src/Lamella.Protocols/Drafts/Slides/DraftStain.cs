@@ -1,6 +1,10 @@
 namespace Lamella.Protocols;
 
 /// <summary>Finds the column that states the slides' stains, and chooses the stain of a draft.</summary>
+/// <remarks>
+/// If no slide is stated to have haematoxylin and eosin, and most patients have only other stains, the draft takes their one stain.
+/// It takes any stain if there are several, if they have no name, or if a criterion selects by the stain.
+/// </remarks>
 internal static class DraftStain
 {
     public static DraftColumn? FindColumn(DraftTable table) =>
