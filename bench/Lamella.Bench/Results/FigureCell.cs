@@ -47,6 +47,10 @@ internal sealed partial record FigureCell(int Line, int Column, string Section, 
 
     public static bool HasNumber(string text) => Number().IsMatch(text);
 
+    /// <summary>Returns true if some of the rows come from this cell's benchmark.</summary>
+    public bool IsMeasuredBy(IEnumerable<BenchmarkRow> rows) =>
+        rows.Any(row => row.Name.StartsWith(Benchmark + "/", StringComparison.Ordinal));
+
     private static string FormatLike(Match old, double value)
     {
         var digits = "#,0." + new string('0', old.Groups["decimals"].Length);

@@ -17,9 +17,11 @@ internal static class ResultsCommand
         var sections = ReadPage().Cells.ToLookup(cell => cell.Section, cell => cell.Benchmark);
         if (arguments is [var kept] && !sections.Contains(kept) && SectionScript.HasRunIn(kept))
             return Record(FolderFigures.Read(kept)) ? 0 : 1;
+        if (arguments is [var script] && !sections.Contains(script) && SectionScript.Exists(script))
+            return RunScript(script) ? 0 : 1;
         if (arguments is not [var section] || !sections.Contains(section))
         {
-            Console.Error.WriteLine("Name a file from --json, a folder in artifacts/results, or one of these sections:");
+            Console.Error.WriteLine("Name a script of bench/sections, its folder in artifacts/results, a file from --json, or a section:");
             foreach (var known in sections)
                 Console.Error.WriteLine($"  ./lamella bench {Name} {known.Key}");
             return 2;
@@ -69,6 +71,12 @@ internal static class ResultsCommand
         }
 
         var page = ReadPage();
+        if (!page.Cells.Any(cell => cell.IsMeasuredBy(rows)))
+        {
+            Console.WriteLine(RowWriter.Table(rows));
+            return true;
+        }
+
         var missing = page.Fill(rows);
         File.WriteAllText(ResultsPage.File, page.Text);
         foreach (var figure in missing)

@@ -33,7 +33,7 @@ internal sealed partial class ResultsPage
         var missing = new List<string>();
         foreach (var cell in Cells)
         {
-            if (!rows.Any(row => row.Name.StartsWith(cell.Benchmark + "/", StringComparison.Ordinal)))
+            if (!cell.IsMeasuredBy(rows))
                 continue;
             var texts = lines[cell.Line].Split('|');
             if (cell.Fill(texts[cell.Column], rows) is { } filled)

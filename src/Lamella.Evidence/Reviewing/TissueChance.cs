@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <summary>What chance alone does where the tissue of decisive tiles is compared with that of random ones.</summary>
 public static class TissueChance
 {
-    /// <summary>How often a single interval excludes 1 although the tissue does not matter (docs/results.md).</summary>
+    /// <summary>How often a single interval excludes 1 although the tissue does not matter.</summary>
     private const double ErrorRate = 0.03;
 
     /// <summary>Gets how often at least one interval excludes 1 although no tissue matters: two intervals for each tissue.</summary>

@@ -15,7 +15,10 @@ internal sealed class SlideLikeness
     /// </summary>
     private const double WidestLimit = 3.84;
 
-    /// <summary>The median distance up to which a group is taken for the same tissue at another hospital (docs/results.md).</summary>
+    /// <summary>
+    /// The median distance up to which a group is taken for the same tissue at another hospital. Of TCGA's 16 largest breast hospitals,
+    /// 15 lie within it. The other is as far away as kidneys are, so a very different laboratory gets the warning too.
+    /// </summary>
     private const double OtherHospital = 1.2;
 
     /// <summary>The 97.5th percentile of the standard normal distribution.</summary>

@@ -63,7 +63,8 @@ public sealed class ResultsPageTests
 
         Assert.NotEmpty(cells);
         Assert.All(cells, cell => Assert.Contains(cell.Benchmark, known.Concat(scripts)));
-        Assert.All(scripts, script => Assert.Contains(cells, cell => cell.Benchmark == script));
+        var others = File.ReadAllText(Path.Combine(RealData.RepositoryRoot, "bench", "README.md"));
+        Assert.All(scripts.Except(cells.Select(cell => cell.Benchmark)), script => Assert.Contains($"| `{script}` |", others));
         Assert.Empty(scripts.Intersect(known));
     }
 }

@@ -27,7 +27,7 @@ public sealed class PilotCheckTests : PilotTests
         WriteTable(30);
         File.WriteAllText(Path.Combine(Slides, "42.tif"), "");
 
-        Assert.Matches("lists none of the slides.*A slide is called '42.tif'", (await RunAsync(typed: null)).Said);
+        Assert.Matches("lists none of the slides.*A slide is called '42.tif'", (await RunAsync(typed: null)).Output);
     }
 
     [Fact]
@@ -37,14 +37,14 @@ public sealed class PilotCheckTests : PilotTests
         WriteTable(80);
 
         var first = await RunAsync("99\nresult\n2\nWeight\nki67\n\n");
-        Assert.Contains("Excluded without a slide: 50 patients", first.Said);
-        Assert.Contains("Positive: poor (15)", first.Said);
+        Assert.Contains("Excluded without a slide: 50 patients", first.Output);
+        Assert.Contains("Positive: poor (15)", first.Output);
         Assert.Equal<string>(["Ki67"], ReadProtocol().Inputs.Clinical);
 
         var file = Path.Combine(Output, "study.yaml");
         File.WriteAllText(file, File.ReadAllText(file).Replace("Prediction of Result", "My title"));
-        Assert.Contains("patients with a usable slide, and there are 0", (await RunAsync(typed: "")).Said);
-        Assert.Contains("would replace your edits", (await RunAsync(typed: "", "--positive", "good")).Said);
+        Assert.Contains("patients with a usable slide, and there are 0", (await RunAsync(typed: "")).Output);
+        Assert.Contains("would replace your edits", (await RunAsync(typed: "", "--positive", "good")).Output);
         Assert.StartsWith("My title", ReadProtocol().Title);
     }
 

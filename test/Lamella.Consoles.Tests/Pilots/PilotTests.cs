@@ -28,7 +28,7 @@ public abstract class PilotTests : FolderTests
     }
 
     /// <param name="typed">The answers of a person, one on each line; null for a script.</param>
-    protected async Task<(int Exit, string Said)> RunAsync(string? typed, params string[] options)
+    protected async Task<(int Exit, string Output)> RunAsync(string? typed, params string[] options)
     {
         using var output = new StringWriter();
         var exit = await StartAsync(typed, output, options, CancellationToken.None);

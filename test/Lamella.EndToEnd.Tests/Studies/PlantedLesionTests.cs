@@ -2,7 +2,7 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
 /// Slides with planted tumour, from slides to study: labels of slides alone teach where the tumour lies. samples/pcam-slides.yaml on
-/// smaller slides and with fewer seeds than docs/results.md; no source tile is in two hospitals, or in train and test.
+/// smaller slides and with fewer seeds than the benchmarks; no source tile is in two hospitals, or in train and test.
 /// <see cref="RealTissueDraftTests"/> has the small version, which always runs.
 /// </summary>
 public class PlantedLesionTests : FolderTests

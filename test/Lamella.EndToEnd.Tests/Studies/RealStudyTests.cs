@@ -1,6 +1,6 @@
 namespace Lamella.EndToEnd.Tests;
 
-/// <summary>The samples on real data, shortened: fewer seeds than docs/results.md, through the researcher's interface.</summary>
+/// <summary>The samples on real data, shortened: fewer seeds than the benchmarks, through the researcher's interface.</summary>
 [Trait("Tier", "long")]
 public class RealStudyTests
 {
