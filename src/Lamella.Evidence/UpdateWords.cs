@@ -3,8 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Says what it means that a study updates another, for data stewards and for the readers of its report.</summary>
 internal static class UpdateWords
 {
-    public const string NoComparison = "The comparison with the earlier model is left out. It needs a current draft without the "
-        + "guarantee, whose whole epsilon goes to the new model and its report.";
+    public const string NoComparison = "The comparison with the earlier model is left out. It needs a current draft without "
+        + "differential privacy, whose whole epsilon goes to the new model and its report.";
 
     /// <summary>Gets some sentences; null if the study updates none.</summary>
     public static string? Describe(StudyProtocol protocol)

@@ -9,17 +9,17 @@ public sealed partial class QuestionJourneyTests
     private async Task UpdateAsync(SyntheticSite birch)
     {
         const int LateSlides = 12;
-        await Operator.ClickAsync("Update this model");
+        await Operator.ClickAsync("Retrain this model");
         await Operator.InspectAsync("update");
         await Operator.ChooseAsync("alder", DraftForm.LeftOut);
         await Operator.ChooseAsync("elm", DraftForm.LeftOut);
-        await Operator.ClickAsync("Propose the update");
+        await Operator.ClickAsync("Propose the retraining");
 
         Export(birch, FirstPatients["birch"] + LaterPatients - LateSlides);
         await ExtractNewAsync(LaterPatients - LateSlides);
         Export(birch, FirstPatients["birch"] + LaterPatients);
         await ExtractNewAsync(LateSlides);
-        await Task.WhenAll(ApproveAsync(Birch, "Update:"), ApproveAsync(People["cedar"], "Update:"));
+        await Task.WhenAll(ApproveAsync(Birch, "Retraining:"), ApproveAsync(People["cedar"], "Retraining:"));
 
         await Operator.SeeAsync("New minus earlier model");
         await Operator.SeeAsync("Over all 102 patients");
@@ -31,7 +31,7 @@ public sealed partial class QuestionJourneyTests
     private async Task ExtractNewAsync(int slides)
     {
         await Birch.ClickAsync("Studies");
-        await Birch.ClickAsync("Update:");
+        await Birch.ClickAsync("Retraining:");
         await Birch.SeeAsync($"{slides} slide files arrived");
         await Assertions.Expect(Birch.Page.GetByText("Check with the same data")).ToBeHiddenAsync();
         await Birch.InspectAsync("update-slides");
@@ -55,6 +55,6 @@ public sealed partial class QuestionJourneyTests
         await Operator.SeeAsync("The patients differ");
         await Operator.InspectAsync("compare");
         await Operator.ClickAsync("Overview");
-        await Assertions.Expect(Operator.Page.Locator("tr", new() { HasText = "Update of response" })).ToContainTextAsync(encoder);
+        await Assertions.Expect(Operator.Page.Locator("tr", new() { HasText = "Retraining of" })).ToContainTextAsync(encoder);
     }
 }

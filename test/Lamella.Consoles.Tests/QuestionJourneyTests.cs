@@ -232,7 +232,7 @@ public sealed partial class QuestionJourneyTests : Journey
         await Operator.ChooseAsync("alder", DraftForm.Tests);
         await Operator.ChooseAsync("elm", DraftForm.Tests);
         await Assertions.Expect(Operator.Page.GetByText("Propose to the hospitals")).ToBeHiddenAsync();
-        await Operator.ClickAsync("Update the draft");
+        await Operator.ClickAsync("Apply the choices");
         await Operator.SeeAsync("Training: birch, cedar. External validation: alder, elm.");
         await Operator.SeeAsync("This server cannot train");
         await Operator.InspectAsync("draft-ready");

@@ -226,8 +226,8 @@ public sealed class QuestionTests : ConsoleTests
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
 
         var usual = await researcher.ReadAsync($"{Draft}&epsilon=3&protection=masks");
-        Assert.Contains("Choose the guarantee", usual);
-        Assert.Contains("too few for this guarantee", usual);
+        Assert.Contains("Choose differential privacy", usual);
+        Assert.Contains("too few for differential privacy", usual);
         await researcher.SendAsync($"{Draft}&protection=guarantee", Proposal);
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
 
@@ -237,7 +237,8 @@ public sealed class QuestionTests : ConsoleTests
             "--role", "steward", "--yes", "--dossier", review.Split('\n')[0]);
         Assert.Contains("policy: allows this study", check);
         Assert.Contains("The study has epsilon 5", summary);
-        Assert.All(["too few for this guarantee", "Masked sums", "adds all the noise itself"], words => Assert.Contains(words, summary));
+        Assert.All(["too few for differential privacy", "Secure aggregation", "adds all the noise itself"],
+            words => Assert.Contains(words, summary));
         Assert.DoesNotMatch("fit on others|trial split|cross-validation|exact", check + summary);
     }
 
@@ -288,10 +289,10 @@ public sealed class QuestionTests : ConsoleTests
         await person.ClickAsync("Continue");
         await person.Page.GotoAsync($"{new Uri(new Uri(person.Page.Url), "/questions/first/draft")}");
 
-        await person.ClickAsync("Choose the guarantee");
+        await person.ClickAsync("Choose differential privacy");
         await person.SeeAsync("is tested without her own outcome");
         await person.InspectAsync("draft-guarantee");
-        await person.ClickAsync("Choose masked sums");
+        await person.ClickAsync("Choose secure aggregation");
         await person.SeeAsync("Cross-validation in 5 folds");
 
         Assert.Empty(await person.LeaveAsync());

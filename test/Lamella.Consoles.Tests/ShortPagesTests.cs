@@ -27,7 +27,7 @@ public sealed class ShortPagesTests : ConsoleTests
         await researcher.InspectAsync("correction");
         await ClickAsync(researcher, "Change hospitals", "Change the choices");
         await researcher.TypeAsync("Title", "Remission in biopsies");
-        await ClickAsync(researcher, "Update the draft", "Propose to the hospitals");
+        await ClickAsync(researcher, "Apply the choices", "Propose to the hospitals");
         await researcher.SeeAsync("Version 2: 1 change");
 
         await ClickAsync(steward, "Studies", "Remission in biopsies", "Check with the same data");

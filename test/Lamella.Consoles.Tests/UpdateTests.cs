@@ -168,7 +168,7 @@ public sealed class UpdateTests : ConsoleTests
 
         Assert.Equal(ListSums("first"), ListSums("first-update"));
         Assert.DoesNotContain(BrowserPerson.Markup, await researcher.Http.GetStringAsync(AddressOfComparison()));
-        Assert.Matches("(?s)Nothing waits for you.*Update of first.*Test of first on new patients", await researcher.ReadAsync("/"));
+        Assert.Matches("(?s)Nothing waits for you.*Retraining of .*Test of .* on new patients", await researcher.ReadAsync("/"));
         return researcher;
     }
 

@@ -4,7 +4,8 @@ public sealed class VersionTests : ConsoleTests
 {
     private const string Title = "Grade and remission " + BrowserPerson.Markup;
 
-    private string Newest => $"/studies/{Readable.Hash(Coordinator.State.Studies.Values.Single(study => study.Cancellation is null).Study)}";
+    private string Newest =>
+        $"/studies/{Readable.Hash(Coordinator.State.Studies.Values.Single(study => study.Cancellation is null).Study)}";
 
     [Fact]
     public async Task A_steward_sees_all_changes_since_her_version_keeps_her_matches_and_signs()

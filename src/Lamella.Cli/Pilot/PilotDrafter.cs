@@ -16,7 +16,7 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     {
         var open = StudyDrafter.Draft(request with { Output = "" }, SayOnce).Draft.OpenCodes;
         if (!open.IsEmpty)
-            request = request with { Positive = [await terminal.ChooseAsync("Which outcome counts as positive?", "--positive CODE", open)] };
+            request = request with { Positive = [await terminal.ChooseAsync("Which outcome is positive?", "--positive CODE", open)] };
 
         if (IsEdited && !request.Force)
             KeepEdits(request);
@@ -49,7 +49,8 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     {
         if (folder.Read().OptionsSha256 != HashOptions(request))
         {
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"These options would replace your edits of {folder.Protocol} or its map.",
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"These options would replace your edits of {folder.Protocol} or its "
+                + "map.",
                 "Repeat the earlier command to keep the edits. To draft again without them, add: --force");
         }
 

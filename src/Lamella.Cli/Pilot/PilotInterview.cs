@@ -45,7 +45,8 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         return request with { Outcome = outcome };
     }
 
-    private static bool NamesOutcome(StudyDraftRequest request) => $"{request.Outcome}{request.Time}{request.Event}{request.Censored}" != "";
+    private static bool NamesOutcome(StudyDraftRequest request) =>
+        $"{request.Outcome}{request.Time}{request.Event}{request.Censored}" != "";
 
     private static List<string> Names(IEnumerable<DraftColumn> some) => [.. some.Select(column => column.Name)];
 

@@ -27,7 +27,8 @@ internal static class PredictVerb
         if (files is { Slides: null, Table: null } && (arguments.HasMap(parsed) || bags is not null))
             return arguments.StartJob(parsed, model);
         if (arguments.HasMap(parsed) || (bags is not null && files.Slides is not null))
-            throw new LamellaException(ErrorCodes.UsageWrong, "The patients are named twice.", "Give --slides and --table, or --map alone.");
+            throw new LamellaException(ErrorCodes.UsageWrong, "The patients are named twice.", "Give --slides and --table, or --map "
+                + "alone.");
 
         var output = parsed.GetRequiredValue(arguments.Output);
         CaseBook.RequireFolder(output);

@@ -14,7 +14,7 @@ internal static class StudyRehearseVerb
         var output = new Option<string>("--out") { Description = "Folder for the made-up data and the results.", Required = true };
         var patients = new Option<int?>("--patients")
         {
-            Description = $"Patients of each hospital. Default: {UsualPatients} in all, or twice as many with a guarantee."
+            Description = $"Patients of each hospital. Default: {UsualPatients} in all, or twice as many with differential privacy."
         };
         var command = new Command("rehearse", "Run a protocol on made-up patients who follow its dictionary, to see its report.")
         {

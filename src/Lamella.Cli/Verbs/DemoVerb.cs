@@ -81,7 +81,7 @@ internal static class DemoVerb
             return;
         }
 
-        output.WriteLine("7/7  Verifying the ledger and each hospital's egress log, and drawing maps");
+        output.WriteLine("7/7  Verifying the ledger and each hospital's egress log, and drawing heatmaps");
         await federation.EndAsync(cancellation);
         var shown = hospitals[^1].Id;
         var proving = Task.Run(() => Prove(folder, federation.CheckEgress(), terminal), cancellation);
@@ -114,7 +114,7 @@ internal static class DemoVerb
         output.WriteLine("3/4  Simulating the study: a model on clinical data, a regression on pooled tiles, an attention network");
         await terminal.ShowAsync(cancellation, "simulate", folder.Protocol, "--data", folder.Data, "--out", folder.Simulated);
 
-        output.WriteLine("4/4  Drawing maps");
+        output.WriteLine("4/4  Drawing heatmaps");
         var cases = await DemoCases.DrawAsync(folder, folder.Simulated, new SiteId(hospitals[^1].Id), cancellation);
         PrintSummary(folder, folder.Simulated, cases, "This was a simulation, without connections, approvals or a tissue review.", output);
     }
@@ -155,7 +155,7 @@ internal static class DemoVerb
     private static void PrintMore(DemoFolder folder, string shown, SyntheticSite hospital, DemoTerminal terminal)
     {
         var (results, data) = (ShellWord.Quote(folder.FullName), ShellWord.Quote(folder.Data));
-        terminal.Show("Refute a map: draw a region in QuPath, export it as GeoJSON into a folder, and add --without FOLDER to this:");
+        terminal.Show("Refute a heatmap: draw a region in QuPath, export it as GeoJSON into a folder, and add --without FOLDER to this:");
         terminal.Show($"  ./lamella explain {results} --data {data} --site {shown} --out cases");
         terminal.Show(
             $"Name the tissue yourself: ./lamella review-tiles make {results} --data {data} --site {hospital.Id} --out tiles");

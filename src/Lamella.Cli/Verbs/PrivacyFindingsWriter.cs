@@ -53,7 +53,7 @@ internal static class PrivacyFindingsWriter
 
     private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)
     {
-        output.WriteLine($"Guarantee: {Disclosure.DescribeGuarantee(protocol)}");
+        output.WriteLine($"Differential privacy: {Disclosure.DescribeGuarantee(protocol)}");
         foreach (var line in protocol.Texts.ListPrivacySettings())
             output.WriteLine($"  {line}");
         if (PrivacyAccountant.GetMembersFound(privacy.GetCost()) > MaxUsefulShare)
@@ -97,7 +97,7 @@ internal static class PrivacyFindingsWriter
         if (forecast.IsNearChance(noisy.Average()))
             output.WriteLine(forecast.IsNearChance(plain)
                 ? "  WARNING: these steps leave the model near chance even without noise. Use fewer or better predictors."
-                : "  WARNING: the noise leaves the model near chance, so these data allow no useful model with this guarantee. Use fewer "
+                : "  WARNING: the noise leaves the model near chance, so these data allow no useful model with this epsilon. Use fewer "
                     + "columns or more patients.");
     }
 }

@@ -24,7 +24,7 @@ internal sealed class StudyLineage(IReadOnlyList<ListedStudy> studies)
         var parent = Find(listed.Parent) is { } earlier ? $"“{earlier.Progress.Title}”" : "a model from elsewhere";
         return listed.Descent switch
         {
-            Descent.Update => $"Update of {parent}",
+            Descent.Update => $"Retraining of {parent}",
             Descent.TestOnNewPatients => $"Test of {parent} on new patients",
             Descent.Validation => $"External validation of {parent}",
             Descent.FurtherTraining => $"Further training of {parent}",

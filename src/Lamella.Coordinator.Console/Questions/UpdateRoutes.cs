@@ -14,19 +14,19 @@ internal static class UpdateRoutes
     {
         var researchers = app.MapGroup("").Allow(Researcher);
         researchers.MapPage<UpdatePage>(Update);
-        researchers.MapAct<UpdatePage>(Update, "Propose the update of study {study}", UpdateAsync);
-        researchers.MapAct<DraftPage>(Proposal, "Propose an update from question {question}", ProposeAsync);
+        researchers.MapAct<UpdatePage>(Update, "Propose the retraining of study {study}", UpdateAsync);
+        researchers.MapAct<DraftPage>(Proposal, "Propose a retraining from question {question}", ProposeAsync);
     }
 
     public static void MapUpdateApi(this RouteGroupBuilder api)
     {
         api.MapPost($"{Update}/draft", (string study, UpdateChoices choices, HttpContext call) =>
                 call.GetClient().DraftUpdateAsync(study, choices, call.RequestAborted))
-            .Allow(Researcher).WithSummary("Draft the protocol that updates a study, and compares both models on the new patients.");
+            .Allow(Researcher).WithSummary("Draft the protocol that retrains a study, and compares both models on the new patients.");
         api.MapPost(Update, (string study, UpdateRequest request, HttpContext call) => ApiActs.ActAsync(call,
             $"Ask for the new patients since study {Readable.Hash(study)}",
             client => client.AskForUpdateAsync(study, request with { By = call.GetName() }, CancellationToken.None)))
-            .Allow(Researcher).WithSummary("Ask how many patients are new since a study. The question's draft is the study's update.");
+            .Allow(Researcher).WithSummary("Ask how many patients are new since a study. The question's draft is the study's retraining.");
     }
 
     private static async Task<Done> UpdateAsync(Act act)
@@ -39,7 +39,7 @@ internal static class UpdateRoutes
         // The page has chosen the name, so a form that is sent twice proposes one study.
         var update = draft.Read();
         if (update.Study != act["name"])
-            throw new LamellaException(ErrorCodes.RequestRefused, "An update was proposed meanwhile.", "Look for it in the overview.");
+            throw new LamellaException(ErrorCodes.RequestRefused, "A retraining was proposed meanwhile.", "Look for it in the overview.");
 
         var done = await ProposalForm.ProposeAsync(act, update);
         return done with { Message = string.Join(' ', draft.Notes.Prepend(done.Message)) };

@@ -3,7 +3,7 @@ namespace Lamella.Coordinator;
 /// <summary>Copies a finished study into one that trains again, and compares both models on the new patients (ADR 56).</summary>
 internal static class StudyUpdates
 {
-    private const string TitlePrefix = "Update: ", NameSuffix = "-update";
+    private const string TitlePrefix = "Retraining: ", NameSuffix = "-update";
 
     /// <exception cref="LamellaException">The study has trained no model, or the hospitals are invalid.</exception>
     public static AnsweredDraft Draft(FederationState state, StudyState study, UpdateChoices choices)
@@ -45,7 +45,7 @@ internal static class StudyUpdates
             return;
 
         throw new LamellaException(ErrorCodes.RequestRefused, $"Study {study.Protocol.Study} has trained no finished model.",
-            "Update a study whose training has completed.");
+            "Choose a study whose training has completed.");
     }
 
     /// <summary>The updates of an update are numbered, so that names do not grow.</summary>

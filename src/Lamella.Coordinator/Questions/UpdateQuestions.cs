@@ -51,7 +51,7 @@ internal static class UpdateQuestions
     private static void RequireSameModels(DraftChoices choices)
     {
         if (choices is not { Predictors: null or [], AdjustFor: null or [], Head: null or "", Epsilon: null })
-            throw new LamellaException(ErrorCodes.UsageWrong, "An update keeps the models, variables and protection of its study.",
+            throw new LamellaException(ErrorCodes.UsageWrong, "A retraining keeps the models, variables and protection of its study.",
                 "Choose only its name and hospitals, or ask a new question.");
     }
 

@@ -98,7 +98,7 @@ public static class EventDescriber
 
     private static string Round(LedgerEvent e) => e switch
     {
-        RoundOpened x => x.Kind switch { RoundKind.Training => "Round", RoundKind.Tally => "Tally round", _ => "Preparation round" }
+        RoundOpened x => x.Kind switch { RoundKind.Training => "Round", RoundKind.Tally => "Evaluation round", _ => "Preparation round" }
             + $" {Of(x.Round, x.Run)} starts "
             + $"from model {Short(x.Model)}.",
         SitesSelected x => $"Round {Of(x.Round, x.Run)} invites "

@@ -20,7 +20,7 @@ internal sealed class EpsilonWords(TrainingPlan plan)
             + $"{100 * PrivacyAccountant.FalseAlarms:0} %. {Disclosure.DescribeOutcomes(cost)}";
         if (situation.StudiesWithoutNoise.IsEmpty)
             return text;
-        return $"{text} These bounds do not cover what this hospital's studies without a guarantee have revealed: "
+        return $"{text} These bounds do not cover what this hospital's studies without differential privacy have revealed: "
             + $"{string.Join(", ", situation.StudiesWithoutNoise)}.";
     }
 
@@ -76,9 +76,9 @@ internal sealed class EpsilonWords(TrainingPlan plan)
     private string DescribeReliance(NoiseReliance reliance, int attempts)
     {
         if (reliance.Needed == 1)
-            return "This hospital adds all the noise itself, so the guarantee needs no other hospital, confirmed or not.";
+            return "This hospital adds all the noise itself, so differential privacy needs no other hospital, confirmed or not.";
 
-        var text = $"The guarantee needs the noise of {reliance.Needed} honest hospitals of the {reliance.Named} in a sum. "
+        var text = $"Differential privacy needs the noise of {reliance.Needed} honest hospitals of the {reliance.Named} in a sum. "
             + $"Confirmed as real: {reliance.Confirmed}, counting this one.";
         if (reliance.Confirmed >= reliance.Needed)
             return text;

@@ -15,7 +15,7 @@ internal sealed class GuaranteeFindings(StudyProtocol protocol) : RecipeFindings
     public override string NoteSilentHospitals(int hospitals) => "";
 
     public override string CaptionHospitals() =>
-        "Hospitals and their patients. Under the privacy guarantee, no hospital says how many it has tested.";
+        "Hospitals and their patients. Under differential privacy, no hospital says how many it has tested.";
 
     public override string NameTrainingCounts() => "Patients, with noise, rounded up";
 
@@ -34,7 +34,7 @@ internal sealed class GuaranteeFindings(StudyProtocol protocol) : RecipeFindings
 
     public override PredictionCurves ReadCurves(TalliedFigures figures) => new TalliedCurves(figures).Empty with
     {
-        Absence = "There are no curves: within the privacy guarantee, they would be mostly noise.",
+        Absence = "There are no curves: under differential privacy, they would be mostly noise.",
     };
 
     /// <summary>The summary has all that is known about a held-out group.</summary>
@@ -49,7 +49,7 @@ internal sealed class GuaranteeFindings(StudyProtocol protocol) : RecipeFindings
         FigureKind.WithinHospitals or FigureKind.MinusClinicalModel =>
             "With differential privacy, hospitals send no sums that compare patients or models within a hospital.",
         FigureKind.MinusOwnModels => "With differential privacy, hospitals send no comparison with their own models.",
-        FigureKind.Hospital => "Under the privacy guarantee, each hospital\u2019s own result stays at that hospital.",
+        FigureKind.Hospital => "Under differential privacy, each hospital\u2019s own result stays at that hospital.",
         _ => null,
     };
 

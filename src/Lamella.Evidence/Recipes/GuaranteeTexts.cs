@@ -7,9 +7,9 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 {
     public const string Testing = "Each training patient was tested without her own contribution to the model\u2019s coefficients.";
 
-    private const string Outside = "The guarantee does not cover a hospital's decisions and failed checks, tissue counts that a steward "
-        + "signs, other studies, or the dictionary's codes, typical values and spreads if they were drafted from these patients. Answers "
-        + "to questions cost extra. So does a new attempt, which needs a new approval.";
+    private const string Outside = "Differential privacy does not cover a hospital's decisions and failed checks, tissue counts that a "
+        + "steward signs, other studies, or the dictionary's codes, typical values and spreads if they were drafted from these patients. "
+        + "Answers to questions cost extra. So does a new attempt, which needs a new approval.";
 
     public override RecipeFindings Findings => new GuaranteeFindings(Protocol);
 
@@ -38,13 +38,13 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         $"{training:N0} patients train, and each is tested {DescribeOwnTest()}.";
 
     public override string DescribeRebuilt(UpdateLeak? leak) =>
-        "No trial attack is run on updates with noise: the guarantee bounds every attack on them.";
+        "No trial attack is run on updates with noise: differential privacy bounds every attack on them.";
 
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) => [Promise];
 
     // 2. The approval
 
-    public override string SummariseReleases(SiteId site) => "Only sums and counts over patients, with the noise of a guarantee.";
+    public override string SummariseReleases(SiteId site) => "Only sums and counts over patients, with the noise of differential privacy.";
 
     public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation) =>
         new(Words.DescribeBounds(situation));
@@ -61,12 +61,12 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public override IEnumerable<DossierLine> ListTerms(ApprovalFacts facts)
     {
         var forReport = facts.Metrics.Contains(SiteMetrics.Analyses)
-            ? $"sums for the model's accuracy, with the noise of the guarantee ({SiteMetrics.Analyses})"
+            ? $"sums for the model's accuracy, with the noise of differential privacy ({SiteMetrics.Analyses})"
             : $"for the model's accuracy only noise, because '{SiteMetrics.Analyses}' is not approved";
         if (Trains(facts.Site))
         {
-            yield return new("leaves", $"sums for one regression in {PrivateRegression.Rounds} rounds, with the noise of the guarantee; "
-                + $"{Readable.Bytes(RunLength.BytesOfSite(Protocol))} in total");
+            yield return new("leaves", $"sums for one regression in {PrivateRegression.Rounds} rounds, with the noise of differential "
+                + $"privacy; {Readable.Bytes(RunLength.BytesOfSite(Protocol))} in total");
             yield return new("", forReport);
             yield return new("", $"the number of training patients, with noise and rounded up to {facts.Reported.Most:N0}; the policy's "
                 + "minimums apply to that");
@@ -89,18 +89,18 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         "Under each hospital's name: its number of training patients with noise, its decisions and failed checks, and the names and "
         + "roles of those who approve. The ledger keeps these without time limit.";
 
-    public override IEnumerable<string> ListTissueNotes() => ["The study's privacy guarantee does not cover these counts."];
+    public override IEnumerable<string> ListTissueNotes() => ["The study's differential privacy does not cover these counts."];
 
     // 3. The dossier: who sees what
 
     public override string DescribeCoordinator(DossierSubject subject) => Trains(subject.Hospital?.Site)
         ? $"{RecipientTexts.DescribeMasks(subject)} Noise hides single training patients (differential privacy)."
-        : "This hospital does not train. It tests the model of the others, and sends only sums with the noise of the guarantee.";
+        : "This hospital does not train. It tests the model of the others, and sends only sums with the noise of differential privacy.";
 
     public override string DescribePartners()
     {
         if (NoiseShares.EachAddsAll(Protocol))
-            return "They may read this hospital's sums, which therefore have all the noise of the guarantee.";
+            return "They may read this hospital's sums, which therefore have all the noise of differential privacy.";
         return "The same sums. Hospitals that cooperate can subtract their own parts and their own noise. The guarantee allows for half "
             + "of them doing so.";
     }
@@ -124,8 +124,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             yield return membership;
         }
 
-        yield return new("Can results reveal a patient?", "The report comes only from sums with the noise of the guarantee, which bounds "
-            + "what it tells about any patient. No hospital signs figures of its own.");
+        yield return new("Can results reveal a patient?", "The report comes only from sums with the noise of differential privacy, which "
+            + "bounds what it tells about any patient. No hospital signs figures of its own.");
         yield return new("What is not covered?", Outside);
 
         var use = $"This study has epsilon {Epsilon:0.##}; several studies together cost less than the sum of their epsilons.";
@@ -136,13 +136,13 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     // The dossier: data, messages and statements
 
     public override string Locate(DossierSubject subject, Variable variable) =>
-        "at the hospital; sums over patients leave with the noise of the guarantee";
+        "at the hospital; sums over patients leave with the noise of differential privacy";
 
     public override string NameRelease(TrainingMethod method, RoundKind kind) => kind switch
     {
         RoundKind.Training => "bounded sums over all training patients",
         RoundKind.Tally => "bounded sums for the model's accuracy",
-        _ => throw new NotSupportedException($"The guarantee does not cover rounds of the kind {kind}."),
+        _ => throw new NotSupportedException($"Differential privacy does not cover rounds of the kind {kind}."),
     };
 
     public override IReadOnlyList<DossierShare> ListSpending()
@@ -189,10 +189,10 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public override List<DossierLine> ListRisks(DossierSubject subject) =>
     [
         new("Noise limits what is learned, but does not prevent it", Promise),
-        new("The guarantee relies on other hospitals' noise", "The hospitals that train share the noise of their sums, and so do those of "
-            + "a test set or an external validation. If more than half of such a group are invented or cooperate with the coordinator, "
-            + "less noise remains than the guarantee needs. In a group of one or two, each hospital adds all of it."),
-        new("Some things are outside the guarantee", $"{Outside} The guarantee is weaker for a patient whom two hospitals have, and "
+        new("Differential privacy relies on other hospitals' noise", "The hospitals that train share the noise of their sums, and so do "
+            + "those of a test set or an external validation. If more than half of such a group are invented or cooperate with the "
+            + "coordinator, less noise remains than differential privacy needs. In a group of one or two, each hospital adds all of it."),
+        new("Some things are outside differential privacy", $"{Outside} The guarantee is weaker for a patient whom two hospitals have, and "
             + "for one who has two ids."),
         new("A new attempt needs a new approval", "When a hospital drops out or a patient withdraws, rounds must be repeated, which "
             + "spends more. So one approval covers one attempt, and the study waits until the hospital has approved again."),
@@ -270,12 +270,12 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<string> ListLimits(ReportModel report)
     {
-        yield return "The privacy guarantee pays for few figures. The study has no curves, ratios or subgroups, and does not check "
+        yield return "The privacy budget pays for few figures. The study has no curves, ratios or subgroups, and does not check "
             + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
         if (Protocol.Task is RegressionTask)
         {
             var outcome = Protocol.Analyses!.CountOutliers is true ? "has too few outliers to be noticed" : "is skewed or has outliers";
-            yield return "The guarantee limits each patient\u2019s influence, so extreme outcomes count less. If the outcome "
+            yield return "Differential privacy limits each patient\u2019s influence, so extreme outcomes count less. If the outcome "
                 + $"{outcome}, the ordinary R\u00b2 can lie below the stated interval. Each hospital sees its own exact value.";
         }
 

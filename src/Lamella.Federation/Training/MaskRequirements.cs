@@ -89,7 +89,7 @@ public static class MaskRequirements
             "without tune and harmonised inputs; or split: {kind: folds, folds: 5}")),
         (p.Baselines.LeftOut is true && p.MainSites.Length < SecureAggregationSpec.UsualMinSites,
             new("baselines.leftOut", "Without one of two hospitals there is no masked sum.", "three training sites or more")),
-        (folds.Folds < 2, new("split.folds", "Only a study with a guarantee can test its patients without folds.", "2 or more")),
+        (folds.Folds < 2, new("split.folds", "Only a study with differential privacy can test its patients without folds.", "2 or more")),
         ((long)folds.Folds * p.Seeds.Length >= MaxFits,
             new("split", "Each further fit averages the noise away.", $"seeds times folds of at most {MaxFits - 1}")),
     ];

@@ -128,7 +128,7 @@ public sealed class SlidePatients
     }
 
     /// <summary>Reads a table whose column of slides has the identifiers for an archive.</summary>
-    /// <exception cref="LamellaException">As for <see cref="Read(string, string?, string?)"/>; or that column is unclear or empty.</exception>
+    /// <exception cref="LamellaException">As for <see cref="Read(string, string?, string?)"/>; or that column is unclear.</exception>
     internal static SlidePatients ReadIdentifiers(string path, string? patientColumn, string? slideColumn)
     {
         var read = Read(path, patientColumn, slideColumn);

@@ -138,7 +138,8 @@ public sealed class SlideStore : IDisposable
                 contract.Write(contractFile);
             else if (Difference(ExtractionContract.Read(contractFile), contract) is { } difference)
                 throw new LamellaException(ErrorCodes.ContractMismatch, $"The bags in '{folder}' have another contract. {difference}",
-                    AskForOther($"Choose another folder with --out. To copy the features that fit, add: --reuse {ShellWord.Quote(folder)}"));
+                    AskForOther("Choose another folder with --out. To copy the features that fit, add: "
+                        + $"--reuse {ShellWord.Quote(folder)}"));
             var store = new SlideStore(folder, held);
             foreach (var half in store.CreateFolders().Append(store.PrivateFolder).Append(store.Folder)
                 .SelectMany(f => Directory.EnumerateFiles(f, "*" + DurableFile.TemporaryExtension)))

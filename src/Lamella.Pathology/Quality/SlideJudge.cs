@@ -78,7 +78,8 @@ public static class SlideJudge
             yield return slide.WhiteShare >= options.BlankWhiteShare
                 ? Refused(FindingCodes.White, $"The slide is blank: {Percent(slide.WhiteShare)} of it is pure white, and it has no "
                     + "tissue. Check the slide, and scan it again.")
-                : Refused(FindingCodes.NoTissue, "No tissue found. Check the slide. If it is pale,").Then(SlideSteps.OutlineTissue(encoder));
+                : Refused(FindingCodes.NoTissue, "No tissue found. Check the slide. If it is pale,")
+                    .Then(SlideSteps.OutlineTissue(encoder));
             yield break;
         }
 

@@ -57,7 +57,8 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid epsilon: {epsilon}.",
                 $"Choose a number above 0 and up to 1000, such as {PrivacySpec.UsualEpsilon}.");
         if (!GuaranteeSettings.Suits(study))
-            throw new LamellaException(ErrorCodes.UsageWrong, "A guarantee needs training patients, predictors and an outcome that varies.",
+            throw new LamellaException(ErrorCodes.UsageWrong, "Differential privacy needs training patients, predictors and an outcome "
+                + "that varies.",
                 "Draft the study without an epsilon, complete it, and then switch on its line 'privacy'.");
         return GuaranteeSettings.Apply(study with { Privacy = new PrivacySpec { Epsilon = epsilon } });
     }

@@ -154,10 +154,10 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         $"# {DraftWords.DescribeMasks(study)}",
         $"secureAggregation: {{deadlineHours: {study.SecureAggregation!.DeadlineHours}}}",
         "analyses: " + MapOf($"version: {study.Analyses!.Version}", study.Analyses.CountOutliers is true ? "countOutliers: true" : "")
-            + "   # the model's accuracy, from sums that the guarantee covers",
+            + "   # the model's accuracy, from sums that differential privacy covers",
         .. Quorum(),
-        "# The guarantee takes the dictionary's codes, typical values and spreads to be public knowledge.",
-        $"privacy: {{epsilon: {study.Privacy!.Epsilon}}}   # a guarantee for each patient; smaller is safer, and costs more accuracy",
+        "# Differential privacy takes the dictionary's codes, typical values and spreads to be public knowledge.",
+        $"privacy: {{epsilon: {study.Privacy!.Epsilon}}}   # differential privacy; smaller is safer, and costs more accuracy",
         $"reporting: {{minimumCell: {study.Reporting.MinimumCell}}}",
     ];
 
@@ -171,7 +171,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             + "   # regressions also get perturbation: secret weights and a little noise";
         foreach (var line in Analyses(study.Analyses!).Concat(Quorum()))
             yield return line;
-        yield return $"# privacy: {{epsilon: {PrivacySpec.UsualEpsilon}}}   # a guarantee for each patient: one regression and its "
+        yield return $"# privacy: {{epsilon: {PrivacySpec.UsualEpsilon}}}   # differential privacy: one regression and its "
             + "accuracy then replace the models, folds and analyses above";
         yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "
             + "# margin: a difference that does not matter";

@@ -40,13 +40,13 @@ internal sealed class ProtectionForecast
     public bool HasGuarantee { get; }
 
     public ProtectionChoice Masks =>
-        new("Masked sums (secure aggregation)", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: [])
+        new("Secure aggregation (masked sums)", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: [])
         {
             IsChosen = !HasGuarantee,
         };
 
     public ProtectionChoice Guarantee => new(
-        $"A guarantee with epsilon {study.Privacy!.Epsilon} (differential privacy)",
+        $"Differential privacy with epsilon {study.Privacy!.Epsilon}",
         Gives: "One regression, and its accuracy with an interval. No network, curves, ratios, subgroups or figures of single hospitals.",
         Costs: DescribeLoss(),
         Reveals: $"No attacker recognises more than {100 * PrivacyAccountant.GetMembersFound(method.Cost):0} % of the patients, where "
@@ -84,8 +84,8 @@ internal sealed class ProtectionForecast
             return Guarantee.ListLines();
 
         var offer = Guarantee.Warnings.IsEmpty ? Guarantee.Costs : "These patients may be too few for it.";
-        return [$"Protection: masked sums. {Masks.Reveals}",
-            $"  --epsilon {PrivacySpec.UsualEpsilon} drafts one regression with a guarantee instead. {offer}"];
+        return [$"Protection: secure aggregation. {Masks.Reveals}",
+            $"  --epsilon {PrivacySpec.UsualEpsilon} drafts one regression with differential privacy instead. {offer}"];
     }
 
     /// <summary>Tells a data steward whether the guarantee could replace masked sums.</summary>
@@ -116,7 +116,7 @@ internal sealed class ProtectionForecast
 
     private string DescribeLeak()
     {
-        const string Start = "There is no guarantee. The coordinator and all hospitals are members, and see the sums.";
+        const string Start = "There is no differential privacy. The coordinator and all hospitals are members, and see the sums.";
         if (study.Inputs.Bags is not null)
         {
             return $"{Start} In trials with up to 900 patients, a member who held their slides recognised nearly all of them, and read "
@@ -175,7 +175,7 @@ internal sealed class ProtectionForecast
             yield break;
 
         var rarest = CountRarest(study.MainSites);
-        var tooFew = $"About {rarest:N0} {RarestWords} are too few for this guarantee";
+        var tooFew = $"About {rarest:N0} {RarestWords} are too few for differential privacy";
         if (rarest < Needed)
             yield return $"{tooFew}. Below about {Needed:N0}, the report may withhold the accuracy as mostly noise.";
         else if (EstimateLoss() > GraveLoss)

@@ -69,7 +69,8 @@ internal static class PolicySchema
         new("studyBytes", Count(MaxBytes), "The maximum size of all updates of a study in bytes. Default: 10,000,000,000."),
         new("minimumSites", Count(10_000), "The minimum number of hospitals in a sum. More than 1 allows only masked studies. Default: 1."),
         new("confirmedSites", Flag,
-            "Whether only hospitals that a roll call has confirmed count towards minimumSites and a guarantee's noise. Default: false."),
+            "Whether only hospitals that a roll call has confirmed count towards minimumSites and the noise of differential privacy. "
+                + "Default: false."),
         new("exactSums", Flag, "Whether a regression may run without perturbation although minimumSites demands masks. Default: false."));
 
     private static GroupSchema PrivacySchema() => new(

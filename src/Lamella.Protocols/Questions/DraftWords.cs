@@ -21,7 +21,7 @@ internal static class DraftWords
             + (study.Privacy is { } privacy ? $" The study has differential privacy with epsilon {privacy.Epsilon}."
                 : study.Inputs.Bags is not null ? " Without differential privacy, whoever holds a patient's slide can usually read the "
                     + "outcome from the regression's sums. Hospitals see this risk when they decide."
-                : " There is no guarantee of differential privacy.")),
+                : " There is no differential privacy.")),
     ];
 
     public static string DescribeMasks(StudyProtocol study) => study.MainSites.Length switch

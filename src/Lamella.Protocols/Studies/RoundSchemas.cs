@@ -59,7 +59,7 @@ internal static class RoundSchemas
 
     /// <summary>Differential privacy.</summary>
     public static readonly GroupSchema Privacy = new(
-        new("epsilon", Epsilon, "The guarantee, at delta 1e-5; smaller is stronger. A draft takes no other key of privacy.", true),
+        new("epsilon", Epsilon, "The bound, at delta 1e-5; smaller is stronger. A draft takes no other key of privacy.", true),
         new("cuts", new ListSchema(new NumberSchema(0, 1e12, isMinExclusive: true), 1, 50),
             "Survival: rising times that divide the follow-up into intervals. Default: multiples of the time's typical value."),
         new("sharedBy", Count(1000), "The number of models that share epsilon. Default: those of the study."),

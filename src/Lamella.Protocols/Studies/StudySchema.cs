@@ -24,7 +24,7 @@ internal static class StudySchema
         new("inputs", InputSchema(), "What the outcome is predicted from.", true),
         new("split", SplitSchema(), "How patients are split into training and test sets; always by patient.", true),
         new("model", ModelSchemas.Model, "The head: a preset by name, or composed from blocks.", true) { Unless = "models" },
-        new("updates", ShortHash, "The earlier study that this one updates, by the first digits of its hash. Hospitals repeat its sums. "
+        new("updates", ShortHash, "The earlier study that this one retrains, by the first digits of its hash. Hospitals repeat its sums. "
             + "A study that only tests a model leaves out the earlier study's patients."),
         new("start", StartSchema(),
             "A finished model whose weights the study starts from. By default, training starts from random weights."),
@@ -63,7 +63,7 @@ internal static class StudySchema
         new("countCorrections", new FlagSchema(),
             "With true, the report counts the slides that were excluded or outlined by hand. It has no effect with privacy."),
         new("earlierModel", new TextSchema(),
-            "In an update: the earlier study's model with which the new ones are compared on the new patients. It has no effect with "
+            "In a retraining: the earlier study's model with which the new ones are compared on the new patients. It has no effect with "
                 + "privacy."),
         new("thresholds", new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),
             "Binary tasks: probabilities from which a patient is called positive. Default: none."),

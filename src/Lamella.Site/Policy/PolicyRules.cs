@@ -105,7 +105,7 @@ public static class PolicyRules
             return null;
 
         var missing = Readable.Counted(reliance.Needed - reliance.Confirmed, "hospital");
-        return $"updates.confirmedSites: the guarantee needs the noise of {missing} that no roll call has confirmed. "
+        return $"updates.confirmedSites: differential privacy needs the noise of {missing} that no roll call has confirmed. "
             + "Hold one: ./lamella site roll-call FOLDER";
     }
 

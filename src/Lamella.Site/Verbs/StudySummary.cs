@@ -49,7 +49,7 @@ internal static class StudySummary
         Line("data", $"cohort '{review.Cohort}', {DescribePatients(protocol, review)}; slides, tables and ids stay here, and the study "
             + "can read only this cohort's files");
         if (UpdateWords.Describe(protocol) is { } update)
-            Line("updates", EventDescriber.Plain(update));
+            Line("retrains", EventDescriber.Plain(update));
         if (protocol.Include is { } criteria)
             Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
         Line("reads", string.Join(", ", protocol.Dictionary.Select(v => EventDescriber.Plain(v.Meaning.Length > 0

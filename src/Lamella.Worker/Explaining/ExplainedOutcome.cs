@@ -15,7 +15,7 @@ internal sealed class ExplainedOutcome(StudyProtocol protocol, string? chosen)
     {
         MulticlassTask several => several.Classes.IndexOf(chosen ?? "") is >= 0 and var column ? column
             : throw new LamellaException(ErrorCodes.UsageWrong,
-                $"A map explains one of the model's classes: {string.Join(", ", several.Classes)}.",
+                $"A heatmap explains one of the model's classes: {string.Join(", ", several.Classes)}.",
                 $"Choose one, for example: --class {ShellWord.Quote(several.Classes[0])}"),
         _ => chosen is null ? 0
             : throw new LamellaException(ErrorCodes.UsageWrong, "--class is for models with more than two classes.", "Remove --class."),

@@ -53,7 +53,7 @@ public sealed class UpdateVerdictTests
         var others = Take(MakeUp(60, 19, signal: 0, draw: 2), trained: 79, draw: 1);
 
         Assert.Equal(few.Totals.SelectMany(total => total.Cells), others.Totals.SelectMany(total => total.Cells));
-        Assert.StartsWith("No verdict: the update could test 19 new patients", Answer(few).Answer.Headline);
+        Assert.StartsWith("No verdict: the study could test 19 new patients", Answer(few).Answer.Headline);
         Assert.NotNull(Answer(Take(MakeUp(60, 20, signal: 1, draw: 1), trained: 80, draw: 1)).Answer.Verdict);
     }
 

@@ -52,7 +52,8 @@ public sealed class StewardRiskTests : FolderTests
 
         var reason = policies.GetBlockingReason(ledger.State.Studies[study]);
 
-        Assert.StartsWith(isAllowed ? "none" : "updates.confirmedSites: the guarantee needs the noise of 1 hospital", reason ?? "none");
+        Assert.StartsWith(isAllowed ? "none" : "updates.confirmedSites: differential privacy needs the noise of 1 hospital",
+            reason ?? "none");
     }
 
     [Theory]

@@ -29,7 +29,8 @@ internal sealed class PilotPredictPage(PilotStudy pilot)
 
     private static XElement Input(string name, params XAttribute[] more) => El("input", At("name", name), At("required", ""), more);
 
-    private static XElement Form(XElement button, params XElement?[] fields) => El("form", fields, button, El("p", At("role", "status"), ""));
+    private static XElement Form(XElement button, params XElement?[] fields) =>
+        El("form", fields, button, El("p", At("role", "status"), ""));
 
     private static XElement BuildList(List<PilotPrediction> earlier)
     {

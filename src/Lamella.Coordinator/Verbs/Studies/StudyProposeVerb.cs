@@ -28,7 +28,10 @@ internal static class StudyProposeVerb
             Description = "The open study that this protocol corrects. It is cancelled, and hospitals see what has changed.",
         };
         var command = new Command("propose",
-            "Propose a study to the sites in its protocol. Its runs start when enough sites have approved.") { file, at, purpose, by, set, replaces };
+            "Propose a study to the sites in its protocol. Its runs start when enough sites have approved.")
+        {
+            file, at, purpose, by, set, replaces,
+        };
         command.SetAction(async (parsed, cancellation) =>
         {
             var person = StudyVerbOptions.RequireName(parsed.GetValue(by), parsed.GetRequiredValue(at));

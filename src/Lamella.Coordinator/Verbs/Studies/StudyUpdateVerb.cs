@@ -9,7 +9,7 @@ internal static class StudyUpdateVerb
     {
         var study = StudyVerbOptions.Study();
         var at = StudyVerbOptions.Coordinator();
-        var file = new Option<string>("--out") { Description = "New file for the update's protocol.", Required = true };
+        var file = new Option<string>("--out") { Description = "New file for the protocol.", Required = true };
         var train = CreateHospitals("--train", "Further hospitals that train.");
         var external = CreateHospitals("--external", "Hospitals that only test.");
         var without = CreateHospitals("--without", "Hospitals to leave out.");

@@ -15,7 +15,7 @@ internal sealed class UpdateAnswer(StudyProtocol study)
         if (study.Updates is null || study.IsEvaluation || report.Deployment is null)
             return null;
         if (study.Plan.EarlierModel is null)
-            return Decline("This update does not compare the two models.", UpdateWords.NoComparison);
+            return Decline("This retraining does not compare the two models.", UpdateWords.NoComparison);
         if (report.Protocol.Plan.Methods[0].Tally?.Update is not { } comparison)
             return null;
         if (!report.HasTalliedPatients)
@@ -42,7 +42,7 @@ internal sealed class UpdateAnswer(StudyProtocol study)
         if (found is not { Earlier: { } earlier, Difference: { } difference })
         {
             var lack = found.Patients < Tally.MinGroup ? $"a comparison needs {Tally.MinGroup}" : "too few of them differ in outcome";
-            var declined = Decline($"No verdict: the update could test {patients}, and {lack}.", UpdateWords.DescribeLeftOut(study));
+            var declined = Decline($"No verdict: the study could test {patients}, and {lack}.", UpdateWords.DescribeLeftOut(study));
             return declined with { Patients = found.Patients };
         }
 

@@ -8,7 +8,7 @@ internal sealed class PrivateCountsTexts(StudyProtocol protocol) : PrivateStepsT
     public override string NameOlderRecipe() => "private steps, whose guarantee leaves out hospitals that only test";
 
     protected override string DescribeTrainingTotals() =>
-        "after training, with the noise of the guarantee: counts of test patients for the report's figures";
+        "after training, with the noise of differential privacy: counts of test patients for the report's figures";
 
     protected override string DescribeTestingTotals(SiteId site) => "";
 

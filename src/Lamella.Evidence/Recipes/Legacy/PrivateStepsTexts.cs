@@ -34,7 +34,7 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
         ["This is a trial split. The study draws its own, whose numbers 'site review' shows."];
 
     public override string DescribeRebuilt(UpdateLeak? leak) =>
-        "No trial attack is run on updates with noise: the guarantee bounds every attack on them.";
+        "No trial attack is run on updates with noise: differential privacy bounds every attack on them.";
 
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) => [Promise];
 
@@ -58,7 +58,7 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
         $"{DescribeSignedResults()}, its numbers of test patients, and the names and roles of those who approve. Its number of training "
         + "patients has noise. The ledger keeps these without time limit.";
 
-    public override IEnumerable<string> ListTissueNotes() => ["The study's privacy guarantee does not cover these counts."];
+    public override IEnumerable<string> ListTissueNotes() => ["The study's differential privacy does not cover these counts."];
 
     // 3. The dossier
 

@@ -5,7 +5,7 @@ internal static class TallyText
 {
     public static string DescribeSource(StudyProtocol protocol) => protocol.Setting.IsSingle
         ? "Figures, curves and tables follow from sums over the patients"
-        : "Figures, curves and tables over all hospitals follow from masked sums";
+        : "Figures, curves and tables over all hospitals follow from masked sums (federated evaluation)";
 
     public static string DescribeMainResult(StudyProtocol protocol, string metric) => protocol.Plan.Groups.Further.IsEmpty
         ? $"The main result is the {metric} over the test patients{protocol.Setting.IfSeveral(" of all training hospitals")}"

@@ -8,18 +8,18 @@ internal static class GuaranteeRequirements
         var privacy = study.Privacy!;
         yield return (privacy.Epsilon is not (> 0 and <= 1000) || privacy != new PrivacySpec { Epsilon = privacy.Epsilon },
             new("privacy", "The private regression has no setting but epsilon.", "privacy: {epsilon: 5}"));
-        yield return (study.Tune is not null, new("tune", "The guarantee covers one model with fixed settings.", "without tune"));
+        yield return (study.Tune is not null, new("tune", "Differential privacy covers one model with fixed settings.", "without tune"));
         yield return (study.Reporting.PermuteOutcome, new("reporting.permuteOutcome",
-            "A shuffle lets one patient change the outcomes of others, which the guarantee does not cover.", "without it"));
+            "A shuffle lets one patient change the outcomes of others, which differential privacy does not cover.", "without it"));
         yield return (models > 1 || !IsOneRegression(study) || !ReleasesNothingElse(study),
-            new("privacy", "The guarantee covers one regression and its report.", "the settings that a protocol's file gets"));
+            new("privacy", "Differential privacy covers one regression and its report.", "the settings that a protocol's file gets"));
 
         var scaled = CovariateLayout.Numbers(study);
         var undeclared = study.Dictionary.Where(v => scaled.Contains(v.Name) && v is not { Typical: not null, Spread: > 0 }).ToList();
         if (study.Task is RegressionTask or SurvivalTask && !TallyPlan.HasScale(study))
             undeclared.Add(TallyPlan.ScaleOf(study));
         yield return (undeclared.Count > 0, new("dictionary",
-            $"The guarantee needs the size of these numbers: {string.Join(", ", undeclared.Select(variable => variable.Name))}.",
+            $"Differential privacy needs the size of these numbers: {string.Join(", ", undeclared.Select(variable => variable.Name))}.",
             "each with 'typical' and 'spread', from general knowledge"));
     }
 

@@ -213,7 +213,10 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
     private static LamellaException WithSlides(LamellaException fault, IReadOnlyList<string> slides) =>
         new(fault.Code, $"{fault.Fault} It was reading {string.Join(", ", slides)}.",
-            new NextStep("One of these slides may end every worker. Exclude it with --overrides, then try again.") { OnPage = RemoveSlide });
+            new NextStep("One of these slides may end every worker. Exclude it with --overrides, then try again.")
+                {
+                    OnPage = RemoveSlide,
+                });
 
     /// <summary>Adds up the progress of all workers.</summary>
     private sealed class SharedProgress(int total, Action<JobProgress> report)

@@ -26,8 +26,8 @@ class Proof {
     const text = (textContent, className = '') => element('p', { className, textContent }), useless = Proof.#describeUseless(model);
     return [
       useless && text(`${useless} What it uses says nothing about the disease.`, 'wrong'),
-      Proof.isExplanation(model) ? text('The map shows what the model uses: results change more without its tiles than without random ones.', useless ? '' : 'right')
-        : text(`The map is not shown to explain results: as far as ${tested === 1 ? 'one patient' : `${tested} patients`} can tell, random tiles may matter as much.`, 'wrong'),
+      Proof.isExplanation(model) ? text('The heatmap shows what the model uses: results change more without its tiles than without random ones.', useless ? '' : 'right')
+        : text(`The heatmap is not shown to explain results: as far as ${tested === 1 ? 'one patient' : `${tested} patients`} can tell, random tiles may matter as much.`, 'wrong'),
       !useless && Proof.isDoubtful(model) && text('It misses the marked areas: its right answers may have a wrong reason.', 'wrong'),
     ].filter(part => part);
   }
@@ -51,7 +51,7 @@ class Proof {
       Proof.#describeAccuracy(model, classes ? 'AUC' : 'C-index', known),
       curves.needed && element('div', {},
         needed && text(`Removing relevant tiles moves the model's score by ${interval(needed)} more than removing random ones. `
-          + `${enough ? `Adding them moves it by ${interval(enough)} more. ` : ''}The map passes the test if removal has an interval above 0.`),
+          + `${enough ? `Adding them moves it by ${interval(enough)} more. ` : ''}The heatmap passes the test if removal has an interval above 0.`),
         text('How far it moves with the most relevant tiles first (orange), and with random ones (dashed):'),
         ...Proof.#plot('tiles taken away', own?.needed, curves.needed), ...Proof.#plot('added to another patient', own?.enough, curves.enough)),
     ].filter(part => part);
@@ -76,7 +76,7 @@ class Proof {
         + `To the model they speak ${own}: ${output}. ${interval}`;
     const fault = high < 0.5 ? `To this model the marked areas speak ${other}: ${output}. To the first model it is the opposite.`
       : 'Over all patients it does not tell the marked areas from other tissue.';
-    return `${fault} ${interval} Its right answers may have a wrong reason: switch off the map and compare patients of both outcomes.`;
+    return `${fault} ${interval} Its right answers may have a wrong reason: switch off the heatmap and compare patients of both outcomes.`;
   }
 
   // How often the model is right, here and in its study.

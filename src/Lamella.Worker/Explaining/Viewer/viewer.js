@@ -19,7 +19,7 @@ const book = (() => {
     document.title = $('title').textContent = index.title;
     $('caution').textContent = index.caution;
     $('clinical').hidden = index.clinical.length === 0;
-    $('clinical').textContent = `The result also rests on what no map shows: ${index.clinical.join(', ')}.`;
+    $('clinical').textContent = `The result also rests on what no heatmap shows: ${index.clinical.join(', ')}.`;
     $('for').textContent = `for: ${index.output}`;
     $('model').append(...index.models.map((m, i) => element('option', { value: i, textContent: `${i + 1}  ${m.name}` })));
     $('model').hidden = $('compare').hidden = index.models.length < 2;
@@ -238,11 +238,11 @@ const book = (() => {
     $('unread').textContent = `The model read ${read.toLocaleString('en')} of ${(read + unread).toLocaleString('en')} tiles. `
       + 'Hatched tissue was not read, and may contain a lesion.';
     if (doubtful.length > 0 || !hasPlaces) $('tested').className = 'wrong';
-    $('tested').textContent = !hasPlaces ? 'No map: the bags do not say where tiles are. They are shown in the order of the file.'
+    $('tested').textContent = !hasPlaces ? 'No heatmap: the bags do not say where tiles are. They are shown in the order of the file.'
       : doubtful.length > 0 ? `Right for a wrong reason? ${doubtful.join(', ')}.`
-      : count > 1 ? `Tested: ${proven} of ${count} maps explain their results.`
+      : count > 1 ? `Tested: ${proven} of ${count} heatmaps explain their results.`
       : proven ? `Tested on ${index.tested} cases: the coloured tiles move results.`
-      : index.tested < 2 ? 'One case is too few to test the map.' : 'Not shown that the coloured tiles move results.';
+      : index.tested < 2 ? 'One case is too few to test the heatmap.' : 'Not shown that the coloured tiles move results.';
     for (const [id, step] of [['previous', -1], ['next', 1]]) {
       const link = list.neighbour(step);
       if (link) $(id).href = link.hash;
