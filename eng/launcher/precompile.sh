@@ -1,6 +1,7 @@
 # shellcheck shell=bash
-# Replaces the built assemblies by their ReadyToRun form, so that a new process does not spend most of its time compiling (ADR 43).
+# Replaces the built assemblies by their ReadyToRun form, so that a new process does not spend most of its time compiling.
 # The build restores the plain assemblies each time, so each compiled one is kept, under the name, size and time of its source.
+# Native AOT is no option, because JSON and HDF5 are read by reflection.
 : "${root:?}"
 
 precompiled=$root/artifacts/precompiled

@@ -4,6 +4,11 @@ namespace Lamella.Coordinator;
 /// Coordinates a federation: appends requests and sites' statements to the ledger, and advances every run. Not thread-safe; the host calls
 /// it on one thread. Everything that a restart needs is in the ledger.
 /// </summary>
+/// <remarks>
+/// All waiting inputs and their consequences share one flush, so a crash leaves no half of a chain of entries. Nothing is answered,
+/// sent or deleted before it, or sites could sign entries that a crash takes back. No timer gathers inputs, since it would delay
+/// each.
+/// </remarks>
 public sealed class FederationCoordinator
 {
     private readonly CoordinatorDependencies setup;

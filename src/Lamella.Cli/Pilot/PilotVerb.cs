@@ -1,6 +1,10 @@
 namespace Lamella.Cli;
 
-/// <summary><c>pilot SLIDES TABLE</c>: takes one researcher from her folder and sheet to the answer (ADR 63).</summary>
+/// <summary><c>pilot SLIDES TABLE</c>: takes one researcher from her folder and sheet to the answer.</summary>
+/// <remarks>
+/// It needs no site, whose signatures and noise would protect data that she can read anyway. A random path is the key to its pages.
+/// A cookie would go to every port of the computer, and other users can read a browser's command line.
+/// </remarks>
 internal sealed class PilotVerb
 {
     private readonly Command command = new("pilot", "Train and test models on your own slides and table, and see the results.");

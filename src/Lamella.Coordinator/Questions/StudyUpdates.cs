@@ -1,6 +1,11 @@
 namespace Lamella.Coordinator;
 
-/// <summary>Copies a finished study into one that trains again, and compares both models on the new patients (ADR 56).</summary>
+/// <summary>Copies a finished study into one that trains again, and compares both models on the new patients.</summary>
+/// <remarks>
+/// It is one study, because a question and two studies need three signatures and give no paired comparison. The sums over the new
+/// patients always carry noise, because the same patients are in exact totals. With differential privacy there is no comparison, since
+/// it would take epsilon from the model.
+/// </remarks>
 internal static class StudyUpdates
 {
     private const string TitlePrefix = "Retraining: ", NameSuffix = "-update";

@@ -1,6 +1,10 @@
 namespace Lamella.Evidence;
 
 /// <summary>Builds the dossier from protocol, message kinds and policy.</summary>
+/// <remarks>
+/// It is generated, because a written template would be outdated by the next field. A steward signs a hash of its facts, because
+/// the site could not recompute a hash of the page, which states its time.
+/// </remarks>
 internal static class DossierBuilder
 {
     private const string Notice =

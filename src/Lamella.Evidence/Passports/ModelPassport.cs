@@ -5,6 +5,12 @@ namespace Lamella.Evidence;
 /// <summary>
 /// Describes a trained model to those who receive it: what it is for, who trained it, and how well it did. Contains no patient data.
 /// </summary>
+/// <remarks>
+/// The scale has noise, because exact sums recognise the study's patients. The first layer makes up for it, so outputs stay the
+/// same. The scale is not folded into the weights, because missing values and the check for unlike slides need a mean.
+/// Each file is hashed, because an archive's bytes can change without its files. The ledger is left out, since it reveals other
+/// studies.
+/// </remarks>
 public sealed record ModelPassport
 {
     /// <summary>The mark of a model from a simulated study.</summary>

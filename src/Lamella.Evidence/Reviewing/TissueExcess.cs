@@ -6,6 +6,10 @@ namespace Lamella.Evidence;
 /// The share of decisive tiles that show a tissue, minus the share that the random tiles lead one to expect: a risk difference. Unlike an
 /// odds ratio, it does not make a rare tissue look strong.
 /// </summary>
+/// <remarks>
+/// Hospitals are pooled with Mantel and Haenszel's weights. The variance is that of Agresti and Caffo, times the design effect of
+/// patients. The interval is about these hospitals, and not about others.
+/// </remarks>
 /// <param name="Variance">The square of its standard error.</param>
 /// <param name="Weight">The weight of Mantel and Haenszel, which depends only on the numbers of tiles.</param>
 internal sealed record TissueExcess(double Value, double Variance, double Weight)

@@ -1,9 +1,13 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Makes a hospital's sums for <see cref="Standardisation.Noisy"/> (ADR 50). Bounds and noise are measured in the hospital's own standard
+/// Makes a hospital's sums for <see cref="Standardisation.Noisy"/>. Bounds and noise are measured in the hospital's own standard
 /// deviations, so features may have any size and offset. For the same reason they give no differential privacy.
 /// </summary>
+/// <remarks>
+/// Exact sums would identify every member. Bounds that all hospitals find together would take several rounds, and their answers
+/// could not be stored for later studies.
+/// </remarks>
 internal static class NoisySums
 {
     /// <summary>Fewer patients give no spread that could measure the noise. Their hospital adds nothing, and uses the total.</summary>

@@ -6,6 +6,10 @@ namespace Lamella.Federation;
 /// Adds weighted vectors: float32 in, float64 sums, and never a fused multiply-add, so that the bytes are the same on any x64 processor and
 /// with hardware intrinsics off.
 /// </summary>
+/// <remarks>
+/// Floating-point sums depend on their order, so updates are added by site id. Sites send changes instead of weights, which would
+/// lose more to rounding. FedProx with mu 0 then equals FedAvg to the bit.
+/// </remarks>
 public static class WeightedSum
 {
     /// <summary>Computes sum[i] += weight * values[i].</summary>

@@ -4,6 +4,10 @@ namespace Lamella.Federation;
 /// How every hospital of a question or study extracts its slides: the encoder, where its weights come from, and the whole extraction
 /// contract. The settings have the names, words and defaults of a contract's file; <see cref="ContractText"/> converts between the two.
 /// </summary>
+/// <remarks>
+/// A hash alone would not tell a hospital how to make the right features. Only safetensors and their configuration travel, because
+/// an ONNX graph is a program. A site never downloads from the publisher, since that would be a second way out.
+/// </remarks>
 internal sealed record StudyExtraction
 {
     /// <summary>The name of the encoder that needs no weights, and what stands for its hash.</summary>

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// Validates the fields of an event independently of earlier events: hashes, counts of at least 0, finite numbers, no empty required text.
-/// docs/reference/ledger.md has the same rules for other verifiers.
+/// README.md in this folder has the same rules for other verifiers.
 /// </summary>
 public static class EventValidator
 {

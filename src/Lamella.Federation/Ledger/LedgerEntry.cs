@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// An entry of the hash chain. <see cref="LedgerHash"/> computes its hashes; docs/reference/ledger.md describes them for other verifiers.
+/// An entry of the hash chain. <see cref="LedgerHash"/> computes its hashes; README.md in this folder describes them for other verifiers.
 /// </summary>
 /// <param name="Index">Position in the chain, from 0.</param>
 /// <param name="Previous">Hash of the previous entry, lower-case hex; 64 zeros for the first.</param>

@@ -8,6 +8,10 @@ namespace Lamella.Federation;
 /// Writes values as a masked file: 8 bytes each, little-endian, plus or minus AES-256 in counter mode for each other site. Each block
 /// begins with the number 1, by which the sum shows whether all masks have cancelled.
 /// </summary>
+/// <remarks>
+/// A value is round(value * 2^27), added modulo 2^64. One of 2^28 or more is refused, so 128 hospitals cannot wrap. A block has
+/// 65,536 words, and the counters are big-endian from 0.
+/// </remarks>
 public sealed class MaskedWriter : IDisposable
 {
     /// <summary>Words of a block, the leading 1 included.</summary>

@@ -3,6 +3,10 @@ namespace Lamella.Federation;
 /// <summary>
 /// A site's secrets with all other sites of an attempt. Of each pair, the lower id adds the mask and the other subtracts it.
 /// </summary>
+/// <remarks>
+/// A mask's key is HKDF-SHA256 of the pair's ECDH secret on P-256. The salt is the hash of the round's model-published entry. The
+/// info is "lamella-mask-1" and both public keys, that of the lower id first.
+/// </remarks>
 public sealed class PairMasks
 {
     private const int KeyBytes = 32;

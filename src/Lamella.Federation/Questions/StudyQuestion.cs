@@ -5,6 +5,10 @@ namespace Lamella.Federation;
 /// <summary>
 /// Asks hospitals how many patients they would have for a study. It has the keys of a protocol that describe patients, and no model.
 /// </summary>
+/// <remarks>
+/// Answers are not masked, because a draft needs each hospital's size, and stewards answer on different days. Whether an answer is
+/// repeated never depends on its counts, or a new draw would reveal that a withdrawn patient was eligible.
+/// </remarks>
 internal sealed record StudyQuestion
 {
     /// <summary>The limits that keep an answer short enough for one statement.</summary>

@@ -179,6 +179,10 @@ public sealed record BagInput
 }
 
 /// <summary>The inputs of the prediction: clinical variables, bags, or both.</summary>
+/// <remarks>
+/// The smallest group exists because an exact gradient's entry for a rare code describes the few who have it. It is a margin and no
+/// proof: combinations of three columns are not checked. Rounding the gradients instead would hide little.
+/// </remarks>
 public sealed record InputSpec
 {
     /// <summary>The <see cref="SmallestGroup"/> of drafts.</summary>

@@ -5,6 +5,10 @@ namespace Lamella.Federation;
 /// <summary>
 /// A finished model that runs start from, instead of drawn weights. Hospitals approve its hash, so nobody can exchange it.
 /// </summary>
+/// <remarks>
+/// A validation is a study without rounds, so that it needs no second way to approve, score and report. All its sites must be
+/// external, so a hospital that reads "nothing is trained" cannot be asked to train.
+/// </remarks>
 /// <param name="Model">SHA-256 of the file of weights.</param>
 /// <param name="Scaling">SHA-256 of the sums that scaled the inputs of its training; null: hospitals release sums if needed.</param>
 public sealed record StartSpec(string Model, string? Scaling = null)

@@ -6,6 +6,10 @@ namespace Lamella.Federation;
 /// A study: its sites, data, model, training and reports. A site receives only this record and weights, never code. Immutable; its hash
 /// (<see cref="ProtocolEncoding"/>) identifies the study.
 /// </summary>
+/// <remarks>
+/// Several models share one study, because sites split patients by a secret of the study, so separate studies cannot be paired.
+/// Engine, report and passport see each model as a plain protocol. Policy and dossier add up all models.
+/// </remarks>
 public sealed record StudyProtocol
 {
     /// <summary>Gets the short name, same pattern as a site id.</summary>

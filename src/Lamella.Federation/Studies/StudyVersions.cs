@@ -1,6 +1,10 @@
 namespace Lamella.Federation;
 
-/// <summary>Links the versions of a proposal. Each is a study with its own hash and signatures, and cancels the last (ADR 65).</summary>
+/// <summary>Links the versions of a proposal. Each is a study with its own hash and signatures, and cancels the last.</summary>
+/// <remarks>
+/// Keeping signatures across a small change would let the coordinator decide what is small. Each site finds the differences itself,
+/// because a researcher's list could omit one.
+/// </remarks>
 internal static class StudyVersions
 {
     /// <summary>Lists the earlier versions of a study, the newest first.</summary>

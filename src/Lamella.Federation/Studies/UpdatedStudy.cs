@@ -1,6 +1,10 @@
 namespace Lamella.Federation;
 
-/// <summary>The earlier study that a question or protocol names under <c>updates</c> (ADR 56).</summary>
+/// <summary>The earlier study that a question or protocol names under <c>updates</c>.</summary>
+/// <remarks>
+/// The key has only the first digits of the hash, because a purge treats the whole hash as a trace. A researcher can leave the key
+/// out, so its precautions protect only against accidents.
+/// </remarks>
 /// <param name="Study">Its whole hash.</param>
 /// <param name="Sites">The hospitals that trained or tested its models.</param>
 internal sealed record UpdatedStudy(string Study, ImmutableArray<SiteId> Sites)

@@ -1,6 +1,11 @@
 namespace Lamella.Federation;
 
 /// <summary>Finds whom studies and questions wait for. It reads the ledger's state, so coordinator and sites find the same.</summary>
+/// <remarks>
+/// E-mails follow from this state too, because a queue of events would deliver tasks that are already done. Only the coordinator
+/// sends them, so hospitals need no second opening in their firewalls. Addresses stay out of the ledger, which never deletes. No
+/// message quotes a refusal, whose text could describe patients.
+/// </remarks>
 /// <param name="now">Milliseconds since 1970 UTC.</param>
 internal sealed class StudyWaits(FederationState state, long now)
 {

@@ -3,9 +3,12 @@ using System.Runtime.Intrinsics.X86;
 namespace Lamella.Learning;
 
 /// <summary>
-/// Runs an attention head and its backward pass with few calls of the engine, which cost more than a small head's arithmetic (ADR 61).
+/// Runs an attention head and its backward pass with few calls of the engine, which cost more than a small head's arithmetic.
 /// It gives the bytes of <see cref="HeadNetwork"/>. Both passes must run in one dispose scope.
 /// </summary>
+/// <remarks>
+/// It calls the BLAS inside libtorch. A matrix product of our own is no faster, and would change the bytes on some processors.
+/// </remarks>
 internal sealed class DirectNetwork
 {
     private readonly DirectLinear embedding;

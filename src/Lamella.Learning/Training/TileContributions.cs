@@ -5,6 +5,10 @@ namespace Lamella.Learning;
 /// way: for one that compares tiles with one another, that takes too long; in one that selects tiles, a tile that is not selected would add
 /// nothing, however much it looks like those that are.
 /// </summary>
+/// <remarks>
+/// Heatmaps show this instead of attention, which has no sign and often marks tissue that the prediction does not need. Relevance
+/// propagation would need a rule for each kind of layer.
+/// </remarks>
 internal sealed class TileContributions(ModelShape shape, HeadNetwork network)
 {
     /// <summary>Tiles that are compared with one another at once.</summary>

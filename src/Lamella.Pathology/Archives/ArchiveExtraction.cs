@@ -1,9 +1,13 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Extracts the slides that a table names from an archive (ADR 49). For each identifier it searches, asks for the slides that the
+/// Extracts the slides that a table names from an archive. For each identifier it searches, asks for the slides that the
 /// catalogue lacks, and releases them when their bags are committed. Searches and requests run ahead of the encoder.
 /// </summary>
+/// <remarks>
+/// Identifiers with bags are searched first, so that a slide that has moved is no duplicate. Interrupted ones go last, so that a
+/// slide that ends its worker blocks no other. One worker does it all, because a queue needs every slide's size in advance.
+/// </remarks>
 internal sealed class ArchiveExtraction
 {
     /// <summary>Number of identifiers that are asked for in advance; the fetcher decides how many slides are on disk.</summary>

@@ -4,6 +4,10 @@ namespace Lamella.Pathology;
 /// Creates pseudonyms for slides and patients: HMAC-SHA-256, cut to 80 bits, with a key that never leaves the hospital. Without the key,
 /// nobody can reverse or guess them. The same key always gives the same pseudonyms.
 /// </summary>
+/// <remarks>
+/// A slide's pseudonym follows from its content, so a renamed file keeps its bag, and a copy is found. Large files are only
+/// sampled, because a full hash takes hours on a share. With one key for all hospitals, any of them could try names.
+/// </remarks>
 public sealed class Pseudonyms
 {
     private const int KeyBytes = 32, NameBytes = 10;

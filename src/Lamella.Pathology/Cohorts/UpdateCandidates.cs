@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>Decides which patients of a grown table take part in an update, and in the test of the earlier model (ADR 56).</summary>
+/// <summary>Decides which patients of a grown table take part in an update, and in the test of the earlier model.</summary>
 internal static class UpdateCandidates
 {
     /// <param name="listEligible">Lists those of the candidates whom the study would take.</param>

@@ -5,6 +5,10 @@ namespace Lamella.Pathology;
 /// ticket, which succeeds for one worker only, also on a network share. It writes to a folder of its own, and deletes the ticket when the
 /// slide's row is there. The next ordinary extraction collects rows and bags.
 /// </summary>
+/// <remarks>
+/// Fixed shards would wait for the slowest node, and job arrays differ between schedulers. Large files go first, because counting
+/// tiles would mean opening every slide before any worker starts.
+/// </remarks>
 /// <param name="store">The store's folder.</param>
 /// <param name="name">The queue's name; the same command has the same queue.</param>
 public sealed class SlideQueue(string store, string name)

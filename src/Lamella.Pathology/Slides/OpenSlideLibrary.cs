@@ -4,6 +4,11 @@ using System.Runtime.InteropServices;
 namespace Lamella.Pathology;
 
 /// <summary>Finds libopenslide: the system's, or else that of an offline bundle.</summary>
+/// <remarks>
+/// The binding is our own, so that it can use the system's library, which a hospital patches. A file that OpenSlide knows and
+/// refuses must not go to libvips, which would take a truncated file for a whole slide. DICOM has its own reader, because OpenSlide
+/// 3 lacks one.
+/// </remarks>
 public static class OpenSlideLibrary
 {
     private static readonly string[] Names = OperatingSystem.IsWindows() ? ["libopenslide-1.dll", "libopenslide-0.dll"]

@@ -7,6 +7,10 @@ namespace Lamella.Pathology;
 /// levels a pyramid has; at steps near 1 it interpolates sharply. Weights are whole numbers of 1/16,384, so the result is the same on every
 /// processor.
 /// </summary>
+/// <remarks>
+/// Lanczos is sharper than a scanner's averaging, so levels would disagree. Levels are also compressed again, which changes
+/// features. Tiles therefore come from level 0, unless eight pixels of a coarser level go into one in each direction.
+/// </remarks>
 internal sealed class AxisWeights
 {
     /// <summary>Fixed-point one.</summary>

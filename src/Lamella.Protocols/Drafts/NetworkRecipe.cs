@@ -2,8 +2,14 @@ namespace Lamella.Protocols;
 
 /// <summary>
 /// The settings with which drafts train a network on tiles. Penalties limit overfitting, because a small study has too few events for
-/// early stopping (ADR 62).
+/// early stopping.
 /// </summary>
+/// <remarks>
+/// The decay rises from 0, because a constant one keeps attention from finding a rare pattern. Plain ReLU units make the worst
+/// studies worse. A ridge penalty on clinical weights would weaken a strong predictor. Fusion is late, so no hidden layer sees
+/// clinical values.
+/// Rounds also average Adam's second moments, because steps that each hospital scaled by itself would not add up to a step for all.
+/// </remarks>
 internal static class NetworkRecipe
 {
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>

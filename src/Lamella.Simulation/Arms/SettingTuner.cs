@@ -1,6 +1,11 @@
 namespace Lamella.Simulation;
 
 /// <summary>Chooses the settings of each arm by inner cross-validation on its training patients, and trains the arm with them.</summary>
+/// <remarks>
+/// A choice on test patients would flatter the result. The loss decides, because it tells settings apart better than an AUC in
+/// small folds. Only simulations tune, because each inner fold would be one more release. Test inputs can enter the sums for
+/// scaling.
+/// </remarks>
 internal sealed class SettingTuner(Study study, TuneSpec tune, OutputFolder folder, ArmTrainer trainer)
 {
     /// <summary>Name of the protocol's own settings.</summary>

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Lamella.Site;
 
-/// <summary>Runs the fetcher for a scratch folder (ADR 49). This process reads neither requests nor slides.</summary>
+/// <summary>Runs the fetcher for a scratch folder. This process reads neither requests nor slides.</summary>
 internal sealed class FetcherProcess(Process process) : IAsyncDisposable
 {
     /// <summary>Name of the fetcher's program.</summary>

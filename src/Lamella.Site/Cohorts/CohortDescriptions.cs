@@ -6,6 +6,10 @@ namespace Lamella.Site;
 /// Has workers describe cohorts, and remembers their answers. An answer serves only the very same question about files that nobody has
 /// touched since. Nothing is stored, so a site that starts again hashes its files again. Thread-safe.
 /// </summary>
+/// <remarks>
+/// On a cluster every worker queues, so the review's worker also answers what the rounds will ask. It is not kept for the study,
+/// because days may pass until the last hospital approves.
+/// </remarks>
 internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
 {
     /// <summary>A study needs three answers, so this serves about ten studies at a time.</summary>

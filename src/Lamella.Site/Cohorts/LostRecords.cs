@@ -4,6 +4,7 @@ namespace Lamella.Site;
 /// Finds what the ledger knows of a hospital and its folder does not, because the folder is new or comes from an old backup. The
 /// <see cref="PrivacyBudget"/> books such work by itself; withdrawals, releases and splits cannot be read from the ledger.
 /// </summary>
+/// <remarks>The coordinator keeps no withdrawals, because even encrypted ones would show when a patient has left.</remarks>
 internal sealed class LostRecords(SiteFolder folder, SiteId site)
 {
     /// <summary>The figures that must rest on patients whom the model has not seen.</summary>

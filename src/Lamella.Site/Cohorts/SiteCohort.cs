@@ -6,6 +6,10 @@ namespace Lamella.Site;
 /// Describes a hospital's table and bags under a name; studies are checked and approved with a cohort. It never leaves the hospital; the
 /// ledger contains only a fingerprint.
 /// </summary>
+/// <remarks>
+/// A cohort keeps its way of reading tables, because a better reader would change a running study without consent. A version in the
+/// map would not do, since maps written by hand would lack it.
+/// </remarks>
 public sealed record SiteCohort
 {
     // Every round reads its cohort from the disk, and needs the same map several times.

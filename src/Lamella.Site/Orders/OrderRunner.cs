@@ -4,6 +4,10 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Site;
 
 /// <summary>Runs the agent's current order through the pipeline, and reports the result to the agent. One order at a time.</summary>
+/// <remarks>
+/// Simulations use this path too, or they would pass studies that hospitals refuse. They skip the job folder, which would write and
+/// flush every round once more.
+/// </remarks>
 /// <param name="prepare">Gets the files of an order, and its work.</param>
 /// <param name="post">Queues an action for the agent's thread.</param>
 /// <param name="onEnded">Receives each order that was not stopped, with its error if it has one.</param>

@@ -6,6 +6,10 @@ namespace Lamella.Site;
 /// Books what answers and studies with differential privacy spend of each patient (<c>budget.json</c>), before anything can leave.
 /// Abandoned rounds count. Patients have the pseudonyms of the <see cref="ReleaseRegister"/>. Thread-safe.
 /// </summary>
+/// <remarks>
+/// An approval also reserves what other approved studies have yet to spend, and a restored site books the rounds in the ledger. In
+/// both cases the patients are unknown, so all are charged.
+/// </remarks>
 public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
 {
     /// <summary>Tolerance for rounding in a sum of costs.</summary>

@@ -1,9 +1,13 @@
 namespace Lamella.Storage;
 
 /// <summary>
-/// The scratch folder between workers and the fetcher (ADR 49). Workers write requests into <see cref="Wanted"/>. The fetcher answers in
+/// The scratch folder between workers and the fetcher. Workers write requests into <see cref="Wanted"/>. The fetcher answers in
 /// <see cref="Fetched"/>, in the order of their names, and deletes an answer with its slide when the request is gone.
 /// </summary>
+/// <remarks>
+/// The fetcher is a third program, because the worker has no network and the site must see no patient. A request names an archive
+/// of the policy, never an address. The folder is outside the store, where the worker could replace it with a link.
+/// </remarks>
 internal sealed class FetchFolder(string folder)
 {
     /// <summary>Start of the names of all requests, answers and slides.</summary>

@@ -4,6 +4,10 @@ namespace Lamella.Storage;
 /// Records the patients, slides and folds of a study at one hospital, where it stays. It has pseudonyms only, so the site can keep it
 /// without seeing a patient.
 /// </summary>
+/// <remarks>
+/// Folds that were dealt again for a grown table would show patients with models that trained on them. A copy of the table would
+/// outlive the hospital's corrections and deletions.
+/// </remarks>
 /// <param name="Key">The key of the pseudonyms and stamps.</param>
 /// <param name="Patients">The study's patients in ordinal order of their ids, including those who have withdrawn consent.</param>
 /// <param name="Slides">The slides of the cohort, used or not.</param>

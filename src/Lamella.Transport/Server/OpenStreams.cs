@@ -6,6 +6,7 @@ namespace Lamella.Transport;
 /// Gives each site's key one stream. A second stream waits: if the first ends or stays silent, the site has reconnected; if the first
 /// answers, two machines have the key, and the second is refused before it can say anything. Thread-safe.
 /// </summary>
+/// <remarks>A machine number would not find a clone, because a snapshot copies it.</remarks>
 internal sealed class OpenStreams(TimeProvider time)
 {
     /// <summary>How long both ends warn after the second machine's last attempt, which it repeats every minute.</summary>

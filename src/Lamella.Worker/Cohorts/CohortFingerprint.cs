@@ -5,6 +5,10 @@ namespace Lamella.Worker;
 /// names, sizes and a sample of their bytes. With the salt, the hospital can prove later what it approved; without it, the hash reveals
 /// nothing. Excluding patients does not change the hash.
 /// </summary>
+/// <remarks>
+/// Bags are sampled because they can fill terabytes. A patient who withdraws is removed after the split, so that no other patient
+/// moves from training to testing.
+/// </remarks>
 internal static class CohortFingerprint
 {
     /// <summary>

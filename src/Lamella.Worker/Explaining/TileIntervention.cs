@@ -4,6 +4,9 @@ namespace Lamella.Worker;
 /// Tests a map by interventions on a patient's tiles: takes away or adds the most relevant ones, and as many at random. A map that does not
 /// beat random order explains nothing.
 /// </summary>
+/// <remarks>
+/// A heatmap counts as an explanation only if its order of tiles beats a random order. A true heatmap of a wrong model passes too.
+/// </remarks>
 /// <param name="Shares">The shares of tiles.</param>
 /// <param name="Relevant">How far the result moves away from (taken) or towards (added) the model's answer, by share.</param>
 /// <param name="RandomOrders">The same for tiles in random orders.</param>

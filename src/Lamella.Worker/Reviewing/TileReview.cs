@@ -4,6 +4,10 @@ namespace Lamella.Worker;
 /// Draws the tiles that decide a model's results and as many at random, and writes a page on which pathologists name their tissue without
 /// knowing which is which. The page has tissue: it stays at the hospital.
 /// </summary>
+/// <remarks>
+/// Readers are blinded, because whoever knows the decisive tiles sees in them what she expects. A model that looks for tumour gives
+/// fat the lowest scores, although all patients have fat. So random tiles replace a direction that hardly explains the predictions.
+/// </remarks>
 /// <param name="store">The store of the patients' slides.</param>
 /// <param name="folder">The folder for page and key.</param>
 /// <param name="nameKey">Key for the patients' pseudonyms.</param>

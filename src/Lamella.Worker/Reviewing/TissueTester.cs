@@ -3,6 +3,7 @@ namespace Lamella.Worker;
 /// <summary>
 /// Measures how a model's results change without a tissue: takes the tiles of one kind away from a patient in steps, and as many at random.
 /// </summary>
+/// <remarks>This test cannot name the decisive tissue, because the others weigh more without it.</remarks>
 /// <param name="score">Gets the model's raw output for a patient with some tiles, given by their features.</param>
 internal sealed class TissueTester(TissueFinder finder, Func<int, ReadOnlyMemory<float>, double> score, ulong seed)
 {

@@ -1,6 +1,10 @@
 namespace Lamella.Worker;
 
 /// <summary>Turns the scores of a site's test patients into the figures that it signs, in hospitals and simulations alike.</summary>
+/// <remarks>
+/// The bootstrap is drawn in secret, because with public draws each interval would be an equation about known patients. Small bins
+/// are merged, because withheld ones would follow from the totals. Sums are rounded, because exact bits can confirm a member.
+/// </remarks>
 /// <param name="folder">Keeps the patients' scores until every seed was tested.</param>
 public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run, SiteData data)
 {

@@ -1,4 +1,5 @@
-// A second verifier of a ledger's text, written from docs/reference/ledger.md and sharing nothing with the first: node verify.mjs FILE
+// A second verifier of a ledger's text, written from src/Lamella.Federation/Ledger/README.md
+// and sharing nothing with the first: node verify.mjs FILE
 // Checks form, chain, times, signers, signatures, statement numbers and seen heads; not the rules of rounds and studies.
 import { createHash, createHmac, createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';

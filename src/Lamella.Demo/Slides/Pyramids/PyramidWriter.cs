@@ -5,6 +5,10 @@ namespace Lamella.Demo;
 /// It works row by row, so memory grows only with the slide's width, and stores the empty tile once. The same input and imaging library
 /// give the same bytes.
 /// </summary>
+/// <remarks>
+/// libvips writes only levels that halve, needs the whole picture, and stores each empty tile again. Directories precede the tiles,
+/// so that tests can open a truncated file.
+/// </remarks>
 public static class PyramidWriter
 {
     private const int MaxSide = 1_000_000;

@@ -1,6 +1,10 @@
 namespace Lamella.Federation;
 
-/// <summary>Says which groups of patients a study sums under masks, and which hospitals have patients in each (ADR 52).</summary>
+/// <summary>Says which groups of patients a study sums under masks, and which hospitals have patients in each.</summary>
+/// <remarks>
+/// A hospital that only tests joins the masks, because alone it would need the full noise and could not be small. It counts for no
+/// quorum. A held-out group first sends its exact size, so that the limits for small groups do not depend on noise.
+/// </remarks>
 internal sealed class PatientGroups
 {
     private readonly StudyProtocol study;

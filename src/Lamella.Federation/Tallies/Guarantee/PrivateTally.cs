@@ -4,6 +4,10 @@ namespace Lamella.Federation;
 /// The report of a <see cref="PrivateRegression"/>: for each group of patients its size, the model's figure, and that of the clinical
 /// model. A held-out patient is in no other sum, so her group's report may cost the whole guarantee.
 /// </summary>
+/// <remarks>
+/// The first round counts outcomes and centres the scores. The second gives a rough figure, which the third corrects by each
+/// patient's influence. A figure is withheld by its number of patients, because selecting by value would bias those that are shown.
+/// </remarks>
 internal sealed class PrivateTally
 {
     /// <summary>The clinical model's figure may have this noise. It only gives the headline a context, and gets less of the cost.</summary>

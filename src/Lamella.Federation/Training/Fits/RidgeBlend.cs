@@ -4,6 +4,7 @@ namespace Lamella.Federation;
 /// Nested cross-validation that averages the strengths by their losses. With few events, the best strength is often the best by chance,
 /// and folds that took different ones would give scores on different scales.
 /// </summary>
+/// <remarks>The other folds' test results must not choose, because their models trained on this fold's patients.</remarks>
 internal sealed class RidgeBlend(int folds) : RidgeChoice(ListPairs(folds))
 {
     /// <summary>A strength whose summed loss exceeds the least by this much has about 1/e of its weight.</summary>

@@ -4,6 +4,10 @@ namespace Lamella.Federation;
 /// Fits a regression from bounded sums with Gaussian noise, and tests every patient without her own term. One guarantee covers the fit, the
 /// report and the hospitals' numbers of patients (docs/explanations/guarantee.md).
 /// </summary>
+/// <remarks>
+/// Private gradient steps would divide epsilon among many rounds, folds and models, and leave little signal in a few hundred
+/// patients. Here most of it goes to one covariance and one association with the outcome.
+/// </remarks>
 internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : TrainingMethod(plan, spec)
 {
     public const int Rounds = 16;

@@ -1,6 +1,10 @@
 namespace Lamella.Pathology;
 
 /// <summary>Finds slides with identical bags. A model would train on one of them, and be tested on the other.</summary>
+/// <remarks>
+/// File format, order of tiles and 16 or 32 bits make no difference. Copies of a bag with fewer than six different values go
+/// unnoticed.
+/// </remarks>
 internal static class SlideCopies
 {
     private const string CopyReason = "identical to another slide";

@@ -7,6 +7,10 @@ namespace Lamella.Pathology;
 /// Writes an encoder as a standard ONNX graph with one file of weights beside it. The bytes depend only on the values of the weights, and
 /// identify the encoder in contracts: a change to them splits consortia with mixed versions.
 /// </summary>
+/// <remarks>
+/// Lamella writes the graph itself, because PyTorch's exports differ with its version and paths. A faster graph needs a new choice
+/// in the contract. In 8 bits each token has its own step, so that a tile's features do not depend on its batch.
+/// </remarks>
 /// <param name="weights">The file of weights, empty.</param>
 internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precision)
 {

@@ -1,9 +1,13 @@
 namespace Lamella.Site;
 
 /// <summary>
-/// Has a pathologist's corrections saved in a store, and records them (ADR 59). A store that an approved study reads stays as the data
+/// Has a pathologist's corrections saved in a store, and records them. A store that an approved study reads stays as the data
 /// steward signed it.
 /// </summary>
+/// <remarks>
+/// A correction during a study is refused, because a queue would change the store when nobody is looking. An excluded slide keeps
+/// its bag, because finished studies still show it.
+/// </remarks>
 internal sealed class CorrectionService(StoreService stores, ExtractionService extractions, DataFolder data, SiteFolder folder,
     TimeProvider time)
 {

@@ -4,6 +4,10 @@ namespace Lamella.Site;
 /// Runs job folders on the hospital's cluster. A run keeps one job of the cluster, so that its rounds do not queue. The sandbox is the same
 /// as on this machine. Job folders and data must have the same paths on the nodes.
 /// </summary>
+/// <remarks>
+/// A job's name is saved before it is submitted, so a restart submits nothing twice. Results are files, because many schedulers
+/// keep no accounts of ended jobs.
+/// </remarks>
 /// <param name="confinement">The workers' sandbox.</param>
 /// <param name="site">The site's folder, which workers cannot see.</param>
 /// <exception cref="LamellaException">The settings are invalid.</exception>

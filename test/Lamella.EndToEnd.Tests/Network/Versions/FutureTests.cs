@@ -7,7 +7,7 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
 /// What a later version may bring: fields and frames that are not known are left out, as protobuf has it; an event of the ledger that is
-/// not known is not, for the state would not be the one that everybody else has (docs/reference/ledger.md, Bodies).
+/// not known is not, for the state would not be the one that everybody else has (src/Lamella.Federation/Ledger/README.md).
 /// </summary>
 public class FutureTests
 {

@@ -3,11 +3,13 @@ namespace Lamella.Federation;
 /// <summary>
 /// Estimates a centre and a deviation for the columns of a regression, under differential privacy. In the first <see cref="Steps"/> steps,
 /// each patient contributes votes instead of a gradient. Her votes are never longer than a clipped gradient, and their sum gets the same
-/// noise, so these steps cost what any other step costs (ADR 50).
+/// noise, so these steps cost what any other step costs.
 /// </summary>
 /// <remarks>
 /// The estimate takes the last <see cref="Size"/> values of a fit, and the votes the same places of its gradient: first those of
 /// <see cref="MedianSearch"/> for the bags, then an <see cref="OctaveHistogram"/> for each number.
+/// Without a scale, the largest columns take the whole clipped norm. Noisy means would need bounds, which nobody knows for a new
+/// encoder.
 /// </remarks>
 internal sealed class PrivateScale
 {
