@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microsoft.Extensions.Primitives;
 
 namespace Lamella.Coordinator.Console;
@@ -58,7 +59,7 @@ internal sealed class AskForms(ConsoleOptions options)
         var soFar = values.Where(field => !(StepOf(field.Key) > step)).ToDictionary();
         await CheckAsync(new AskForm(form.Id, soFar, step).ToAct(act.Call), step);
 
-        var id = form.Id ?? Guid.NewGuid();
+        var id = form.Id ?? new Guid(RandomNumberGenerator.GetBytes(16));
         var reached = form.Reached > step ? form.Reached : step + 1;
         JsonFile.Replace(FileOf(id), new AskForm(id, values, reached));
         return new Done(AddressOf(id, reached), "");

@@ -113,7 +113,10 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
                 if (failures == MaxFailures)
                     throw new LamellaException(fault.Code, fault.Fault, new NextStep(
                         "One slide may end every worker. Exclude it with --overrides. It is 'unreachable' in this report", "slides report",
-                        $"{ShellWord.Quote(job.Store!)} --with-names") { OnPage = RemoveSlide });
+                        $"{ShellWord.Quote(job.Store!)} --with-names")
+                    {
+                        OnPage = RemoveSlide,
+                    });
                 OnWorkerFailed(fault);
             }
         }
@@ -214,9 +217,9 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     private static LamellaException WithSlides(LamellaException fault, IReadOnlyList<string> slides) =>
         new(fault.Code, $"{fault.Fault} It was reading {string.Join(", ", slides)}.",
             new NextStep("One of these slides may end every worker. Exclude it with --overrides, then try again.")
-                {
-                    OnPage = RemoveSlide,
-                });
+            {
+                OnPage = RemoveSlide,
+            });
 
     /// <summary>Adds up the progress of all workers.</summary>
     private sealed class SharedProgress(int total, Action<JobProgress> report)
