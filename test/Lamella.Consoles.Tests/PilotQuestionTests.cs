@@ -102,7 +102,7 @@ public sealed class PilotQuestionTests : ConsoleTests
     private Task<string> AskAsync(params string[] more) =>
         Terminal.DoAsync(["study", "ask", PilotProtocol, "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test", .. more]);
 
-    private Task WaitForQuestionAsync() =>
+    private Task<TimeSpan> WaitForQuestionAsync() =>
         Eventually.HoldsAsync(async () => (await Terminal.DoAsync("site", "questions", Site.FullName)).Contains("needs an answer"));
 
     /// <returns>The text of the pilot's question.</returns>

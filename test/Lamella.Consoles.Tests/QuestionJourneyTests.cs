@@ -105,7 +105,7 @@ public sealed partial class QuestionJourneyTests : Journey
     {
         await Birch.ClickAsync("Console");
         await Birch.ClickAsync("Slides and jobs");
-        await Birch.SeeAsync($"Used by: {Title}");
+        await Birch.SeeAsync($"Used by: “{Title}”");
         await Birch.InspectAsync("stores");
         await Birch.ClickAsync("Slide report");
         await Birch.SeeAsync("Slide quality report");

@@ -48,7 +48,7 @@ internal static class StudySchema
         new("normFactor", RoundSchemas.NormFactor,
             "An update whose norm is more than this many times the expected one is rejected. Default: 10."),
         new("analyses", AnalysesSchema(),
-            "Figures over all hospitals, from masked totals with noise. By default, a report rests on the figures of single hospitals."),
+            "Federated evaluation: figures over all hospitals. By default, a report rests on the figures of single hospitals."),
         new("reporting", ReportingSchema(), "What is reported and what is withheld."));
 
     private static GroupSchema AnalysesSchema() => new(

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Lamella.Simulation;
 
 /// <summary>Puts the answers of a tissue review into the report of a simulation. Nothing is trained again.</summary>

@@ -9,8 +9,9 @@ public sealed partial class LinkTests
     [Fact]
     public void Links_between_pages_lead_somewhere()
     {
-        var pages = Directory.EnumerateFiles(Root, "*.md")
-            .Concat(Directory.EnumerateFiles(Path.Combine(Root, "docs"), "*.md", SearchOption.AllDirectories));
+        string[] folders = ["docs", "src", "bench", "samples"];
+        var below = folders.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(Root, folder), "*.md", SearchOption.AllDirectories));
+        var pages = Directory.EnumerateFiles(Root, "*.md").Concat(below);
         var broken = pages.SelectMany(page => Link().Matches(File.ReadAllText(page)).Select(m => m.Groups[1].Value)
             .Where(target => !target.Contains("://") && !target.StartsWith("mailto:", StringComparison.Ordinal))
             .Where(target => !Exists(target[0] == '#' ? page + target : Path.Combine(Path.GetDirectoryName(page)!, target)))

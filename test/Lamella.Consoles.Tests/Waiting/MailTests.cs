@@ -108,7 +108,7 @@ public sealed class MailTests : MailedTests
         Assert.All(places, words => Assert.Contains($"since {proposed:d MMM yyyy, HH:mm} UTC for the data steward of north", words));
     }
 
-    private Task SeeHealthAsync(string words, HealthVerdict verdict = HealthVerdict.Warn) => Eventually.HoldsAsync(async () =>
+    private Task<TimeSpan> SeeHealthAsync(string words, HealthVerdict verdict = HealthVerdict.Warn) => Eventually.HoldsAsync(async () =>
     {
         var mail = (await Coordinator.ShowAsync()).Health.Single(finding => finding.Check == "mail");
         return mail.Verdict == verdict && mail.Found.Contains(words);
