@@ -108,7 +108,7 @@ public sealed partial class ResultTests : ConsoleTests
         await Terminal.DoAsync("study", "evaluate", PathOf("out"), "--sites", "north", "--out", PathOf("small-validation.yaml"));
 
         Assert.Contains("Unknown hospital: south.", await ValidateAsync("south"));
-        Assert.Matches("validation.*” is proposed", await ValidateAsync("north"));
+        Assert.Matches("Test of a finished model.*” is proposed", await ValidateAsync("north"));
         Assert.Contains("Study small-validation-2 is proposed", await ValidateAsync("north"));
 
         Assert.Contains(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(PathOf("small-validation.yaml"))), Coordinator.State.Studies.Keys);

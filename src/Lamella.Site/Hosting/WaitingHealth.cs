@@ -5,7 +5,7 @@ internal static class WaitingHealth
 {
     public const string Check = "waiting";
 
-    /// <summary>A new proposal is no problem. It becomes a warning when only this hospital holds it up, or after some days.</summary>
+    /// <summary>A new proposal is no problem. Scripts rely on the exit code, so it becomes a warning only after some days.</summary>
     public static HealthFinding Judge(FederationState view, SiteId site, DateTimeOffset now)
     {
         var waits = new StudyWaits(view, now.ToUnixTimeMilliseconds()).ListAll();
@@ -15,11 +15,8 @@ internal static class WaitingHealth
             .Select(study => $"\u201C{study.First().Title}\u201D: {string.Join(' ', study.Select(wait => wait.Describe()))}");
         var found = EventDescriber.Plain(string.Join(' ', words.DefaultIfEmpty("No study waits for this hospital or its partners.")));
 
-        var urgent = own.Find(wait => wait.IsBlocking && (IsLast(wait) || now - wait.Since >= StudyWait.Patience));
+        var urgent = own.Find(wait => wait.IsBlocking && now - wait.Since >= StudyWait.Patience);
         var first = urgent ?? own.Concat(others).FirstOrDefault();
         return new HealthFinding(Check, urgent is null ? HealthVerdict.Pass : HealthVerdict.Warn, found, first?.Advise() ?? "");
-
-        bool IsLast(StudyWait wait) => wait.Role == ContactRole.Steward
-            && view.Studies[wait.Study].Answers.Keys.Any(partner => partner != site) && !others.Exists(other => other.Study == wait.Study);
     }
 }

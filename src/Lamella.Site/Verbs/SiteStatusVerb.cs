@@ -19,7 +19,10 @@ internal static class SiteStatusVerb
                 VerbJson.Write(status, parsed.InvocationConfiguration.Output);
             else
                 Show(status, ShellWord.Quote(parsed.GetRequiredValue(folder)), parsed.InvocationConfiguration.Output);
-            return new HealthReport(status.Site, status.Health).Verdict == HealthVerdict.Pass ? 0 : 1;
+
+            // A study that waits is no fault of the program.
+            var ofProgram = status.Health.Where(finding => finding.Check != WaitingHealth.Check);
+            return new HealthReport(status.Site, [.. ofProgram]).Verdict == HealthVerdict.Pass ? 0 : 1;
         });
         return command;
     }

@@ -49,8 +49,8 @@ public sealed class StudyWaitTests
     [Theory]
     [InlineData(2, 0, HealthVerdict.Pass)]
     [InlineData(2, 3, HealthVerdict.Warn)]
-    [InlineData(3, 0, HealthVerdict.Warn)]
-    public void The_health_warns_the_last_hospital_and_a_late_one(int approving, int days, HealthVerdict verdict)
+    [InlineData(3, 0, HealthVerdict.Pass)]
+    public void The_health_names_each_wait_and_warns_a_late_hospital(int approving, int days, HealthVerdict verdict)
     {
         Propose(quorum: 0, approving);
 

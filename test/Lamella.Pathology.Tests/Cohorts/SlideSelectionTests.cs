@@ -59,7 +59,7 @@ public sealed class SlideSelectionTests : SlideCohortTests
         UseStore("slide,patient\nx,a\ny,a\nz,b");
         Filter("specimen", "core");
 
-        Assert.Contains("slides extract", Assert.ThrowsCode(ErrorCodes.MapInvalid, () => Read(), "name no slides").Remedy);
+        Assert.Contains("repeat the extraction", Assert.ThrowsCode(ErrorCodes.MapInvalid, () => Read(), "name no slides").Remedy);
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public sealed class SlideSelectionTests : SlideCohortTests
     {
         Write("patients.csv", "id,relapse\na,yes\nb,no");
         UseStore("slide,patient\nx,a\ny,b");
-        Assert.Contains("repeat 'slides extract'", Assert.Single(Read().SlideWarnings));
+        Assert.Contains("repeat the extraction", Assert.Single(Read().SlideWarnings));
     }
 
     private void Select(bool isFilter)
