@@ -90,13 +90,14 @@ public sealed class HospitalBrowserTests : ConsoleTests
         var table = PathOf("data", "export.csv");
         var rows = await File.ReadAllLinesAsync(table);
         await File.WriteAllLinesAsync(table, rows.Select((row, i) => i == 0 ? $"{row};a;b" : $"{row};{i * i % 97};{i * i * i % 101}"));
-        var wide = Protocol.Replace("small", "wide").Replace("logistic", "mlp, hidden: [64]")
+        var wide = Protocol.Replace("small", "wide").Replace("Grade and response", "A wide network").Replace("logistic", "mlp, hidden: "
+            + "[64]")
             .Replace("3, roundSteps: 2, batch: 16", "40, roundSteps: 1, batch: 2").Replace("[age, grade]", "[age, grade, a, b]")
             .Replace("dictionary:", "dictionary:\n  - {names: [a, b], type: number, typical: 50, spread: 30, knownAt: diagnosis}");
         await File.WriteAllTextAsync(PathOf("wide.yaml"), wide);
         await Terminal.DoAsync("study", "propose", PathOf("wide.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
         await person.ClickAsync("Studies");
-        await person.SeeAsync("Study wide");
+        await person.SeeAsync("A wide network");
         foreach (var step in new[] { "Read and decide", "Match its columns", "Save and check" })
             await person.ClickAsync(step);
         await person.SeeAsync("Your data fit");
@@ -104,7 +105,7 @@ public sealed class HospitalBrowserTests : ConsoleTests
 
         // No viewer runs, and only a command starts one.
         await person.ClickAsync("Read the roster");
-        await person.ClickAsync("In a terminal");
+        await person.SeeAsync("lamella site viewer");
         await person.InspectAsync("terminal");
         await person.Page.GoBackAsync();
     }
@@ -122,8 +123,10 @@ public sealed class HospitalBrowserTests : ConsoleTests
         await person.ClickAsync("Continue");
         await person.ClickAsync("Read the request");
         await person.InspectAsync("change-request");
-        await person.ClickAsync("Edit a copy of the protocol");
-        await person.ClickAsync("Propose to the hospitals");
-        await person.SeeAsync("wide-changed is proposed");
+        await person.ClickAsync("Correct the proposal");
+        await person.ClickAsync("Edit the protocol as YAML");
+        await person.TypeAsync("Purpose", "a paper");
+        await person.Page.Locator("form[action='/propose'] button").Last.ClickAsync();
+        await person.SeeAsync("Version 2: 1 change");
     }
 }

@@ -112,7 +112,7 @@ public sealed partial class JourneyTests : Journey
         await Operator.ClickAsync("Overview");
         await Operator.SeeAsync("Waiting for hospitals");
         await Operator.InspectAsync("overview");
-        await Operator.Page.GetByRole(AriaRole.Link, new() { Name = "tissue", Exact = true }).ClickAsync();
+        await Operator.Page.GetByRole(AriaRole.Link, new() { Name = Title, Exact = true }).First.ClickAsync();
     }
 
     private async Task ExtractAndMapAsync(SyntheticSite birch)
@@ -318,7 +318,8 @@ public sealed partial class JourneyTests : Journey
         await Birch.ClickAsync("What left");
         await Birch.ClickAsync("Compare the whole log");
         await Birch.SeeAsync("The log is valid");
-        await Birch.SeeAsync("Study tissue, L-BFGS");
+        await Birch.ClickAsync("The latest messages");
+        await Birch.SeeAsync(", L-BFGS");
         await Birch.InspectAsync("egress");
         await Birch.ClickAsync("Health");
         await Birch.InspectAsync("health");

@@ -17,9 +17,17 @@ public sealed partial class QuestionJourneyTests
 
         Export(birch, FirstPatients["birch"] + LaterPatients - LateSlides);
         await ExtractNewAsync(LaterPatients - LateSlides);
+        await Birch.ClickAsync("Check with the same data");
+        await Birch.SeeAsync("Your data fit");
+
+        // Slides that arrive after the check must not be lost either.
         Export(birch, FirstPatients["birch"] + LaterPatients);
         await ExtractNewAsync(LateSlides);
-        await Task.WhenAll(ApproveAsync(Birch, "Retraining:"), ApproveAsync(People["cedar"], "Retraining:"));
+        await Birch.SeeAsync("This check lacks your new slides");
+        await Birch.InspectAsync("update-outdated");
+        await Birch.ClickAsync("Check with the new slides");
+        await Birch.SeeAsync("Your data fit");
+        await Task.WhenAll(Birch.ClickAsync("Approve and sign"), ApproveAsync(People["cedar"], "Retraining:"));
 
         await Operator.SeeAsync("New minus earlier model");
         await Operator.SeeAsync("Over all 102 patients");

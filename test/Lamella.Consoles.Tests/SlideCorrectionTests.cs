@@ -87,10 +87,10 @@ public sealed class SlideCorrectionTests : ConsoleTests
         Assert.Equal(2, ArchiveSlides.ReadRows(Store)[5].TilesInBag);
         Assert.Equal("ACC-0006", Assert.Single(File.ReadLines(PathOf("fetched.txt")).Skip(slides.Count)));
 
-        const string Counts = "Slides that a pathologist excluded: 5. Analysed slides with outlines: 1 to 4.";
+        const string Counts = "Slides that a pathologist excluded: 5. Analysed slides with outlines: 1";
         await DraftAsync();
         await Terminal.DoAsync("simulate", PathOf("masks.yaml"), "--data", PathOf("."), "--out", PathOf("simulated"));
-        Assert.Contains(Counts, await File.ReadAllTextAsync(PathOf("simulated", "report.html")));
+        Assert.Contains($"{Counts}.", await File.ReadAllTextAsync(PathOf("simulated", "report.html")));
 
         await Terminal.DoAsync("site", "pause", Site.FullName);
         await ApproveAsync();
@@ -98,7 +98,7 @@ public sealed class SlideCorrectionTests : ConsoleTests
         Assert.DoesNotContain("Upload outlines", await pathologist.ReadAsync(Page));
         await Terminal.DoAsync("site", "resume", Site.FullName);
         await Eventually.HoldsAsync(async () => (await steward.ReadAsync("/studies/masks")).Contains("Read the report"));
-        Assert.Contains(Counts, await steward.ReadAsync("/studies/masks/results/report.html"));
+        Assert.Contains($"{Counts} to 4.", await steward.ReadAsync("/studies/masks/results/report.html"));
 
         await CorrectAsync(pathologist, 0, CorrectionKind.Include);
         await Terminal.DoAsync("site", "cohort", "exclude", Site.FullName, "all", "PAT-0002", "--by", "Steward");

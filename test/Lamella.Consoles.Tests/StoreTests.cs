@@ -29,7 +29,7 @@ public sealed class StoreTests : ConsoleTests
         async Task<string> DeleteAsync(string store) => (await steward.SendAsync("/jobs", "/stores/deletion", ("store", store))).Page;
 
         var list = await pathologist.ReadAsync("/jobs");
-        Assert.Matches("(?s)first.*8 slides.*Encoder: built-in.*224 px.*Used by: tiles", list);
+        Assert.Matches("(?s)first.*8 slides.*Encoder: built-in.*224 px.*Used by: “A study that waits for another hospital”", list);
         Assert.DoesNotMatch("Delete|Start extraction", list);
         Assert.Contains("data:image/jpeg", await pathologist.ReadAsync("/stores/first/report"));
         var withoutTissue = await steward.ReadAsync("/stores/first/report");

@@ -22,6 +22,7 @@ public sealed class VersionTests : ConsoleTests
         Assert.Contains("Open version 2", await steward.ReadAsync(Study));
         Assert.Matches("(?s)Version 3: 2 changes since version 1.*Grade and response.*Training: rounds.*>3<.*>4<",
             await steward.ReadAsync(Newest));
+        Assert.Contains("Training: rounds: from '3' to '4'", await Terminal.DoAsync("site", "status", Site.FullName));
         Assert.DoesNotContain("<i id", await steward.Http.GetStringAsync(Newest));
         await steward.SendAsync(Newest, $"{Newest}/reuse");
         await Eventually.HoldsAsync(async () => (await steward.ReadAsync(Newest)).Contains("Approve and sign"));

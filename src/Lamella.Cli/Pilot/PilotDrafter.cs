@@ -49,9 +49,10 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     {
         if (folder.Read().OptionsSha256 != HashOptions(request))
         {
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"These options would replace your edits of {folder.Protocol} or its "
-                + "map.",
-                "Repeat the earlier command to keep the edits. To draft again without them, add: --force");
+            throw new LamellaException(ErrorCodes.OutputNotEmpty,
+                $"These options or files would replace your edits of {folder.Protocol} or its map.",
+                "To keep the edits, repeat the earlier command, with a corrected table under its earlier name. To draft again without "
+                    + "them, add: --force");
         }
 
         SayOnce($"{folder.Protocol} and its map are used as you have edited them. To draft them again, add: --force");

@@ -176,7 +176,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
                 Parallel = Environment.ProcessorCount,
                 Progress = progress,
                 Command = SimulateVerb.CommandLine(["simulate", Relative(folder.Protocol), "--data", Relative(Data), "--out", "RESULTS"]),
-                SetAside = () => progress.WriteNote($"The study or its data have changed. The earlier results are in {folder.SetAside()}."),
+                SetAside = () => progress.WriteNote("The study or its data have changed, and the new model needs its own tissue review. "
+                    + $"The earlier results are in {folder.SetAside()}."),
             };
             return Lamella.Simulation.Simulation.RunAsync(study, options, cancellation);
         });

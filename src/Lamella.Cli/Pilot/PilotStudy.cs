@@ -46,7 +46,8 @@ internal sealed class PilotStudy
     public ExplainJob CreateHeatmapsJob(SiteId site)
     {
         var arms = StudyExplainer.CreateJob(study, Folder.Results, site, seed: null, Folder.Heatmaps);
-        var job = ExplainJobBuilder.From(arms).WithPage(PageArguments.UsualCases, regions: null, new PageChoices()).Build();
+        var choices = new PageChoices { Class = (Protocol.Task as MulticlassTask)?.Classes[^1] };
+        var job = ExplainJobBuilder.From(arms).WithPage(PageArguments.UsualCases, regions: null, choices).Build();
         return job with { Siblings = ListSiblings(arms) };
     }
 

@@ -78,7 +78,10 @@ internal sealed class StudyWords(StudyProtocol study)
         if (endpoint is not null)
             return WithinSentence(endpoint);
         var happening = PhraseOf(task.Event);
-        return happening == "event" ? "the time to the event" : $"the time to the event ({happening})";
+
+        // A column that marks the censored patients does not name the event.
+        var isUnnamed = happening == "event" || happening.Contains("censor", StringComparison.OrdinalIgnoreCase);
+        return isUnnamed ? "the time to the event" : $"the time to the event ({happening})";
     }
 
     private string NameClass(bool isPositive)

@@ -40,7 +40,7 @@ internal sealed class ProtectionForecast
     public bool HasGuarantee { get; }
 
     public ProtectionChoice Masks =>
-        new("Secure aggregation (masked sums)", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: [])
+        new("Secure aggregation", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: [])
         {
             IsChosen = !HasGuarantee,
         };

@@ -43,6 +43,8 @@ internal static class SiteStatusVerb
             output.WriteLine();
             output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}. Proposed by "
                 + $"{EventDescriber.Plain(study.ProposedBy)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
+            output.WriteLine($"  title: {EventDescriber.Plain(study.Title)}");
+            WriteVersion(study.Version, output);
             output.WriteLine($"  requests, besides weights: {string.Join(", ", study.Metrics)}");
             var isOpen = study.Status.IsOpen();
             output.WriteLine("  this site " + (study.WhyNot ?? study.Restriction
@@ -67,5 +69,20 @@ internal static class SiteStatusVerb
                     + $"review {folder} {name} --cohort NAME --out dossier; approve: ./lamella site approve {folder} {name} "
                     + $"--cohort NAME --by NAME --role ROLE; reject: ./lamella site reject {folder} {name} --by NAME --reason WHY");
         }
+    }
+
+    private static void WriteVersion(StudyVersion? version, TextWriter output)
+    {
+        if (version is null)
+            return;
+        if (version.Next is { } next)
+        {
+            output.WriteLine($"  replaced by {Readable.Hash(next)}");
+            return;
+        }
+
+        output.WriteLine($"  version {version.Number}; changed since version {version.Since}:");
+        foreach (var change in version.Changes)
+            output.WriteLine("    " + EventDescriber.Plain($"{change.What}: from '{change.Old}' to '{change.New}'"));
     }
 }

@@ -5,6 +5,7 @@ internal sealed class NewPatients
 {
     private const string NoSlides = "No usable slide was found for this patient.";
 
+    private readonly bool hasPictures;
     private readonly TrainedModel model;
     private readonly string predicts;
     private readonly List<string> withoutSlides = [], cautions = [];
@@ -12,6 +13,7 @@ internal sealed class NewPatients
     /// <exception cref="LamellaException">The passport or the patients' data are invalid.</exception>
     public NewPatients(ViewerJob job)
     {
+        hasPictures = SlideStoreFolder.FindStoreOf(job.Map.Bags) is not null;
         var passport = PassportFolder.Open(job.Passport!);
         (model, predicts) = (TrainedModel.Open(passport), passport.Passport.Predicts);
         (All, var inputs) = model.ReadWithCautions(job.Map, job.MapFile, withoutSlides, cautions);
@@ -33,6 +35,6 @@ internal sealed class NewPatients
         var ofSlides = results.Exists(p => p.IsUnlike is null) ? ModelSummary.SlidesUnchecked : "";
         string[] general = [protocol.Caution, .. cautions, ofSlides, CasePage.MaybeTrained];
         return new PredictionList(protocol.Title, predicts, PredictionsFile.NameScores(protocol.Task), [.. patients],
-            [.. general.Where(caution => caution.Length > 0)], HasMaps: protocol.Inputs.Bags is { Kind: BagKind.Tiles });
+            [.. general.Where(caution => caution.Length > 0)], HasMaps: hasPictures && protocol.Inputs.Bags is { Kind: BagKind.Tiles });
     }
 }

@@ -51,7 +51,8 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         if (!pilot.HasHeatmaps)
             yield return El("li", Class("soft"), "Heatmaps and a tissue review need the slides, which these features come without.");
         else if (!pilot.HasReview)
-            yield return El("li", Class("soft"), "A tissue review needs a model that predicts one class against the others.");
+            yield return El("li", Class("soft"), "A tissue review needs a model that predicts one class against the others. "
+                + "Repeat the command with ", El("code", "--positive CLASS"), ".");
     }
 
     private string DescribeReview(SiteId site) => pilot.CountUnnamed(site) switch

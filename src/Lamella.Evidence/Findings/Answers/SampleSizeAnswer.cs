@@ -23,8 +23,7 @@ internal static class SampleSizeAnswer
             $"The rule: the 95 % interval of the cross-validated {metric} should be at most {UsefulWidth} wide, and its variance falls in "
                 + $"proportion to the patients. This assumes the same {metric} and mix of outcomes, which a small study knows only "
                 + "roughly.",
-            "To find further patients, start a question from this study\u2019s protocol: lamella study ask protocol.yaml --at FOLDER "
-                + "--purpose TEXT",
+            "To find further patients, start a question from this study\u2019s protocol, with the command \u201Cstudy ask\u201D.",
         ];
         return new SampleSizeFindings(new ReportAnswer("How many patients would be enough?", headline, sentences, Verdict: null), needed);
     }

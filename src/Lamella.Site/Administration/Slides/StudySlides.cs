@@ -11,6 +11,9 @@ internal sealed record StudySlides(StudyExtraction? Extraction, IReadOnlyList<st
     /// <summary>Gets what has arrived since that store was extracted, in an update; otherwise null.</summary>
     public string? Late { get; init; }
 
+    /// <summary>Gets whether slides wait for their extraction, or are being extracted.</summary>
+    internal bool IsPending => Late is not null || Job?.State == SiteJobState.Running;
+
     /// <summary>Gets why each of the hospital's other stores does not fit.</summary>
     public IReadOnlyList<string> Misfits { get; init; } = [];
 

@@ -58,7 +58,14 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
         var updated = view.Studies.Values
             .Where(earlier => Readable.Hash(earlier.Study) == study.Updates)
             .Select(earlier => (Hash: earlier.Study, earlier.Protocol.Title, Time: earlier.ProposedAt));
-        foreach (var (hash, title, _) in questions.Concat(updated).OrderByDescending(source => source.Time))
+
+        // A steward may have corrected the question's table for another study that was drafted from it.
+        var isDrafted = study.Updates is null && questions.Any();
+        var siblings = view.Studies.Values
+            .Where(other => isDrafted && !other.Protocol.IsEvaluation)
+            .Where(other => ProtocolEncoding.EncodeText(other.Protocol.Dictionary) == dictionary)
+            .Select(other => (Hash: other.Study, other.Protocol.Title, Time: other.ProposedAt));
+        foreach (var (hash, title, _) in questions.Concat(updated).Concat(siblings).OrderByDescending(source => source.Time))
         {
             if (new StudyCohorts(folder).Find(hash) is { } bound && new CohortStore(folder).Find(bound.Cohort) is { } cohort)
                 return new EarlierMatch(title, cohort.Name, HasBagsFor(cohort, study));

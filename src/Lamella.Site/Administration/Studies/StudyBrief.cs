@@ -40,6 +40,8 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     private string DescribeReaders()
     {
         var sums = $"{ReportFormat.Capital(Disclosure.DescribeAt(protocol, site))}.";
+        if (plan.EarlierModel is not null)
+            sums += " If no other hospital has new patients, the comparison of both models describes this hospital alone.";
         var results = plan.Recipe.WithholdsScores(trains) ? "the results, with noise" : "this hospital's results";
         return string.Join(' ', [sums, .. protocol.Texts.ListExposures(situation), $"All members see {results}."]);
     }
