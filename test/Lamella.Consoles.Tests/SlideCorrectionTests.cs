@@ -94,7 +94,7 @@ public sealed class SlideCorrectionTests : ConsoleTests
 
         await Terminal.DoAsync("site", "pause", Site.FullName);
         await ApproveAsync();
-        Assert.Contains("Study masks was approved", await CorrectAsync(pathologist, 0, CorrectionKind.Include));
+        Assert.Contains("was approved with these slides", await CorrectAsync(pathologist, 0, CorrectionKind.Include));
         Assert.DoesNotContain("Upload outlines", await pathologist.ReadAsync(Page));
         await Terminal.DoAsync("site", "resume", Site.FullName);
         await Eventually.HoldsAsync(async () => (await steward.ReadAsync("/studies/masks")).Contains("Read the report"));

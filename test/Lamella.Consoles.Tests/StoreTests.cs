@@ -42,7 +42,7 @@ public sealed class StoreTests : ConsoleTests
         Assert.Contains("value=\"accession\" selected", await pathologist.ReadAsync("/columns?table=later.csv"));
 
         Assert.Contains("has no store", await DeleteAsync(".."));
-        Assert.Contains("Study tiles still reads", await DeleteAsync("first"));
+        Assert.Matches("Study “.+” still reads", await DeleteAsync("first"));
         await Terminal.DoAsync("site", "revoke", Site.FullName, "tiles", "--by", "Steward", "--reason", "a test");
         Assert.Contains("No slides were extracted here yet", await DeleteAsync("first"));
         Assert.Empty(Directory.GetFileSystemEntries(PathOf("north", "stores")));

@@ -12,6 +12,19 @@ public sealed class PilotJourneyTests : PilotTests
     private BrowserPerson person = null!;
 
     [Fact]
+    public async Task Three_classes_get_their_heatmaps_without_a_terminal()
+    {
+        string[] subtypes = ["basal", "her2", "luminal"];
+        Paint();
+        WriteTable(Patients, patient => subtypes[patient % subtypes.Length]);
+
+        var (exit, output) = await RunAsync(typed: null, "--outcome", "Result");
+
+        Assert.True(exit == 0, output);
+        Assert.True(File.Exists(Path.Combine(Output, "heatmaps", "index.html")));
+    }
+
+    [Fact]
     public async Task One_command_resumes_ends_in_the_browser_and_takes_in_new_slides()
     {
         using var playwright = await Playwright.CreateAsync();
