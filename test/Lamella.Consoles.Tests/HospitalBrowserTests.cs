@@ -127,6 +127,8 @@ public sealed class HospitalBrowserTests : ConsoleTests
         await person.ClickAsync("Edit the protocol as YAML");
         await person.TypeAsync("Purpose", "a paper");
         await person.Page.Locator("form[action='/propose'] button").Last.ClickAsync();
-        await person.SeeAsync("Version 2: 1 change");
+
+        // A new purpose alone also brings a new short name.
+        await person.SeeAsync("Version 2: 2 changes");
     }
 }

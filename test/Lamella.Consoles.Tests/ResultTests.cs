@@ -109,7 +109,7 @@ public sealed partial class ResultTests : ConsoleTests
 
         Assert.Contains("Unknown hospital: south.", await ValidateAsync("south"));
         Assert.Matches("Test of a finished model.*” is proposed", await ValidateAsync("north"));
-        Assert.Contains("Study small-validation-2 is proposed", await ValidateAsync("north"));
+        Assert.Matches("(?s)” is proposed.*small-validation-2", await ValidateAsync("north"));
 
         Assert.Contains(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(PathOf("small-validation.yaml"))), Coordinator.State.Studies.Keys);
         Assert.Contains("Does training together help here?", await researcher.ReadAsync(Study));
