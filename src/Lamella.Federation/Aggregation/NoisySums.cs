@@ -7,6 +7,7 @@ namespace Lamella.Federation;
 /// <remarks>
 /// Exact sums would identify every member. Bounds that all hospitals find together would take several rounds, and their answers
 /// could not be stored for later studies.
+/// These sums get no secret weights, because fresh weights in each study would average away.
 /// </remarks>
 internal static class NoisySums
 {

@@ -6,6 +6,10 @@ namespace Lamella.Pathology;
 /// Identifies a slide by its content: SHA-256 over the sizes and bytes of its files. For large files it uses 64 evenly spaced blocks of 64
 /// KiB, which is fast even on a network share. Copies have the same hash.
 /// </summary>
+/// <remarks>
+/// Damage between the sampled blocks does not change the hash. A bag from a damaged copy that could still be decoded therefore stays
+/// until it is removed.
+/// </remarks>
 public static class ContentDigest
 {
     private const int Blocks = 64, Block = 1 << 16;

@@ -5,6 +5,9 @@ using System.Xml.Linq;
 namespace Lamella.Pathology;
 
 /// <summary>Reads the annotations of ASAP, where a group is a class, and of Aperio ImageScope, where a layer is one.</summary>
+/// <remarks>
+/// ImageScope's negative regions are cut out of their layer.
+/// </remarks>
 internal sealed partial class XmlRegionReader
 {
     private const int EllipseCorners = 64, MaxGroupDepth = 16;

@@ -9,6 +9,8 @@ namespace Lamella.Protocols;
 /// studies worse. A ridge penalty on clinical weights would weaken a strong predictor. Fusion is late, so no hidden layer sees
 /// clinical values.
 /// Rounds also average Adam's second moments, because steps that each hospital scaled by itself would not add up to a step for all.
+/// The fast bias absorbs each hospital's own rate of events. A slow one scores higher over all patients where tiny hospitals differ in
+/// outcome, but predicts no better within hospitals (bench tiny-hospitals).
 /// </remarks>
 internal static class NetworkRecipe
 {

@@ -7,6 +7,10 @@ namespace Lamella.Site;
 /// are allowed. Calls that only an attack needs end the worker with SIGSYS, so that the attempt is logged. All others fail as if this
 /// kernel did not support them.
 /// </summary>
+/// <remarks>
+/// The list comes from tracing rounds and scoring, with related calls that other versions of the C library use. The filter itself
+/// denies new namespaces, so bubblewrap 0.6 is enough, although it lacks --disable-userns.
+/// </remarks>
 internal static class SystemCallFilter
 {
     private const ushort Load = 0x20, And = 0x54, JumpIfEqual = 0x15, JumpIfAnyBit = 0x45, Return = 0x06;

@@ -1,6 +1,9 @@
 namespace Lamella.Site;
 
 /// <summary>What a job asks of Slurm; everything left out is the cluster's default.</summary>
+/// <remarks>
+/// The state comes from squeue, because sacct needs an accounting database that many clusters lack.
+/// </remarks>
 public sealed record SlurmSettings
 {
     /// <summary>Gets the partition, such as <c>gpu</c>.</summary>
