@@ -27,6 +27,7 @@ public sealed partial class QuestionJourneyTests
         await Birch.InspectAsync("update-outdated");
         await Birch.ClickAsync("Check with the new slides");
         await Birch.SeeAsync("Your data fit");
+        await Birch.SeeAsync("the comparison of both models describes this hospital alone");
         await Task.WhenAll(Birch.ClickAsync("Approve and sign"), ApproveAsync(People["cedar"], "Retraining:"));
 
         await Operator.SeeAsync("New minus earlier model");

@@ -170,6 +170,21 @@ public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
         Assert.Equal([false, false, true], doubtful);
     }
 
+    /// <summary>By chance, 30 patients give an AUC within 0.21 of a half, and 300 within 0.07.</summary>
+    [Theory]
+    [InlineData(0.68, 30, true)]
+    [InlineData(0.73, 30, false)]
+    [InlineData(0.68, 300, false)]
+    public async Task An_accuracy_that_chance_can_explain_gets_a_caution(double accuracy, int known, bool isCautioned)
+    {
+        const string Script = "([accuracy, known]) => Proof.sumUp({ accuracy }, { tested: known, known }).map(p => p.textContent).join()";
+        var page = await pages.OpenAsync();
+
+        var words = await page.Browser.EvaluateAsync<string>(Script, new[] { accuracy, known });
+
+        Assert.Equal(isCautioned, words.Contains("guessing may do as well"));
+    }
+
     /// <summary>Asserts that values fall, but for their rounding.</summary>
     private static void AssertFalls(IEnumerable<double> values)
     {

@@ -54,6 +54,32 @@ public sealed class DraftOutcomeTests
         Assert.Equal("relapse", new StudyWords(Read(Draft("alive,relapse,dead", options))).LabelOf("main_finding"));
     }
 
+    [Fact]
+    public void A_time_beside_an_outcome_is_said_to_be_ignored()
+    {
+        const string Warning = "ignores the time";
+        var survival = new DraftOptions { Time = "DSS.time", Event = "main_finding" };
+
+        Assert.Contains(Draft("0,1", Classes with { Time = "DSS.time" }).ColumnNotes, note => note.Contains(Warning));
+        Assert.DoesNotContain(Draft("0,1", Classes).ColumnNotes, note => note.Contains(Warning));
+        Assert.DoesNotContain(Draft("0,1", survival).ColumnNotes, note => note.Contains(Warning));
+    }
+
+    [Fact]
+    public void A_column_that_marks_the_censored_does_not_name_the_event()
+    {
+        ImmutableArray<DraftColumn> columns =
+        [
+            Column("id", i => $"p{i}"), Column("age", i => $"{40 + (i * 7 % 41)}"), Column("months", i => $"{5 + (i * 11 % 53)}"),
+            Column("censorship", i => $"{i % 2}"),
+        ];
+        var options = new DraftOptions { Time = "months", Event = "censorship", EventValues = ["0"] };
+
+        var draft = DraftWriter.Write([new DraftTable("patients.csv", columns)], options);
+
+        Assert.Equal("the time to the event", new StudyWords(Read(draft)).Outcome);
+    }
+
     [Theory]
     [InlineData("7,8,9,10", "9,10", 8.5)]
     [InlineData("G1,G2,G3,G3", "G3", 2.2)]

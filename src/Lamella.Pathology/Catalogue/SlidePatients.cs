@@ -161,7 +161,8 @@ public sealed class SlidePatients
         // Without a usual column of slides, ids are found in file names. Few different values are no patients.
         foreach (var column in Usual(table, SlideColumns) is null ? table.Columns : [])
         {
-            if (new SlidePatients(table, column, slideColumn: null) is var link && link.patients.Length * 3 >= table.Rows.Count)
+            var link = new SlidePatients(table, column, slideColumn: null);
+            if (link.patients.Length * 3 >= table.Rows.Count)
                 yield return (IdOption, column, link);
         }
     }

@@ -33,7 +33,8 @@ internal sealed class VariableColumn
     /// <param name="mayDiffer">Whether the first value counts, and others in further rows are no error.</param>
     public double Read(string patient, bool mayDiffer = false)
     {
-        var (result, contradicts) = (constant, false);
+        var result = constant;
+        var contradicts = false;
         foreach (var row in reader is null ? [] : joined.RowsOf(reader.Table, patient))
         {
             var cell = reader!.Table.Cell(row, reader.Column);

@@ -29,6 +29,7 @@ internal sealed class DraftPlan
         if (Time is not null)
             SurvivalColumns.RequireMeaning(this, Event!, options);
         Task = new DraftTask(this, options.Positive);
+        UnusedTime = Time is null ? common.Named(options.Time) : null;
 
         // 3. The variables. A column that a criterion reads is always judged.
         var hasBags = options.BagDimension > 0;
@@ -66,6 +67,9 @@ internal sealed class DraftPlan
     public DraftColumn? Outcome => outcomes.Outcome;
 
     public DraftColumn? Time => outcomes.Time;
+
+    /// <summary>Gets a time that the author has named beside an outcome, which goes before it; null for none.</summary>
+    public DraftColumn? UnusedTime { get; }
 
     public DraftColumn? Event => outcomes.Event;
 

@@ -22,11 +22,13 @@ class Proof {
   }
 
   // Answers in a sentence or two whether the map can be believed.
-  static sumUp(model, { tested }) {
+  static sumUp(model, { tested, known }) {
     const text = (textContent, className = '') => element('p', { className, textContent }), useless = Proof.#describeUseless(model);
+    const mayGuess = !useless && Proof.#mayGuess(model, known);
     return [
       useless && text(`${useless} What it uses says nothing about the disease.`, 'wrong'),
-      Proof.isExplanation(model) ? text('The heatmap shows what the model uses: results change more without its tiles than without random ones.', useless ? '' : 'right')
+      mayGuess && text(`On the ${known} patients tested here, guessing may do as well as this model. Its report has the full test.`),
+      Proof.isExplanation(model) ? text('The heatmap shows what the model uses: results change more without its tiles than without random ones.', useless || mayGuess ? '' : 'right')
         : text(`The heatmap is not shown to explain results: as far as ${tested === 1 ? 'one patient' : `${tested} patients`} can tell, random tiles may matter as much.`, 'wrong'),
       !useless && Proof.isDoubtful(model) && text('It misses the marked areas: its right answers may have a wrong reason.', 'wrong'),
     ].filter(part => part);
@@ -65,6 +67,14 @@ class Proof {
     const known = inStudy?.interval ?? (typeof accuracy === 'number' ? { low: accuracy - 0.1, high: accuracy + 0.1 } : null);
     if (!known || known.low > 0.5) return '';
     return `This model ${known.high < 0.5 ? 'tells the outcomes apart the wrong way round' : 'hardly tells the outcomes apart'}.`;
+  }
+
+  // Whether chance could explain a model's accuracy on this page, where its study's figure is unknown.
+  static #mayGuess({ accuracy, inStudy }, patients) {
+    if (inStudy || typeof accuracy !== 'number') return false;
+    // By chance, an AUC has the variance (n + 1) / (12 n1 n0), after Mann and Whitney. It is least with equal groups.
+    const standardError = Math.sqrt((patients + 1) / (3 * patients * patients));
+    return accuracy - 1.96 * standardError <= 0.5;
   }
 
   // Whether the map finds the tissue that was marked.
