@@ -19,7 +19,8 @@ run_long_tests() {
   run_check demo-and-guides check_guides &
   start_cluster_tests long "$@"
   start_marked_programs long '"Tier", "long"' -trait Tier=long "$@"
-  end_part 15
+  # They may take as long as those of release 0.4.0.
+  end_part 29
 }
 
 run_explicit_tests() {

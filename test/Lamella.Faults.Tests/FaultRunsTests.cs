@@ -3,8 +3,8 @@ namespace Lamella.Faults.Tests;
 public class FaultRunsTests
 {
     [Theory]
-    [InlineData(1, 60)]
-    [InlineData(61, 940, Explicit = true)]
+    [InlineData(1, 30)]
+    [InlineData(31, 970, Explicit = true)]
     [Trait("Tier", "long")]
     public void Federations_survive_what_happens_to_them(int firstSeed, int count)
     {

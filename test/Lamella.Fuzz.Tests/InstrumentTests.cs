@@ -9,7 +9,8 @@ public sealed class InstrumentTests : FolderTests
     [Trait("Tier", "long")]
     public async Task The_built_parsers_can_be_instrumented()
     {
-        var program = Path.Combine(SharedData.RepositoryRoot, "artifacts", "bin", "Lamella.Fuzz", "release", "Lamella.Fuzz.dll");
+        var configuration = new DirectoryInfo(AppContext.BaseDirectory).Name;
+        var program = Path.Combine(SharedData.RepositoryRoot, "artifacts", "bin", "Lamella.Fuzz", configuration, "Lamella.Fuzz.dll");
         var folder = Directory.CreateDirectory(PathOf("instrumented")).FullName;
 
         using var process = Process.Start(Environment.ProcessPath!, ["exec", program, "instrument", folder]);

@@ -42,10 +42,10 @@ public sealed class ShapeDrawTests
 
     [Fact]
     [Trait("Tier", "long")]
-    public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 4);
+    public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 2);
 
     [Fact(Explicit = true)]
-    public Task Further_seeds_break_no_rule() => RunAsync(firstSeed: 305, count: 8);
+    public Task Further_seeds_break_no_rule() => RunAsync(firstSeed: 303, count: 10);
 
     private static async Task RunAsync(int firstSeed, int count)
     {

@@ -78,18 +78,20 @@ public sealed class StudiesCommandTests : FolderTests
             OrdinaryStudies.Select(names).SelectMany(series => series.Studies).Select(study => study.Name);
     }
 
-    [Fact]
+    [Theory]
+    [InlineData("heart", "tabular/heart")]
+    [InlineData("tcga-survival", "tcga/kidney/pt_files", Explicit = true)]
     [Trait("Tier", "long")]
-    public async Task A_study_on_real_bags_of_real_hospitals_agrees_with_its_predictions()
+    public async Task A_study_of_real_hospitals_agrees_with_its_predictions(string study, string data)
     {
-        SharedData.RequireFolder("tcga/kidney", "clinical.csv", "pt_files");
-        using var bench = LamellaProcess.StartAs([], ["studies", "tcga-survival", "--json", PathOf("rows.json")], "Lamella.Bench");
+        SharedData.RequireFolder(data);
+        using var bench = LamellaProcess.StartAs([], ["studies", study, "--json", PathOf("rows.json")], "Lamella.Bench");
 
         var run = await bench.WaitAsync();
 
         Assert.True(run.Exit == 0, run.Output + run.Errors);
         var missing = new ResultsPage(File.ReadAllText(ResultsPage.File)).Fill(RowWriter.ReadJson(PathOf("rows.json")));
-        Assert.DoesNotContain(missing, figure => figure.Contains("tcga-survival"));
+        Assert.DoesNotContain(missing, figure => figure.StartsWith($"studies/{study}/", StringComparison.Ordinal));
     }
 
     [Fact]

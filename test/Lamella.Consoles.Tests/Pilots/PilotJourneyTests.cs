@@ -11,7 +11,7 @@ public sealed class PilotJourneyTests : PilotTests
 
     private BrowserPerson person = null!;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Three_classes_get_their_heatmaps_without_a_terminal()
     {
         string[] subtypes = ["basal", "her2", "luminal"];

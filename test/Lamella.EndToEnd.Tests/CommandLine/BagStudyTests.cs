@@ -62,9 +62,9 @@ public sealed class BagStudyTests : FolderTests
 
     [Theory]
     [InlineData("federated", "", 0)]
-    [InlineData("federated", "models", 2)]
+    [InlineData("federated", "models", 2, Explicit = true)]
     [InlineData("federated", "models passport", 2)]
-    [InlineData("harmonised", "", 2)]
+    [InlineData("harmonised", "", 2, Explicit = true)]
     [Trait("Tier", "long")]
     public async Task Only_the_worker_reads_patients_and_its_page_has_the_simulations_results(string scaling, string without, int computed)
     {

@@ -8,7 +8,7 @@ public sealed class ReviewTilesTests : FolderTests
     private static readonly string[] Hospitals = ["alder", "birch"];
 
     private static readonly string[] Settings = ["title=Lesions", "question=Which slides show a lesion?", "seeds=[42]",
-        "reporting.minimumCell=2", "reporting.tileCategories=[tumour, stroma]"];
+        "reporting.minimumCell=2", "reporting.tileCategories=[tumour, stroma]", "models.network.training.rounds=6"];
 
     [Fact]
     [Trait("Tier", "long")]

@@ -43,8 +43,8 @@ public sealed class SeveralModelsTests : DraftTests
     }
 
     [Theory]
-    [InlineData(5)]
-    [InlineData(6)]
+    [InlineData(5, Explicit = true)]
+    [InlineData(6, Explicit = true)]
     [InlineData(7)]
     [Trait("Tier", "long")]
     public async Task The_network_learns_classes_times_and_numbers_in_any_unit(ulong task)

@@ -8,10 +8,10 @@ public class MaskedScenarioTests
     private static readonly SiteId A = Played.Site('a'), D = Played.Site('d');
 
     [Theory]
-    [InlineData(true, true)]
+    [InlineData(true, true, Explicit = true)]
     [InlineData(true, false)]
     [InlineData(false, true)]
-    [InlineData(false, false)]
+    [InlineData(false, false, Explicit = true)]
     [Trait("Tier", "long")]
     public void A_death_at_any_durable_write_costs_no_attempt_and_gives_the_same_model(bool isSite, bool whenDurable)
     {

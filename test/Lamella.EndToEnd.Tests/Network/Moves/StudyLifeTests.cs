@@ -125,7 +125,7 @@ public sealed class StudyLifeTests : FolderTests
     }
 
     [Theory]
-    [InlineData("quorum.sites=3")]
+    [InlineData("quorum.sites=3", Explicit = true)]
     [InlineData("secureAggregation={blur: on}")]
     [Trait("Tier", "long")]
     public async Task Training_that_diverges_everywhere_blames_the_learning_rate(string setting)
