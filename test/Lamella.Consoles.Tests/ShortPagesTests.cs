@@ -72,6 +72,10 @@ public sealed class ShortPagesTests : ConsoleTests
         await EnterAsync(researcher, "variables", ("Name", "grade"), (Categories, "G1, G2"));
         await researcher.ClickAsync("Change the slides");
         await researcher.Page.GetByRole(AriaRole.Radio, new() { Name = "No slides" }).CheckAsync();
+
+        // Another step would discard this choice, so the page asks first. The test's browser answers no.
+        await researcher.ClickAsync("Outcome");
+        await Assertions.Expect(researcher.Page.GetByRole(AriaRole.Radio, new() { Name = "No slides" })).ToBeCheckedAsync();
         await researcher.ClickAsync("Continue");
         await researcher.InspectAsync("ask-check");
         await researcher.ClickAsync("Send the question");

@@ -106,9 +106,17 @@
     update();
   };
 
+  /** Asks before a link to another step discards what was typed. @param {Element} link */
+  const guardTyping = link => {
+    link.addEventListener('click', event => {
+      if (isTyping && !confirm('Your entries in this step are not saved yet. Leave it anyway?')) event.preventDefault();
+    });
+  };
+
   /** @param {ParentNode} page */
   const enhance = page => {
     page.querySelectorAll('[data-columns]').forEach(offerColumns);
+    page.querySelectorAll('.steps a').forEach(guardTyping);
     page.querySelectorAll('[data-copy]').forEach(offerCopy);
     page.querySelectorAll('input').forEach(input => input.dataset.into && offerFile(input));
   };
