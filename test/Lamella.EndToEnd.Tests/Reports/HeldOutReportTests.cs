@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class HeldOutReportTests : DraftTests
 {
     private const string NoBaselines = "baselines={local: false, ensemble: false, pooled: false}";
+    private const string Omission = "The test set is not counted here";
 
     [Fact]
     public async Task Each_group_has_the_figure_of_its_own_patients_and_the_strictest_leads()
@@ -24,6 +25,7 @@ public sealed class HeldOutReportTests : DraftTests
         Assert.StartsWith("On the 130 patients of 2 hospitals that did not train", findings.Accuracy!.Headline);
         Assert.Contains("relapse (yes against no)", findings.Accuracy.Sentences[0]);
         Assert.Equal(421, findings.Patients);
+        Assert.DoesNotContain(Omission, File.ReadAllText(Path.Combine(outcome.Folder, ReportWriter.FileName)));
         Assert.All(findings.Groups, group => Assert.Equal(group.Flow!.Tested, group.Outcomes.Sum()));
         Assert.All(findings.Groups, group => Assert.Equal(100, group.Characteristics.TakeLast(2).Sum(row => row.Percent)));
         Assert.All(["test-set-roc", "external-calibration"], name => Assert.True(File.Exists($"{outcome.Folder}/figures/{name}.svg")));
@@ -66,6 +68,7 @@ public sealed class HeldOutReportTests : DraftTests
         var ofTestSet = totals.Where(cells => cells[1].StartsWith("test-set:", StringComparison.Ordinal) && cells[1] != "test-set:size");
         Assert.InRange(ofTestSet.Max(cells => double.Parse(cells[3])), 0, 6);
         Assert.Contains("20 patients in all", findings.Figures.FindAbsence(FigureKind.TestSet));
+        Assert.Contains(Omission, File.ReadAllText(Path.Combine(outcome.Folder, ReportWriter.FileName)));
         Assert.StartsWith("On the 60 patients of 1 of 2 hospitals", findings.Accuracy!.Headline);
         Assert.Contains(findings.Warnings, warning => warning.Text.Contains("cannot hide it"));
     }

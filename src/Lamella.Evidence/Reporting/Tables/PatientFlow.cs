@@ -58,9 +58,9 @@ internal static class PatientFlow
     {
         var flow = groups.Select(group => group.Flow!).Aggregate(Add);
         var id = view.GetIdPrefix(groups[0].Group) + Id;
+        var omission = DescribeOmission(view.Protocol, groups);
         if (flow.CountNoise == 0)
-            return BuildExact(view.Protocol, groups, flow, id);
-
+            return BuildExact(view.Protocol, groups, flow, id, omission);
 
         // Noise alone could give a count within three standard deviations of 0. Only the protocol's own criteria keep their box then.
         var minShown = Math.Ceiling(3 * flow.CountNoise);
@@ -83,14 +83,23 @@ internal static class PatientFlow
         else
             boxes.Add(new Box(0, $"Analysed: about {flow.Analysed:#,0}", $"about {flow.Tested:#,0} of them for testing"));
         var remark = $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {minShown} may be "
-            + "missing.";
+            + $"missing.{omission}";
         if (flow.Slides is null)
             return Draw(id, boxes, remark);
         AddSlides(boxes, view.Protocol, flow, minShown);
         return Draw(id, boxes, remark + SlidesRemark);
     }
 
-    private static XElement BuildExact(StudyProtocol protocol, List<GroupFindings> groups, FlowCounts flow, string id)
+    /// <summary>Says so, after a space, if the tables also hold a test set that has no totals.</summary>
+    private static string DescribeOmission(StudyProtocol protocol, List<GroupFindings> groups)
+    {
+        var hasTestSet = protocol.Plan.Groups.HeldOut.Contains(PatientGroup.TestSet);
+        var isOfTraining = groups[0].Group == PatientGroup.Development;
+        var isCounted = groups.Exists(group => group.Group == PatientGroup.TestSet);
+        return hasTestSet && isOfTraining && !isCounted ? " The test set is not counted here, because its totals are withheld." : "";
+    }
+
+    private static XElement BuildExact(StudyProtocol protocol, List<GroupFindings> groups, FlowCounts flow, string id, string omission)
     {
         var smallestCell = protocol.Reporting.MinimumCell;
         ShownCount Show(double? count) => count is null ? ShownCount.Small(smallestCell) : new ShownCount((int)count, (int)count);
@@ -116,7 +125,7 @@ internal static class PatientFlow
         }
 
         boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", use));
-        return Draw(id, boxes, remark);
+        return Draw(id, boxes, remark + omission);
     }
 
     private static double Round(double? count) => Math.Round(count ?? 0);

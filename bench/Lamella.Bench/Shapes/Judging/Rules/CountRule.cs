@@ -32,7 +32,9 @@ internal sealed class CountRule : IShapeRule
 
         // A flow chart from totals says how many training hospitals it covers, but not which.
         var covered = (int?)Find(@"in the tables? of # (of \d+ )?training");
+        var omitsTestSet = results.Report.Text.Contains("The test set is not counted here");
         var sizes = eligible.Where(patient => covered is null || results.Trains[patient.Hospital])
+            .Where(patient => !omitsTestSet || patient.Mark != "test")
             .GroupBy(patient => patient.Hospital).Select(hospital => hospital.Count()).Order().ToList();
         var fewest = sizes.Take(covered ?? sizes.Count).Sum();
         var most = sizes.TakeLast(covered ?? sizes.Count).Sum();
