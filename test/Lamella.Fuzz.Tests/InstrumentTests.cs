@@ -13,7 +13,7 @@ public sealed class InstrumentTests : FolderTests
         var program = Path.Combine(SharedData.RepositoryRoot, "artifacts", "bin", "Lamella.Fuzz", configuration, "Lamella.Fuzz.dll");
         var folder = Directory.CreateDirectory(PathOf("instrumented")).FullName;
 
-        using var process = Process.Start(Environment.ProcessPath!, ["exec", program, "instrument", folder]);
+        using var process = Process.Start(ProgramRun.Dotnet, ["exec", program, "instrument", folder]);
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(0, process.ExitCode);

@@ -26,7 +26,7 @@ public sealed class LamellaProcess : IDisposable
     /// <summary>Starts it through another program, which changes the user or the network, say.</summary>
     public static LamellaProcess StartAs(string[] through, string[] arguments, string program = "Lamella.Cli")
     {
-        string[] all = [.. through, Environment.ProcessPath!, "exec", Path.Combine(AppContext.BaseDirectory, program + ".dll"),
+        string[] all = [.. through, ProgramRun.Dotnet, "exec", Path.Combine(AppContext.BaseDirectory, program + ".dll"),
             .. arguments];
         var start = new ProcessStartInfo(all[0]) { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var argument in all[1..])

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Xunit;
 
 namespace Lamella.Testing;
@@ -9,6 +10,9 @@ namespace Lamella.Testing;
 public sealed record ProgramRun(int Exit, string Output, string Errors)
 {
     public const int NotFound = -1;
+
+    /// <summary>The host of this runtime. Under <c>dotnet test</c>, the running process is the test program instead.</summary>
+    public static string Dotnet { get; } = Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory());
 
     /// <summary>All that it printed.</summary>
     public string Text => Output + Errors;

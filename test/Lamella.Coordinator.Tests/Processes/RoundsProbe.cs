@@ -44,7 +44,7 @@ internal sealed class RoundsProbe(string mode)
         return output.Trim().Split('\n');
     }
 
-    private static ProgramRun Run(params string[] arguments) => ProgramRun.Of(Environment.ProcessPath!, ["exec", Program, .. arguments],
+    private static ProgramRun Run(params string[] arguments) => ProgramRun.Of(ProgramRun.Dotnet, ["exec", Program, .. arguments],
         new Dictionary<string, string> { ["OMP_NUM_THREADS"] = "1" });
 }
 
