@@ -24,7 +24,7 @@ internal sealed class FindingsJson(string file)
     }
 
     public IEnumerable<string> Answers =>
-        Questions.Select(question => root[question]).Append(root["tissue"]?["answer"])
+        Questions.Select(question => root[question]).Append(root["tissue"]?["answer"]).Append(root["sampleSize"]?["answer"])
             .Select(answer => (string?)answer?["headline"]).OfType<string>().Select(ReportPage.Normalise);
 
     /// <summary>Lists the groups that have a flow of patients, each with its scope and its effects.</summary>

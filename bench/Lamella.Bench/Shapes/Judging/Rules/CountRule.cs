@@ -19,7 +19,9 @@ internal sealed class CountRule : IShapeRule
     {
         double? Find(string pattern) => ReportPage.FindNumber(results.Report.Text, pattern);
         var eligible = trail.Patients.Where(patient => patient.IsEligible && TakesPart(patient, results)).ToList();
-        var hospitals = Find("# hospitals? \u00B7");
+
+        // The title of a single hospital's study counts only its patients.
+        var hospitals = Find("# hospitals? \u00B7") ?? 1;
         if (hospitals != results.Trains.Count)
             yield return $"The title counts {hospitals} hospitals, but the protocol has {results.Trains.Count}.";
         foreach (var (section, pattern) in new[] { ("title", "\u00B7 # patients"), ("methods section", "study included # patients") })
