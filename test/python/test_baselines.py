@@ -30,9 +30,9 @@ class BaselineTests(unittest.TestCase):
 
     def test_the_models_find_a_signal_and_nothing_in_noise(self) -> None:
         labels = torch.arange(100) % 2
-        noise = [torch.randn(3, 40) for _ in labels]
-        signal = [bag + label for bag, label in zip(noise, labels, strict=True)]
+        noise = Cohort([torch.randn(3, 40) for _ in labels], labels)
+        signal = Cohort([bag + label for bag, label in zip(noise.bags, labels, strict=True)], labels)
         for model in (models.ridge, models.attention):
             with self.subTest(model.__name__):
-                self.assertGreater(models.cross_validate(model, Cohort(signal, labels)), 0.95)
-                self.assertLess(models.cross_validate(model, Cohort(noise, labels)), 0.7)
+                self.assertGreater(models.cross_validate(model, signal, signal.draw_folds()), 0.95)
+                self.assertLess(models.cross_validate(model, noise, noise.draw_folds()), 0.7)
