@@ -16,3 +16,4 @@ require_words lamella-demo/report.html "The model relies most on lymphocytes"
 require_words lamella-demo/report.html "No person read the tiles"
 require_words lamella-demo/comparisons.json '"overOwn": {'
 [[ -s lamella-demo/cases/index.html ]] || fail "The demo wrote no page of cases."
+if grep -rqF 'has no roster' lamella-demo/cases; then fail "The demo's cases doubt which patients were tested."; fi

@@ -30,8 +30,8 @@ internal static class DemoCases
     }
 
     /// <summary>
-    /// Keeps each hospital's own model, and the draws that tell its test patients, so that the results can be explained later like those of
-    /// a simulation. Real hospitals give neither away.
+    /// Keeps each hospital's own model, its draws and its roster, so that the results can be explained later like those of a simulation.
+    /// Real hospitals give none of these away.
     /// </summary>
     private static void KeepOwnModels(DemoFolder folder)
     {
@@ -53,6 +53,8 @@ internal static class DemoCases
             Directory.CreateDirectory(draws);
             File.Copy(StudySecrets.FileOf(own.Studies, study.ProtocolSha256), StudySecrets.FileOf(draws, study.ProtocolSha256),
                 overwrite: true);
+            var roster = new StudyRosters(own).Find(study.ProtocolSha256)?.Roster;
+            roster?.Write(SimulatedRosters.FileOf(results, site));
         }
     }
 }

@@ -13,14 +13,16 @@ internal static class SimulatedRosters
         {
             var loader = new SiteDataLoader(study.Protocol, site, study.Sites[site.Id]);
             var cohorts = seeds.Select(seed => (Seed: seed, Cohort: loader.ReadCohort(seed))).ToList();
-            RosterWriter.Create(key, cohorts).Write(folder.PathOf(FolderName, $"{site.Id}.json"));
+            RosterWriter.Create(key, cohorts).Write(FileOf(folder.FullName, site.Id));
             var list = new RosterList(study.Protocol.Title, Summary: [], [.. RosterRows.List(cohorts[0].Cohort, seeds[0])]);
             DurableFile.ReplaceText(folder.PathOf(FolderName, $"{site.Id}.csv"), list.ToCsv());
         }
     }
 
     /// <returns>Null for the results of 0.3.0 or earlier.</returns>
-    public static Roster? Read(string results, SiteId site) => Roster.Read(Path.Combine(results, FolderName, $"{site}.json"));
+    public static Roster? Read(string results, SiteId site) => Roster.Read(FileOf(results, site));
+
+    public static string FileOf(string results, SiteId site) => Path.Combine(results, FolderName, $"{site}.json");
 
     public static IEnumerable<Roster> ReadAll(string results)
     {
