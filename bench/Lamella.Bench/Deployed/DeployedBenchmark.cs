@@ -61,6 +61,7 @@ internal sealed class DeployedBenchmark(bool isNetworkOnly, string? other) : IBe
         BenchmarkRow.Plain($"{Name}/{program}: processor time", cost.Seconds, "s"),
         BenchmarkRow.Plain($"{Name}/{program}: of which reviews", cost.ReviewSeconds, "s"),
         BenchmarkRow.Plain($"{Name}/{program}: typed commands besides", cost.TypedSeconds, "s"),
+        BenchmarkRow.Plain($"{Name}/{program}: the coordinator's memory", cost.CoordinatorMebibytes, "MiB"),
         BenchmarkRow.AtMost($"{Name}/{program}: a hospital received", cost.ReceivedBytes / Megabyte, "MB", cost.StatedBytes / Megabyte),
     ];
 }

@@ -13,7 +13,7 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
         await using var relay = new ShapedRelay(new ConnectionShape()) { Target = Ports.FindFree() };
         await lamella.RunAsync(["coordinator", "init", Hub, "--federation", Study, "--address", $"127.0.0.1:{relay.Port}",
             "--listen", $"127.0.0.1:{relay.Target}"]);
-        await lamella.StartAsync(["coordinator", "run", Hub], "listens on");
+        var coordinator = await lamella.StartAsync(["coordinator", "run", Hub], "listens on");
         await AwaitAsync(Hub, "admin.sock");
         foreach (var hospital in hospitals)
             await JoinAsync(hospital);
@@ -31,7 +31,8 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
         var dossier = JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(folder, "dossiers", hospitals[0], "dossier.json")));
         var stated = dossier.GetProperty("volume").GetProperty("bytesDown").GetInt64();
         var received = relay.BytesDown / hospitals.Length;
-        return new DeployedCost(lamella.Services.ReadSeconds(), reviews, lamella.Typed.ReadSeconds(), received, stated);
+        var memory = PeakMemory.Parse(File.ReadLines($"/proc/{coordinator}/status"));
+        return new DeployedCost(lamella.Services.ReadSeconds(), reviews, lamella.Typed.ReadSeconds(), received, stated, memory);
     }
 
     [GeneratedRegex("(?m)^(title|question):.*")]
@@ -90,4 +91,6 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
 /// <param name="TypedSeconds">Processor time of all commands.</param>
 /// <param name="ReceivedBytes">What a hospital received on average, with TLS and the ledger.</param>
 /// <param name="StatedBytes">The maximum in its dossier.</param>
-internal sealed record DeployedCost(double Seconds, double ReviewSeconds, double TypedSeconds, long ReceivedBytes, long StatedBytes);
+/// <param name="CoordinatorMebibytes">The coordinator's peak memory.</param>
+internal sealed record DeployedCost(double Seconds, double ReviewSeconds, double TypedSeconds, long ReceivedBytes, long StatedBytes,
+    double? CoordinatorMebibytes);

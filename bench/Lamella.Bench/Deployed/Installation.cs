@@ -31,7 +31,8 @@ internal sealed class Installation(string program, string folder) : IDisposable
     }
 
     /// <summary>Starts a service, and waits until it logs a text.</summary>
-    public async Task StartAsync(string[] words, string ready)
+    /// <returns>The id of its process.</returns>
+    public async Task<int> StartAsync(string[] words, string ready)
     {
         var process = Services.Start(Describe(words));
         started.Add(process);
@@ -43,7 +44,7 @@ internal sealed class Installation(string program, string folder) : IDisposable
 
             // A full pipe would stop the service.
             _ = process.StandardOutput.ReadToEndAsync();
-            return;
+            return process.Id;
         }
 
         throw new InvalidOperationException($"'{program} {string.Join(' ', words)}' ended: {await errors}");
