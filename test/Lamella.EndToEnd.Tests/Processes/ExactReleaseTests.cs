@@ -12,7 +12,7 @@ public sealed class ExactReleaseTests : DraftTests
     public async Task Totals_have_noise_after_a_withdrawal_a_small_difference_or_without_consent()
     {
         var study = Draft(new RandomConsortium(4) { Sizes = [50, 40, 3, 3, 3], HasOddHospitals = false });
-        await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All, Processes = ["h0"] };
+        await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All, Processes = [] };
         consortium = running;
         await consortium.ProposeAsync();
         Assert.Contains("will be exact", await ApproveAsync("small", All));

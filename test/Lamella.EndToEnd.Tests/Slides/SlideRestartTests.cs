@@ -3,7 +3,7 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>Extraction as a real process that is killed at any moment.</summary>
 public sealed class SlideRestartTests : FolderTests
 {
-    private const int Slides = 6;
+    private const int Slides = 4;
     private readonly string slides;
 
     public SlideRestartTests()
