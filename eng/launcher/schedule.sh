@@ -16,7 +16,8 @@ list_test_programs() {
 # Waits until at most a number of background jobs are running, and prints the progress every 20 seconds.
 wait_for_jobs() {
   while (($(jobs -rp | wc -l) > $1)); do
-    sleep 0.25
+    # Each look starts four processes, which take time from the tests.
+    sleep 1
     ((SECONDS >= next_progress)) || continue
     next_progress=$((SECONDS + 20))
     cat -- "${results:?}"/*.log | awk -v at="$(format_seconds $((SECONDS - ${started:?})))" '

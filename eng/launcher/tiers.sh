@@ -15,30 +15,40 @@ run_everyday_tests() {
 }
 
 run_long_tests() {
+  local program has_started_guides=
   begin_part "The long tests"
-  run_check demo-and-guides check_guides &
   start_cluster_tests long "$@"
-  start_marked_programs long '"Tier", "long"' -trait Tier=long "$@"
+  for program in $(list_marked_programs '"Tier", "long"'); do
+    # Two jobs keep two cores busy. A third makes all last longer, while their browsers and services keep polling.
+    wait_for_jobs 1
+    start_test_program "$program.long" "$program" -trait- Shard=cluster -trait Tier=long "$@"
+    # The guides come second, because the longest program must not be left running alone at the end.
+    [[ -z $has_started_guides ]] || continue
+    has_started_guides=yes
+    wait_for_jobs 1
+    run_check demo-and-guides check_guides &
+  done
   # They may take as long as those of release 0.4.0.
   end_part 29
 }
 
 run_explicit_tests() {
+  local program
   begin_part "The explicit tests"
   start_cluster_tests explicit -explicit only "$@"
-  start_marked_programs explicit 'Explicit = true' -explicit only "$@"
+  for program in $(list_marked_programs 'Explicit = true'); do
+    # These tests often wait for other processes, so three programs keep two cores busy. With more, connections can time out.
+    wait_for_jobs 2
+    start_test_program "$program.explicit" "$program" -trait- Shard=cluster -explicit only "$@"
+  done
   end_part
 }
 
-# Arguments: the tier, the text that marks its tests in the source, and options for the programs.
-start_marked_programs() {
-  local tier=$1 mark=$2 program
-  shift 2
+# Prints the test programs whose source contains a text.
+list_marked_programs() {
+  local program
   for program in $(list_test_programs); do
-    grep -rqF --include='*.cs' -- "$mark" "$root/test/$program" || continue
-    # These tests often wait for other processes, so three programs keep two cores busy. With more, connections can time out.
-    wait_for_jobs 2
-    start_test_program "$program.$tier" "$program" -trait- Shard=cluster "$@"
+    if grep -rqF --include='*.cs' -- "$1" "$root/test/$program"; then echo "$program"; fi
   done
 }
 
