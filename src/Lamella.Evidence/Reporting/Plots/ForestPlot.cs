@@ -101,6 +101,9 @@ internal sealed record ForestRow(string Name, MeanInterval? Estimate, string Sho
     /// <summary>Gets what stands between the name and the line, such as the patients.</summary>
     public string Note { get; init; } = "";
 
+    /// <summary>Gets whether its text names a level other than 95 %.</summary>
+    public bool NamesLevel { get; init; }
+
     /// <summary>Gets the style class of its line and mark.</summary>
     public string Kind { get; init; } = ArmNames.Federated;
 

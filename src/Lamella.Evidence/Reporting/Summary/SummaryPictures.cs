@@ -34,7 +34,8 @@ internal sealed class SummaryPictures(ReportView view)
         if (curve is not null)
             caption += findings.Groups.Length > 1 ? $" {panel!.Name}: {GroupWords.Of(group!.Group).Name}." : $" {panel!.Name}.";
         caption += DescribeEvents(group);
-        return Compose($"{caption} Bars: 95 % intervals.", curve, DrawMetric([.. ListAccuracies()]));
+        ForestRow[] rows = [.. ListAccuracies()];
+        return Compose($"{caption} Bars: {DescribeLevel(rows)}.", curve, DrawMetric(rows));
     }
 
     public XElement? DrawUpdate()
@@ -79,7 +80,7 @@ internal sealed class SummaryPictures(ReportView view)
             return null;
         var words = GroupWords.Of(group.Group);
         ForestRow[] rows = [ToRow("With slides", figures.Find(words.Kind)), ToRow("Clinical data alone", clinical) with { Kind = "local" }];
-        return Compose($"{ReportFormat.Capital(words.Name)}; 95 % intervals.", DrawMetric(rows));
+        return Compose($"{ReportFormat.Capital(words.Name)}; {DescribeLevel(rows)}.", DrawMetric(rows));
     }
 
     public XElement? DrawTissue()
@@ -104,13 +105,18 @@ internal sealed class SummaryPictures(ReportView view)
     private static string DescribeInterval(ReportedFigure figure) =>
         figure.Low is null ? "." : $"; {ReportFormat.Level(figure.Level)} interval.";
 
+    private static string DescribeLevel(ForestRow[] rows) =>
+        Array.Exists(rows, row => row.NamesLevel) ? "95 % intervals unless marked" : "95 % intervals";
+
     private static ForestRow ToRow(string name, ReportedFigure? figure)
     {
         if (figure?.Value is not { } value)
             return new ForestRow(name, Estimate: null, "no figure");
 
-        var level = figure.Level > ReportFormat.UsualLevel ? $" ({ReportFormat.Level(figure.Level)} bar)" : "";
-        return new ForestRow(name, new MeanInterval(value, figure.Low, figure.High), ReportFormat.Value(value) + level);
+        var row = new ForestRow(name, new MeanInterval(value, figure.Low, figure.High), ReportFormat.Value(value));
+        if (figure.Level is not > ReportFormat.UsualLevel)
+            return row;
+        return row with { Shown = $"{row.Shown} ({ReportFormat.Level(figure.Level)} bar)", NamesLevel = true };
     }
 
     private static ForestRow ToEffectRow(string name, ReportedFigure effect)
@@ -215,7 +221,11 @@ internal sealed class SummaryPictures(ReportView view)
         var known = view.Protocol.MainSites.Select(site => figures.Find(site)).OfType<ReportedFigure>();
         var rows = known.OrderByDescending(figure => figure.Value).Select(one => ToRow(view.SiteName(one.Sites!.Value[0]), one)).ToArray();
         if (rows.Length > MaxHospitals)
-            return Compose("The highest and the lowest result; 95 % intervals.", DrawMetric([rows[0], rows[^1]]));
-        return Compose("Bars: 95 % intervals.", DrawMetric(rows));
+        {
+            ForestRow[] extremes = [rows[0], rows[^1]];
+            return Compose($"The highest and the lowest result; {DescribeLevel(extremes)}.", DrawMetric(extremes));
+        }
+
+        return Compose($"Bars: {DescribeLevel(rows)}.", DrawMetric(rows));
     }
 }
