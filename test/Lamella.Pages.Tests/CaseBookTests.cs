@@ -170,17 +170,23 @@ public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
         Assert.Equal([false, false, true], doubtful);
     }
 
-    /// <summary>By chance, 30 patients give an AUC within 0.21 of a half, and 300 within 0.07.</summary>
+    /// <summary>By chance, an AUC is within 0.21 of a half with 15 and 15 patients, 0.11 with 50 and 50, and 0.19 with 10 and 90.</summary>
     [Theory]
-    [InlineData(0.68, 30, true)]
-    [InlineData(0.73, 30, false)]
-    [InlineData(0.68, 300, false)]
-    public async Task An_accuracy_that_chance_can_explain_gets_a_caution(double accuracy, int known, bool isCautioned)
+    [InlineData(0.68, 30, 15, false, true)]
+    [InlineData(0.73, 30, 15, false, false)]
+    [InlineData(0.68, 100, 50, false, false)]
+    [InlineData(0.68, 100, 10, false, true)]
+    [InlineData(0.68, 100, 90, false, true)]
+    [InlineData(0.68, 100, 10, true, true)]
+    [InlineData(0.68, 100, 90, true, false)]
+    public async Task An_accuracy_that_chance_can_explain_gets_a_caution(double accuracy, int known, int positives, bool isSurvival,
+        bool isCautioned)
     {
-        const string Script = "([accuracy, known]) => Proof.sumUp({ accuracy }, { tested: known, known }).map(p => p.textContent).join()";
+        const string Script = "({ accuracy, ...index }) => Proof.sumUp({ accuracy }, index).map(p => p.textContent).join()";
+        string[]? classes = isSurvival ? null : ["no", "yes"];
         var page = await pages.OpenAsync();
 
-        var words = await page.Browser.EvaluateAsync<string>(Script, new[] { accuracy, known });
+        var words = await page.Browser.EvaluateAsync<string>(Script, new { accuracy, tested = known, known, positives, classes });
 
         Assert.Equal(isCautioned, words.Contains("guessing may do as well"));
     }

@@ -21,6 +21,9 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 
     /// <summary>Gets the number of those whose outcome is known.</summary>
     public int Known { get; init; } = Cases.Length;
+
+    /// <summary>Gets the number of those who have the explained class, or an event.</summary>
+    public int Positives { get; init; }
 }
 
 /// <summary>How well a model's maps do when they are tested.</summary>

@@ -63,6 +63,7 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
             AttentionRange = [.. attentionRange.Select(r => r.Count == 0 ? (double?)null : EndOf(r))],
             Tested = patients.Count,
             Known = patients.Count(p => outcome.Of(p.Outcome).Length > 0),
+            Positives = patients.Count(p => outcome.ValueOf(p.Outcome) == 1),
         };
     }
 

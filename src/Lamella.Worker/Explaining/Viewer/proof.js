@@ -22,9 +22,11 @@ class Proof {
   }
 
   // Answers in a sentence or two whether the map can be believed.
-  static sumUp(model, { tested, known }) {
+  static sumUp(model, { tested, known, positives, classes }) {
     const text = (textContent, className = '') => element('p', { className, textContent }), useless = Proof.#describeUseless(model);
-    const mayGuess = !useless && Proof.#mayGuess(model, known);
+    // A C-index also compares events with each other, so more events than half of the patients do not make it less certain.
+    const compared = classes ? positives : Math.min(positives, known / 2);
+    const mayGuess = !useless && Proof.#mayGuess(model, compared, known - compared);
     return [
       useless && text(`${useless} What it uses says nothing about the disease.`, 'wrong'),
       mayGuess && text(`On the ${known} patients tested here, guessing may do as well as this model. Its report has the full test.`),
@@ -70,10 +72,10 @@ class Proof {
   }
 
   // Whether chance could explain a model's accuracy on this page, where its study's figure is unknown.
-  static #mayGuess({ accuracy, inStudy }, patients) {
+  static #mayGuess({ accuracy, inStudy }, positives, negatives) {
     if (inStudy || typeof accuracy !== 'number') return false;
-    // By chance, an AUC has the variance (n + 1) / (12 n1 n0), after Mann and Whitney. It is least with equal groups.
-    const standardError = Math.sqrt((patients + 1) / (3 * patients * patients));
+    // By chance, an AUC has the variance (n + 1) / (12 n1 n0), after Mann and Whitney. For a C-index, that is approximate.
+    const standardError = Math.sqrt((positives + negatives + 1) / (12 * positives * negatives));
     return accuracy - 1.96 * standardError <= 0.5;
   }
 
