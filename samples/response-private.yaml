@@ -19,7 +19,7 @@ model: {head: logistic}
 training: {rounds: 16, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
 strategies:
   - {kind: lbfgs}   # stands for the private regression; 'privacy' fixes model, training and strategies
-# Masks hide each hospital's updates, so that only their sum can be read.
+# Secure aggregation hides each hospital's updates, so that only their sum can be read.
 secureAggregation: {deadlineHours: 72, attempts: 3}
 analyses: {version: 2}   # the model's accuracy, from sums that differential privacy covers
 # Differential privacy takes the dictionary's codes, typical values and spreads to be public knowledge.

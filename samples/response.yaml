@@ -19,7 +19,7 @@ model: {head: logistic}
 training: {rounds: 40, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
 strategies:
   - {kind: lbfgs}   # lbfgs reads only the rounds; a fit ends earlier when it has converged
-# Masks hide each hospital's updates, so that only their sum can be read.
+# Secure aggregation hides each hospital's updates, so that only their sum can be read.
 secureAggregation: {deadlineHours: 72, attempts: 3, commonCode: 30}   # regressions also get perturbation: secret weights and a little noise
 analyses:   # figures and curves over all hospitals, from masked totals
   version: 2

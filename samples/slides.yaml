@@ -42,7 +42,7 @@ models:   # lbfgs reads only the rounds; a fit ends earlier when it has converge
       optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 4.2, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
 primary: result   # the model on slides with the best figure answers the study; or name one
-# Masks hide each hospital's updates, so that only their sum can be read.
+# Secure aggregation hides each hospital's updates, so that only their sum can be read.
 secureAggregation: {deadlineHours: 72, attempts: 3, commonCode: 30}   # regressions also get perturbation: secret weights and a little noise
 analyses:   # figures and curves over all hospitals, from masked totals
   version: 2

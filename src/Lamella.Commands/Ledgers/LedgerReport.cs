@@ -33,7 +33,7 @@ internal sealed record LedgerReport(string File, LedgerAuditResult Verdict, Lame
             "Keep both copies, and ask the coordinator's administrator which one is correct."),
         LedgerRelation.FirstIsShorter => new LamellaException(ErrorCodes.LedgerForked,
             $"'{File}' is shorter than '{Other!.File}' by {Count(Comparison.More)}.",
-            "An older copy is updated when its site connects. If this copy should be current, it was cut off: use the other one."),
+            "An older copy catches up when its site connects. If this copy should be current, it was cut off: use the other one."),
         _ => null,
     };
 

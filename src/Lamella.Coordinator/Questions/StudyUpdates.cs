@@ -80,7 +80,7 @@ internal static class StudyUpdates
         if (!changed.IsEmpty && copy.Plan.Sum.HidesHospitals)
         {
             yield return $"Training in only one of the two studies: {string.Join(", ", changed)}. The difference between the studies' "
-                + "sums describes these hospitals, despite the masks. Tell their data stewards.";
+                + "sums describes these hospitals, despite secure aggregation. Tell their data stewards.";
         }
 
         foreach (var objection in DraftSizes.ListObjections(copy))

@@ -29,7 +29,7 @@ public sealed record Variable
     /// <summary>Gets the name used in the protocol.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Gets the meaning, for the data steward who maps it.</summary>
+    /// <summary>Gets the meaning, for the data steward who matches it.</summary>
     public string Meaning { get; init; } = "";
 
     /// <summary>Gets the number, code or text.</summary>

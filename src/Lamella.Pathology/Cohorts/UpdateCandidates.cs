@@ -28,7 +28,7 @@ internal static class UpdateCandidates
             return candidates;
         }
 
-        notes.Add($"{count} Fewer than {protocol.Reporting.MinimumCell} wait for a later update, because the difference between the "
+        notes.Add($"{count} Fewer than {protocol.Reporting.MinimumCell} wait for a later retraining, because the difference between the "
             + "two studies' results would describe them.");
         return candidates.FindAll(patient => !added.Contains(patient));
     }

@@ -134,7 +134,7 @@ internal sealed class DraftSizes
         }
 
         var reason = candidates.Count > FixedPoint.MaxSites
-            ? $"masks let only the {FixedPoint.MaxSites} largest hospitals train"
+            ? $"secure aggregation lets only the {FixedPoint.MaxSites} largest hospitals train"
             : $"the starting policy needs {size} for this study";
         var tooSmall = candidates.Except(training).ToList();
         var testing = tooSmall.FindAll(hospital => hospital.ForTesting > 0);

@@ -48,8 +48,8 @@ internal static class PolicySchema
 
     private static GroupSchema UpdatesSchema() => new(
         new("minimumPatients", Count(10_000_000), "The minimum number of different training patients behind an update. Default: 10."),
-        new("minimumOwnPatients", Count(10_000_000), "The minimum number of this hospital's training patients, under masks with at least "
-            + "three hospitals. With this key, minimumPatients counts the patients of all hospitals in the sum."),
+        new("minimumOwnPatients", Count(10_000_000), "The minimum number of this hospital's training patients, if secure aggregation "
+            + "covers at least three hospitals. With this key, minimumPatients counts the patients of all hospitals in the sum."),
         new("minimumSamples", Count(1_000_000_000_000), "Accepted and ignored. Use minimumPatients."),
         new("minBatch", Count(1_000_000), "The minimum number of patients in a training step."),
         new("maxWidth", CountOrZero(8192),
@@ -67,11 +67,13 @@ internal static class PolicySchema
         new("maximumParameters", Count(10_000_000_000), "The maximum number of parameters of all models of a study. Default: 10,000,000."),
         new("roundBytes", Count(MaxBytes), "The maximum size of one update in bytes. Default: 100,000,000."),
         new("studyBytes", Count(MaxBytes), "The maximum size of all updates of a study in bytes. Default: 10,000,000,000."),
-        new("minimumSites", Count(10_000), "The minimum number of hospitals in a sum. More than 1 allows only masked studies. Default: 1."),
+        new("minimumSites", Count(10_000), "The minimum number of hospitals in a sum. More than 1 demands secure aggregation. "
+            + "Default: 1."),
         new("confirmedSites", Flag,
             "Whether only hospitals that a roll call has confirmed count towards minimumSites and the noise of differential privacy. "
                 + "Default: false."),
-        new("exactSums", Flag, "Whether a regression may run without perturbation although minimumSites demands masks. Default: false."));
+        new("exactSums", Flag, "Whether a regression may run without perturbation although minimumSites demands secure aggregation. "
+            + "Default: false."));
 
     private static GroupSchema PrivacySchema() => new(
         new("epsilon", RoundSchemas.Epsilon, "Demands differential privacy of every study, with at most this epsilon."),

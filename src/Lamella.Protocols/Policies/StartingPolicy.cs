@@ -30,17 +30,17 @@ internal static class StartingPolicy
 
         updates:                    # limits what one update can reveal
           minimumPatients: 10       # minimum number of different training patients behind an update
-          minimumOwnPatients: 1     # under masks, the minimum above counts the patients of all hospitals in the sum, and this one yours
+          minimumOwnPatients: 1     # with secure aggregation, the minimum above counts all patients in the sum, and this one yours
           minBatch: 16              # minimum number of patients in a training step
           maxWidth: 0               # units of a hidden layer with clinical values as input; a unit can reveal one patient's row
           maxDropout: 0.25          # maximum dropout of a model with such a layer
           maxRebuilt: 0             # patients whose row a simulated attack may reconstruct; it runs before each approval
-          # maxOutcomesRevealed: 20 # outcomes in 100 that it may read beyond prediction; on slides, this usually needs a guarantee
+          # maxOutcomesRevealed: 20 # outcomes in 100 that it may read beyond prediction; slides usually need differential privacy
           maxSeeds: 20              # maximum number of seeds; each trains on other patients
           maximumParameters: 10000000
           roundBytes: 100000000
           studyBytes: 10000000000
-          minimumSites: 1           # 3: only masked studies, with sums over at least three hospitals; 1: also studies without masks
+          minimumSites: 1           # 3: only secure aggregation over at least three hospitals; 1: also studies without it
 
         privacy:                    # differential privacy; add 'epsilon: 5' to demand it of every study
           budget: 10                # the epsilon that all such studies together may spend of one patient

@@ -26,10 +26,10 @@ internal static class DraftWords
 
     public static string DescribeMasks(StudyProtocol study) => study.MainSites.Length switch
     {
-        _ when !study.Plan.Sum.IsMasked => "There are no masks, so the coordinator sees each hospital's updates.",
-        1 => "Only one hospital trains, so masks cannot hide its updates from the coordinator.",
-        2 => "Two hospitals train. Masks hide each one's updates from the coordinator, but not from the other hospital.",
-        _ => "Masks hide each hospital's updates, so that only their sum can be read.",
+        _ when !study.Plan.Sum.IsMasked => "There is no secure aggregation, so the coordinator sees each hospital's updates.",
+        1 => "Only one hospital trains, so secure aggregation cannot hide its updates from the coordinator.",
+        2 => "Two hospitals train. Secure aggregation hides each one's updates from the coordinator, but not from the other hospital.",
+        _ => "Secure aggregation hides each hospital's updates, so that only their sum can be read.",
     };
 
     private static string DescribeTesting(SplitSpec split) => split switch

@@ -39,10 +39,10 @@ internal static class StudySchema
         new("baselines", TrainingSchemas.Baselines, "The other ways of training with which the federated model is compared."),
         new("tune", TrainingSchemas.Tune, "Settings among which every arm chooses on its training patients. Default: no choice."),
         new("quorum", RoundSchemas.Quorum, "The conditions for closing a round, all of which must hold."),
-        new("secureAggregation", RoundSchemas.SecureAggregation, "Masks updates, so that only their sum can be read. Default: no masks."),
+        new("secureAggregation", RoundSchemas.SecureAggregation, "Masks updates, so that only their sum can be read. Default: none."),
         new("privacy", RoundSchemas.Privacy,
             "Differential privacy, whatever other keys say. With analyses.version 2, one private regression replaces all models and "
-            + "analyses. Otherwise it sets masks, the first seed, one split and 40 steps. Default: none."),
+            + "analyses. Otherwise it sets secure aggregation, the first seed, one split and 40 steps. Default: none."),
         new("aggregation", RoundSchemas.Aggregation, "How the sites' updates become one. Default: the strategy's weighted mean."),
         new("late", RoundSchemas.Late, "Updates that come after their round count in the next one. By default, they are set aside."),
         new("normFactor", RoundSchemas.NormFactor,
@@ -53,8 +53,8 @@ internal static class StudySchema
 
     private static GroupSchema AnalysesSchema() => new(
         new("version", new IntegerSchema(AnalysesSpec.NewestVersion, AnalysesSpec.NewestVersion),
-            "With 2, held-out patients get the same masked totals as those who train, and the slides are compared with all clinical "
-                + "data. It needs masks, and allows them for any number of hospitals. Default: the totals of Lamella 0.3.0."),
+            "With 2, held-out patients get the same totals as those who train, and the slides are compared with all clinical "
+                + "data. It needs secure aggregation, and allows it for any number of hospitals. Default: the totals of Lamella 0.3.0."),
         new("exact", new FlagSchema(),
             "With true, counts have no noise if all hospitals allow exact totals, and no difference would expose a few patients. It has "
                 + "no effect with privacy, with a single split, or without version 2."),
@@ -104,7 +104,7 @@ internal static class StudySchema
     private static GroupSchema VariableSchema() => new(
         new("name", Text, "Name of the variable; give either name or names."),
         new("names", new ListSchema(Text, 1), "Several variables alike in everything but the name."),
-        new("meaning", Text, "What it means, for the data steward who maps it. A few words also label it in reports."),
+        new("meaning", Text, "What it means, for the data steward who matches it. A few words also label it in reports."),
         new("type", ChoiceSchema.Of<VariableType>(), "A code is one value of a list. A text is never a predictor.", true),
         new("unit", Text, "Unit of a number."),
         new("typical", new NumberSchema(-1e12, 1e12),
@@ -191,7 +191,7 @@ internal static class StudySchema
             new("seed", Seed, "Fixed seed of the draw. Default: the run's seed, so every seed has its own split."),
             ValidationField(),
         ]),
-        ("cross-validation", "With masks: every patient trains and is tested, and one run trains the models of all folds.",
+        ("cross-validation", "With secure aggregation: every patient trains and is tested, and one run trains the models of all folds.",
         [
             new("folds", new IntegerSchema(1, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5; with privacy, 1."),
             new("testSet", Flag, "Whether each hospital's map marks a test set. Its patients are in no fold, and test the released "

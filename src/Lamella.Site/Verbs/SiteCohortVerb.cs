@@ -86,8 +86,8 @@ internal static class SiteCohortVerb
                 cancellation);
             output.WriteLine($"The patient is excluded from the next round on, in every cohort. Cohort '{cohort.Name}' now has "
                 + $"{cohort.Exclusions.Length} excluded patients. An update of the current round may still be based on this patient.");
-            output.WriteLine("Each running masked study begins a new attempt, which can need new approvals: enter further withdrawals "
-                + $"now. To see how many are left: ./lamella site status {ShellWord.Quote(place)}");
+            output.WriteLine("Each running study with secure aggregation begins a new attempt, which can need new approvals: enter "
+                + $"further withdrawals now. To see how many are left: ./lamella site status {ShellWord.Quote(place)}");
             output.WriteLine("Folders of 'predict', 'explain' and 'review-tiles' may still show this patient: delete them. "
                 + "An open tile review can be sent first, and then leaves the patient out.");
             output.WriteLine("A finished study keeps its patients' scores in the site's folder until its data are deleted (site purge).");

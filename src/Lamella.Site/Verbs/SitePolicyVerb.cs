@@ -29,7 +29,11 @@ internal static class SitePolicyVerb
                 $"  an update: at least {Number(policy.MinPatients)} different patients; at most {Number(policy.MaxParameters)} numbers, "
                     + $"{Number(policy.MaxUpdateBytes)} bytes; {Number(policy.MaxStudyBytes)} bytes in a study");
             if (policy.MinOwnPatients is { } own)
-                output.WriteLine($"  under masks, the patients of all hospitals in a sum count, with at least {Number(own)} of this one");
+            {
+                output.WriteLine("  with secure aggregation, the patients of all hospitals in a sum count, with at least "
+                    + $"{Number(own)} of this one");
+            }
+
             output.WriteLine($"  a study: at least {policy.MinBatchSize ?? 1} patients in a training step; hidden layers with clinical "
                 + $"values as input of at most {Bound(policy.MaxWidth)} units, with dropout of at most {Bound(policy.MaxDropout)}; at most "
                 + $"{Bound(policy.MaxRebuiltPatients)} reconstructed rows and {Bound(policy.MaxSeeds)} seeds");
@@ -38,9 +42,9 @@ internal static class SitePolicyVerb
             if (policy.MaxOutcomesRead is { } outcomes)
                 output.WriteLine($"  a regression: the trial attack may read the outcomes of at most {outcomes} % of the patients");
             output.WriteLine(policy.MinSites > 1
-                ? $"  only masked studies, with sums over at least {Number(policy.MinSites)} hospitals"
+                ? $"  only studies with secure aggregation, and sums over at least {Number(policy.MinSites)} hospitals"
                     + (policy.CountsConfirmedSites ? " that a roll call has confirmed" : "")
-                : $"  studies without masks are allowed too; in these, {Disclosure.ForHospital}");
+                : $"  studies without secure aggregation are allowed too; in these, {Disclosure.ForHospital}");
             output.WriteLine("  differential privacy: "
                 + (policy.MaxEpsilon is { } most ? $"demanded, epsilon at most {most:0.##}; " : "optional; ")
                 + $"each patient has a budget of epsilon {policy.Budget:0.##}, and the most that one has spent is "

@@ -39,7 +39,7 @@ internal static class SlideShortcutText
     private static string Explain(SlideTrait trait) => trait switch
     {
         SlideTrait.TileCount => "The model may see how large the tissue is, and not what is in it.",
-        SlideTrait.Pen => "The model may see traces of the marks. Look at the masks, and scan cleaned slides if ink remains in the tissue.",
+        SlideTrait.Pen => "The model may see traces of the marks. Look at the tissue masks, and scan cleaned slides if ink remains.",
         SlideTrait.DarkTiles => "They may show black pen, folds or dense tissue. Look at them in the slide report.",
         SlideTrait.Blur => "The model may see how well a slide was scanned. Scan the blurred slides again.",
         SlideTrait.Outlines => "The model may see which slides were outlined. Outline all slides by the same rule, or none.",

@@ -1,5 +1,5 @@
-// Shows a model's map over the slide that is open in QuPath 0.4 or newer. Orange speaks for the result, blue against it.
-// Drag this file into QuPath's window and choose Run. The button "Show pixel classification" switches the map on and off.
+// Shows a model's heatmap over the slide that is open in QuPath 0.4 or newer. Orange speaks for the result, blue against it.
+// Drag this file into QuPath's window and choose Run. The button "Show pixel classification" switches the heatmap on and off.
 import javafx.application.Platform
 import javax.imageio.ImageIO
 import qupath.lib.gui.viewer.overlays.BufferedImageOverlay
@@ -8,11 +8,11 @@ import static qupath.lib.gui.scripting.QPEx.*
 
 def folder = new File(getProperty('qupath.script.file')).parentFile
 
-// Slides of several patients may have the same file name, so a map is named by the end of its slide's path: PATIENT/A1.svs.png.
+// Slides of several patients may have the same file name, so a heatmap is named by the end of its slide's path: PATIENT/A1.svs.png.
 def path = getCurrentServer().getURIs().first().path.tokenize('/')
 def slide = (0..<path.size()).collect { path.drop(it).join('/') }.find { new File(folder, it + '.png').exists() }
 if (slide == null) {
-    println "There is no map of ${path.last()} in ${folder}."
+    println "There is no heatmap of ${path.last()} in ${folder}."
     return
 }
 
