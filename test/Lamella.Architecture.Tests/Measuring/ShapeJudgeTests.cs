@@ -34,6 +34,18 @@ public sealed class ShapeJudgeTests
     }
 
     [Fact]
+    public void Predictions_are_clipped_only_as_the_report_states()
+    {
+        const string Protocol = "dictionary: [{name: age, spread: 12, typical: 60}, {name: outcome, spread: 2.5, typical: 20}]";
+
+        var range = ClippedRange.Read("Outcomes and predictions were clipped at five declared spreads.", Protocol)!;
+
+        Assert.Equal([32.5], range.Clip(new TestedPatient(21, null, [90])).Scores);
+        Assert.Equal(7.5, range.Clip(new TestedPatient(-4, null, [19])).Outcome);
+        Assert.Null(ClippedRange.Read("Nothing was clipped.", Protocol));
+    }
+
+    [Fact]
     public void Five_false_claims_in_300_studies_are_too_many_only_if_they_are_all_of_their_kind()
     {
         static IEnumerable<NullAnswer> Answer(int count, Trait task, bool isYes) =>

@@ -25,6 +25,9 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
 
     public bool IsCrossValidated => Protocol.Contains("kind: cross-validation");
 
+    /// <summary>Gets the range of a numeric outcome in the totals; null if the report states none.</summary>
+    public ClippedRange? Clipping => ClippedRange.Read(Report.Text, Protocol);
+
     private string OutsideTestSet => field ??= Regex.Match(Protocol, @"outsideTestSet: \[.*?\]").Value;
 
     private string Protocol => field ??= File.ReadAllText(Path.Combine(folder, "protocol.yaml"));

@@ -19,15 +19,20 @@ internal sealed class DifferenceRule : IShapeRule
         foreach (var model in models)
         {
             found.AddRange(Compare(model, "minus-clinical-model", clinical, rows => model.Measure(rows, isWithinHospitals: true)));
-            found.AddRange(Compare(model, "minus-own-models", model.ReadOwnPredictions(), rows => MeasureAgainstOwn(rows, isNumber)));
+            var own = model.ReadOwnPredictions();
+            found.AddRange(Compare(model, "minus-own-models", own, rows => MeasureAgainstOwn(model, rows, isNumber)));
         }
 
         return found;
     }
 
     /// <summary>Ranks are compared within each fold of a hospital. For a number, knowing the hospital's level is a merit.</summary>
-    private static double? MeasureAgainstOwn(List<TestedPatient> rows, bool isNumber)
+    private static double? MeasureAgainstOwn(ResultFolder model, List<TestedPatient> rows, bool isNumber)
     {
+        // The model of a tiny hospital can predict far beyond all outcomes. Only here does the stated clipping matter.
+        if (model.Clipping is { } range)
+            rows = rows.ConvertAll(range.Clip);
+
         var strata = rows.GroupBy(row => (row.Hospital, isNumber ? "" : row.Fold)).Select(stratum => stratum.ToList()).ToList();
         return isNumber ? PlainMetrics.RSquared(strata, centresErrors: false) : PlainMetrics.Concordance(strata, isStratified: true);
     }
