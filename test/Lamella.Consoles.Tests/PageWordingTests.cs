@@ -1,4 +1,5 @@
 using Lamella.Pathology;
+using Microsoft.AspNetCore.Http;
 
 namespace Lamella.Consoles.Tests;
 
@@ -12,6 +13,18 @@ public sealed class PageWordingTests : FolderTests
         var sent = JsonSerializer.Serialize(JobRefusal.Of(new LamellaException(ErrorCodes.UsageWrong, "Unknown.", step)));
 
         Assert.Equal(step, JsonSerializer.Deserialize<JobRefusal>(sent)!.ToException().Step);
+    }
+
+    [Fact]
+    public async Task Work_that_is_stopped_during_a_request_is_no_bug()
+    {
+        using var body = new MemoryStream();
+        var call = new DefaultHttpContext { Response = { Body = body } };
+
+        await Problems.CatchAsync(call, _ => Task.FromCanceled(new CancellationToken(canceled: true)));
+
+        Assert.Equal(503, call.Response.StatusCode);
+        Assert.Equal(ErrorCodes.NotRunning, JsonElement.Parse(body.ToArray()).GetProperty("code").GetString());
     }
 
     [Fact]

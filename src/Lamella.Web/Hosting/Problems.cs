@@ -17,6 +17,9 @@ public static class Problems
 
     internal static LocalFault NotFound { get; } = new(ErrorCodes.FileMissing, "This page does not exist.", "Check the address.");
 
+    private static LocalFault Stopped { get; } =
+        new(ErrorCodes.NotRunning, "The work was stopped before it ended.", "If the program has ended, start it again. Then try again.");
+
     /// <summary>Creates the error of an address that names nothing.</summary>
     public static LamellaException CreateNotFound() => new(NotFound.Code, NotFound.Fault, NotFound.Remedy);
 
@@ -76,8 +79,13 @@ public static class Problems
     }
 
     /// <summary>Describes an exception, and logs it if it is a bug.</summary>
-    internal static LocalFault Describe(HttpContext call, Exception e) =>
-        LocalFaults.Describe(e, call.RequestServices.GetRequiredService<ILogger<ProblemPage>>());
+    internal static LocalFault Describe(HttpContext call, Exception e)
+    {
+        // Ctrl-C cancels the work that a request is waiting for, and that is no bug.
+        if (e is OperationCanceledException)
+            return Stopped;
+        return LocalFaults.Describe(e, call.RequestServices.GetRequiredService<ILogger<ProblemPage>>());
+    }
 
     private static LocalFault DescribeLimit(HttpContext call)
     {
