@@ -65,6 +65,7 @@ internal sealed class PilotStudy
             Seed = arms.Seed,
             Model = arms.Models[0].File,
             Totals = FindScaling(Folder.Results),
+            Results = arms.Results,
             Siblings = ListSiblings(arms),
         };
     }

@@ -35,11 +35,13 @@ public sealed record ResultModels(string Results, ulong Seed, ImmutableArray<Arm
     internal const string FindingsName = "findings.json", ComparisonsName = "comparisons.json";
 
     internal override IEnumerable<string> Reads =>
-        [Results, .. ListReportFiles(), .. Arms.Select(a => a.File), .. ScaledBy.SelectMany(h => h.Reads)];
+        [.. ListFigureFiles(Results), .. Arms.Select(a => a.File), .. ScaledBy.SelectMany(h => h.Reads)];
 
-    private IEnumerable<string> ListReportFiles()
+    /// <summary>Lists a file of results, and the files beside it that have the report's figures.</summary>
+    internal static IEnumerable<string> ListFigureFiles(string results)
     {
-        var folder = Path.GetDirectoryName(Results) ?? "";
-        return new[] { FindingsName, ComparisonsName }.Select(name => Path.Combine(folder, name)).Where(File.Exists);
+        var folder = Path.GetDirectoryName(results) ?? "";
+        var beside = new[] { FindingsName, ComparisonsName }.Select(name => Path.Combine(folder, name));
+        return beside.Where(File.Exists).Prepend(results);
     }
 }

@@ -33,8 +33,19 @@ public sealed record ViewerJob : PatientsJob
 
     public ViewerQuestion Question { get; init; } = new ListCases();
 
+    /// <summary>Gets the file of a simulation's results, by which the page judges the model; null at a hospital.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Results { get; init; }
+
     [JsonIgnore]
-    public override IEnumerable<string> Reads => [.. base.Reads, Model, .. new[] { OwnModel, Totals, Passport }.OfType<string>()];
+    public override IEnumerable<string> Reads =>
+    [
+        .. base.Reads,
+        Model,
+        .. new[] { OwnModel, Totals, Passport }.OfType<string>(),
+        .. Results is null ? [] : ResultModels.ListFigureFiles(Results),
+    ];
 
     [JsonIgnore]
     public override string? Writes => (Question as SaveLists)?.Folder;

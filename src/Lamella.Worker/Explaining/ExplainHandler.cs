@@ -74,7 +74,7 @@ internal static class ExplainHandler
         var models = source.Arms.Select(m => new ExplainedModel(
             ArmNames.SiteOf(m.Arm) is { } site ? $"{CasePage.NameOf(protocol, new SiteId(site))} alone" : protocol.Setting.Label,
             ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, seed))
-        { InStudy = protocol.Setting.IsSingle ? null : accuracies.Find(m.Arm) });
+        { InStudy = accuracies.Find(m.Arm) });
         var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, study.Site, source.ScaledBy);
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, study, protocol, seed, totals, changes);

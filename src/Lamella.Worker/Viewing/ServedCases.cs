@@ -25,7 +25,9 @@ internal sealed class ServedCases : IDisposable
     {
         (protocol, this.others, this.files) = (job.Study.ReadModelProtocol(), others, files);
         var shape = UpdateLayout.ShapeOf(protocol);
-        models = [new(protocol.Setting.Label, ModelFile.Read(shape, job.Model, isShared: true, job.Seed))];
+        var accuracies = job.Results is null ? null : StudyAccuracies.Read(protocol, job.Results, job.Seed);
+        var weights = ModelFile.Read(shape, job.Model, isShared: true, job.Seed);
+        models = [new(protocol.Setting.Label, weights) { InStudy = accuracies?.Find(ArmNames.Federated) }];
         if (job.OwnModel is { } own)
             models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own, isShared: false, job.Seed)));
         models = SiblingModels.AddTo(models, job, job.Study, job.Seed);

@@ -116,6 +116,12 @@ public sealed class PilotJourneyTests : PilotTests
                 shown => Assert.Equal(tested[$"{shown.GetProperty("name")}"], shown.GetProperty("scores")[place].GetDouble(), 1e-3));
         }
 
+        // The page tests only some patients, so it judges the primary model by the report's figure.
+        var findings = JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(Output, "results", "findings.json")));
+        var reported = findings.GetProperty("figures").EnumerateArray().First(figure => $"{figure.GetProperty("kind")}" == "overall");
+        var inStudy = index.GetProperty("models")[0].GetProperty("inStudy");
+        Assert.Equal(reported.GetProperty("low").GetDouble(), inStudy.GetProperty("interval").GetProperty("low").GetDouble(), 1e-3);
+
         await person.ClickAsync("Pilot");
     }
 

@@ -93,8 +93,9 @@ class Proof {
 
   // How often the model is right, here and in its study.
   static #describeAccuracy({ accuracy, inStudy }, metric, count) {
+    const where = typeof inStudy?.elsewhere === 'number' ? ' at the hospitals that trained it' : '';
     const parts = [typeof accuracy === 'number' && `${number(accuracy)} on the ${count} tested patients`,
-      typeof inStudy?.home === 'number' && `${number(inStudy.home)} in the study at the hospitals that trained it`,
+      typeof inStudy?.home === 'number' && `${number(inStudy.home)} in the study${where}`,
       typeof inStudy?.elsewhere === 'number' && `${number(inStudy.elsewhere)} on average at other hospitals`].filter(part => part);
     return parts.length > 0 && element('p', { textContent: `${metric} of the model: ${parts.join('; ')}.` });
   }
