@@ -49,7 +49,8 @@ internal static class ProposalForm
         var request = new ProposalRequest(ProtocolEncoding.EncodeText(protocol), act["purpose"], act.By) { Replaces = replaces };
         var study = await act.Client.ProposeAsync(request, CancellationToken.None);
         var what = replaces is null ? "The study" : "The new version";
-        return new Done(StudyPage.AddressOf(study.Study), $"{what} “{protocol.Title}” is proposed. Each hospital now decides for itself.");
+        var message = $"{what} “{protocol.Title}” is proposed. Each hospital now decides for itself.";
+        return new Done(StudyPage.AddressOf(study.Study), message) { IsPassing = true };
     }
 
     private static void RequireNew(StudyProtocol protocol, FederationView federation, string? replaces)

@@ -12,7 +12,7 @@ internal static class TissueRoutes
     {
         var kinds = act.GetText("kinds").Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         await act.Client.AskTissueAsync(act["study"], new TissueRequest(act.By, [.. kinds], act.Find("class")), CancellationToken.None);
-        return new Done(StudyPage.AddressOf(act["study"]),
-            "The hospitals are asked. Their pathologists find the review in their consoles.");
+        const string Message = "The hospitals are asked. Their pathologists find the review in their consoles.";
+        return new Done(StudyPage.AddressOf(act["study"]), Message) { IsPassing = true };
     }
 }

@@ -35,6 +35,7 @@ public sealed class PilotStoreTests : ConsoleTests
     public async Task The_default_store_fits_the_default_budget_and_another_budget_spares_a_withdrawn_patient()
     {
         const string Page = "/questions/second";
+        const string CorrectionHint = "a pathologist can check and correct the slides";
         await ExtractAsync(patients: 3);
         await Terminal.DoAsync("site", "cohort", "exclude", Site.FullName, "all", "P001", "--by", "Steward");
         await PutQuestionAsync(QuestionTests.Question + "\nencoder: built-in\nbudget: overnight");
@@ -43,6 +44,7 @@ public sealed class PilotStoreTests : ConsoleTests
         Task WaitAsync() => Eventually.HoldsAsync(async () => !(await steward.ReadAsync(Page)).Contains("Preparing your slides"));
 
         Assert.Contains("Your slides are extracted", await steward.ReadAsync("/questions/first"));
+        Assert.DoesNotContain(CorrectionHint, await steward.ReadAsync("/questions/first"));
         Assert.Matches("pilot.* do not fit.*instead of all tiles.*not encoded again", await steward.ReadAsync(Page));
 
         await steward.SendAsync(Page, $"{Page}/slides/estimate", ("slides", "slides"), ("table", "cases.csv"));
@@ -50,6 +52,7 @@ public sealed class PilotStoreTests : ConsoleTests
         await steward.SendAsync(Page, $"{Page}/slides/extraction");
         await WaitAsync();
         Assert.Contains("2 slides ready (2 new), 1 refused. No tile had to be encoded.", await steward.ReadAsync(Page));
+        Assert.Contains(CorrectionHint, await steward.ReadAsync(Page));
     }
 
     private async Task ExtractAsync(int patients)

@@ -21,9 +21,12 @@ internal static class AskingRoutes
             var question = QuestionForm.Read(act, await SlidesChoice.ReadAsync(act), act.GetAll("sites"));
             var asked = await act.Client.AskAsync(new QuestionRequest(question, act["purpose"], act.By), CancellationToken.None);
             act.Call.RequestServices.GetRequiredService<AskForms>().Forget(act);
-            return new Done(AddressOf(asked.Hash),
-                asked.Answers.IsEmpty ? "The question is sent. Each hospital's data steward decides on it."
-                : "This question was asked already. These are its answers.");
+            if (!asked.Answers.IsEmpty)
+                return new Done(AddressOf(asked.Hash), "This question was asked already. These are its answers.");
+            return new Done(AddressOf(asked.Hash), "The question is sent. Each hospital's data steward decides on it.")
+            {
+                IsPassing = true,
+            };
         });
         researchers.MapPage<DraftPage>("/questions/{question}/draft");
         researchers.MapGet("/questions/{question}/study.yaml", async (string question, HttpContext call) => Results.File(

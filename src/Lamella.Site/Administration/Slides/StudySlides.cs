@@ -8,6 +8,9 @@ internal sealed record StudySlides(StudyExtraction? Extraction, IReadOnlyList<st
     /// <summary>Gets a finished store with the contract; null for none.</summary>
     public string? Store { get; init; }
 
+    /// <summary>Gets whether the console can correct that store. It only reads one from elsewhere, such as a pilot's.</summary>
+    internal bool CanCorrect => Store is not null && DataFolder.IsExtracted(Store);
+
     /// <summary>Gets what has arrived since that store was extracted, in an update; otherwise null.</summary>
     public string? Late { get; init; }
 

@@ -57,10 +57,13 @@ internal sealed class DataFolder
                 : "Ask the administrator to put it into the site's data folder.")
         : PathOf(name);
 
+    /// <summary>Returns true if a name stands for a store that the site has extracted itself.</summary>
+    public static bool IsExtracted(string name) => name.StartsWith(Extracted, StringComparison.Ordinal);
+
     /// <summary>Gets the full path of a name that <see cref="List"/> has returned.</summary>
     public string PathOf(string name)
     {
-        if (name.StartsWith(Extracted, StringComparison.Ordinal))
+        if (IsExtracted(name))
             return Path.Combine(site.Stores, name[Extracted.Length..]);
         return ArchivedSlide.IsArchived(name) ? name : Uploads.Find(name) ?? Path.Combine(Root!, name);
     }
