@@ -59,7 +59,8 @@ public sealed class LedgerFormatTests
             .Select(paths => ProtocolEncoding.HashText(string.Join('\n', paths.Order(StringComparer.Ordinal)))[..12]).ToList();
 
         Assert.True(found.SequenceEqual(Fingerprints), "The names of a ledger format have changed, which would stop older sites. List what "
-            + $"is new under a new format in {nameof(FormatNames)}, and add its fingerprint. Found: {string.Join(", ", found)}");
+            + $"is new in {nameof(FormatNames)}, under a format that is not released yet, and record only that format's fingerprint. "
+            + $"Found: {string.Join(", ", found)}");
         Assert.Equal(Fingerprints.Length, LedgerFormat.Current);
     }
 
