@@ -82,6 +82,24 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
     }
 
     [Theory]
+    [InlineData(9, true, true)]
+    [InlineData(10, true, false)]
+    [InlineData(9, false, false)]
+    public void A_refusal_needs_no_remedy_only_if_every_hospital_is_too_small(int patients, bool hasEarlierPolicy, bool isExcused)
+    {
+        static IEnumerable<KnownPatient> Make(int count, string hospital, string mark) =>
+            Enumerable.Repeat(new KnownPatient("P", hospital, mark, IsEligible: true, IsComplete: true), count);
+        var refused = trail with
+        {
+            Shape = new StudyShape(1, [hasEarlierPolicy ? Trait.ThirdPolicy : Trait.StartingPolicy]),
+            Patients = [.. Make(patients, "h01", "train"), .. Make(5, "h01", "test"), .. Make(6, "h02", "train"), .. Make(90, "x3", "")],
+            Commands = [new TypedCommand("study check", 1, RemedyRule.Hopeless)],
+        };
+
+        Assert.Equal(isExcused, !new RemedyRule().Judge(refused).Any());
+    }
+
+    [Theory]
     [InlineData(nameof(SameAnswerRule), "consoles/site.html", "<p>Yes.</p>")]
     [InlineData(nameof(FindingsRule), "results/findings.json", """{"figures": []}""")]
     [InlineData(nameof(FigureRule), "results/findings.json", """{"figures": [{"kind": "hospital", "sites": ["h02"], "value": 0.4}]}""")]

@@ -4,6 +4,9 @@ namespace Lamella.Bench;
 /// <param name="Level">How its patients and its stain differ from the average, from -1 to 1.</param>
 internal sealed record ShapedHospital(string Name, int Patients, double Level)
 {
+    /// <summary>The first letter of the hospitals that are meant to train.</summary>
+    public const char TrainingPrefix = 'h';
+
     /// <summary>The hospital that a draft is told to leave out.</summary>
     public const string Unwanted = "unwanted";
 
@@ -45,7 +48,8 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
             var size = Math.Max(2, (int)(patients * shares[i] / shares.Sum()));
             if (isOdd && shape.Has(Trait.OnePatient))
                 size = 1;
-            hospitals.Add(new($"h{i + 1:00}", size, levels[i % levels.Length]) { HasOneOutcome = isOdd && shape.Has(Trait.OneOutcome) });
+            var name = $"{TrainingPrefix}{i + 1:00}";
+            hospitals.Add(new(name, size, levels[i % levels.Length]) { HasOneOutcome = isOdd && shape.Has(Trait.OneOutcome) });
         }
 
         if (shape.HasAny(Trait.External, Trait.SplitByHospital, Trait.LaterValidation))

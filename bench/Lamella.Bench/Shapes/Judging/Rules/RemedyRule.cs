@@ -9,10 +9,12 @@ internal sealed class RemedyRule : IShapeRule
     /// <summary>The remedy for copied slides under the guarantee.</summary>
     public const string OneIdEach = "Keep each person under one id";
 
+    /// <summary>The training patients that earlier starting policies demand of each hospital.</summary>
+    private const int EarlierMinPatients = 10;
+
     public IEnumerable<string> Judge(StudyTrail trail)
     {
-        // Earlier policies demand ten training patients of each hospital, which thirty equal hospitals may all lack.
-        var mayBeHopeless = trail.Shape.Has(Trait.Thirty) && trail.Shape.Has(Trait.Even) && !trail.Shape.Has(Trait.StartingPolicy);
+        var mayBeHopeless = !trail.Shape.Has(Trait.StartingPolicy) && CountLargestHospital(trail) < EarlierMinPatients;
         if (mayBeHopeless && trail.Commands[^1].Output.Contains(Hopeless))
             yield break;
         var refusals = trail.Commands.Where(command => command.Exit == 1 && (command.Is("study new") || command.Is("study check")));
@@ -24,4 +26,11 @@ internal sealed class RemedyRule : IShapeRule
         else if (!trail.Commands.Any(command => command.Is("study check") && command.Exit == 0))
             yield return $"The refusal has no remedy to paste: {trail.Commands[^1].Error}";
     }
+
+    /// <summary>Counts the training patients of the hospital that has most.</summary>
+    private static int CountLargestHospital(StudyTrail trail) => trail.Patients
+        .Where(patient => patient.Hospital.StartsWith(ShapedHospital.TrainingPrefix))
+        .Where(patient => patient.IsEligible && patient.Mark != "test")
+        .CountBy(patient => patient.Hospital)
+        .Max(hospital => hospital.Value);
 }
