@@ -176,8 +176,8 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
         if (shape.Has(Trait.OnlySimulated))
             Replace(@"^runs: \w+", "runs: simulated");
 
-        // Thirty hospitals have few patients each, and would spend most of the benchmark's time on one transformer.
-        if (shape.Has(Trait.Thirty) && shape.Has(Trait.OtherNetwork))
+        // With all its steps, one transformer's study can take longer than a hundred others.
+        if (ChooseHead() is "transformer" or "transmil")
             Replace(@"roundSteps: \d+", "roundSteps: 1");
         if (!shape.Has(Trait.OtherNumbers))
             return;
