@@ -9,7 +9,7 @@ set -euo pipefail
 root=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.." && pwd)
 top=$(mkdir -p -- "$1" && cd -- "$1" && pwd)
 data=${LAMELLA_DATA:-$root/../shared/data}
-commit=${2:-b0a1f23c}
+commit=${2:-d378ffa2}
 checkout=$root/artifacts/release-$commit
 cd -- "$root"
 
