@@ -54,3 +54,14 @@ cd "$folder"
 "$root/eng/check-demo.sh"
 follow first-study
 follow federation
+
+# The last release's tutorials must work too. They need a run of their own only if today's have other commands.
+released=$root/test/Lamella.EndToEnd.Tests/Upgrades/manual
+if [[ $(commands_of first-study; commands_of federation) != "$(cat "$released"/{first-study,federation}.txt)" ]]; then
+  commands_of() { cat "$released/$1.txt"; }
+  mkdir released
+  cd released
+  ln -s "$root/lamella" "$root/samples" .
+  follow first-study
+  follow federation
+fi

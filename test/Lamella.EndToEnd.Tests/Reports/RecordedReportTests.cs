@@ -12,8 +12,8 @@ public sealed class RecordedReportTests : FolderTests
 {
     private const string Records = "test/Lamella.EndToEnd.Tests/Reports";
 
-    /// <summary>The folders with the drafts of the last release, and with those of an older recipe.</summary>
-    private const string Latest = "b0a1f23c", FirstTotals = "first-totals";
+    /// <summary>The folders with the drafts of the last release, and with those of older recipes.</summary>
+    private const string Latest = "d378ffa2", NoisyTotals = "b0a1f23c", FirstTotals = "first-totals";
 
     private static readonly string[] TableStudies =
         ["external", "two-plus-two", "fixed-split", "private", "survival", "classes", "number", "validation"];
@@ -22,6 +22,7 @@ public sealed class RecordedReportTests : FolderTests
 
     [Theory]
     [InlineData(Latest)]
+    [InlineData(NoisyTotals, Traits = ["Tier", "long"])]
     [InlineData(FirstTotals, Traits = ["Tier", "long"])]
     public async Task Simulated_reports_say_what_is_recorded(string drafts)
     {
@@ -38,6 +39,7 @@ public sealed class RecordedReportTests : FolderTests
 
     [Theory]
     [InlineData(Latest)]
+    [InlineData(NoisyTotals, Traits = ["Tier", "long"])]
     [InlineData(FirstTotals, Traits = ["Tier", "long"])]
     public async Task Deployed_reports_say_what_is_recorded(string drafts)
     {

@@ -7,7 +7,10 @@ namespace Lamella.EndToEnd.Tests;
 internal sealed class ReleaseFolders : IDisposable
 {
     /// <summary>The release whose upgrade is tested on real processes; the others run in the test's process.</summary>
-    public const string Latest = "b0a1f23c";
+    public const string Latest = "d378ffa2";
+
+    /// <summary>Release 0.4.0, whose private simulations promise a guarantee.</summary>
+    public const string Fourth = "b0a1f23c";
 
     /// <summary>Release 0.2.0, whose passports have exact sums, and which draws other noise.</summary>
     public const string Second = "bd54bbb8";

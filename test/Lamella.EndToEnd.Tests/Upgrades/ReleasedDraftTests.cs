@@ -36,9 +36,28 @@ public sealed class ReleasedDraftTests
     }
 
     [Fact]
-    public async Task A_private_simulation_keeps_its_models_and_loses_its_promise_of_a_guarantee()
+    [Trait("Tier", "long")]
+    public async Task A_dossier_keeps_the_keys_of_the_last_release()
     {
         using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        await using var federation = folders.InstallDrafted();
+        var north = federation.PathOf("north");
+        await federation.StartAsync();
+        await DeployedConsortium.DoAsync("study", "propose", federation.PathOf("midway.yaml"), "--at", federation.Coordinator,
+            "--purpose", "a test", "--by", "test", "--set", "study=tallied");
+
+        await ReviewAndApproveAsync(north);
+
+        Assert.Empty(ReadKeys(federation.PathOf("dossier-north-midway")).Except(ReadKeys(north + "-dossier")));
+
+        static IEnumerable<string> ReadKeys(string folder) =>
+            ListKeys(JsonElement.Parse(File.ReadAllText(Path.Combine(folder, DossierWriter.DocumentName))));
+    }
+
+    [Fact]
+    public async Task A_private_simulation_keeps_its_models_and_loses_its_promise_of_a_guarantee()
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Fourth);
         var before = folders.HashFiles("drafted", "private", "models");
         var passport = folders.PathOf("drafted", "private", ResultsPassport.FolderName);
         Assert.True(PassportFolder.Open(passport).HasFalseGuarantee);
@@ -88,6 +107,13 @@ public sealed class ReleasedDraftTests
         Assert.DoesNotContain(Loss, await GetStatusAsync());
         Assert.True(File.Exists(federation.PathOf("now-tallied", "totals.csv")));
     }
+
+    private static IEnumerable<string> ListKeys(JsonElement node) => node.ValueKind switch
+    {
+        JsonValueKind.Object => node.EnumerateObject().SelectMany(key => ListKeys(key.Value), (key, below) => $".{key.Name}{below}"),
+        JsonValueKind.Array => node.EnumerateArray().SelectMany(ListKeys),
+        _ => [""],
+    };
 
     private static async Task<string> ReviewAndApproveAsync(string site, params string[] options)
     {

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Lets a release write a small folder of each kind, and packs them as RELEASE.tar.gz beside this script, where the tests find them.
 #   test/Lamella.EndToEnd.Tests/Upgrades/record.sh RELEASE [PROGRAM]
-# PROGRAM is the lamella of that release; default: this tree's. Needs bubblewrap, curl, jq, openssl and xxd.
+# PROGRAM is the lamella of that release; default: this tree's. Needs bubblewrap, curl, git, jq, openssl and xxd.
+# It also records the commands of the release's manual.
 set -euo pipefail
 here=$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")
 release=$1
@@ -10,6 +11,7 @@ program=$(readlink -f -- "${2:-$here/../../../lamella}")
 # Folders contain their own paths, so the release sees the work folder as /srv.
 if [[ ${3:-} != inside ]]; then
   "$program" --version
+  "$here/manual/record.sh" "$release"
   work=$(mktemp -d)
   trap 'rm -rf -- "$work"' EXIT
   bwrap --dev-bind / / --bind "$work" /srv --chdir /srv "$here/record.sh" "$release" "$program" inside
@@ -244,8 +246,28 @@ write_drafted_federation() (
 
   mkdir -p packed/drafted
   tar -xf folders.tar -C packed/drafted
-  cp -r --parents -t packed/drafted fetched/{models,protocol.yaml,totals.csv} reported simulated private finished ./*.csv ./*.yaml
+  cp -r --parents -t packed/drafted fetched/{models,protocol.yaml,totals.csv} reported simulated private finished ./*.csv ./*.yaml \
+    dossier-north-*
   tar -rf ../folders.tar -C packed drafted
+)
+
+# A finished pilot, whose table has a column that the study does not use, and a code of one excluded patient.
+write_pilot() (
+  mkdir piloted
+  cd piloted
+  "$program" slides build --out ../pilot-slides --slides 24 --size 256 --tile-size 128
+  mv ../pilot-slides/slides .
+  awk 'BEGIN {
+    print "patient,consent,age,history,cause_of_death,response"
+    for (n = 1; n <= 24; n++)
+      printf "alder-%03d,%s,%d,%s,%s,%s\n", n, n == 5 ? "no" : "yes", 40 + 7 * n % 19, n == 5 ? "porphyria" : n % 3 ? "asthma" : "gout",
+        n % 5 ? "tumour" : "accident", n % 2 ? "yes" : "no"
+  }' >patients.csv
+  write_key pilot pilot/store/private/pseudonym.key
+  cp ../contract.json pilot/store
+  echo '{}' >pilot/lamella-pilot.json
+  "$program" pilot slides patients.csv --outcome response --include consent=yes --yes
+  tar -rf ../folders.tar -C .. --exclude={heatmaps,tissue,figures,slides.html,'*.jpg','*.png'} piloted
 )
 
 write_data
@@ -254,5 +276,6 @@ write_store
 write_federation
 if offers console site; then write_masked_federation; fi
 if offers rehearse study; then write_drafted_federation; fi
+if offers pilot; then write_pilot; fi
 tar -rf folders.tar slides store tiles simulated fetched contract.json ./*.csv ./*.yaml
 gzip -9n <folders.tar >"$here/$release.tar.gz"
