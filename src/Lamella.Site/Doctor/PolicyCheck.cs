@@ -22,7 +22,7 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
 
         var policy = PolicyReader.ReadOrThrow(path);
         var finding = Judge(policy);
-        return Task.FromResult(finding.Verdict == HealthVerdict.Pass ? FindMissing(policy) ?? finding : finding);
+        return Task.FromResult(finding.Verdict == HealthVerdict.Pass ? AddMissing(policy, finding) : finding);
     }
 
     /// <summary>Judges a valid policy.</summary>
@@ -33,7 +33,7 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
                 .With(new NextStep("Show the policy", "site policy"))
             : new(CheckName, HealthVerdict.Pass, "The policy is valid.");
 
-    private HealthFinding? FindMissing(SitePolicy policy)
+    private HealthFinding AddMissing(SitePolicy policy, HealthFinding valid)
     {
         List<string> found = [], remedies = [];
         if (!policy.Metrics.Contains(SiteMetrics.Analyses))
@@ -52,6 +52,22 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
                 + string.Concat(limits.Select(m => $"\n  {m.Key}: {m.Value}")));
         }
 
-        return found.Count == 0 ? null : new HealthFinding(Name, HealthVerdict.Warn, string.Join(' ', found), string.Join('\n', remedies));
+        var notes = DescribeOtherMetrics(policy);
+        if (found.Count == 0)
+            return valid with { Found = string.Join(' ', notes.Prepend(valid.Found)) };
+        return new HealthFinding(Name, HealthVerdict.Warn, string.Join(' ', found.Concat(notes)), string.Join('\n', remedies));
+    }
+
+    /// <summary>A steward may refuse these figures on purpose, so they get a note and no warning.</summary>
+    private static IEnumerable<string> DescribeOtherMetrics(SitePolicy policy)
+    {
+        var missing = StartingPolicy.Value.Metrics.Remove(SiteMetrics.Analyses).Except(policy.Metrics).ToList();
+        if (missing.Count == 0)
+            yield break;
+
+        yield return $"Note: new sites also allow {MissingMetrics.Describe(missing)}.";
+        if (missing.Contains(SiteMetrics.ExactTotals))
+            yield return $"Without '{SiteMetrics.ExactTotals}' here, all hospitals of a study add noise to their counts.";
+        yield return $"If the data steward agrees, add to the policy's metrics: {string.Join(", ", missing)}";
     }
 }

@@ -9,8 +9,7 @@ internal static class MissingMetrics
         var missing = SiteMetrics.ListOptional(protocol).Except(policy.Metrics).ToList();
         if (missing.Count == 0)
             return null;
-        var names = missing.Select(metric => $"'{metric}' ({SiteMetrics.Describe(metric)})");
-        var warning = $"The policy's metrics lack {string.Join(" and ", names)}, which an approval must therefore leave out.";
+        var warning = $"The policy's metrics lack {Describe(missing)}, which an approval must therefore leave out.";
         if (missing.Contains(SiteMetrics.Analyses))
             warning += " " + WithheldAnalyses.DescribeLoss(protocol, [site]);
         if (isOnPage)
@@ -18,6 +17,10 @@ internal static class MissingMetrics
         return $"{warning} To allow these figures, change the policy ({SiteFolder.PolicyName}) before you approve. The new line is "
             + FormatLine(policy, missing);
     }
+
+    /// <summary>Names metrics, each with its meaning.</summary>
+    public static string Describe(IEnumerable<string> metrics) =>
+        string.Join(" and ", metrics.Select(metric => $"'{metric}' ({SiteMetrics.Describe(metric)})"));
 
     /// <summary>Leaves out a consent to exact totals that the policy does not give, so that the study runs with noise.</summary>
     public static ImmutableArray<string> LimitConsent(SitePolicy policy, ImmutableArray<string> metrics) =>

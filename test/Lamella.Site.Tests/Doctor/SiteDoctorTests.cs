@@ -79,6 +79,24 @@ public sealed class SiteDoctorTests : FolderTests
         Assert.Equal(HealthVerdict.Pass, (await LookAsync(new PolicyCheck(path, "hub:1"))).Verdict);
     }
 
+    [Theory]
+    [InlineData("exact-totals")]
+    [InlineData("feasibility")]
+    [InlineData("tile-counts")]
+    [InlineData("column-sums")]
+    public async Task A_metric_that_only_the_starting_policy_has_gets_a_note(string metric)
+    {
+        var path = PathOf("policy.yaml");
+        DefaultPolicy.WriteIfMissing(path, "hub:1");
+        Assert.DoesNotContain("Note", (await LookAsync(new PolicyCheck(path, "hub:1"))).Found);
+        await File.WriteAllTextAsync(path, (await File.ReadAllTextAsync(path)).Replace($", {metric}", ""));
+
+        var found = await LookAsync(new PolicyCheck(path, "hub:1"));
+
+        Assert.Equal(HealthVerdict.Pass, found.Verdict);
+        Assert.EndsWith($"add to the policy's metrics: {metric}", found.Found);
+    }
+
     [Fact]
     public async Task An_older_policy_gets_the_lines_that_give_it_every_limit_of_the_starting_policy()
     {
