@@ -47,6 +47,14 @@ public sealed class UpdateVerdictTests
         Assert.InRange(MeasureBetter(earlier, added, signal: 1), minPower, 1);
 
     [Fact]
+    public void The_earlier_figure_is_called_approximate_because_it_has_noise()
+    {
+        var found = Answer(Take(MakeUp(60, 40, signal: 1, draw: 1), trained: 100, draw: 1));
+
+        Assert.Contains($"reached AUC about {found.Earlier!.Mean:0.00} within", JsonSerializer.Serialize(found.Answer));
+    }
+
+    [Fact]
     public void Below_twenty_new_patients_the_totals_say_nothing_about_them()
     {
         var few = Take(MakeUp(60, 19, signal: 1, draw: 1), trained: 79, draw: 1);

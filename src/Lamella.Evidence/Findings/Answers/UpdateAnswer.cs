@@ -36,6 +36,9 @@ internal sealed class UpdateAnswer(StudyProtocol study)
             + "patients, at most by two.";
     }
 
+    /// <summary>Words the earlier model's figure, which has noise even where the report's counts are exact.</summary>
+    public static string DescribeEarlier(double figure) => $"about {figure:0.00}".Replace('-', '\u2212');
+
     public UpdateFindings Read(UpdateEstimates found)
     {
         var patients = ReportFormat.Count(found.Patients, "new patient");
@@ -55,9 +58,9 @@ internal sealed class UpdateAnswer(StudyProtocol study)
             before = before with { Low = Math.Max(0, before.Low) };
 
         var evidence = $"On {patients} of {ReportFormat.Count(found.Hospitals, "hospital")}, the earlier model reached {metric} "
-            + $"{ReportFormat.Value(earlier.Value)} within hospitals (95 % interval {ReportFormat.Range(before.Low, before.High)}). "
-            + $"On the same patients, the new model differs by {ReportFormat.Difference(difference.Value)} ({ReportFormat.Level(level)} "
-            + $"interval {ReportFormat.Range(interval.Low, interval.High, signed: true)}).";
+            + $"{DescribeEarlier(earlier.Value)} within hospitals (95 % interval {ReportFormat.Range(before.Low, before.High)}). "
+            + $"On the same patients, the new model differs by about {ReportFormat.Difference(difference.Value)} "
+            + $"({ReportFormat.Level(level)} interval {ReportFormat.Range(interval.Low, interval.High, signed: true)}).";
         var caveat = study.Split is CrossValidation
             ? "New training patients were scored out of fold, by models of fewer patients, which understates the new model a little."
             : "Only new test patients were compared.";

@@ -46,8 +46,8 @@ internal sealed class SummaryPictures(ReportView view)
         var shown = $"{ReportFormat.Difference(difference.Mean)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
         var row = new ForestRow($"{update.Patients:#,0} new patients", difference, shown);
         var panel = new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
-        var earlier = ReportFormat.Value(update.Earlier!.Mean);
-        return Compose($"New minus earlier model ({earlier}); {ReportFormat.Level(update.Level)} interval.", panel);
+        var earlier = $"The earlier model\u2019s {view.MetricName} was {UpdateAnswer.DescribeEarlier(update.Earlier!.Mean)}.";
+        return Compose($"New minus earlier model; {ReportFormat.Level(update.Level)} interval. {earlier}", panel);
     }
 
     public XElement? DrawTogether()
