@@ -136,15 +136,16 @@ public sealed class Study
         new(protocol, File, Sites.Where(s => protocol.Sites.Any(p => p.Id == s.Key)).ToImmutableSortedDictionary());
 
     /// <summary>
-    /// Gets the study with the random draws of real sites, which reproduces their models exactly. For demonstrations and tests that have
-    /// all folders.
+    /// Gets the study with the random draws and released sums of real sites, which reproduces their models exactly. For demonstrations
+    /// and tests that have all folders.
     /// </summary>
     /// <exception cref="LamellaException">A site has no secret for this study.</exception>
     public Study WithDrawsOf(string sitesFolder) => new(Protocol, File, Sites.ToImmutableSortedDictionary(s => s.Key, s =>
         {
-            var secret = StudySecrets.FileOf(Path.Combine(sitesFolder, s.Key.Value, SiteFolder.StudiesName), ProtocolSha256);
+            var folder = Path.Combine(sitesFolder, s.Key.Value);
+            var secret = StudySecrets.FileOf(Path.Combine(folder, SiteFolder.StudiesName), ProtocolSha256);
             return System.IO.File.Exists(secret)
-                ? s.Value with { Secret = System.IO.File.ReadAllBytes(secret) }
+                ? s.Value with { Secret = System.IO.File.ReadAllBytes(secret), RealSite = folder }
                 : throw new LamellaException(ErrorCodes.FileMissing,
                     $"Site {s.Key} has not yet worked on this study: '{secret}' is missing.",
                     "Choose the folder that contains the sites' folders, after they have worked on the study.");

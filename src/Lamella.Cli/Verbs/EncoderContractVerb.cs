@@ -10,7 +10,8 @@ internal static class EncoderContractVerb
     {
         var wanted = new Argument<string>("encoder")
         {
-            Description = $"Name or SHA-256 (or its first digits) of the encoder; '{BuiltIn}' for the built-in one."
+            Description = $"Name or SHA-256 (or its first digits) of the encoder; '{BuiltIn}' for the built-in one. Or a protocol's "
+                + "file, whose contract is written as it is."
         };
         var output = new Option<string>("--out") { Description = "The contract, a JSON file to give to all hospitals.", Required = true };
         var defaults = ExtractionContract.Usual;
@@ -78,6 +79,18 @@ internal static class EncoderContractVerb
         command.SetAction(parsed =>
         {
             var name = parsed.GetRequiredValue(wanted);
+            var path = parsed.GetRequiredValue(output);
+            if (Path.Exists(path))
+                throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{path}' already exists.", "Choose another file with --out. "
+                    + "Hospitals may already use the existing contract.");
+            if (ProtocolContract.IsProtocol(name))
+            {
+                var chosen = command.Options.Where(option => option != output && parsed.GetResult(option) is { Implicit: false });
+                ProtocolContract.Write(name, path, [.. chosen.Select(option => option.Name)]);
+                Console.WriteLine($"Contract: {path}");
+                return;
+            }
+
             var registered = name == BuiltIn ? null : new EncoderRegistry(folder).Find(name);
             var usual = CreateUsual(registered);
             var contract = usual with
@@ -97,10 +110,6 @@ internal static class EncoderContractVerb
                 ? contract with { MaxTiles = maxTiles, Sampling = TileSampling.Random }
                 : contract.WithBudget(TileBudget.Find(parsed.GetValue(budget)) ?? TileBudget.Default);
             contract.Check("these options");
-            var path = parsed.GetRequiredValue(output);
-            if (Path.Exists(path))
-                throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{path}' already exists.", "Choose another file with --out. "
-                    + "Hospitals may already use the existing contract.");
             contract = ContractEncoder.AddReference(contract, folder);
             var dimension = contract.ReferenceFeatures.Count;
             contract.Write(path);

@@ -26,8 +26,8 @@ internal static class SimulateVerb
         };
         var sites = new Option<string?>("--draws-of")
         {
-            Description = "Folder with the folders of sites that ran this study. Uses their splits and batches, so the models are "
-                + "identical."
+            Description = "Folder with the folders of sites that ran this study. Uses their splits, batches and released sums, so "
+                + "the models are identical."
         };
         var policy = new Option<string?>("--policy")
         {

@@ -26,7 +26,8 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
             loader.OpenBags(cohort);
         RequireOneContract();
 
-        var sites = LoadEach($"Loading data, seed {seed}", cohorts, c => c.Loader.Load(c.Cohort, seed));
+        var sites = LoadEach($"Loading data, seed {seed}", cohorts,
+            c => RepeatedSums.Apply(c.Loader.Load(c.Cohort, seed), c.Loader, protocol));
         List<ColumnSums>? harmonised = protocol.Inputs.IsHarmonised ? [.. Harmoniser.TotalsOf(protocol, sites)] : null;
         if (harmonised is not null)
             sites = [.. sites.Zip(harmonised, (site, own) =>
@@ -121,7 +122,9 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
     private void RequireOneContract()
     {
         var first = loaders[0];
-        first.RequireContract();
+        foreach (var loader in loaders)
+            ContractCheck.Require(loader, protocol, study.File);
+
         foreach (var other in loaders.Skip(1).Where(l => l.Contract is not null))
         {
             if (first.Contract!.FirstDifference(other.Contract!) is { } field)

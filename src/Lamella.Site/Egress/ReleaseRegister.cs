@@ -91,6 +91,20 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         }
     }
 
+    /// <summary>Gets what a study's preparation round has sent, wherever its data are now; null if it is not registered.</summary>
+    internal ColumnSums? FindForSimulation(StudyProtocol protocol, SummedPatients summed)
+    {
+        var register = Read();
+        if (!protocol.Inputs.HasExactSums)
+            return FindScale(register, summed);
+
+        var before = register.Sums.Where(release => release.Patients.Overlaps(summed.Patients)).ToList();
+        var exact = FindForUpdate(before, ColumnsOf(protocol, summed.Map));
+        if (!protocol.Inputs.HasNoisySums)
+            return exact;
+        return FindScale(register, summed) is { } noisy ? exact?.Append(noisy) : null;
+    }
+
     /// <summary>Registers all sums of a preparation round, and gets the sums that may leave.</summary>
     internal ColumnSums Release(StudyProtocol protocol, SummedPatients summed, ColumnSums sums)
     {

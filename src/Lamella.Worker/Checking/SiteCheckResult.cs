@@ -36,6 +36,7 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
             var loader = new SiteDataLoader(protocol, site, source);
             cohort = loader.ReadCohort(protocol.Seeds[0]);
             loader.OpenBags(cohort);
+            ContractCheck.Require(loader, protocol, file);
             return Review(protocol, site, source) with
             {
                 Cohort = cohort,

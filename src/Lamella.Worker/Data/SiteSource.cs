@@ -16,6 +16,9 @@ public sealed record SiteSource(SiteMap Map, string MapFile, string Folder, byte
     /// <inheritdoc cref="StudyUse.Members"/>
     internal TrainedPatients? Members { get; init; }
 
+    /// <summary>Gets the folder of the site whose study a simulation repeats; null for none.</summary>
+    internal string? RealSite { get; init; }
+
     /// <summary>Gets the bags that are open, by how they are pooled; null: each loader opens its own.</summary>
     internal ConcurrentDictionary<string, SiteBags>? OpenBags { get; private init; }
 

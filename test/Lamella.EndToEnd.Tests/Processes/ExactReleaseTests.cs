@@ -83,6 +83,36 @@ public sealed class ExactReleaseTests : DraftTests
             File.ReadAllText(consortium.PathOf(results, StudyFiles.ByModelName, run.Strategy, "totals.csv"));
     }
 
+    [Theory]
+    [InlineData("noisy")]
+    [InlineData("reusable")]
+    public async Task A_simulation_repeats_a_later_study_with_the_scale_that_the_first_has_released(string scale)
+    {
+        var study = Draft(WithSlides(4, 40, 30));
+        string[] settings = [.. ShortNetwork, $"inputs.bags.standardise={scale}"];
+        await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All[..2], Processes = [], Set = settings };
+        consortium = running;
+        await consortium.ProposeAsync();
+        await ApproveAsync("small", All[..2]);
+        await consortium.FetchAsync();
+
+        // With one patient fewer, exact sums would differ too.
+        File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv"))[..^1]);
+        await ProposeAsync("later", settings);
+        await ApproveAsync("later", All[..2]);
+        await DeployedConsortium.DoAsync("study", "watch", "later", "--at", consortium.Coordinator);
+        await DeployedConsortium.DoAsync("study", "fetch", "later", "--at", consortium.Coordinator, "--out", PathOf("deployed"));
+        Directory.CreateSymbolicLink(PathOf("later"), PathOf("small"));
+
+        await DeployedConsortium.DoAsync(["simulate", study.File, "--data", Folder, "--out", PathOf("repeated"),
+            "--draws-of", consortium.PathOf(), "--set", "study=later", .. settings]);
+
+        Assert.All(["regression", "network"], model => Assert.Equal(ReadModel("deployed", model), ReadModel("repeated", model)));
+
+        byte[] ReadModel(string results, string model) => File.ReadAllBytes(
+            ResultsModels.FileOf(PathOf(results, StudyFiles.ByModelName, model), ArmNames.Federated, model, seed: 42));
+    }
+
     /// <summary>Lets a patient of h1 withdraw when the first totals after a vote are known.</summary>
     /// <returns>Receives, for each vote from now on, whether it is for exact totals.</returns>
     private List<bool> WithdrawDuringTally()
