@@ -19,7 +19,7 @@ public static class ProtocolReader
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)
             return new ProtocolReading(null, faults.Sorted());
-        Overrides.Apply(root, (overrides ?? []).SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting)), NameOf, faults);
+        ApplySettings(root, text, [.. overrides ?? []], faults);
         StudySchema.Root.Check(root, "", faults);
         var protocol = root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
         if (protocol is not null && root["tune"] is { } tune)
@@ -67,6 +67,17 @@ public static class ProtocolReader
     /// <summary>Gets the protocol of a reading, or throws with all its faults.</summary>
     internal static StudyProtocol Require(ProtocolReading reading, string source) =>
         reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, reading.Faults);
+
+    private static void ApplySettings(DocumentNode root, string text, List<string> settings, FaultList faults)
+    {
+        if (settings.Count == 0)
+            return;
+
+        var unused = UnusedColumns.Insert(root, text);
+        Overrides.Apply(root, settings.SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting)), NameOf, faults);
+        UnusedColumns.RemoveUntouched(root, unused);
+        DependentKeys.Adapt(root);
+    }
 
     private static string? NameOf(DocumentNode element) => element["id"]?.Text ?? StudyBuilder.StrategyName(element);
 }

@@ -39,7 +39,7 @@ public sealed class DraftColumnTests
             ("subtype", i => i % 8 == 1 ? "luminal" : i % 3 == 0 ? "basal" : "her2"));
 
         Assert.Equal(["area", "subtype"], Read(draft).Inputs.Clinical);
-        Assert.Contains("knownAt: later}   # CHECK: one of its codes rules out", LineOf(draft, "sensitive"));
+        Assert.Contains("knownAt: later}   # not used: CHECK: one of its codes rules out", LineOf(draft, "sensitive"));
         Assert.Contains("whether it is missing", LineOf(draft, "diameter"));
         Assert.Contains("CHECK: it predicts the outcome on its own", LineOf(draft, "area"));
     }

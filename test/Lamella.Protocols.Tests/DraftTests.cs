@@ -22,9 +22,9 @@ public sealed class DraftTests
         var protocol = Valid(draft);
         Assert.Equal(new BinaryTask("response", "positive"), protocol.Task);
         Assert.Equal(
-            [VariableType.Number, VariableType.Code, VariableType.Code, VariableType.Text, VariableType.Number, VariableType.Code,
-                VariableType.Code],
+            [VariableType.Number, VariableType.Code, VariableType.Code, VariableType.Number, VariableType.Code],
             protocol.Dictionary.Select(v => v.Type));
+        Assert.Matches("# - .*type: text.* # not used: ", draft.Protocol);
         var grade = protocol.Dictionary[1];
         Assert.Equal(["1", "2", "3"], grade.Codes);
         Assert.Equal(["NA"], grade.Missing);

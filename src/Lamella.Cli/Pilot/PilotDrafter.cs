@@ -33,10 +33,13 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
 
     private void Write(StudyDraftRequest request)
     {
+        // Another dictionary would make another study, and so cost an earlier pilot its results and its tissue review.
+        var omitsUnused = folder.Read().OmitsUnused || request.Force || !File.Exists(folder.Protocol);
+
         // Files that an interruption leaves half replaced must not count as edited.
-        folder.Save(folder.Read() with { DraftSha256 = null });
+        folder.Save(folder.Read() with { DraftSha256 = null, OmitsUnused = omitsUnused });
         ListMaps().ForEach(File.Delete);
-        var draft = StudyDrafter.Draft(request with { Force = true }, SayOnce).Draft;
+        var draft = StudyDrafter.Draft(request with { Force = true, KeepsAllColumns = !omitsUnused }, SayOnce).Draft;
         folder.Save(folder.Read() with { DraftSha256 = HashFiles(), OptionsSha256 = HashOptions(request) });
 
         // A heading and its indented lines are one note.

@@ -7,6 +7,7 @@ internal sealed class PilotPatients
     private const int MinPatients = 20, MinOfOutcome = 5;
 
     private readonly StudyProtocol protocol;
+    private readonly List<SiteSource> sources;
     private readonly List<Cohort> cohorts;
     private readonly List<(CohortPatient Patient, string Site)> patients;
     private readonly List<string> withoutSlide;
@@ -16,6 +17,7 @@ internal sealed class PilotPatients
     public PilotPatients(Study study, PlannedStore? planned)
     {
         protocol = study.Protocol;
+        sources = [.. study.Sites.Values];
         cohorts = [.. study.Sites.Select(site => Read(site.Key, site.Value, hasBags: planned is null))];
         var all = cohorts.SelectMany(cohort => cohort.Patients, (cohort, patient) => (Patient: patient, Site: cohort.Site.Value)).ToList();
         var linked = planned?.Slides.Select(slide => slide.Patient).ToHashSet(ComposedText.Comparer);
@@ -72,6 +74,8 @@ internal sealed class PilotPatients
             terminal.Say(leak);
         foreach (var doubt in SiteDoubts.Describe(cohorts, withRemedy: true))
             terminal.Say(doubt);
+        foreach (var warning in QuotedCodes.ListWarnings(protocol, [.. sources.Zip(cohorts)]))
+            terminal.Say(warning);
     }
 
     private static LamellaException TooFew(string fault) =>

@@ -17,4 +17,7 @@ internal sealed record PilotRecord
 
     /// <summary>Gets the hash of the options with which they were drafted.</summary>
     public string? OptionsSha256 { get; init; }
+
+    /// <summary>Gets whether its drafts have only the used columns and the included patients' codes; false in a pilot of 0.5.0.</summary>
+    public bool OmitsUnused { get; init; }
 }

@@ -21,8 +21,8 @@ internal static class StudyFindingsWriter
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
         if (found.OutcomeWarning is { } warning)
             output.WriteLine(warning);
-        foreach (var replaced in found.Reading.Warnings)
-            output.WriteLine(replaced);
+        foreach (var line in found.Reading.Warnings.Concat(found.CodeWarnings))
+            output.WriteLine(line);
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
             output.WriteLine($"Warning: {doubt}");
         var cohorts = found.Sites.Select(site => site.Cohort).OfType<Cohort>().ToList();

@@ -43,6 +43,23 @@ internal sealed class EligiblePatients
     public static List<Criterion> SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined) =>
         [.. (protocol.Include ?? []).Where(criterion => !SelectRows(protocol, map, joined, criterion))];
 
+    /// <summary>Lists the patients who have a value that a criterion excludes. Criteria without a column are skipped.</summary>
+    public static HashSet<string> ListContradicting(StudyProtocol protocol, SiteMap map, JoinedTables joined)
+    {
+        var found = new HashSet<string>();
+        foreach (var criterion in protocol.Include ?? [])
+        {
+            if (map.Times.ContainsKey(criterion.Variable) || !joined.Has(VariableReader.SourceOf(map, criterion.Variable).To[0]))
+                continue;
+
+            var reader = new VariableReader(protocol, map, joined, criterion.Variable);
+            bool Contradicts(double value) => !double.IsNaN(value) && !criterion.Includes(reader.Variable, value);
+            found.UnionWith(joined.Patients.Where(id => Contradicts(reader.ReadFirst(id))));
+        }
+
+        return found;
+    }
+
     /// <summary>Excludes further patients, and returns their number.</summary>
     public int Exclude(string reason, Predicate<string> isExcluded)
     {

@@ -35,6 +35,9 @@ internal sealed class OutcomeReader
         return unsure is null || unsure.Accepts(patient, isNegative: outcome.Value == 0) ? outcome : null;
     }
 
+    /// <inheritdoc cref="VariableReader.HasUnlistedCode"/>
+    public bool HasUnlistedCode(string patient) => columns.Exists(column => column.HasUnlistedCode(patient));
+
     private (float Value, float Time)? ReadCells(string patient)
     {
         var first = columns[0].Read(patient, out var source);

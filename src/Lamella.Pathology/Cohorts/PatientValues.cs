@@ -14,8 +14,12 @@ internal static class PatientValues
         var patients = new List<CohortPatient>();
         foreach (var id in ids)
         {
-            var values = inputs.Select(input => input.Read(id)).ToImmutableArray();
-            if (outcome.Read(id) is not { } known)
+            var found = outcome.Read(id);
+
+            // A patient whose outcome is only invalid will count once it is corrected.
+            var isExcluded = found is null && !outcome.HasUnlistedCode(id);
+            var values = inputs.Select(input => isExcluded ? input.ReadExcluded(id) : input.Read(id)).ToImmutableArray();
+            if (found is not { } known)
                 continue;
             patients.Add(new CohortPatient(id, values[..protocol.Inputs.Clinical.Length], known.Value, known.Time)
             {

@@ -55,6 +55,14 @@ internal sealed class VariableColumn
         return result;
     }
 
+    /// <summary>Reads a patient's cell in each row, and keeps nothing for <see cref="Report"/>.</summary>
+    public IEnumerable<(CellKind Kind, double Value)> ListCells(string patient)
+    {
+        if (reader is null)
+            return [(CellKind.Plain, constant)];
+        return joined.RowsOf(reader.Table, patient).Select(row => reader.Read(reader.Table.Cell(row, reader.Column)));
+    }
+
     /// <summary>Gets the line of a patient's value, which is known.</summary>
     public int LineOf(string patient) => joined.RowsOf(reader!.Table, patient)
         .First(row => !double.IsNaN(reader.Read(reader.Table.Cell(row, reader.Column)).Value)).Line;

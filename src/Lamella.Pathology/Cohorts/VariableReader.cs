@@ -46,6 +46,17 @@ internal sealed class VariableReader
         return missingDays.Contains(days) ? double.NaN : conversion?.Apply(days) ?? days;
     }
 
+    /// <summary>Reads a patient whom the study excludes. The dictionary need not have her code, which then counts as missing.</summary>
+    public double ReadExcluded(string patient) => HasUnlistedCode(patient) ? double.NaN : Read(patient);
+
+    /// <summary>Gets whether a patient has a code that neither dictionary nor map knows.</summary>
+    public bool HasUnlistedCode(string patient) =>
+        Variable.Type == VariableType.Code && columns[0].ListCells(patient).Any(cell => cell.Kind == CellKind.Invalid);
+
+    /// <summary>Lists the different codes in a patient's rows.</summary>
+    public IEnumerable<string> ListCodes(string patient) => columns[0].ListCells(patient)
+        .Where(cell => !double.IsNaN(cell.Value)).Select(cell => Variable.Codes[(int)cell.Value]).Distinct();
+
     /// <summary>Reports invalid values, and notes what was decided.</summary>
     public void Report(CohortProblems problems, List<string> notes)
     {

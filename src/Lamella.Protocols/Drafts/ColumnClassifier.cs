@@ -92,9 +92,13 @@ internal sealed partial class ColumnClassifier
             .ToList();
         var words = ColumnName.ToWords(column.Name);
         var tellsHospital = type == "code" ? AvoidedErrors(known.ConvertAll(p => (p.Value, p.Hospital))) : 0;
-        return GetExclusionReason(words, known, tellsHospital) is { } reason ? new(ColumnRole.LeftOut, reason)
-            : (leak?.Reason ?? GetDoubt(words, known.Count, tellsHospital)) is { } doubt ? new(ColumnRole.Predictor, doubt, true)
-            : new(ColumnRole.Predictor);
+        if (GetExclusionReason(words, known, tellsHospital) is { } reason)
+            return new(ColumnRole.LeftOut, reason);
+        if (!plan.KeepsAllColumns && RemarksGuess.HasRemarks(column.Name, plan.Codes.Count(column)))
+            return new(ColumnRole.Remarks, "it seems to contain remarks on single patients", IsDoubtful: true);
+
+        var doubt = leak?.Reason ?? GetDoubt(words, known.Count, tellsHospital);
+        return doubt is null ? new(ColumnRole.Predictor) : new(ColumnRole.Predictor, doubt, IsDoubtful: true);
     }
 
     private string? GetExclusionReason(string words, List<(string Hospital, float Value)> known, double tellsHospital) =>

@@ -15,13 +15,14 @@ internal static class ColumnNotes
             ("Not used to predict (knownAt: later):", With(ColumnRole.Later)),
             ("Left out:",
             [
-                .. With(ColumnRole.LeftOut, ColumnRole.Text, ColumnRole.Criterion),
+                .. With(ColumnRole.LeftOut, ColumnRole.Text, ColumnRole.Remarks, ColumnRole.Criterion),
                 .. plan.Identifiers.Select(c => (c.Name, "it may identify patients, or only counts rows")),
                 .. plan.OfBags.Select(c => (c.Name, "it describes the bags")),
                 .. plan.Empty.Select(c => (c.Name, "no cell has a value")),
                 .. plan.Partial.Select(c => (c.Name, "not every table has it")),
             ]),
             ("Predictors to confirm:", With(ColumnRole.Predictor)),
+            ("Rare codes, which report and passport will quote (docs/reference/columns.md#codes):", ListRareCodes(plan)),
         ];
         foreach (var (heading, columns) in headings.Where(h => h.Item2.Any()))
         {
@@ -81,6 +82,15 @@ internal static class ColumnNotes
             yield return $"Read in {table.File} (the maps can change this):";
         foreach (var line in lines)
             yield return "  " + line;
+    }
+
+    private static IEnumerable<(string Name, string Reason)> ListRareCodes(DraftPlan plan)
+    {
+        foreach (var column in plan.Variables)
+        {
+            if (plan.Codes.DescribeRare(column) is { } rare)
+                yield return (column.Name, rare);
+        }
     }
 
     private static int CountUndatedEvents(DraftTable table, DraftPlan plan, DraftColumn events)

@@ -5,7 +5,7 @@ internal static class DictionaryLine
 {
     public static Variable ToVariable(DraftColumn column, DraftPlan plan)
     {
-        var (type, codes) = column == plan.Time || column == plan.Event ? ("number", []) : DraftGuess.TypeOf(column);
+        var type = column == plan.Time || column == plan.Event ? "number" : DraftGuess.TypeOf(column).Type;
 
         // Other numbers than predictors get a scale too, so that one edit makes them predictors; that of an outcome scales noise.
         var scale = type == "number" && column != plan.Event ? plan.ScaleOf(column) : null;
@@ -15,7 +15,7 @@ internal static class DictionaryLine
             Type = Enum.Parse<VariableType>(type, ignoreCase: true),
             Unit = type == "number" && column != plan.Event ? FindUnit(column, plan) : "",
             Meaning = FindMeaning(column, plan),
-            Codes = type == "code" ? [.. codes] : [],
+            Codes = type == "code" ? [.. plan.Codes.List(column)] : [],
             Typical = scale?.Typical,
             Spread = scale?.Spread,
             Missing = [.. DraftGuess.Missing(column)],
@@ -27,13 +27,22 @@ internal static class DictionaryLine
     {
         var (use, v, remarks) = (plan.Uses[column], ToVariable(column, plan), new List<string>());
         if (use.Reason.Length > 0)
-            remarks.Add((use.IsDoubtful ? "CHECK: " : use.Role == ColumnRole.LeftOut ? "left out: " : "") + use.Reason);
+            remarks.Add(MarkOf(column, plan) + (use.IsDoubtful ? "CHECK: " : "") + use.Reason);
+        if (plan.IsVariable(column) && plan.Codes.DescribeRare(column) is { } rare)
+            remarks.Add($"CHECK: {rare}, which report and passport will quote");
         if (column.Cells.Count(c => c.Length == 0 || v.Missing.Contains(c)) is > 0 and var gaps)
             remarks.Add($"{gaps} missing");
         if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
-        return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- {PatientLines.Variable(v)}"
+        return $"  {(plan.IsVariable(column) ? "" : "# ")}- {PatientLines.Variable(v)}"
             + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
+    }
+
+    private static string MarkOf(DraftColumn column, DraftPlan plan)
+    {
+        if (plan.IsVariable(column))
+            return "";
+        return plan.Uses[column].Role == ColumnRole.LeftOut ? "left out: " : UnusedColumns.Mark;
     }
 
     /// <summary>Gets the unit that a number's dates, cells or name show; empty for none.</summary>

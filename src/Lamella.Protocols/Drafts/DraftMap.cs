@@ -95,6 +95,6 @@ internal static class DraftMap
     public static IEnumerable<(string Variable, T Decision)> Of<T>(Dictionary<string, T> decisions, DraftTable table, DraftPlan plan) =>
         from variable in decisions.Count == 0 ? [] : plan.Variables
         let own = CommonColumns.OwnName(table, variable)
-        where decisions.ContainsKey(own) && (plan.IsPredictor(variable) || plan.IsOutcome(variable) || plan.Criteria.Reads(variable))
+        where decisions.ContainsKey(own) && plan.IsUsed(variable)
         select (variable.Name, decisions[own]);
 }

@@ -70,4 +70,7 @@ public sealed record DraftOptions
 
     /// <summary>Gets whether the draft must run unedited. It then has a title, and excludes the patients without a slide.</summary>
     internal bool IsPilot { get; init; }
+
+    /// <summary>Gets whether the dictionary has unused columns and the codes of all rows, as in the pilots of 0.5.0.</summary>
+    internal bool KeepsAllColumns { get; init; }
 }

@@ -12,6 +12,7 @@ internal sealed class DraftPlan
     public DraftPlan(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
         Tables = tables;
+        KeepsAllColumns = options.KeepsAllColumns;
         File = string.Join(", ", tables.Select(table => table.File));
 
         // 1. The patients, their hospitals, and who is included.
@@ -31,20 +32,21 @@ internal sealed class DraftPlan
         Task = new DraftTask(this, options.Positive);
         UnusedTime = Time is null ? common.Named(options.Time) : null;
 
-        // 3. The variables. A column that a criterion reads is always judged.
+        // 3. The hospitals' ids, and the variables. A column that a criterion reads is always judged.
+        Sites = DraftSites.List(tables, Site);
+        Codes = new IncludedCodes(this);
         var hasBags = options.BagDimension > 0;
         Identifiers = candidates.FindAll(column => !HasPurpose(column) && common.IsIdentifier(column));
         var judged = candidates.Except(Identifiers).Where(DescribesPatients).Union(common.All.Where(Criteria.Reads));
         var guessed = new ColumnClassifier(this).Judge([.. judged], hasBags);
         Uses = options.Predictors is null ? guessed : ChosenPredictors.Apply(guessed, options.Predictors.Select(common.Named), Criteria);
-        Variables = [.. Uses.Keys.Where(column => Uses[column].Role != ColumnRole.LeftOut)];
+        Variables = [.. Uses.Keys.Where(IsVariable)];
         if (!hasBags && !Variables.Any(IsPredictor))
             throw NoPredictor();
 
-        // 4. What the draft says it has left out, and the hospitals' ids.
+        // 4. What the draft says it has left out.
         OfBags = candidates.FindAll(column => DraftGuess.IsOfBags(column.Name) && !Uses.ContainsKey(column));
         Empty = candidates.FindAll(IsEmpty);
-        Sites = DraftSites.List(tables, Site);
     }
 
     public IReadOnlyList<DraftTable> Tables { get; }
@@ -55,6 +57,11 @@ internal sealed class DraftPlan
     public DraftColumn? Site { get; }
 
     public DraftCriteria Criteria { get; }
+
+    public IncludedCodes Codes { get; }
+
+    /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
+    public bool KeepsAllColumns { get; }
 
     /// <inheritdoc cref="SelectedSlides.Stain"/>
     public string? Stain => Tables[0].Selection.Stain;
@@ -174,6 +181,12 @@ internal sealed class DraftPlan
     /// <summary>Gets whether one of the <see cref="Variables"/> predicts.</summary>
     public bool IsPredictor(DraftColumn column) => Uses[column].Role == ColumnRole.Predictor;
 
+    /// <summary>Gets whether the study reads one of the columns in <see cref="Uses"/>.</summary>
+    public bool IsUsed(DraftColumn column) => IsPredictor(column) || IsOutcome(column) || Criteria.Reads(column);
+
+    /// <summary>Gets whether one of the columns in <see cref="Uses"/> is in the dictionary. The others are only comments.</summary>
+    public bool IsVariable(DraftColumn column) => KeepsAllColumns ? Uses[column].Role != ColumnRole.LeftOut : IsUsed(column);
+
     private static LamellaException NoPatient(DraftTable table) => new(
         ErrorCodes.ColumnUnknown, $"No column of '{table.File}' is named like a patient's id.",
         $"Name it with --id COLUMN, or add such a column. If the tables name it differently, give one name for each table, in their "
@@ -197,8 +210,7 @@ internal sealed class DraftPlan
 
     private bool IsUsedNumber(DraftColumn column)
     {
-        var isUsed = IsPredictor(column) || IsOutcome(column) || Criteria.Reads(column);
-        if (!isUsed || column == Event)
+        if (!IsUsed(column) || column == Event)
             return false;
         return column == Time || DraftGuess.TypeOf(column).Type == "number";
     }

@@ -15,6 +15,7 @@ public static class DraftWriter
         options = SurvivalColumns.WithGdcColumns(tables[0], options);
         tables = TableCleaner.Clean(tables, options);
         var plan = new DraftPlan(tables, options);
+        plan.Codes.ReadOthersAsMissing();
         var basis = options.IsPilot ? TableBasis.ReadForPilot(plan) : TableBasis.Read(plan);
         var sizes = new DraftSizes(basis, options);
         var canForecast = GuaranteeSettings.Suits(sizes.Protocol) && !plan.Task.LacksPositive;

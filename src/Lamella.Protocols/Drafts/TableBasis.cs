@@ -102,6 +102,8 @@ internal static class TableBasis
             + "values. The protocol goes to everybody: prefer general knowledge where you have it.";
         foreach (var column in plan.Uses.Keys)
             yield return DictionaryLine.Of(column, plan);
+        if (plan.Variables.Count < plan.Uses.Count)
+            yield return "  # A column behind a # is no part of the study. Delete these lines before you pass on this file itself.";
         if (plan.Identifiers.Count > 0)
             yield return "  # left out, because they may identify patients or only count rows: "
                 + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => Of(c.Name))))}. If one is a measurement, add it here: "

@@ -43,8 +43,7 @@ internal static class ModelChecks
 
     private static void Options(DocumentNode model, string head, FaultList faults)
     {
-        // Options are spelled in camel case here and by their property's name in the preset.
-        var has = HeadPresets.OptionsOf(head).Select(System.Text.Json.JsonNamingPolicy.CamelCase.ConvertName).ToList();
+        var has = ModelSchemas.OptionsOf(head);
         var composed = model["blocks"] is not null;
         if (!composed && !HeadPresets.Names.Contains(head))
             return;

@@ -83,4 +83,7 @@ internal static class ModelSchemas
             "Regression: the scale in which a network learns the outcome. Default: its own unit."),
         .. Options,
     ]);
+
+    /// <summary>Lists the options of a preset in the spelling of files.</summary>
+    public static List<string> OptionsOf(string head) => [.. HeadPresets.OptionsOf(head).Select(JsonNamingPolicy.CamelCase.ConvertName)];
 }

@@ -23,12 +23,14 @@ public static class StudyChecker
         var patients = cohorts.SelectMany(c => c.Patients);
         var shared = new SharedSlides(protocol, cohorts);
         List<(SiteId, LamellaException)> faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!))];
-        faults.AddRange(ContractFaults(protocol, sites));
+        faults.AddRange(ContractFaults(sites));
         faults.AddRange(shared.ListFaults());
         var isLocal = policyFile is null && LocalStudy.IsPossible(protocol);
         var audited = faults.Count > 0 || isLocal ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
+        var readable = sites.Where(s => s.Fault is null).Select(s => (s.Source!, s.Cohort!));
         return new StudyFindings(reading)
         {
+            CodeWarnings = [.. QuotedCodes.ListWarnings(protocol, [.. readable])],
             Sites = sites,
             IsLocal = isLocal,
             AllowsExact = policy is null || SiteMetrics.AllowExactTotals(policy.Metrics),
@@ -52,16 +54,15 @@ public static class StudyChecker
             yield return $"Warning: {warning}";
     }
 
-    private static IEnumerable<(SiteId Site, LamellaException Fault)> ContractFaults(StudyProtocol protocol, List<SiteCheckResult> sites)
+    private static IEnumerable<(SiteId Site, LamellaException Fault)> ContractFaults(List<SiteCheckResult> sites)
     {
         var with = sites.Where(s => s.Contract is not null).ToList();
         foreach (var site in with)
         {
-            var fault = protocol.Inputs.Bags!.GetContractFault(site.Contract!)
-                ?? (with[0].Contract!.FirstDifference(site.Contract!) is { } field
-                    ? $"The bags differ from those of site '{with[0].Site.Id}' in {field}." : null);
-            if (fault is not null)
-                yield return (site.Site.Id, SiteDataLoader.CreateMismatchException(fault));
+            if (with[0].Contract!.FirstDifference(site.Contract!) is not { } field)
+                continue;
+            var fault = $"The bags differ from those of site '{with[0].Site.Id}' in {field}.";
+            yield return (site.Site.Id, SiteDataLoader.CreateMismatchException(fault));
         }
     }
 }

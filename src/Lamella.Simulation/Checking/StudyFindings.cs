@@ -22,6 +22,9 @@ public sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets the number of slides, and the warnings of shortcuts and of slides that count twice.</summary>
     internal IReadOnlyList<string> SlideNotes { get; init; } = [];
 
+    /// <summary>Gets the warnings of <see cref="QuotedCodes"/>.</summary>
+    internal IReadOnlyList<string> CodeWarnings { get; init; } = [];
+
     /// <summary>Gets the review of each clinical predictor; empty without data.</summary>
     public IReadOnlyList<VariableReview> Variables { get; init; } = [];
 

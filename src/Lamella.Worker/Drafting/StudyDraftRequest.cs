@@ -38,6 +38,9 @@ public sealed record StudyDraftRequest(
     /// <inheritdoc cref="DraftOptions.IsPilot"/>
     internal bool IsPilot { get; init; }
 
+    /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
+    internal bool KeepsAllColumns { get; init; }
+
     /// <summary>Gets what the one store of <see cref="Bags"/> will contain; null if the bags exist.</summary>
     internal PlannedStore? Planned { get; init; }
 }

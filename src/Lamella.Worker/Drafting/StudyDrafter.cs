@@ -51,6 +51,7 @@ public static class StudyDrafter
             Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
             Predictors = request.Predictors,
             IsPilot = request.IsPilot,
+            KeepsAllColumns = request.KeepsAllColumns,
         };
         if (request.Planned?.Extraction is { } plan)
             options = options with { BagDimension = plan.Dimension, HasTiles = true, BagContract = plan.ContractSha256, Extraction = plan };

@@ -45,6 +45,14 @@ public sealed class CohortReaderTests : CohortTests
     }
 
     [Fact]
+    public void An_unlisted_code_of_a_patient_without_an_outcome_is_no_error()
+    {
+        Write("patients.csv", "id,age,grade,relapse\na,40,G1,no\nb,50,G4,\nc,60,G1,yes\nd,55,G2,no\ne,45,G2,yes\n");
+
+        Assert.Equal(["a", "c", "d", "e"], Read().Patients.Select(patient => patient.Id).Order());
+    }
+
+    [Fact]
     public void Unknown_values_are_listed_with_counts_for_all_variables_at_once_and_no_id_is_told()
     {
         Write("patients.csv", "id,age,grade,relapse\nsecret1,old,G4,no\nsecret2,50,G4,maybe\nsecret3,60,G1,yes\n");

@@ -6,11 +6,29 @@ namespace Lamella.Protocols;
 /// </summary>
 internal static class SelectedCodes
 {
+    public const string Other = "other", NotIncluded = "not included";
+
     private const int MaxShown = 12;
 
     /// <summary>Reduces the columns of the criteria, as far as all tables have them.</summary>
     /// <param name="ids">Each table's column with the patient's id.</param>
-    public static List<DraftTable> Apply(List<DraftTable> tables, List<string> ids, DraftOptions options)
+    public static List<DraftTable> Apply(List<DraftTable> tables, List<string> ids, DraftOptions options) =>
+        ReduceEach(tables, ids, options, Find);
+
+    /// <summary>Merges the codes that a criterion excludes and that only a few patients have, also in a short list of codes.</summary>
+    /// <param name="ids">Each table's column with the patient's id.</param>
+    public static List<DraftTable> MergeRare(List<DraftTable> tables, List<string> ids, DraftOptions options)
+    {
+        var owners = tables.SelectMany((table, i) => CommonColumns.Named(table, ids[i])!.Cells.Select(id => $"{i} {id}"));
+        return ReduceEach(tables, ids, options, (column, values) => FindWithoutRare(column, values, owners));
+    }
+
+    /// <summary>Names the code that stands for all but some codes.</summary>
+    public static string NameOthers(IEnumerable<string> codes) =>
+        codes.Contains(Other, StringComparer.OrdinalIgnoreCase) ? NotIncluded : Other;
+
+    private static List<DraftTable> ReduceEach(List<DraftTable> tables, List<string> ids, DraftOptions options,
+        Func<DraftColumn, string, string[]?> findCodes)
     {
         foreach (var (name, values) in options.Include.Select(DraftCriteria.Split))
         {
@@ -18,7 +36,7 @@ internal static class SelectedCodes
                 continue;
             var common = new CommonColumns(tables);
             var column = common.Named(name)!;
-            if (column == common.Named(options.Site) || ids.Contains(column.Name) || Find(column, values) is not { } codes)
+            if (column == common.Named(options.Site) || ids.Contains(column.Name) || findCodes(column, values) is not { } codes)
                 continue;
             tables = tables.ConvertAll(table =>
             {
@@ -46,7 +64,26 @@ internal static class SelectedCodes
                 "Its most frequent values are: " + string.Join(", ", column.Cells.Where(cell => cell.Length > 0).CountBy(cell => cell)
                     .OrderByDescending(c => c.Value).Take(MaxShown).Select(c => c.Key)) + ".");
         string[] codes = [.. written.Select(text => CodeOf(text)!).Distinct()];
-        return [.. codes, codes.Contains("other", StringComparer.OrdinalIgnoreCase) ? "not included" : "other"];
+        return [.. codes, NameOthers(codes)];
+    }
+
+    /// <summary>Gets the selected and the frequent codes, and last the code for all others; null if there are no others.</summary>
+    /// <param name="owners">The patient of each cell.</param>
+    private static string[]? FindWithoutRare(DraftColumn column, string values, IEnumerable<string> owners)
+    {
+        var codes = DraftGuess.TypeOf(column).Codes;
+        var selected = values.Split(',').Append(values).Select(CodeNormaliser.KeyOf).ToHashSet();
+        var patients = column.Cells.Select(CodeNormaliser.KeyOf).Zip(owners).Distinct().CountBy(cell => cell.First).ToDictionary();
+
+        // The error about a misspelt criterion lists the codes as the table has them.
+        if (!selected.Overlaps(patients.Keys))
+            return null;
+
+        var rare = GeneralKnowledge.ListUnusual([.. codes]).Where(code => IsRareAndExcluded(CodeNormaliser.KeyOf(code))).ToList();
+        var kept = codes.Except(rare).ToList();
+        return rare.Count == 0 ? null : [.. kept, NameOthers(kept)];
+
+        bool IsRareAndExcluded(string key) => !selected.Contains(key) && patients.GetValueOrDefault(key) < IncludedCodes.MinPatients;
     }
 
     private static DraftColumn Reduce(DraftTable table, DraftColumn column, string[] codes) => TableCleaner.Rewrite(column, cell =>

@@ -44,6 +44,8 @@ internal static class TableCleaner
             Change(outcome, (table, own) => OrderedCodes.ToNumber(table, own, outcome));
         }
 
+        if (!options.KeepsAllColumns)
+            plain = SelectedCodes.MergeRare(plain, patients, options);
         plain = DraftSelection.Apply(plain, patients, options);
         return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], options.Site))
             .Select(table => SurvivalColumns.DropImpossibleTimes(SurvivalColumns.CalculateTimes(table, options), options))];

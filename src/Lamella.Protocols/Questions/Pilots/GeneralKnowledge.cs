@@ -23,6 +23,16 @@ internal static class GeneralKnowledge
         return [.. usual ?? []];
     }
 
+    /// <summary>Lists those of a variable's codes whose words may come from a patient's record, unlike yes, 3 or pT2.</summary>
+    public static List<string> ListUnusual(ImmutableArray<string> codes)
+    {
+        if (!FindCodes(codes).IsEmpty)
+            return [];
+
+        var own = codes.Except([SelectedCodes.Other, SelectedCodes.NotIncluded]);
+        return [.. own.Where(code => code.Any(char.IsLetter) && !DraftGuess.IsNamedLikeClass(code, codes))];
+    }
+
     /// <summary>Gets three years with a spread of two in a unit; null unless that is a unit of time.</summary>
     public static (double Typical, double Spread)? FindFollowUp(string unit)
     {

@@ -1,0 +1,85 @@
+namespace Lamella.Protocols.Tests;
+
+/// <summary>A drafted protocol quotes no cell of an excluded patient or of an unused column. Patient 3 of 80 is the unusual one.</summary>
+public sealed class DraftCodeTests
+{
+    private static readonly DraftColumn History = Column("history", "porphyria", "asthma", "gout", "gout");
+    private static readonly DraftColumn Death = Column("cause_of_death", "drowning", "tumour", "stroke", "stroke");
+    private static readonly DraftColumn Response = Column("response", "yes", "no", "yes");
+
+    [Fact]
+    public void The_code_of_a_patient_whom_a_criterion_excludes_is_only_in_the_map()
+    {
+        var draft = Draft([History, Column("consent", "no", "yes"), Response], "consent=yes");
+
+        Assert.DoesNotContain("porphyria", draft.Protocol);
+        Assert.Equal(["porphyria"], ReadMap(draft).MissingIn["history"]);
+        Assert.Equal(["no", "yes"], Find(Read(draft), "consent").Codes);
+    }
+
+    [Fact]
+    public void A_patient_without_an_outcome_gives_no_code() =>
+        Assert.DoesNotContain("porphyria", Draft([History, Column("response", "", "no", "yes")]).Protocol);
+
+    [Fact]
+    public void A_criterion_merges_the_rare_codes_that_it_excludes_and_keeps_the_frequent_ones()
+    {
+        var draft = Draft([History, Response], "history=gout");
+
+        Assert.Equal(["asthma", "gout", "other"], Find(Read(draft), "history").Codes);
+        Assert.Equal("other", ReadMap(draft).Codes["history"]["porphyria"]);
+    }
+
+    [Theory]
+    [InlineData(4, true)]
+    [InlineData(5, false)]
+    public void A_code_of_fewer_than_five_patients_is_marked(int patients, bool isMarked)
+    {
+        var history = new DraftColumn("history", [.. History.Cells.Select((cell, row) => row < patients ? "porphyria" : cell)]);
+
+        var draft = Draft([history, Response]);
+
+        Assert.Equal(isMarked, draft.Protocol.Contains("CHECK: fewer than 5 patients have [porphyria]"));
+        Assert.Equal(isMarked, draft.ColumnNotes.Any(note => note.Contains("porphyria")));
+    }
+
+    [Fact]
+    public void An_unused_column_is_no_part_of_the_protocol() =>
+        Assert.Equal(["age", "response"], Read(Draft([Death, Response])).Dictionary.Select(variable => variable.Name));
+
+    [Theory]
+    [InlineData("dictionary.cause_of_death.knownAt=diagnosis")]
+    [InlineData("include=[{variable: cause_of_death, codes: [tumour]}]")]
+    public void A_setting_can_use_an_unused_column(string setting) =>
+        Assert.Contains("tumour", Find(Read(Draft([Death, Response]), setting), "cause_of_death").Codes);
+
+    [Fact]
+    public void An_index_counts_the_unused_columns() =>
+        Assert.Equal("Remission", Find(Read(Draft([Death, Response]), "dictionary.2.meaning=Remission"), "response").Meaning);
+
+    [Fact]
+    public void Remarks_do_not_predict_whatever_their_column_is_called()
+    {
+        var named = Column("Comments", "emigrated", "seen", "seen", "phoned");
+        var neutral = new DraftColumn("extra", named.Cells.SetItem(3, "lives in a convent").SetItem(8, "twin of a nurse"));
+
+        Assert.Equal(["age", "history"], Read(Draft([named, neutral, History, Response])).Inputs.Clinical);
+    }
+
+    private static DraftColumn Column(string name, string unusual, params string[] usual) =>
+        new(name, [.. Enumerable.Range(0, 80).Select(row => row == 3 ? unusual : usual[row % usual.Length])]);
+
+    private static ProtocolDraft Draft(DraftColumn[] columns, params string[] criteria)
+    {
+        var ids = new DraftColumn("patient", [.. Enumerable.Range(0, 80).Select(row => $"p{row}")]);
+        var age = Column("age", "50", "41", "67", "58", "73", "49", "62", "55");
+        return DraftWriter.Write([new DraftTable("patients.csv", [ids, age, .. columns])], new DraftOptions { Include = criteria });
+    }
+
+    private static StudyProtocol Read(ProtocolDraft draft, params string[] settings) =>
+        ProtocolReader.Require(ProtocolReader.Read(draft.Protocol, ["title=A study", "question=Why?", .. settings]), "the draft");
+
+    private static SiteMap ReadMap(ProtocolDraft draft) => MapReader.ParseOrThrow(draft.Maps.Values.Single(), "the map");
+
+    private static Variable Find(StudyProtocol protocol, string name) => protocol.Dictionary.Single(variable => variable.Name == name);
+}
