@@ -19,10 +19,12 @@ internal static class UpdateWords
     }
 
     /// <summary>Gets the short form with which a steward's page begins. The details follow before she signs.</summary>
-    public static string? Summarise(StudyProtocol protocol) => protocol.Plan.EarlierModel is null
-        ? Describe(protocol)
-        : "It repeats an earlier study with further patients, and compares both models on the new ones. The difference between the two "
-            + "studies describes the patients who joined or left.";
+    public static string? Summarise(StudyProtocol protocol)
+    {
+        if (protocol.Updates is null || protocol.IsEvaluation)
+            return Describe(protocol);
+        return "It repeats an earlier study with further patients.";
+    }
 
     public static string DescribeLeftOut(StudyProtocol protocol) =>
         $"A hospital compares nobody if it has fewer than {ExactBins.GetSmallestCell(protocol)} new patients, or so few earlier ones "

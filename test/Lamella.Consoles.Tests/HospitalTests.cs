@@ -144,12 +144,33 @@ public sealed class HospitalTests : ConsoleTests
     }
 
     [Fact]
-    public async Task The_decision_opens_with_five_lines_and_counts_no_patient_who_withdrew_consent()
+    public async Task Console_dossier_and_terminal_open_with_the_same_page()
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
         await MatchAsync(steward);
-        Assert.Matches("(?s)What is asked.*predicts response.*Which data.*48 patients: age, grade and response.*What leaves.*"
-            + "Who sees it.*individually.*Main risk.*this hospital's updates",
+        string[] study = [Site.FullName, "small", "--cohort", $"small-{Study.Split('/')[^1][..6]}"];
+
+        var inConsole = ReadBrief(await steward.ReadAsync(Study));
+        var review = await Terminal.DoAsync(["site", "review", .. study, "--out", PathOf("dossier")]);
+        var approval = await Terminal.DoAsync(
+            ["site", "approve", .. study, "--by", "test", "--role", "steward", "--yes", "--dossier", review.Split('\n')[0]]);
+
+        Assert.Matches(@"^Main risk .*\d+ %.* What is asked .* What you can choose ", inConsole);
+        Assert.Equal(inConsole, ReadBrief(await File.ReadAllTextAsync(PathOf("dossier", DossierWriter.PageName))));
+        Assert.All([review, approval], output => Assert.Contains(inConsole, JoinWords(output)));
+
+        static string ReadBrief(string page) => JoinWords(Regex.Match(page, "(?s)<section[^>]* id=\"brief\".*?</section>").Value);
+
+        static string JoinWords(string text) => Regex.Replace(text, @"(<[^>]*>|\s)+", " ").Trim();
+    }
+
+    [Fact]
+    public async Task The_decision_opens_with_the_main_risk_and_counts_no_patient_who_withdrew_consent()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await MatchAsync(steward);
+        Assert.Matches("(?s)Main risk.*this hospital's updates.*What is asked.*predicts response.*"
+            + "Which data.*48 patients: age, grade and response.*What leaves.*What members can learn.*individually",
             Regex.Replace(await steward.ReadAsync(Study), "(?s)<details.*?</details>", ""));
 
         await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", "F-001"), ("again", "F-001"), ("reason", "by letter"));

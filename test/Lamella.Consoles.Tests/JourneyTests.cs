@@ -187,7 +187,7 @@ public sealed partial class JourneyTests : Journey
         await steward.InspectAsync("dossier");
         await steward.ClickAsync("Back to the study");
         await Assertions.Expect(steward.Page.Locator(".brief dt"))
-            .ToContainTextAsync(["What is asked", "Which data", "What leaves", "Who sees it"]);
+            .ToContainTextAsync(["What is asked", "Which data", "What leaves", "What members can learn"]);
         await steward.InspectAsync("decide");
         foreach (var person in new[] { steward, Birch, cedar })
         {

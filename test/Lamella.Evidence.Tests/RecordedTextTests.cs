@@ -17,7 +17,7 @@ public sealed class RecordedTextTests
                 Policy = DossierExample.Policy with { Metrics = SiteMetrics.AskedBy(protocol) },
                 Leak = AuditTexts.DescribeRebuilt(protocol, new UpdateLeak(0, 70)),
                 Membership = protocol.Privacy is not null ? null
-                : new MembershipRisk(70, 35, protocol.Plan.HasRegression ? 12 : null) { WorstOutcomes = new OutcomeRisk(90, 60) },
+                : new MembershipRisk(70, 35, 12) { WorstOutcomes = new OutcomeRisk(90, 60), ModelOutcomes = new OutcomeRisk(80, 55) },
                 History = new DossierHistory(2, ["earlier"], 1, ["south"]),
             },
         });

@@ -30,6 +30,8 @@ internal static class PrivacyFindingsWriter
             output.WriteLine(index == 0 ? $"Who took part: {line}" : $"  {line}");
         if (AuditTexts.DescribeOutcomes(found.Membership) is { } outcomes)
             output.WriteLine($"Outcomes: {outcomes}");
+        if (protocol.Texts.WarnOfModel() is { } warning)
+            output.WriteLine($"The model: {warning}");
     }
 
     private static void WriteRebuilt(StudyProtocol protocol, List<SiteCheckResult> training, TextWriter output)

@@ -7,7 +7,7 @@ internal static class ArticleTexts
     [
         new("30(1)(a)", "controller, representative, data protection officer", ["sites"], "names and contact details; who is controller, "
             + "joint controller or processor"),
-        new("30(1)(b)", "purposes", ["study"], "the legal basis, on the first page"),
+        new("30(1)(b)", "purposes", ["study"], "the legal basis, on the second page"),
         new("30(1)(c)", "categories of people and of data", ["data"], ""),
         new("30(1)(d)", "categories of recipients", ["messages", "statements", "sites"],
             "who runs the coordinator, and under which contract"),

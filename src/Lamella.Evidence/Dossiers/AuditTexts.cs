@@ -13,6 +13,9 @@ public static class AuditTexts
     /// <summary>The percentage points above guessing from which outcomes count as revealed.</summary>
     private const int HighGain = 20;
 
+    /// <summary>Gets the clause that says what an attack on membership finds by chance.</summary>
+    internal static string Guessing => $"guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %";
+
     /// <summary>Describes the attack on a hospital's own rows; null if nothing is trained.</summary>
     public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Texts.DescribeRebuilt(leak);
 
@@ -63,23 +66,30 @@ public static class AuditTexts
         const string Untried = $"The trial attack was not tried on a network that diverges or does not learn. {Assume}";
         return risk switch
         {
-            { HasUntriedModel: true, FromSums: { } sums } =>
-                [Untried, .. DescribeMeasured(protocol, risk.Patients, sums, risk.FromModel, isOneHospital)],
+            { HasUntriedModel: true, FromSums: not null } => [Untried, .. DescribeMeasured(protocol, risk, isOneHospital)],
             { HasUntriedModel: true } => [Untried],
             null => ["Whoever holds patients' data may be able to tell who took part. A training "
                 + "hospital measures this on its own patients (site check)."],
-            { FromSums: { } sums } => DescribeMeasured(protocol, risk.Patients, sums, risk.FromModel, isOneHospital),
+            { FromSums: not null } => DescribeMeasured(protocol, risk, isOneHospital),
             _ => [$"{risk.Patients} training patients are too few to measure who can be recognised; that needs "
                 + $"{MembershipRisk.MinPatients}. {Assume}"],
         };
     }
 
-    /// <summary>Says whether outcomes can be read from the sums of any model; null if that was not measured.</summary>
-    public static string? DescribeOutcomes(MembershipRisk? risk) => risk?.WorstOutcomes is not { } read ? null
-        : (IsRevealing(read) ? "The sums reveal outcomes: in" : "In")
-            + $" a trial, an attacker who holds a patient's predictors read the outcome from the sums for {read.OfMembers} % of "
-            + $"the training patients, and guessed it for {read.OfOthers} % of patients who did not take part. That is "
-            + $"{read.GetRevealed()} in 100 beyond ordinary prediction, for the model that reveals most.";
+    /// <summary>Says whether outcomes can be read from the sums or the weights of any model; null if that was not measured.</summary>
+    public static string? DescribeOutcomes(MembershipRisk? risk)
+    {
+        if (risk?.WorstOutcomes is not { } read)
+            return null;
+        var opening = IsRevealing(read) ? "The sums reveal outcomes: in" : "In";
+        var ofSums = $"{opening} a trial, an attacker who holds a patient's predictors read the outcome from the sums for "
+            + $"{read.OfMembers} % of the training patients, and guessed it for {read.OfOthers} % of patients who did not take part. "
+            + $"That is {read.GetRevealed()} in 100 beyond ordinary prediction, for the model that reveals most.";
+        if (risk.ModelOutcomes is not { } ofModel)
+            return ofSums;
+        return $"{ofSums} The final model alone gave the outcome for {ofModel.OfMembers} % of the training patients, and for "
+            + $"{ofModel.OfOthers} % of the others.";
+    }
 
     /// <summary>Gets whether the sums count as revealing outcomes.</summary>
     internal static bool IsRevealing(OutcomeRisk read) => read.GetRevealed() >= HighGain;
@@ -91,20 +101,23 @@ public static class AuditTexts
     internal static string? DescribeUntried(StudyProtocol protocol) =>
         protocol.IsEvaluation ? null : $"{UpdateLeak.NotTried.Description} {UntriedReason}";
 
-    private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int? model, bool isOneHospital)
+    private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, MembershipRisk risk, bool isOneHospital)
     {
+        var sums = risk.FromSums;
         var alarms = $"{100 * PrivacyAccountant.FalseAlarms:0} %";
-        var final = protocol.Plan.HasNetwork ? "regression" : "model";
-        var fromModel = model is null ? "" : $"and {model} % from the final {final}, ";
+        var fromModel = risk.FromModel is { } model ? $"and {model} % from the final model, " : "";
         yield return $"In a trial, an attacker who holds patients' data recognised {sums} % of the training patients from the sums, "
             + $"{fromModel}at {alarms} false alarms (outsiders taken for them). Guessing finds {alarms}.";
-        yield return !isOneHospital || protocol.MainSites.Length == 1 || model is null
-            ? $"Measured on {patients:N0} patients; a better attack may find more."
-            : $"Measured on this hospital's {patients:N0} patients alone. For this attack "
-                + (IsHiddenFromAll(protocol) ? "each figure is" : "the figure of the model is")
-                + " an upper estimate, since other hospitals' patients hide yours; a better attack may find more.";
+        if (risk.FromModel is null)
+            yield return ModelRiskTexts.SummariseTrial(risk);
+
+        var hasPartners = isOneHospital && protocol.MainSites.Length > 1;
+        var patients = hasPartners ? $"this hospital's {risk.Patients:N0} patients alone" : $"{risk.Patients:N0} patients";
+        yield return $"Measured on {patients}. Each figure is what one attack found; a better attack may find more.";
+        if (risk.Patients > MembershipRisk.MaxSolvedPatients && protocol.Plan.HasRegression)
+            yield return $"A regression's weights are tried on a sample of about {MembershipRisk.MaxSolvedPatients:N0} patients.";
         if (protocol.Plan.HasNetwork)
-            yield return "A network is tried only in its first rounds, on a sample of these patients. Its whole training can differ.";
+            yield return "A network is tried in a short training, on a small sample of these patients. Its whole training can differ.";
         if (sums >= High)
             yield return "That is high. To lower it, the researcher can use fewer columns"
                 + (protocol.Split is CrossValidation ? ", fewer seeds" : "")

@@ -44,6 +44,7 @@ internal static class DossierBuilder
             ArticleTexts.All,
             subject.Hospital is { } hospital ? Terms(hospital) : null)
         {
+            Brief = StudyBrief.Of(subject),
             Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
                 SummaryTexts.ListRisks(subject)),
             Releases = [.. MessageTexts.ListReleases(subject)],

@@ -19,4 +19,14 @@ public sealed record DossierHospital(SiteId Site, string Coordinator, SitePolicy
     public DossierHistory? History { get; init; }
 
     internal HospitalSituation Situation { get; init; } = new();
+
+    /// <summary>Gets <see cref="Patients"/> without their division into sets; null if that is unknown.</summary>
+    internal string? PatientsInAll { get; init; }
+
+    /// <summary>Gets the figures of its trial attacks. A program other than the site can give only <see cref="Membership"/>.</summary>
+    internal HospitalTrial? Trial
+    {
+        get => field ?? (Membership is null ? null : new HospitalTrial(Membership.Patients, Leak: null, Membership));
+        init;
+    }
 }

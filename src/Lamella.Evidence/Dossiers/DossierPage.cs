@@ -24,7 +24,7 @@ internal static class DossierPage
             Header(dossier),
             El(
                 "main",
-                SummaryPages.Of(dossier.Summary),
+                SummaryPages.Of(dossier),
                 El("nav", At("aria-label", "Contents"), Contents.Where(c => c.Id != "hospital" || dossier.Hospital is not null)
                     .Select(c => El("a", At("href", "#" + c.Id), c.Title))),
                 Study(dossier.Study),
@@ -49,8 +49,7 @@ internal static class DossierPage
         "header",
         El("p", Class("kicker"), $"Data protection dossier \u00B7 {dossier.Hospital?.Site ?? dossier.Study.Name}"),
         El("h1", dossier.Study.Title),
-        El("p", Class("byline"), $"{dossier.Study.Standing} \u00B7 {dossier.Study.Written}"),
-        El("p", Class("notice"), dossier.Notice));
+        El("p", Class("byline"), $"{dossier.Study.Standing} \u00B7 {dossier.Study.Written}"));
 
     private static XElement Study(DossierStudy study) => Part(
         "study",

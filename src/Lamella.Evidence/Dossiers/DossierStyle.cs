@@ -33,6 +33,13 @@ internal static class DossierStyle
         .risks dd{margin:.1rem 0 0;font-size:.95rem}
         .opening h2{counter-increment:none}.opening h2::before{content:none}
         .opening .facts tbody th{width:10rem}.opening .facts .caption{display:none}
+        #brief{font-family:var(--sans)}
+        #brief .risk{margin:1.2rem 0;padding:.8rem 1rem;border:2px solid;border-radius:.4rem;background:var(--warn);color:var(--warnink)}
+        #brief .grave{background:var(--bad);color:var(--badink)}
+        #brief h2,#brief p{margin:.2rem 0;padding:0;border:0;color:inherit}
+        #brief dl{display:block}
+        #brief dl div{display:grid;grid-template-columns:9.5rem 1fr;gap:0 1.2rem;padding:.7rem 0;border-bottom:1px solid var(--rule)}
+        #brief dt{margin:0;font-weight:650}#brief dd{margin:0;overflow-wrap:anywhere}
         .choices{margin:.3rem 0;padding:0;list-style:none;font:.875rem/1.45 var(--sans)}
         main .choices li{max-width:none;margin:.2rem 0;padding-left:1.4em;text-indent:-1.4em}
         .choices li::before{content:'';display:inline-block;width:.85em;height:.85em;margin-right:.55em;border:1px solid var(--ink)}
@@ -44,12 +51,13 @@ internal static class DossierStyle
         color:var(--soft)}
         @media screen and (max-width:44rem){thead{display:none}tr{display:block;padding:.55rem 0;border-bottom:1px solid var(--rule)}
         td,tbody th,.wide tbody th,.facts tbody th,#retention tbody th,#hospital tbody th,.wide td:nth-child(n){display:block;width:auto;
-        padding:.1rem 0;border:0}.opening .facts tbody th{width:auto}}
+        padding:.1rem 0;border:0}.opening .facts tbody th{width:auto}#brief dl div{display:block}}
         @page{size:A4;margin:15mm}
         @media print{body{font-size:9.5pt;line-height:1.4}h1{font-size:19pt}h2{margin-top:1.2rem;font-size:12.5pt}header{padding-top:0}
         table{font-size:8.2pt}.caption,.small,.blank,.sign,footer{font-size:8.2pt}
         .fields code{font-size:7.6pt}.caption,thead,section p{break-after:avoid}.sign,.blank,.risks div,.seen{break-inside:avoid}
         #opinion{break-inside:avoid}tbody th{width:7rem}.facts tbody th{width:10rem}#retention tbody th,#hospital tbody th{width:12rem}
+        #brief{break-after:page;font-size:10.5pt;line-height:1.45}#measured{break-inside:avoid}
         .opening{break-after:page}.opening h2{margin:.7rem 0 .2rem;padding-top:.4rem}.opening .table{margin:.2rem 0}
         .opening .facts tbody th{width:7.5rem}.opening td,.opening th{padding-top:.22rem;padding-bottom:.22rem}
         .choices,main .fill,.notice{font-size:8.2pt}.notice{margin:.4rem 0;padding:.3rem .6rem}

@@ -24,20 +24,17 @@ internal static class RecipientTexts
     {
         var protocol = subject.Protocol;
         var exposures = subject.Hospital is { } hospital ? protocol.Texts.ListExposures(hospital.Situation) : [];
-        return
+        List<DossierLine> lines =
         [
-            new("Only the hospital",
-                "Slides, tables, outcomes and patient ids. No message contains them, but see the risks for what can be computed."),
+            new("Only the hospital", "The slides, the tables and the patients' ids. Others may still compute outcomes: see the risks."),
             new("The coordinator", CoordinatorSees(subject)),
-            .. protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? []
-                : (DossierLine[])[new("The other hospitals", protocol.Texts.DescribePartners())],
-            new("All members", string.Join(' ', exposures.Prepend(AuditTexts.DescribeUnmasked(protocol)))),
-            .. protocol.IsEvaluation ? [] : (DossierLine[])
-                [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
-                    + (!protocol.NeedsSums ? "" : " The sums that scale inputs stay with the members; the model has them only with noise.")
-                    + (protocol.Plan.CountsCodes ? " The report describes all hospitals' patients together, from "
-                        + "perturbed sums: shares of codes and of missing values, means and standard deviations." : ""))],
         ];
+        if (!protocol.IsEvaluation && !HeldOutTexts.OnlyTallies(subject))
+            lines.Add(new("The other hospitals", protocol.Texts.DescribePartners()));
+        lines.Add(new("All members", string.Join(' ', exposures.Prepend(AuditTexts.DescribeUnmasked(protocol)))));
+        if (!protocol.IsEvaluation)
+            lines.Add(new("Whoever gets the model", DescribeModelAndReport(protocol)));
+        return lines;
     }
 
     /// <summary>Names who receives a training hospital's masked files, in a study with totals.</summary>
@@ -47,5 +44,16 @@ internal static class RecipientTexts
         var readers = $"the coordinator; {occasion} also the other training hospitals";
         var hasTesters = protocol.Plan.Recipe.SummingSites.Length > protocol.MainSites.Length;
         return hasTesters ? $"{readers}; for the totals also the hospitals that only test" : readers;
+    }
+
+    private static string DescribeModelAndReport(StudyProtocol protocol)
+    {
+        var text = "Its weights and the study's report. Lamella cannot stop a member from passing them on.";
+        if (protocol.NeedsSums)
+            text += " The sums that scale inputs stay with the members; the model has them only with noise.";
+        if (!protocol.Plan.CountsCodes)
+            return text;
+        return $"{text} The report describes all hospitals' patients together, from sums with {Disclosure.NameNoise(protocol)}: shares "
+            + "of codes and of missing values, means and standard deviations.";
     }
 }

@@ -27,7 +27,10 @@ internal sealed record StudyDossier(
     /// <summary>The current version of the format.</summary>
     public const int CurrentSchema = 1;
 
-    /// <summary>Gets the opening pages.</summary>
+    /// <summary>Gets the first page.</summary>
+    public required DossierBrief Brief { get; init; }
+
+    /// <summary>Gets the pages between the first one and the signatures.</summary>
     public required DossierSummary Summary { get; init; }
 
     public required IReadOnlyList<DossierRelease> Releases { get; init; }
@@ -45,7 +48,12 @@ internal sealed record DossierShare(string What, double Training, double HeldOut
 /// <param name="Files">The most files of all runs in one attempt.</param>
 internal sealed record DossierRelease(string Model, string Round, string What, long Files, long MostBytes, bool Masked, string Protection);
 
-/// <summary>The two pages that a data protection officer signs.</summary>
+/// <summary>The page from which a data steward can decide.</summary>
+/// <param name="Risk">The main risk, which stands first.</param>
+/// <param name="IsGrave">Whether a trial attack on the hospital's own data has succeeded.</param>
+internal sealed record DossierBrief(DossierLine Risk, bool IsGrave, IReadOnlyList<DossierLine> Lines);
+
+/// <summary>The pages that a data protection officer signs with the first one.</summary>
 /// <param name="Facts">Purpose, patients, data and period.</param>
 /// <param name="LegalBases">The usual candidates, among which the hospital chooses.</param>
 /// <param name="Recipients">Who sees what.</param>

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Describes a study on the two pages that are signed. Long lists are cut, so that they fit.</summary>
+/// <summary>Describes a study on the pages that are signed. Long lists are cut, so that they fit.</summary>
 internal static class SummaryTexts
 {
     private const int MaxNames = 8;
@@ -64,6 +64,7 @@ internal static class SummaryTexts
                 + " in masked studies on an outcome of this name. Each repetition on the same patients weakens the perturbation.");
     }
 
-    private static string List(IReadOnlyList<string> names) =>
+    /// <summary>Joins the first few names, and counts the rest.</summary>
+    public static string List(IReadOnlyList<string> names) =>
         string.Join(", ", names.Take(MaxNames)) + (names.Count > MaxNames ? $" and {names.Count - MaxNames:N0} more" : "");
 }

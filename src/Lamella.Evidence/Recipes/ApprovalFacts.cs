@@ -18,4 +18,8 @@ internal sealed record ApprovalFacts(SiteId Site, ImmutableArray<string> Metrics
 internal sealed record HospitalTrial(long MinPatients, UpdateLeak? Leak, MembershipRisk? Membership);
 
 /// <param name="IsGrave">Whether a trial attack on this hospital's own data has succeeded.</param>
-internal sealed record MainRisk(string Words, bool IsGrave = false);
+internal sealed record MainRisk(string Words, bool IsGrave = false)
+{
+    /// <summary>Gets whether differential privacy could lower this risk, in sentences; null if that is no question.</summary>
+    public string? Alternative { get; init; }
+}

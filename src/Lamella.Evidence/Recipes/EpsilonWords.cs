@@ -21,8 +21,12 @@ internal sealed class EpsilonWords(TrainingPlan plan)
         if (situation.StudiesWithoutNoise.IsEmpty)
             return text;
         return $"{text} These bounds do not cover what this hospital's studies without differential privacy have revealed: "
-            + $"{string.Join(", ", situation.StudiesWithoutNoise)}.";
+            + $"{SummaryTexts.List(situation.StudiesWithoutNoise)}.";
     }
+
+    /// <summary>Says on whom the bounds rely; empty if they do not cover the hospital's patients.</summary>
+    public IEnumerable<string> SummariseReliance(SiteId site, HospitalSituation situation) =>
+        NoiseReliance.Find(plan, site, situation.Confirmed) is { } reliance ? [DescribeReliance(reliance, situation.Attempts)] : [];
 
     /// <inheritdoc cref="RecipeTexts.ListConditions"/>
     public IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation)

@@ -49,6 +49,18 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation) =>
         new(Words.DescribeBounds(situation));
 
+    public override IEnumerable<string> SummariseMembers(SiteId site, MembershipRisk? risk, HospitalSituation situation)
+    {
+        yield return SummariseReaders(site);
+        yield return "All members see the results, with noise.";
+        foreach (var reliance in Words.SummariseReliance(site, situation))
+            yield return reliance;
+        if (Protocol.Updates is not null)
+            yield return "For patients who were also in the earlier study, the privacy costs add up.";
+    }
+
+    public override string SummariseModel(MembershipRisk? risk) => ModelRiskTexts.WithGuarantee;
+
     public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
         Words.ListConditions(site, situation);
 

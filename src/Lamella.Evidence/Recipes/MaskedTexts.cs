@@ -12,6 +12,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     private bool MayBeExact => Plan.Recipe.PermitsExactTotals;
 
+    private bool WithholdsSmallGroups => Protocol.Reporting.MinimumCell > 1;
+
     private string NoiseOfTotals => Disclosure.NameNoise(Protocol);
 
     // 1. The checks
@@ -36,6 +38,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) =>
         AuditTexts.DescribeTrial(Protocol, risk, isOneHospital);
 
+    public override string? WarnOfModel() =>
+        Protocol.IsEvaluation ? null : $"{ModelRiskTexts.DescribeExposure(Protocol)} {ModelRiskTexts.Recipients}";
+
     // 2. The approval
 
     public override string SummariseReleases(SiteId site) => Trains(site)
@@ -45,34 +50,91 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation)
     {
         if (!Trains(site))
-            return new(DescribeRevealingResults(site));
+            return new($"{DescribeRevealingResults(site)} No trial attack measures this.");
+        return FindRiskOfTraining(trial) with { Alternative = FindAlternative(trial?.Membership, situation) };
+    }
 
-        var isHidden = AuditTexts.IsHiddenFromAll(Protocol);
+    private MainRisk FindRiskOfTraining(HospitalTrial? trial)
+    {
         if (trial?.Leak is { Rebuilt: > 0 } leak)
         {
             var found = $"A trial attack computed the data of {leak.Rebuilt:N0} of {leak.Patients:N0} patients from this hospital's "
                 + "updates.";
+            var isHidden = AuditTexts.IsHiddenFromAll(Protocol);
             return new(isHidden ? $"{found} Only the sum with other hospitals hides them." : found, IsGrave: true);
         }
 
         if (trial?.Membership?.WorstOutcomes is { } read && AuditTexts.IsRevealing(read))
         {
-            var found = $"A member who holds a patient's {NameInputs()} may read her outcome from the sums. A trial attack was right for "
-                + $"{read.OfMembers} % of the training patients, and for {read.OfOthers} % of others.";
-            return new($"{found} {situation.Alternative}".TrimEnd(), IsGrave: true);
+            var found = $"A member of the consortium who holds a patient's {NameInputs()} may read her outcome from the shared sums. "
+                + $"A trial attack was right for {read.OfMembers} % of the training patients, and for {read.OfOthers} % of others.";
+            return new(found, IsGrave: true);
         }
 
-        if (!isHidden)
-            return new("Whoever reads this hospital's updates may compute patients' data from them, or tell who took part.");
-        if (trial?.MinPatients < TallyRules.MinOwnPatients)
-            return new("So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.");
-        if (trial?.Membership?.FromSums is not { } recognised)
-            return new("Assume that whoever holds patients' data can tell who took part.");
-
-        var measured = $"Whoever holds patients' data may tell who took part. A trial attack recognised {recognised} %; guessing finds "
-            + $"{100 * PrivacyAccountant.FalseAlarms:0} %.";
-        return recognised < GravePercent ? new(measured) : new($"{measured} {situation.Alternative}".TrimEnd(), IsGrave: true);
+        var isGrave = trial?.Membership?.FromSums >= GravePercent;
+        return new($"{NameRemainingRisk(trial)} {SummariseTrial(trial?.Membership)}", isGrave);
     }
+
+    private string NameRemainingRisk(HospitalTrial? trial)
+    {
+        if (!AuditTexts.IsHiddenFromAll(Protocol))
+            return "Whoever reads this hospital's updates may compute patients' data from them, or tell who took part.";
+        if (trial?.MinPatients < TallyRules.MinOwnPatients)
+            return "So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.";
+        return $"A member of the consortium who holds a patient's {NameInputs()} may tell that she took part, and her outcome.";
+    }
+
+    private static string SummariseTrial(MembershipRisk? risk) => risk switch
+    {
+        null => "A hospital's check measures this on its own patients.",
+        { HasUntriedModel: true } => "The trial attack was not tried on every model, so assume that it works.",
+        { FromSums: { } recognised } => $"A trial attack recognised {recognised} % of the patients; {AuditTexts.Guessing}.",
+        { WorstOutcomes: { } read } => $"A trial attack read {read.OfMembers} % of the outcomes, and {read.OfOthers} % for others. "
+            + "Assume that these few patients can be recognised.",
+        _ => "The patients are too few to measure this, so assume that it works.",
+    };
+
+    public override IEnumerable<string> SummariseMembers(SiteId site, MembershipRisk? risk, HospitalSituation situation)
+    {
+        yield return SummariseReaders(site);
+        foreach (var sentence in Trains(site) ? SummariseSums(site, risk, situation) : [])
+            yield return sentence;
+        yield return SummariseResults(site);
+        if (!situation.Neighbours.IsEmpty)
+        {
+            var isAlone = situation.Neighbours.Any(neighbour => neighbour.Others.IsEmpty);
+            yield return $"The difference from another study's sums describes this hospital's patients{(isAlone ? " alone" : "")}.";
+        }
+
+        if (Protocol.Updates is not null && !Protocol.IsEvaluation)
+        {
+            var published = WithholdsSmallGroups ? "; the public report withholds such counts" : "";
+            yield return "Members can subtract the earlier study's totals, which can reveal a few new patients' outcomes and values"
+                + $"{published}.";
+        }
+
+        if (Plan.EarlierModel is not null)
+            yield return "If no other hospital has new patients, the comparison of both models describes this hospital alone.";
+    }
+
+    /// <summary>Says what members learn from the sums of a hospital that trains.</summary>
+    protected virtual IEnumerable<string> SummariseSums(SiteId site, MembershipRisk? risk, HospitalSituation situation)
+    {
+        var measured = risk is { HasUntriedModel: false, FromSums: { } recognised } ? $" ({recognised} % in a trial)" : "";
+        return [$"Members who hold patients' data may recognise who took part{measured}, and read outcomes."];
+    }
+
+    private string SummariseResults(SiteId site)
+    {
+        if (Plan.Recipe.WithholdsScores(Trains(site)))
+            return "All members see the results, with noise.";
+        if (!WithholdsSmallGroups)
+            return "All members and the report's readers see this hospital's results, however few patients they describe.";
+        return "All members see this hospital's results. Public files withhold figures that would reveal a small group, but members can "
+            + "still calculate a withheld hospital's outcomes from the ledger.";
+    }
+
+    public override string SummariseModel(MembershipRisk? risk) => $"{WarnOfModel()} {ModelRiskTexts.SummariseTrial(risk)}";
 
     private string NameInputs()
     {
@@ -111,7 +173,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override string DescribeRepetition()
     {
         var text = "The difference between their results describes the patients who joined or left.";
-        if (Protocol.Reporting.MinimumCell > 1)
+        if (WithholdsSmallGroups)
             text += $" A hospital of both studies that has fewer than {Protocol.Reporting.MinimumCell} new patients leaves them out.";
         if (!Protocol.NeedsSums)
             return text;
@@ -221,7 +283,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     protected string DescribeSignedResults()
     {
         var cell = Protocol.Reporting.MinimumCell;
-        var withheld = cell > 1 ? $" (withheld below {cell} patients of a class)" : "";
+        var withheld = WithholdsSmallGroups ? $" (withheld below {cell} patients of a class, but members can work out outcomes)" : "";
         return $"Under each hospital's name, without masks or noise: its results on test patients{withheld}";
     }
 
@@ -293,10 +355,12 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
         List<DossierLine> risks =
         [
-            new("Can a patient's data be computed?", DescribeRows(subject)),
-            new("Can an attacker tell who took part?", DescribeMembership(subject)),
             new("Can an attacker read outcomes?", DescribeOutcomes(subject)),
+            new("Can an attacker tell who took part?", DescribeMembership(subject)),
+            new("Can a patient's data be computed?", DescribeRows(subject)),
         ];
+        if (WarnOfModel() is { } warning)
+            risks.Add(new("Who may have the model?", warning));
         if (subject.Hospital is { } hospital && FindAlternative(hospital.Membership, hospital.Situation) is { } alternative)
             risks.Add(new("Is there an alternative?", alternative));
         return [.. risks, results, .. SummaryTexts.ListHistory(subject, DescribeBudgetUse())];
@@ -444,7 +508,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         var risks = onlyTests ? ListRisksOfTesting(subject) : ListRisksOfTraining(subject);
         risks.AddRange(RiskTexts.OfEveryStudy(Protocol));
         risks.Add(new("A withheld result may be calculated from others",
-            "This is possible if the result over all hospitals and those of all other hospitals are known."));
+            "The ledger has the other hospitals' results, whose intervals determine their numbers of each outcome. Members can subtract "
+            + "these from a total. If all patients of a hospital share one outcome, that reveals the outcome of each."));
         risks.AddRange(RiskTexts.OfTissue(Protocol));
         risks.Add(new("The number of test patients is shared",
             "Each result states on how many patients it rests, whatever the hospital's policy says about counts."));
@@ -453,7 +518,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         const int NearTop = 2;
         if (Protocol.MainSites.Length == 2 && !onlyTests)
             risks.Insert(NearTop, new("The other hospital can work out this one's updates", DescribeRiskOfTwo()));
-        if (Protocol.Reporting.MinimumCell <= 1)
+        if (!WithholdsSmallGroups)
             risks.Insert(NearTop, new("A result may describe a single patient", "The protocol sets no smallest cell."));
         return risks;
     }

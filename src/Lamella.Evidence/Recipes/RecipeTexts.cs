@@ -42,6 +42,9 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <inheritdoc cref="AuditTexts.DescribeMembership"/>
     public abstract IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital);
 
+    /// <summary>Says that the model may reveal patients, and who may have it; null with a guarantee, or if none is trained.</summary>
+    public virtual string? WarnOfModel() => null;
+
     // 2. The approval
 
     /// <summary>Says in one sentence what leaves a hospital.</summary>
@@ -50,6 +53,12 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
     /// <param name="trial">Null before the hospital has chosen its patients.</param>
     public abstract MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation);
+
+    /// <summary>Says in a few sentences what the members of the consortium can learn about a hospital's patients.</summary>
+    public abstract IEnumerable<string> SummariseMembers(SiteId site, MembershipRisk? risk, HospitalSituation situation);
+
+    /// <summary>Says what holders of the finished model can learn about its training patients, and who may have it.</summary>
+    public abstract string SummariseModel(MembershipRisk? risk);
 
     /// <summary>Lists on what a guarantee depends at one hospital; empty without one.</summary>
     public virtual IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) => [];
@@ -167,7 +176,14 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Lists what a model's passport says about noise and withheld results.</summary>
     public abstract IEnumerable<string> ListPassportTerms(ReportModel report);
 
-    protected bool Trains(SiteId? site) => !protocol.IsEvaluation && (site is null || protocol.MainSites.Contains(site.Value));
+    public bool Trains(SiteId? site) => !protocol.IsEvaluation && (site is null || protocol.MainSites.Contains(site.Value));
+
+    /// <summary>Says who reads a hospital's updates or, if it only tests, its totals.</summary>
+    protected string SummariseReaders(SiteId site)
+    {
+        var readers = Trains(site) ? Disclosure.Describe(protocol, Disclosure.ForHospital) : Disclosure.DescribeAt(protocol, site);
+        return $"{ReportFormat.Capital(readers)}.";
+    }
 
     protected DossierLine DescribeSignedInLine()
     {

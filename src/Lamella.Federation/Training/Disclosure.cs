@@ -80,7 +80,8 @@ public static class Disclosure
     private static string DescribeTesting(StudyProtocol protocol, SiteId site)
     {
         var role = protocol.IsEvaluation ? "nothing is trained" : "this hospital does not train";
-        var group = protocol.Plan.Recipe.FindHeldOut(protocol.Sites.First(spec => spec.Id == site));
+        var hospital = protocol.Sites.FirstOrDefault(spec => spec.Id == site);
+        var group = hospital is null ? null : protocol.Plan.Recipe.FindHeldOut(hospital);
         return group is null ? $"{role}; only test results leave" : $"{role}; {DescribeHeldOut(protocol, group.Value)}";
     }
 }

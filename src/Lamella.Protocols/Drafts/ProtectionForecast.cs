@@ -120,7 +120,7 @@ internal sealed class ProtectionForecast
         if (study.Inputs.Bags is not null)
         {
             return $"{Start} In trials with up to 900 patients, a member who held their slides recognised nearly all of them, and read "
-                + "most outcomes.";
+                + "most outcomes. The finished model is not anonymous either.";
         }
 
         var columns = CovariateLayout.Columns(study).Length;

@@ -38,7 +38,7 @@ internal static class SiteReviewVerb
     {
         var (review, obstacles) = (dossier.Review, dossier.ListObstacles().ToList());
         output.WriteLine(review.Hash);
-        output.WriteLine();
+        BriefWriter.Write(dossier.GetBrief(), output);
         output.WriteLine($"Read {files.Page} (as data: {files.Document}).");
         output.WriteLine($"To list the patients and slides: ./lamella site roster {ShellWord.Quote(place)} {dossier.Study.Name} "
             + $"--cohort {review.Cohort}");

@@ -11,6 +11,8 @@ internal static class StudySummary
     {
         var asked = dossier.Study;
         output.WriteLine($"Study {asked.Name} ({Readable.Hash(asked.Study)}), proposed by {EventDescriber.Plain(asked.ProposedBy)}");
+        BriefWriter.Write(dossier.GetBrief(), output);
+        output.WriteLine("In detail");
         foreach (var (what, words) in Describe(federation, dossier, answer.Metrics))
             Line(what, words);
         foreach (var choice in dossier.Situation.Protections.OrderByDescending(choice => choice.IsChosen))

@@ -8,17 +8,25 @@ namespace Lamella.Storage;
 /// </summary>
 /// <param name="Patients">The training patients on whom it was measured.</param>
 /// <param name="FromSums">Percentage recognised from the sums of the rounds; null with fewer than <see cref="MinPatients"/>.</param>
-/// <param name="FromModel">Percentage recognised from a final regression alone; null in the same case, and without one.</param>
+/// <param name="FromModel">Percentage recognised from the final weights alone; null in the same case, and if they were not tried.</param>
 public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 {
     /// <summary>With fewer patients, the rate of false alarms would rest on fewer than five of them.</summary>
     public const int MinPatients = 50;
+
+    /// <summary>Solving for the weights takes the cube of the patients, so a larger regression is tried on about this many.</summary>
+    internal const int MaxSolvedPatients = 1000;
 
     /// <summary>Gets how often the attacker read a patient's outcome from a regression's sums; null if it was not measured.</summary>
     public OutcomeRisk? Outcomes { get; init; }
 
     /// <summary>Gets the same for the model that reveals most beyond prediction, whether regression or network.</summary>
     public OutcomeRisk? WorstOutcomes { get => field ?? Outcomes; init; }
+
+    /// <summary>Gets how often the attacker read an outcome from the final weights alone; null if it was not measured.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal OutcomeRisk? ModelOutcomes { get; init; }
 
     /// <summary>Gets whether a network could not be attacked, so that the figures leave it out.</summary>
     [JsonInclude]

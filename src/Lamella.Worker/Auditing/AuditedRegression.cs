@@ -31,6 +31,14 @@ internal sealed record AuditedRegression(TrainingMethod Method, IReadOnlyList<IR
         })];
     }
 
+    /// <summary>Keeps about a share of the patients, with similar outcomes; all of them from a share of 1.</summary>
+    public AuditedRegression Sample(double share)
+    {
+        const int Slices = 100;
+        var kept = Select(Assign(Slices, 0), slice => slice < share * Slices);
+        return this with { Hospitals = kept.FindAll(patients => patients.Count > 0) };
+    }
+
     /// <summary>Gets the patients of each hospital whose part meets a condition; some lists may be empty.</summary>
     public List<IReadOnlyList<Example>> Select(int[][] parts, Func<int, bool> isWanted) =>
         [.. Hospitals.Select((patients, h) => patients.Where((_, p) => isWanted(parts[h][p])).ToList())];

@@ -13,13 +13,23 @@ public static class PrivacyAudit
         var risks = LoadRegressions(study, study.Plan.AttackedMethods, sites)
             .Where(r => r.PatientCount > 0).Select(MembershipAttack.Measure).ToList();
         risks.AddRange(AttackNetworks(study, sites).OfType<MembershipRisk>());
-        return risks.Count == 0 ? null
-            : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel))
-            {
-                Outcomes = risks.Select(r => r.Outcomes).MaxBy(outcomes => outcomes?.OfMembers),
-                HasUntriedModel = risks.Exists(r => r.HasUntriedModel),
-                WorstOutcomes = risks.Select(r => r.WorstOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
-            };
+        if (risks.Count == 0)
+            return null;
+        var ofSums = new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), FromModel: null)
+        {
+            Outcomes = risks.Select(r => r.Outcomes).MaxBy(outcomes => outcomes?.OfMembers),
+            HasUntriedModel = risks.Exists(r => r.HasUntriedModel),
+            WorstOutcomes = risks.Select(r => r.WorstOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
+        };
+
+        // The figure of a harmless model must not stand for one that was not tried.
+        if (risks.Exists(r => r.FromModel is null))
+            return ofSums;
+        return ofSums with
+        {
+            FromModel = risks.Max(r => r.FromModel),
+            ModelOutcomes = risks.Select(r => r.ModelOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
+        };
     }
 
     /// <summary>Forecasts the accuracy of each regression under the study's noise; empty without noise.</summary>

@@ -54,11 +54,9 @@ internal sealed class SumsAttack
     /// <summary>Prepares the attack on the sums over all of a regression's hospitals.</summary>
     public static SumsAttack Create(AuditedRegression regression)
     {
-        const int Slices = 100;
         var columns = Math.Min(regression.Shape.Blocks[0].In.Width, MaxColumnsPerPatient * regression.PatientCount);
         var kept = Math.Min(1, Math.Cbrt(MaxWork / (regression.PatientCount * columns * columns)));
-        var patients = regression.Select(regression.Assign(Slices, 0), slice => slice < kept * Slices).FindAll(h => h.Count > 0);
-        return new SumsAttack(regression with { Hospitals = patients }, (int)Math.Ceiling(kept * columns));
+        return new SumsAttack(regression.Sample(kept), (int)Math.Ceiling(kept * columns));
     }
 
     /// <summary>Holds out each part of the patients in turn, scores everybody, and guesses their outcomes.</summary>

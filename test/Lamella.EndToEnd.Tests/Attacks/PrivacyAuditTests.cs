@@ -72,7 +72,8 @@ public sealed class PrivacyAuditTests : IDisposable
         await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = [], Set = settings };
         await consortium.BeginAsync();
         var home = consortium.PlaceOf("north");
-        string[] own = ["each is tested by a fit on others", "this hospital's 80 patients alone", "upper estimate", "before masking"];
+        string[] own = ["each is tested by a fit on others", "this hospital's 80 patients alone", "one attack found", "before masking",
+            "The final model alone gave the outcome"];
         AssertHas(await DeployedConsortium.DoAsync("site", "check", home, "small", "--cohort", "all", "--quiet"), own);
         AssertHas(await File.ReadAllTextAsync(consortium.PathOf("dossiers", "north", "dossier.json")), own);
         await consortium.FetchAsync();

@@ -106,6 +106,7 @@ public sealed class UpdateLeakTests : IDisposable
 
         var risk = PrivacyAudit.MeasureMembership(study.Protocol, [(site, study.Sites[site.Id])]);
 
+        Assert.Null(risk!.FromModel);
         Assert.Contains("not tried", AuditTexts.DescribeMembership(study.Protocol, risk, isOneHospital: true).First());
         Assert.Contains("not tried", Assert.Single(PolicyLimits.OfAudit(Starter() with { MaxOutcomesRevealed = 100 }, risk)).Reason);
         Assert.Empty(PolicyLimits.OfAudit(Starter(), risk));

@@ -38,7 +38,7 @@ public sealed class DossierSummaryTests : IDisposable
         var opening = Opening(AtNorth(Blurred, History, new MembershipRisk(120, 98, 40)));
         Assert.All(
             ["only sums over at least 3 hospitals", "is no guarantee", "98 % of the training patients from the sums", "40 % from the final",
-                "upper estimate", "That is high", "10 of each patient; up to 2.5 is spent", "first, second. No guarantee",
+                "one attack found", "That is high", "10 of each patient; up to 2.5 is spent", "first, second. No guarantee",
                 "Up to 4 in masked studies", "Art. 9(2)(j)", "no legal advice", "Data protection officer: name"],
             words => Assert.Contains(words, opening));
         Assert.DoesNotContain("individually", example.Write(AtNorth(Blurred, History)).Text);

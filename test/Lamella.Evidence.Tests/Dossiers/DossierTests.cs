@@ -108,8 +108,8 @@ public sealed class DossierTests : IDisposable
     public void The_page_has_its_parts_in_order_and_the_hospitals_terms_in_its_own_paper_alone(bool own)
     {
         var (document, page, _) = example.Write(own ? DossierExample.AtNorth : DossierExample.Draft);
-        string[] parts = ["summary", "basis", "recipients", "measured", "opinion", "study", "coordinator", "data", "messages", "statements",
-            "volume", "sites", "protections", "retention", "risks", "hospital", "articles"];
+        string[] parts = ["brief", "summary", "basis", "recipients", "measured", "opinion", "study", "coordinator", "data", "messages",
+            "statements", "volume", "sites", "protections", "retention", "risks", "hospital", "articles"];
         Assert.Equal(parts.Where(p => own || p != "hospital"), page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         Assert.Equal(own ? JsonValueKind.Object : JsonValueKind.Null, document.GetProperty("hospital").ValueKind);
         Assert.Equal(own, page.ToString().Contains("hub.example:7443"));
@@ -122,7 +122,8 @@ public sealed class DossierTests : IDisposable
         Assert.Equal(1, document.GetProperty("schema").GetInt32());
         Assert.Equal(
             """
-            articles[].article articles[].asks articles[].sections[] articles[].toAdd coordinatorSees data[].meaning data[].name
+            articles[].article articles[].asks articles[].sections[] articles[].toAdd brief.isGrave brief.lines[].name brief.lines[].words
+            brief.risk.name brief.risk.words coordinatorSees data[].meaning data[].name
             data[].place data[].use hospital.cohort
             hospital.coordinator hospital.patients hospital.policy[].name hospital.policy[].words hospital.review hospital.site
             hospital.stand hospital.worker messages[].fields[].inThisStudy

@@ -49,6 +49,20 @@ public sealed class ReviewedApprovalTests : IDisposable
     }
 
     [Fact]
+    public void An_approval_stays_valid_when_a_later_program_would_write_another_dossier()
+    {
+        var earlier = site.Review(study) with { Program = "0.5.0", Membership = new MembershipRisk(90, 100, 13) };
+        var answer = PolicedSite.Approval(PolicedSite.Protocol) with { Dossier = earlier.Hash };
+        Assert.True(site.Approvals.Submit(site.Agent, answer, earlier, "steward"));
+
+        var today = site.Review(study) with { LastAnswer = earlier.LastAnswer };
+
+        Assert.NotEqual(earlier.Hash, today.Hash);
+        var approval = site.Agent.View.Studies[study].ApprovalOf(EgressStudy.Me, site.Hands.Now.ToUnixTimeMilliseconds());
+        Assert.Equal("all", new TestCohorts(site.Folder).Of(study, approval!.Cohort).Name);
+    }
+
+    [Fact]
     public void An_approval_that_names_nothing_that_was_read_is_not_signed()
     {
         var answer = PolicedSite.Approval(PolicedSite.Protocol);

@@ -22,8 +22,8 @@ public sealed class StewardRiskTests : FolderTests
         var study = Propose("drafted-private", Sites[..named], $"quorum={{sites: {quorum}}}");
         Confirm(Sites[1..confirmed]);
 
-        Assert.Contains(words, Assert.Single(Brief(study).ListConditions()).Words);
-        Assert.All(["epsilon 5", "at most 44 %", "at most 83 %"], bound => Assert.Contains(bound, Brief(study).FindRisk().Words));
+        Assert.Contains(words, Assert.Single(ListConditions(study)).Words);
+        Assert.All(["epsilon 5", "at most 44 %", "at most 83 %"], bound => Assert.Contains(bound, Brief(study).Risk.Words));
     }
 
     [Fact]
@@ -33,7 +33,7 @@ public sealed class StewardRiskTests : FolderTests
         var study = Propose("drafted-private", Sites, [.. external]);
         Confirm(Sites[4..]);
 
-        Assert.Contains("2 honest hospitals of the 4 in a sum. Confirmed as real: 1", Assert.Single(Brief(study).ListConditions()).Words);
+        Assert.Contains("2 honest hospitals of the 4 in a sum. Confirmed as real: 1", Assert.Single(ListConditions(study)).Words);
     }
 
     [Theory]
@@ -70,9 +70,9 @@ public sealed class StewardRiskTests : FolderTests
         ledger.Append(new AttemptOpened(study, 2, [.. Sites[..3]], ""));
 
         Assert.StartsWith("must approve again", AttemptRules.GetUncoveredReason(ledger.State.Studies[study], Own));
-        Assert.Contains("In all, the study then has at most epsilon 7.5", Brief(study).ListConditions().First().Words);
-        Assert.Contains("invented the others, the study has epsilon 11.5", Brief(study).ListConditions().Last().Words);
-        Assert.All(["7.5 over 2 attempts", "at most 97 %"], bound => Assert.Contains(bound, Brief(study).FindRisk().Words));
+        Assert.Contains("In all, the study then has at most epsilon 7.5", ListConditions(study).First().Words);
+        Assert.Contains("invented the others, the study has epsilon 11.5", ListConditions(study).Last().Words);
+        Assert.All(["7.5 over 2 attempts", "at most 97 %"], bound => Assert.Contains(bound, Brief(study).Risk.Words));
     }
 
     [Theory]
@@ -84,8 +84,8 @@ public sealed class StewardRiskTests : FolderTests
         ledger.Append(new AttemptOpened(first, 1, [.. Sites[1..4]], ""));
         var second = Propose("drafted", Sites[..4], isUpdate ? $"updates='{Readable.Hash(first)}'" : "study=second");
 
-        Assert.Contains("describes this hospital's patients alone", Brief(second).ListLines()[^1].Words);
-        Assert.DoesNotContain("difference", Brief(second, Sites[1]).ListLines()[^1].Words);
+        Assert.Contains("describes this hospital's patients alone", DescribeMembers(second, Own));
+        Assert.DoesNotContain("difference", DescribeMembers(second, Sites[1]));
     }
 
     [Theory]
@@ -101,10 +101,11 @@ public sealed class StewardRiskTests : FolderTests
         var membership = new MembershipRisk(100, 90, 40) { WorstOutcomes = new OutcomeRisk(95, 60) };
         var situation = Read(study, Own);
 
-        var risk = protocol.Texts.FindMainRisk(Own, new HospitalTrial(100, null, membership), situation);
+        var brief = new StudyBrief(protocol, Own, situation) { Trial = new HospitalTrial(100, null, membership) }.Write();
 
-        Assert.True(risk.IsGrave);
-        Assert.Contains(advice, risk.Words);
+        Assert.True(brief.IsGrave);
+        Assert.Contains(advice, brief.Lines[^1].Words);
+        Assert.InRange(situation.Alternative!.Split(' ').Length, 1, 40);
         Assert.Equal([true, false], situation.Protections.Select(choice => choice.IsChosen));
     }
 
@@ -133,6 +134,12 @@ public sealed class StewardRiskTests : FolderTests
     private HospitalSituation Read(string study, SiteId site) =>
         new SituationReader(ledger.State, ledger.State.Studies[study], site).Read(Keys);
 
-    private StudyBrief Brief(string study, SiteId? site = null) =>
-        new(ledger.State.Studies[study].Protocol, site ?? Own, review: null, Read(study, site ?? Own));
+    private DossierBrief Brief(string study, SiteId? site = null) =>
+        new StudyBrief(ledger.State.Studies[study].Protocol, site ?? Own, Read(study, site ?? Own)).Write();
+
+    private string DescribeMembers(string study, SiteId site) =>
+        Brief(study, site).Lines.Single(line => line.Name == "What members can learn").Words;
+
+    private IEnumerable<DossierLine> ListConditions(string study) =>
+        ledger.State.Studies[study].Protocol.Texts.ListConditions(Own, Read(study, Own));
 }

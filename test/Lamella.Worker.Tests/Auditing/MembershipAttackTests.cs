@@ -7,7 +7,7 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
 {
     [Theory]
     [InlineData(30, 8, 18, 8, 15)]
-    [InlineData(1000, 95, 100, 30, 55)]
+    [InlineData(1000, 95, 100, 95, 100)]
     public void Columns_decide_how_many_of_650_patients_are_recognised(int columns, int minSums, int maxSums, int minModel, int maxModel)
     {
         var risk = Measure(MadeUpRegression.Study(columns), 650);
@@ -39,6 +39,33 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
         Assert.InRange(wide.FromSums!.Value, 80, 100);
         Assert.InRange(narrow.Outcomes!.OfMembers - narrow.Outcomes.OfOthers, -5, 8);
         Assert.InRange(wide.Outcomes!.OfMembers, 85, 100);
+        Assert.InRange(wide.FromModel!.Value, 80, 100);
+        Assert.InRange(wide.ModelOutcomes!.GetRevealed(), 20, 70);
+        Assert.InRange(narrow.ModelOutcomes!.GetRevealed(), 0, 8);
+    }
+
+    [Fact]
+    public void A_large_study_is_tried_on_a_sample_of_every_hospital()
+    {
+        var sample = MadeUpRegression.Create(MadeUpRegression.Study(2), 3000).Sample(0.25);
+        Assert.Equal([250, 250, 250], sample.Hospitals.Select(patients => patients.Count));
+    }
+
+    [Fact]
+    public void The_mean_of_the_folds_models_still_reveals_members_and_outcomes()
+    {
+        var blended = new LbfgsSpec { Name = "lbfgs", ChooseRidge = true, BlendRidge = true };
+        var risk = Measure(MadeUpRegression.Study(200) with { Seeds = [1], Strategies = [blended] }, 90);
+        Assert.InRange(risk.FromModel!.Value, 90, 100);
+        Assert.InRange(risk.ModelOutcomes!.OfMembers, 95, 100);
+    }
+
+    /// <summary>The rows' mean square is 2, so the system is 3 a + b = 5 and a + 3 b = -1.</summary>
+    [Fact]
+    public void Shares_solve_the_penalised_system()
+    {
+        var solver = new ShareSolver(ShareSolver.ComputeGram([[1, 1, 0], [0, 1, 1]]), penalty: 0.5);
+        Assert.Equal([2, -1], solver.Solve([5, -1]).Select(share => Math.Round(share, 9)));
     }
 
     /// <summary>The best possible guess of these outcomes is right for 70 % of the patients.</summary>
@@ -84,7 +111,7 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
     {
         var made = MadeUpRegression.Create(MadeUpRegression.Study(4), 100);
         var risk = MembershipAttack.Measure(made with { Hospitals = [[.. Enumerable.Repeat(made.Hospitals[0][0], 100)]] });
-        Assert.Equal(new MembershipRisk(100, 10, 10), risk with { Outcomes = null });
+        Assert.Equal(new MembershipRisk(100, 10, 10), risk with { Outcomes = null, ModelOutcomes = null });
     }
 
     [Fact]

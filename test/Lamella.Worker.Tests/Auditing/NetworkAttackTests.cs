@@ -12,6 +12,7 @@ public sealed class NetworkAttackTests : FolderTests
         Assert.InRange(risk.WorstOutcomes!.OfMembers, 90, 100);
         Assert.InRange(risk.WorstOutcomes.GetRevealed(), 25, 65);
         Assert.InRange(risk.FromSums!.Value, 80, 100);
+        Assert.InRange(risk.FromModel!.Value, 50, 100);
     }
 
     [Theory]
@@ -21,7 +22,10 @@ public sealed class NetworkAttackTests : FolderTests
     [InlineData("survival", 70)]
     public void Many_columns_reveal_outcomes_of_every_kind(string kind, int minRead)
     {
-        var read = Measure(kind, columns: 200, patients: 60).WorstOutcomes!;
+        var risk = Measure(kind, columns: 200, patients: 60);
+        Assert.InRange(risk.FromModel!.Value, 50, 100);
+        Assert.InRange(risk.ModelOutcomes!.OfMembers, minRead, 100);
+        var read = risk.WorstOutcomes!;
         Assert.InRange(read.OfMembers, minRead, 100);
         Assert.InRange(read.OfOthers, 15, 65);
     }
@@ -29,7 +33,10 @@ public sealed class NetworkAttackTests : FolderTests
     [Fact]
     public void Prediction_alone_does_not_count_as_revealed()
     {
-        var read = Measure("binary", columns: 2, patients: 300).WorstOutcomes!;
+        var risk = Measure("binary", columns: 2, patients: 300);
+        Assert.InRange(risk.FromModel!.Value, 5, 20);
+        Assert.InRange(risk.ModelOutcomes!.GetRevealed(), 0, 8);
+        var read = risk.WorstOutcomes!;
         Assert.InRange(read.OfOthers, 60, 85);
         Assert.InRange(read.GetRevealed(), 0, 8);
     }

@@ -38,6 +38,8 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) => [Promise];
 
+    public override string? WarnOfModel() => null;
+
     // 2. The approval
 
     public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation)
@@ -46,6 +48,13 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
             return base.FindMainRisk(site, trial, situation);
         return new(Words.DescribeBounds(situation));
     }
+
+    protected override IEnumerable<string> SummariseSums(SiteId site, MembershipRisk? risk, HospitalSituation situation) =>
+        Words.SummariseReliance(site, situation);
+
+    public override string SummariseModel(MembershipRisk? risk) => Protocol.NeedsSums
+        ? $"Differential privacy does not cover the sums that scale this model's inputs. {ModelRiskTexts.Recipients}"
+        : ModelRiskTexts.WithGuarantee;
 
     public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
         Words.ListConditions(site, situation);

@@ -66,16 +66,26 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         ProposedBy = Study.ProposedBy,
         Metrics = [.. Study.Metrics],
         Status = $"{DescribeStatus()}, at {Site}",
-        Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort,
-            StudySummary.DescribePatients(ReadProtocol(), Review), DescribeAttack(), Review.Hash,
-            DescribeObjections(), Study.WhyNot, Worker, IsConfined)
+        Hospital = DescribeHospital(),
+        WrittenAt = now,
+    };
+
+    /// <summary>Gets the dossier's first page.</summary>
+    internal DossierBrief GetBrief() => StudyBrief.Of(ReadProtocol(), DescribeHospital());
+
+    private DossierHospital DescribeHospital()
+    {
+        var protocol = ReadProtocol();
+        return new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort, StudySummary.DescribePatients(protocol, Review),
+            DescribeAttack(), Review.Hash, DescribeObjections(), Study.WhyNot, Worker, IsConfined)
         {
             Membership = Review.Membership,
             History = History,
             Situation = Situation,
-        },
-        WrittenAt = now,
-    };
+            PatientsInAll = StudySummary.CountPatients(protocol, Review),
+            Trial = Review.GetTrial(),
+        };
+    }
 
     private string DescribeStatus() => Study switch
     {

@@ -1,0 +1,92 @@
+namespace Lamella.Evidence;
+
+/// <summary>
+/// Writes the first page that a data steward reads, for dossier, console and terminal alike. It has at most 400 words, so it lists
+/// nothing that grows with the study or with the hospital's history.
+/// </summary>
+internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSituation situation)
+{
+    /// <summary>Number of variables up to which they are named.</summary>
+    private const int MaxNames = 5;
+
+    private readonly RecipeTexts texts = protocol.Texts;
+
+    /// <summary>Gets what the check with the hospital's data has found; null before it.</summary>
+    public HospitalTrial? Trial { get; init; }
+
+    public string Patients { get; init; } = "The patients whom the hospital chooses";
+
+    /// <summary>Gets whether the hospital's policy rules out an approval.</summary>
+    public bool IsForbidden { get; init; }
+
+    /// <summary>Writes the first page of a dossier. A general dossier gets that of a hospital that trains, if any does.</summary>
+    public static DossierBrief Of(DossierSubject subject)
+    {
+        var protocol = subject.Protocol;
+        if (subject.Hospital is { } hospital)
+            return Of(protocol, hospital);
+        var typical = protocol.MainSites.FirstOrDefault(protocol.Sites[0].Id);
+        return new StudyBrief(protocol, typical, new HospitalSituation()).Write();
+    }
+
+    public static DossierBrief Of(StudyProtocol protocol, DossierHospital hospital)
+    {
+        var brief = new StudyBrief(protocol, hospital.Site, hospital.Situation)
+        {
+            Trial = hospital.Trial,
+            Patients = hospital.PatientsInAll ?? hospital.Patients,
+            IsForbidden = hospital.PolicyObjection is not null,
+        };
+        return brief.Write();
+    }
+
+    public DossierBrief Write()
+    {
+        var risk = texts.FindMainRisk(site, Trial, situation);
+        DossierLine[] lines =
+        [
+            new("What is asked", DescribeRequest()),
+            new("Which data", DescribeData()),
+            new("What leaves", $"{texts.SummariseReleases(site)} Slides, tables and patients' ids stay here."),
+            new("What members can learn", string.Join(' ', texts.SummariseMembers(site, Trial?.Membership, situation))),
+            new("What holders of the model can learn", DescribeModel()),
+            new("What you can choose", DescribeChoices(risk)),
+        ];
+        var heading = risk.IsGrave ? "Grave risk" : "Main risk";
+        return new DossierBrief(new DossierLine(heading, risk.Words), risk.IsGrave, lines);
+    }
+
+    private string DescribeRequest()
+    {
+        var work = texts.Trains(site) ? "train and test" : "test";
+        var models = protocol.Models is null ? "a model that predicts" : "models that predict";
+        var outcome = protocol.Task is SurvivalTask ? "survival" : protocol.Task.OutcomeVariables[0];
+        var others = protocol.Sites.Length - 1;
+        var partners = others == 0 ? "" : $", with {Readable.Counted(others, "other hospital")}";
+        return $"To {work} {models} {outcome}{partners}. {UpdateWords.Summarise(protocol)}".TrimEnd();
+    }
+
+    private string DescribeData()
+    {
+        var read = protocol.Dictionary.Select(variable => variable.Name).ToList();
+        if (read.Count > MaxNames)
+            read = [Readable.Counted(read.Count, "clinical variable")];
+        if (protocol.Inputs.Bags is not null)
+            read.Add("features from slides");
+        return $"{Patients}: {ReportFormat.List(read)}.";
+    }
+
+    private string DescribeModel() => texts.Trains(site)
+        ? texts.SummariseModel(Trial?.Membership)
+        : "This study trains no model on this hospital's patients. Their results can appear in what comes with the model.";
+
+    private string DescribeChoices(MainRisk risk)
+    {
+        var change = risk.Alternative is null ? "a change" : "a change such as differential privacy";
+        var choices = IsForbidden
+            ? $"This hospital's policy forbids the study. Ask for {change}, or reject it."
+            : $"Approve under a contract that forbids identifying patients, ask for {change}, or reject. You can revoke later, but "
+                + "finished models and results stay.";
+        return $"{choices} {risk.Alternative}".TrimEnd();
+    }
+}
