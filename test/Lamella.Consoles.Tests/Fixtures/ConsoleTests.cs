@@ -173,16 +173,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
 
     private async Task<WebApplication> StartSiteAsync(SiteFolder folder, string data)
     {
-        var builder = LocalServer.CreateBuilder(folder.Socket);
-        builder.Services.AddSingleton<IExecutor>(new InProcessExecutor()).AddSite(options =>
-        {
-            options.Folder = folder.FullName;
-            options.Data = data;
-        });
-        var app = builder.Build();
-        app.UseLocalFaults();
-        app.MapSite();
-        await app.StartLocalAsync(folder.Socket, CancellationToken.None);
+        var app = await InProcessSiteHost.StartAsync(folder, data);
         hosts.Push(new Running(app));
         return app;
     }

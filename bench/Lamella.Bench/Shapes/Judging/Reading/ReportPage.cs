@@ -43,6 +43,14 @@ internal sealed class ReportPage(string file)
         from cell in rows.Skip(1).SelectMany(row => row.Elements().Skip(column).Take(1))
         select GetText(cell);
 
+    /// <summary>Lists the cells of all tables, each with the label of its row and the heading of its column.</summary>
+    public IEnumerable<(string Label, string Heading, string Cell)> ListCells() =>
+        from table in page.Descendants("table")
+        let rows = table.Descendants("tr").Select(row => row.Elements().Select(GetText).ToList()).ToList()
+        from row in rows.Skip(1)
+        from column in rows[0].Zip(row).Skip(1)
+        select (row[0], column.First, column.Second);
+
     private static string GetText(XElement element) =>
         Normalise(string.Join(' ', element.DescendantNodes().OfType<XText>().Select(text => text.Value)));
 

@@ -1,0 +1,49 @@
+using System.Text.Json.Nodes;
+
+namespace Lamella.Bench;
+
+/// <summary>Audits the public files of made-up consortia, and measures how much they still show.</summary>
+internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
+{
+    public string Name => "disclosure";
+
+    public string Summary => "the small groups that public files determine, in lopsided consortia and their retrainings";
+
+    public IReadOnlyList<BenchmarkRow> Run(string scratch)
+    {
+        var audits = Enumerable.Range(0, consortia).Select(seed => Audit(seed, Path.Combine(scratch, $"{seed}"))).ToList();
+        var retrainings = audits.FindAll(audit => audit.RetrainingHasOutcomes is not null);
+        var shownShare = 100.0 * audits.Sum(audit => audit.PublicFigures) / audits.Sum(audit => audit.MembersFigures);
+        return
+        [
+            BenchmarkRow.AtMost($"{Name}/consortia with a fault", audits.Count(audit => audit.HasFault), $"of {consortia}", 0),
+            BenchmarkRow.Plain($"{Name}/hospitals' figures that are public", shownShare, "%"),
+            BenchmarkRow.Plain($"{Name}/retrainings with public outcomes", retrainings.Count(audit => audit.RetrainingHasOutcomes is true),
+                $"of {retrainings.Count}"),
+        ];
+    }
+
+    private static AuditResult Audit(int seed, string folder)
+    {
+        var consortium = new AuditedConsortium(seed);
+        var study = new AuditedStudy(consortium, folder);
+        study.RunAsync().GetAwaiter().GetResult();
+        var faults = study.FindFaults(study.ReadPublicFiles());
+        if (faults.Count > 0)
+            Console.Error.WriteLine($"Seed {seed}: {string.Join(' ', faults.Take(3))}");
+
+        var published = CountHospitalFigures(Read(study.Results, "findings.json")["comparisons"]!);
+        var result = new AuditResult(faults.Count > 0, published, CountHospitalFigures(Read(study.Results, "comparisons.json")));
+        if (!consortium.IsRetrained)
+            return result;
+        var outcomes = Read(study.Retrained, "findings.json")["groups"]![0]!["outcomes"]!.AsArray();
+        return result with { RetrainingHasOutcomes = outcomes.Count > 0 };
+    }
+
+    private static JsonNode Read(string folder, string file) => JsonNode.Parse(File.ReadAllText(Path.Combine(folder, file)))!;
+
+    private static int CountHospitalFigures(JsonNode comparisons) => comparisons["summaries"]!.AsArray().Count(summary =>
+        $"{summary!["arm"]} {summary["scope"]}".StartsWith("federated site:", StringComparison.Ordinal) && summary["mean"] is not null);
+
+    private sealed record AuditResult(bool HasFault, int PublicFigures, int MembersFigures, bool? RetrainingHasOutcomes = null);
+}
