@@ -22,9 +22,10 @@ internal static class ContractCheck
     {
         var contract = $"{protocol.Study}.contract.json";
         var table = source.Map.Tables[0];
-        var link = $"--table {ShellWord.Quote(Path.Combine(source.Folder, table.File))} --id {ShellWord.Quote(table.Patient)}";
+        var tableFile = ShellWord.Quote(Path.Combine(source.Folder, table.File));
+        var id = ShellWord.Quote(table.Patient);
         return "Extract the slides with the protocol's contract, and put the new store in the place of the present one:\n"
             + $"  ./lamella encoder contract {ShellWord.Quote(file)} --out {contract}\n"
-            + $"  ./lamella slides extract SLIDES --out NEW {link} --contract {contract}";
+            + $"  ./lamella slides extract SLIDES --out NEW --table {tableFile} --id {id} --contract {contract}";
     }
 }
