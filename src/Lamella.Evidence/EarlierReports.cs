@@ -3,13 +3,13 @@ namespace Lamella.Evidence;
 /// <summary>Keeps a study's report before another replaces it, since its figures may have been cited.</summary>
 public static class EarlierReports
 {
-    private const string FolderName = "earlier";
+    internal const string FolderName = "earlier";
 
     private static readonly string[] Files =
     [
         ReportWriter.FileName, ResultsFile.ResultsName, ResultsFile.ComparisonsName, ProtocolYaml.FileName, TripodChecklist.FileName,
         StudyTables.SummaryName, StudyTables.ComparisonsName, StudyTables.CurvesName, PatientTable.FileName, CoefficientTable.FileName,
-        ReportFindings.FileName,
+        ReportFindings.FileName, EffectTables.EffectsName, EffectTables.SubgroupsName, EffectTables.SurvivalName,
     ];
 
     /// <summary>

@@ -30,9 +30,9 @@ public static class StudyFiles
     private static void WriteFiles(string folder, ReportModel model)
     {
         Directory.CreateDirectory(Path.Combine(folder, FigureFiles.FolderName));
-        var view = new ReportView(model);
+        var view = new ReportView(PublicReport.Of(model));
         ResultsFile.Write(Path.Combine(folder, ReportFindings.FileName), view.Findings);
-        ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), view.Findings.Comparisons);
+        ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), model.Comparisons);
         StudyTables.WriteSummary(folder, model);
         StudyTables.WriteComparisons(folder, model.Comparisons);
         StudyTables.WriteCurves(folder, model);
@@ -40,7 +40,7 @@ public static class StudyFiles
         EffectTables.Write(folder, view.Findings);
         if (!model.Patients.IsEmpty && model.SummedPatients.IsEmpty)
         {
-            var patients = new PatientTable(model);
+            var patients = new PatientTable(view.Model);
             StudyTables.Write(Path.Combine(folder, PatientTable.FileName), patients.Heads(id => id), patients.Rows());
         }
         else if (!model.SummedPatients.IsEmpty)
@@ -64,7 +64,24 @@ public static class StudyFiles
             FigureFiles.WriteAs(figures, "forest", ModelsPlot.Build(view));
         if (LearningSection.BuildAbsentValidation(model.Protocol) is { } notice)
             FigureFiles.Write(figures, notice);
+        WriteMembersReport(folder, model, page);
+        SharingNote.Write(folder, view);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
+    }
+
+    /// <summary>Gives members what the public report withholds. A figure that only they get keeps its public file, with a notice.</summary>
+    private static void WriteMembersReport(string folder, ReportModel model, XElement publicPage)
+    {
+        var path = Path.Combine(folder, FileAudiences.MembersReport);
+        if (!FileAudiences.IsPublic(model) || model.ToWithhold.IsEmpty)
+        {
+            File.Delete(path);
+            return;
+        }
+
+        var page = ReportWriter.Write(path, new ReportView(model));
+        foreach (var name in FigureFiles.ListNames(page).Except(FigureFiles.ListNames(publicPage)))
+            FigureFiles.WriteWithheld(Path.Combine(folder, FigureFiles.FolderName), name);
     }
 
     /// <summary>Writes the files of the primary model and, in a study with several, those of each in a folder of its own.</summary>

@@ -23,8 +23,8 @@ internal static class PassportVerb
                 ? EventDescriber.Plain($"Signed with the key {passport.Key}. The model says that it comes from federation "
                     + $"'{facts.Federation}'. Ask its people whether this is their coordinator's key.")
                 : $"{ModelPassport.SimulationNotice} Its signature does not prove who made the model.");
-            if (passport.ReadProtocol().Texts.WarnOfModel() is { } ofWeights)
-                Console.WriteLine(ofWeights);
+            if (FileAudiences.WarnOfModel(passport.ReadProtocol(), facts.IsSimulated) is { } warning)
+                Console.WriteLine(warning);
             if (passport.HasExactSums)
                 Console.WriteLine($"WARNING: {StartSpec.ScalingName} has exact sums, from which patients can be recognised. Do not pass "
                     + "this model on. Those who ran the study get one with noise if they repeat "

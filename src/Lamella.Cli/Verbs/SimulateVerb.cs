@@ -76,6 +76,7 @@ internal static class SimulateVerb
             terminal.WriteLine();
             terminal.WriteLine($"Report: {report.ReportFile}");
             terminal.WriteLine($"Results: {report.ResultsFile}");
+            terminal.WriteLine(SharingNote.PointTo(report.Folder));
             if (!loaded.Protocol.IsEvaluation)
                 terminal.WriteLine(ResultsPassport.Describe(report.Folder, loaded.Protocol.Setting));
         });
@@ -88,7 +89,8 @@ internal static class SimulateVerb
         var words = tokens.ToList();
         for (var at = words.IndexOf("--seed"); at >= 0; at = words.IndexOf("--seed"))
             words.RemoveRange(at, 1 + words.Skip(at + 1).TakeWhile(w => ulong.TryParse(w, out _)).Count());
-        return CommandName.Current + " " + string.Join(' ', words.Select(ShellWord.Quote));
+        var typed = CommandName.Current + " " + string.Join(' ', words.Select(ShellWord.Quote));
+        return FullPaths.RemoveFromCommand(typed, Environment.CurrentDirectory);
     }
 
     /// <summary>Shows a study's progress: bars with the time left in a terminal, otherwise a plain line every few seconds.</summary>

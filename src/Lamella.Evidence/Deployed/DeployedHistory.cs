@@ -15,8 +15,16 @@ internal sealed class DeployedHistory
         foreach (var entry in entries)
             Apply(entry);
         Study = Find(study);
-        var order = Study.Protocol.Strategies.Select(s => s.Name).ToList();
-        Runs = [.. Study.Runs.OrderBy(r => order.IndexOf(r.Strategy)).ThenBy(r => r.Seed).Select(Run)];
+        Runs = ListRuns(Study);
+    }
+
+    private DeployedHistory(DeployedHistory other, StudyState study)
+    {
+        State = other.State;
+        answered = other.answered;
+        proposed = other.proposed;
+        Runs = other.ListRuns(study);
+        Study = study;
     }
 
     private DeployedHistory(DeployedHistory whole, StudyProtocol model)
@@ -50,6 +58,19 @@ internal sealed class DeployedHistory
 
     /// <summary>Gets the history of each model, as if the study had no other.</summary>
     public IEnumerable<DeployedHistory> EachModel() => Study.Protocol.EachModel().Select(model => new DeployedHistory(this, model));
+
+    /// <summary>Lists the study from which a retraining descends and its earlier retrainings, from the oldest.</summary>
+    public IEnumerable<DeployedHistory> ListEarlierTrainings()
+    {
+        if (Study.Protocol.IsEvaluation)
+            return [];
+        var origin = FindOrigin(Study);
+        return State.Studies.Values
+            .Where(other => !other.Protocol.IsEvaluation && proposed[other.Study].Entry < Proposal.Entry && FindOrigin(other) == origin)
+            .OrderBy(other => proposed[other.Study].Entry)
+            .Select(other => new DeployedHistory(this, other))
+            .Where(other => other.Ended.Any());
+    }
 
     /// <summary>Gets a site's score of its own model under a seed; null if it has signed none.</summary>
     public ModelScored? Own(SiteId site, ulong seed) =>
@@ -95,6 +116,15 @@ internal sealed class DeployedHistory
         $"The ledger has no study '{study}'.",
         State.Studies.IsEmpty ? "This federation has no studies yet."
             : $"Use one of: {string.Join(", ", State.Studies.Values.Select(s => s.Protocol.Study).Distinct())}.")];
+
+    private string FindOrigin(StudyState study) =>
+        UpdatedStudy.Find(State, study.Protocol.Updates) is { } earlier ? FindOrigin(State.Studies[earlier.Study]) : study.Study;
+
+    private ImmutableArray<DeployedRun> ListRuns(StudyState study)
+    {
+        var order = study.Protocol.Strategies.Select(s => s.Name).ToList();
+        return [.. study.Runs.OrderBy(r => order.IndexOf(r.Strategy)).ThenBy(r => r.Seed).Select(Run)];
+    }
 
     private DeployedRun Run(RunId run)
     {

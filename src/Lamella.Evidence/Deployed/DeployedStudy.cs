@@ -80,7 +80,10 @@ public static class DeployedStudy
                 SignedOverClinical = [.. history.Ended.SelectMany(r => r.State.Scores).Where(s => s.OverClinical is not null)
                     .DistinctBy(s => s.Site).OrderBy(s => s.Site).Select(s => ((int)s.Patients, s.OverClinical!))],
             }),
-        ]);
+        ], [.. whole.ListEarlierTrainings().Select(Count)]);
+
+    private static StudyCounts Count(DeployedHistory study) =>
+        new StudyCountsReader([.. study.EachModel().Select(model => Describe(model, command: "", provesIdentity: false))]).Read();
 
     private static ImmutableArray<FederatedRun> RunsOf(DeployedHistory history) =>
         [.. history.Runs.Select(r => new FederatedRun(r.Strategy, r.Seed, r.Rounds, r.State.Status,

@@ -11,6 +11,9 @@ internal static class ModelRiskTexts
 
     public const string WithGuarantee = "Differential privacy also covers the model, so the limits above apply to whoever has it.";
 
+    /// <summary>Says what a model without differential privacy reveals, and who may have it.</summary>
+    public static string Warn(StudyProtocol protocol) => $"{DescribeExposure(protocol)} {Recipients}";
+
     /// <summary>Describes a model without differential privacy.</summary>
     public static string DescribeExposure(StudyProtocol protocol)
     {

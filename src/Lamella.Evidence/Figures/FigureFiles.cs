@@ -15,11 +15,17 @@ internal static class FigureFiles
     /// <summary>Writes every figure with a title, which the summary's lack. Panels of one figure become one file.</summary>
     public static void Write(string folder, XElement page)
     {
-        foreach (var figure in page.Descendants("figure").Where(f => f.Descendants("svg").Elements("title").Any()))
-        {
-            var name = ListPlots(figure)[0].Element("title")!.Attribute("id")!.Value[..^2];
-            WriteAs(folder, name.TrimEnd('0'), figure);
-        }
+        foreach (var figure in ListTitled(page))
+            WriteAs(folder, GetName(figure), figure);
+    }
+
+    public static IEnumerable<string> ListNames(XElement page) => ListTitled(page).Select(GetName);
+
+    /// <summary>Writes a notice in place of a figure, so that scripts find its file and no earlier version of it stays.</summary>
+    public static void WriteWithheld(string folder, string name)
+    {
+        const string Notice = "This figure is withheld, because it could reveal a small group of patients.";
+        WriteAs(folder, name, Figure(Svg.Plot(name, width: 480, height: 26, "Withheld", Notice, Svg.Text(0, 14, Notice))));
     }
 
     /// <summary>Writes one figure under a name that scripts expect; nothing for null.</summary>
@@ -33,6 +39,11 @@ internal static class FigureFiles
         DurableFile.Replace(path + ".svg", stream => WriteSvg(stream, drawing));
         DurableFile.Replace(path + ".pdf", stream => stream.Write(PdfDrawing.Write(drawing)));
     }
+
+    private static IEnumerable<XElement> ListTitled(XElement page) =>
+        page.Descendants("figure").Where(figure => figure.Descendants("svg").Elements("title").Any());
+
+    private static string GetName(XElement figure) => ListPlots(figure)[0].Element("title")!.Attribute("id")!.Value[..^2].TrimEnd('0');
 
     private static List<XElement> ListPlots(XElement figure) =>
         [.. figure.Descendants("svg").Where(plot => plot.Attribute("class")?.Value != Svg.Narrow)];

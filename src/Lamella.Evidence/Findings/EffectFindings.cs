@@ -39,6 +39,10 @@ internal sealed record EffectFindings
     /// <summary>Gets the curve of each risk group, from the lowest risk; empty in other tasks.</summary>
     public required ImmutableArray<RiskCurve> Curves { get; init; }
 
+    /// <summary>Gets why the curves have only their first point; null unless they are withheld.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CurvesAbsence { get; init; }
+
     /// <summary>Gets the test of the risk groups; null if it would be mostly noise.</summary>
     public required LogRankTest? LogRank { get; init; }
 

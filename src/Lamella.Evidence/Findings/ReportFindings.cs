@@ -69,7 +69,7 @@ internal sealed record ReportFindings
     /// <summary>Gets the ratios of the main group, and then those of each held-out one; empty without totals.</summary>
     public ImmutableArray<EffectFindings> Effects { get; init; } = [];
 
-    /// <summary>Gets every arm and model, as in <c>comparisons.json</c>.</summary>
+    /// <summary>Gets every arm and model, as in <c>comparisons.json</c> but for what the report withholds.</summary>
     public required StudyComparisons Comparisons { get; init; }
 
     /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
@@ -113,6 +113,10 @@ internal enum FigureSource
 internal sealed record FlowCounts(
     int Hospitals, double Analysed, int Tested, bool IsExact, ImmutableArray<ExcludedCount> Excluded, double CountNoise)
 {
+    /// <summary>Gets whether all exclusions are null, whatever their size, because this retraining would describe a few.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWithheld { get; init; }
+
     /// <summary>Gets the number of slides of each use; null if the study does not count them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableSortedDictionary<SlideUse, double?>? Slides { get; init; }

@@ -22,6 +22,7 @@ internal static class ModelCard
                     El("h1", passport.Title),
                     El("p", Class("byline"), string.Join(" \u00B7 ", Byline(passport, protocol))),
                     passport.IsSimulated ? El("p", Class("notice"), protocol.Setting.Unsigned) : null,
+                    BuildWarning(passport, protocol),
                     protocol.Caution.Length > 0 ? El("p", Class("notice"), El("b", "Caution. "), protocol.Caution) : null),
                 El(
                     "main",
@@ -44,18 +45,28 @@ internal static class ModelCard
                 El("footer", El("p", "This page is part of the model's passport. Check it before use: ./lamella passport check FOLDER"))));
     }
 
+    /// <summary>A passport of an earlier release lacks the warning, and its signed card must still match.</summary>
+    private static XElement? BuildWarning(ModelPassport passport, StudyProtocol protocol)
+    {
+        var warning = FileAudiences.WarnOfModel(protocol, passport.IsSimulated);
+        return warning is not null && passport.Privacy.Contains(warning) ? El("p", Class("notice"), warning) : null;
+    }
+
     /// <returns>Null for a model that was fitted without rounds.</returns>
     private static XElement? BuildTraining(ModelPassport passport, StudyProtocol protocol)
     {
         if (passport.Rounds.IsEmpty)
             return null;
 
+        var withholds = passport.Results.Any(result => result.Withheld == Withholding.Reason);
         var rows = new List<object?[]>();
         foreach (var hospital in passport.Hospitals)
         {
             var rounds = passport.Rounds.Count(round => round.Patients.ContainsKey(hospital.Site));
             var patients = passport.Rounds.Max(round => round.Patients.GetValueOrDefault(hospital.Site));
-            rows.Add([hospital.Name.Length > 0 ? hospital.Name : hospital.Site, hospital.Role, $"{rounds}", $"{patients:N0}"]);
+            var isWithheld = patients == 0 && rounds > 0 && withholds;
+            var size = isWithheld ? "withheld" : $"{patients:N0}";
+            rows.Add([hospital.Name.Length > 0 ? hospital.Name : hospital.Site, hospital.Role, $"{rounds}", size]);
         }
 
         string[] heads = ["Hospital", "Part", "Rounds", protocol.Texts.Findings.NameTrainingCounts()];

@@ -3,7 +3,8 @@ using System.Text.Json.Serialization;
 namespace Lamella.Evidence;
 
 /// <summary>
-/// Describes a trained model to those who receive it: what it is for, who trained it, and how well it did. Contains no patient data.
+/// Describes a trained model to those who receive it: what it is for, who trained it, and how well it did. It describes no small group,
+/// but the weights beside it can reveal patients.
 /// </summary>
 /// <remarks>
 /// The scale has noise, because exact sums recognise the study's patients. The first layer makes up for it, so outputs stay the
@@ -101,7 +102,8 @@ public sealed record ModelPassport
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
         var protocol = model.Protocol;
-        var findings = FindingsReader.Read(model);
+        var published = new PublicReport(model);
+        var findings = FindingsReader.Read(published.ForPassport());
         if (findings.Source == FigureSource.Totals)
             results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
         var passport = new ModelPassport
@@ -124,8 +126,8 @@ public sealed record ModelPassport
             Hospitals = [.. protocol.Sites.Select(s => new PassportHospital(s.Id.Value, s.Name, RoleOf(s.Id, run, results)))],
             Rounds = [.. run.Rounds.Where(r => r.Round > 0).Select(r => new PassportRound(r.Round,
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
-                    .ToImmutableSortedDictionary(s => s.Site.Value, s => s.Samples, StringComparer.Ordinal)))],
-            Results = results,
+                    .ToImmutableSortedDictionary(s => s.Site.Value, s => published.HideSize(s.Site, s.Samples), StringComparer.Ordinal)))],
+            Results = [.. results.Select(published.Hide)],
             Answer = AnswerOf(findings),
             Privacy =
             [
@@ -137,6 +139,8 @@ public sealed record ModelPassport
             Features = protocol.Inputs.Bags is null ? null : model.Features,
         };
         passport = ReportBasis.Of(model).AddOrigin(passport);
+        if (FileAudiences.WarnOfModel(protocol, passport.IsSimulated) is { } ofModel)
+            passport = passport with { Privacy = passport.Privacy.Add(ofModel) };
         var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin).Select(warning => warning.Text);
         if (MethodsSection.DescribeDropped(model) is { } rare)
             warnings = warnings.Append(rare.Trim());
@@ -179,5 +183,5 @@ public sealed record ModelPassport
 /// <param name="Role">What it did in the study.</param>
 public sealed record PassportHospital(string Site, string Name, string Role);
 
-/// <param name="Patients">Training patients of each hospital that contributed to the round.</param>
+/// <param name="Patients">Training patients of each hospital that contributed to the round; 0 if the number is withheld.</param>
 public sealed record PassportRound(int Round, ImmutableSortedDictionary<string, long> Patients);

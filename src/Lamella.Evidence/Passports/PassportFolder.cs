@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 namespace Lamella.Evidence;
 
 /// <summary>
-/// A model as a folder that can be given away: protocol, weights, scaling, ONNX and a card for people. <c>passport.json</c> has the hash of
+/// A model as a folder that others can apply: protocol, weights, scaling, ONNX and a card for people. <c>passport.json</c> has the hash of
 /// each file and is signed, so that one changed byte is noticed.
 /// </summary>
 public sealed class PassportFolder

@@ -170,5 +170,5 @@ internal partial class MaskedTexts
         [DescribeModelPrivacy(report), $"Results on fewer than {Protocol.Reporting.MinimumCell} patients of an outcome were withheld."];
 
     protected virtual string DescribeModelPrivacy(ReportModel report) =>
-        "Differential privacy: none. The model may reveal information about single patients.";
+        "Differential privacy: none.";
 }

@@ -38,8 +38,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) =>
         AuditTexts.DescribeTrial(Protocol, risk, isOneHospital);
 
-    public override string? WarnOfModel() =>
-        Protocol.IsEvaluation ? null : $"{ModelRiskTexts.DescribeExposure(Protocol)} {ModelRiskTexts.Recipients}";
+    public override string? WarnOfModel() => Protocol.IsEvaluation ? null : ModelRiskTexts.Warn(Protocol);
 
     // 2. The approval
 

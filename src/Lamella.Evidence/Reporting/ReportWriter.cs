@@ -9,7 +9,7 @@ public static class ReportWriter
     /// <summary>Writes the report atomically.</summary>
     /// <param name="path">The file; an existing report is replaced.</param>
     /// <returns>The page.</returns>
-    public static XElement Write(string path, ReportModel model) => Write(path, new ReportView(model));
+    public static XElement Write(string path, ReportModel model) => Write(path, new ReportView(PublicReport.Of(model)));
 
     internal static XElement Write(string path, ReportView view)
     {
@@ -74,6 +74,7 @@ public static class ReportWriter
         if (!isLocal)
             yield return ("Network", TrafficSection.Build(view));
 
+        yield return ("Sharing", BuildSharing(view));
         yield return ("Terms", GlossarySection.Build(view));
         yield return (view.Basis.Words.OriginTitle, ProvenanceSection.Build(view));
     }
@@ -85,6 +86,12 @@ public static class ReportWriter
             section?.Element("h2")!.Add($" ({GroupWords.Development.Name})");
         return section;
     }
+
+    private static XElement BuildSharing(ReportView view) => Section(
+        "sharing",
+        "Who may have this report",
+        El("p", string.Join(' ', SinglePatients.List(view).Prepend(SharingNote.DescribeReport(view.Model)))),
+        El("p", $"{SharingNote.FileName}, beside this report, says who may have the model and each other file."));
 
     private static XElement BuildHeader(ReportView view) => El(
         "header",
@@ -115,5 +122,7 @@ public static class ReportWriter
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
         if (view.Model.Written.Length > 0)
             yield return view.Model.Written;
+        if (view.Model is { IsLocal: false, Withheld: null })
+            yield return "for members only, not for publication";
     }
 }

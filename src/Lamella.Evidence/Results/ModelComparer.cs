@@ -7,9 +7,16 @@ namespace Lamella.Evidence;
 public static class ModelComparer
 {
     /// <summary>Adds to each model's results what follows from its totals and rounds, and the overview of all models.</summary>
-    public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
+    public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models) => Compare(study, models, []);
+
+    /// <param name="earlier">The counts of the studies that this one retrains, from the oldest.</param>
+    internal static IReadOnlyList<ModelReport> Compare(
+        StudyProtocol study, IReadOnlyList<ModelReport> models, IReadOnlyList<StudyCounts> earlier)
     {
-        var completed = study.Texts.Findings.ShareBaseline(models).Select(model => Complete(study, model)).ToList();
+        var own = new StudyCountsReader([.. models.Select(model => model.Report)]).Read();
+        var withholding = Withholding.Decide([.. earlier, own]);
+        var marked = models.Select(model => model with { Report = withholding.AttachTo(model.Report) }).ToList();
+        var completed = study.Texts.Findings.ShareBaseline(marked).Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
             return completed;
 

@@ -103,6 +103,9 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             return null;
         if (!figures.IsMasked || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;
+        if (model.Report.ToWithhold.Figures.Contains(only.Site))
+            return null;
+
         var signed = model.Report.Comparisons.FindSummary(ArmNames.Federated, model.Name, ScopeNames.Site(only.Site));
         return signed is { Seeds: 1, Low: not null } ? signed with { Scope = scope, Sites = 1 } : null;
     }

@@ -20,7 +20,7 @@ internal static class ShortcutWarning
         var chance = ReportFormat.Chance(comparisons.Metric);
         var tiles = Find(comparisons, ShortcutNames.TileCount);
         var metric = ReportFormat.Metric(comparisons.Metric);
-        var hospitalPredicts = hospital?.Low > chance;
+        var hospitalPredicts = hospital?.Low > chance || hospital is { BeatsChance: true };
         if (judgesTiles && tiles?.Low > chance && !hospitalPredicts)
         {
             return $"The number of tiles alone predicts the outcome ({metric} {ReportFormat.Value(tiles.Mean)}). The model may see how "
@@ -30,9 +30,10 @@ internal static class ShortcutWarning
         var inputsRevealHospital = signature?.Low > Unknown;
         if (!inputsRevealHospital || !hospitalPredicts)
             return null;
+        var figure = hospital!.Mean is null ? "" : $" ({metric} {ReportFormat.Value(hospital.Mean)})";
         return "The model may recognise hospitals instead of disease. Its inputs reveal the hospital (AUC "
-            + $"{ReportFormat.Value(signature!.Mean)}), and the hospital alone predicts the outcome ({metric} "
-            + $"{ReportFormat.Value(hospital!.Mean)}). Look at the results within hospitals and at a hospital that did not train "
+            + $"{ReportFormat.Value(signature!.Mean)}), and the hospital alone predicts the outcome{figure}. "
+            + "Look at the results within hospitals and at a hospital that did not train "
             + $"(role: external).{Advice(comparisons, inputs)}";
     }
 

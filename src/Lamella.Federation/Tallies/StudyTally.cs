@@ -17,6 +17,13 @@ internal sealed record StudyTally(
     [JsonIgnore]
     public ImmutableDictionary<PatientGroup, double> ClinicalWithin { get; init; } = [];
 
+    /// <summary>
+    /// Gets the shares of the classes that a group's intervals assume, where its own counts of outcomes could be solved from them and must
+    /// stay hidden. An empty list stands for equal shares.
+    /// </summary>
+    [JsonIgnore]
+    public ImmutableDictionary<PatientGroup, (double With, double Without)[]> AssumedShares { get; init; } = [];
+
     /// <summary>Gets whether a rule has made its model the primary one during the tally (<see cref="PrimaryChoice"/>).</summary>
     [JsonIgnore]
     public bool IsChosen { get; init; }

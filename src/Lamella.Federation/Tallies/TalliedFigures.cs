@@ -102,7 +102,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public virtual ImmutableArray<CharacteristicRow> ReadExactCharacteristics()
     {
         var variables = Plan.Exact!.Characteristics.Read(Totals);
-        return [.. variables.SelectMany(variable => CharacteristicRow.List(variable, Patients, model.Reporting.MinimumCell))];
+        var cell = model.Reporting.MinimumCell;
+        var outcome = model.Task is RegressionTask ? null : variables[^1];
+        return [.. variables.SelectMany(variable => CharacteristicRow.List(variable, Patients, cell, isOutcome: variable == outcome))];
     }
 
     protected virtual void ReadEstimates()
@@ -110,7 +112,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         ReadSize();
         if (HasOnlySize)
             return;
-        Overall = ReadOverall();
+        Overall = ReadOverall() is { } overall ? WithAssumedShares(overall) : null;
 
         // The other figures would describe the same few patients, unless only a rare class or the noise of the bins is in the way.
         if (Overall is not null || HasTwoCommonClasses() || HasEnoughHeldOutEvents())
@@ -123,8 +125,14 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);
 
         // The verdict on this difference needs the figure within hospitals, which has the same pairs.
-        if (Within is not null)
-            OverClinical = ReadPart(Plan.Stratified.OverClinical);
+        if (Within is null)
+            return;
+        OverClinical = ReadPart(Plan.Stratified.OverClinical);
+
+        // A hospital whose patients share one outcome has the weight 0. It is counted all the same, since its absence would say so.
+        if (OverClinical?.Hospitals == Within.Hospitals)
+            OverClinical = OverClinical with { Hospitals = Hospitals, Patients = Patients };
+        Within = Within with { Hospitals = Hospitals, Patients = Patients };
     }
 
     protected virtual TallyTotals ReadTotals() => IsHeldOut ? new HeldOutTallies(model, Group).Select(ReadAllGroups()) : ReadAllGroups();
@@ -198,6 +206,16 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         return [.. common.Select(table => table.GetClassSizes())];
     }
 
+    /// <summary>Gives a figure the sizes of classes that <see cref="StudyTally.AssumedShares"/> has for this group, if any.</summary>
+    private Estimate WithAssumedShares(Estimate figure)
+    {
+        if (!Tally.AssumedShares.TryGetValue(Group, out var shares))
+            return figure;
+        if (shares.Length != figure.ClassSizes.Length)
+            shares = [.. figure.ClassSizes.Select(_ => (0.5, 0.5))];
+        return figure with { ClassSizes = Array.ConvertAll(shares, share => (share.With * Patients, share.Without * Patients)) };
+    }
+
     private PartEstimate? ReadWithin()
     {
         var within = ReadPart(Plan.Stratified.Within);
@@ -214,7 +232,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
         // An AUC or a C-index gets the score interval, with the classes' sizes over all hospitals.
         var share = within.Figure with { Value = Math.Max(0, within.Figure.Value), ClassSizes = ListCommonClasses() };
-        return within with { Figure = share };
+        return within with { Figure = WithAssumedShares(share) };
     }
 
     protected PartEstimate? ReadPart(WithinFigure? declared)

@@ -24,7 +24,7 @@ public sealed class TalliedDraftTests : DraftTests
         Assert.Equal((5, 364), (all.Sites, all.N));
         Assert.Equal(exact, all.Mean!.Value, tolerance: 0.015);
         Assert.InRange(all.Mean.Value, all.Low!.Value, all.High!.Value);
-        Assert.InRange(Summary(outcome, ScopeNames.WithinSites).Sites!.Value, 3, 4);
+        Assert.Equal(5, Summary(outcome, ScopeNames.WithinSites).Sites);
         Assert.Equal(3, outcome.Comparisons.Comparisons.Single(c => c.Against == StudyComparisons.OwnModel).Sites);
         Assert.Equal(all.Mean, PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.Results[0].Value);
         Assert.Contains("Over all 364 patients of 5 hospitals", File.ReadAllText(outcome.ReportFile));

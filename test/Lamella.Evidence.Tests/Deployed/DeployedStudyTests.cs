@@ -158,7 +158,7 @@ public sealed class DeployedStudyTests : FolderTests
         var page = Write(example);
         Assert.Equal(
             ["summary", "methods", "participation", "answers", "arms", "predictions", "sites", "limits", "supplement", "rounds", "learning",
-                "traffic", "glossary", "provenance"],
+                "traffic", "sharing", "glossary", "provenance"],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         var origin = page.Descendants("section").Single(s => s.Attribute("id")!.Value == "provenance").Value;
         Assert.Contains("Four rivers", origin);

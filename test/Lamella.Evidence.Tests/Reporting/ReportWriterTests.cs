@@ -24,7 +24,7 @@ public sealed class ReportWriterTests : FolderTests
         Assert.Equal(
             [
                 "summary", "methods", "participation", "answers", "arms", "predictions", "sites", "shortcuts", "limits", "supplement",
-                "rounds", "learning", "traffic", "glossary", "provenance",
+                "rounds", "learning", "traffic", "sharing", "glossary", "provenance",
             ],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         Assert.Contains(page.Descendants("svg").Attributes("aria-labelledby"),

@@ -23,9 +23,9 @@ internal static class StudyFetchVerb
                 text.WriteLine($"Model: {file}  {sha256}");
             var ledger = Path.Combine(folder, StudyDownload.Ledger);
             text.WriteLine($"Ledger: {ledger}  (check it: ./lamella ledger verify {ShellWord.Quote(ledger)})");
-            if (Directory.Exists(Path.Combine(folder, StudyDownload.Passport)))
-                text.WriteLine($"Model with its passport, to give away: {Path.Combine(folder, StudyDownload.Passport)}");
+            DescribePassport(text, Path.Combine(folder, StudyDownload.Passport));
             text.WriteLine($"Report: {outcome.ReportFile}");
+            text.WriteLine(SharingNote.PointTo(folder));
             if (ResultsFile.Read<ReportFindings>(Path.Combine(outcome.Folder, ReportFindings.FileName)).Update?.Answer is { } update)
                 text.WriteLine($"{update.Question} {update.Headline} {update.Sentences[0]}");
             if (!view.IsOver)
@@ -35,5 +35,14 @@ internal static class StudyFetchVerb
                     + $"({string.Join(", ", view.Sites.Where(s => s.ScoresDue > 0).Select(s => s.Site))}). Repeat the command later.");
         });
         return command;
+    }
+
+    private static void DescribePassport(TextWriter text, string folder)
+    {
+        if (!Directory.Exists(folder))
+            return;
+        text.WriteLine($"Model with its passport: {folder}");
+        if (FileAudiences.WarnOfModel(PassportFolder.Open(folder).ReadProtocol(), isSimulated: false) is { } warning)
+            text.WriteLine(warning);
     }
 }

@@ -28,6 +28,9 @@ internal readonly record struct HospitalShare(int InMean, int All)
     /// <summary>Names the hospitals and their patients in the totals. Only a whole cross-validation has an exact count.</summary>
     public string WithPatients(int patients, StudyProtocol protocol)
     {
+        // A withheld number is 0.
+        if (patients == 0)
+            return $"{this}";
         var isExact = !IsPart && (protocol.Split is CrossValidation || protocol.IsEvaluation);
         var counted = (isExact ? "" : "about ") + ReportFormat.Count(patients, "patient");
         return protocol.Setting.IsSingle ? $"the same {counted}" : $"{this} with {counted}";

@@ -100,7 +100,7 @@ internal static class MeasuredLimits
         {
             var lack = sites.Count == 1 ? "has no result of its own" : "have no result of their own";
             return $"The study does not show how well the model works at each single hospital: {sites.Count} of "
-                + $"{results.Protocol.Sites.Length} {lack}, because it is withheld for few patients or has not arrived.";
+                + $"{results.Protocol.Sites.Length} {lack}, because it is withheld to protect a few patients or has not arrived.";
         }
 
         return "The study does not show how well the model works at single hospitals whose results are withheld, undefined or missing: "

@@ -84,12 +84,6 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
         yield return "Within hospitals, where a model gains nothing by recognising the hospital, it reached "
             + $"{ReportFormat.ValueWithInterval(within)}.";
-        if (within.Hospitals < figure.Hospitals)
-        {
-            yield return $"That is {new HospitalShare(within.Hospitals, figure.Hospitals).WithPatients(within.Patients, protocol)}; in the "
-                + "others, no two patients have different outcomes to compare.";
-        }
-
         if (protocol.Task is not RegressionTask)
             yield break;
         foreach (var sentence in recipe.DescribeCentring(within.Value - figure.Value))

@@ -9,7 +9,7 @@ internal sealed class ExactEffects(StudyProtocol model, TalliedFigures figures)
     private readonly int smallestCell = model.Reporting.MinimumCell;
 
     /// <summary>Gets all events; null if the report hides them, and so also all their parts.</summary>
-    private int? Events => figures.Outcomes is { } outcomes ? ShownCount.Hide(outcomes, smallestCell)[1].Value : null;
+    private int? Events => figures.Outcomes is { } outcomes ? ShownCount.HideOutcomes(outcomes, smallestCell)[1].Value : null;
 
     public EffectFindings Apply(EffectFindings noisy)
     {

@@ -69,7 +69,7 @@ internal abstract class FindingsReader(ResultIndex results)
             figures = figures.Add(tiles);
         var together = AnswerTogether(figures);
         var tallied = model.ListGroups();
-        ImmutableArray<GroupFindings> groups = [.. tallied.Select(group => new GroupReader(model, group).Read(figures))];
+        ImmutableArray<GroupFindings> groups = [.. tallied.Select(group => ReadGroup(group, figures))];
         return new ReportFindings
         {
             Model = list.Model,
@@ -98,11 +98,26 @@ internal abstract class FindingsReader(ResultIndex results)
                 StudyLimits.Research,
             ],
             Methods = [.. DescribeMethods(), .. TissueSection.DescribeMethod(model)],
-            Patients = CountAllPatients(tallied),
+            Patients = model.Withheld?.UncountedPatients > 0 ? null : CountAllPatients(tallied),
             Groups = groups,
-            Effects = [.. tallied.SelectMany(group => TalliedEffects.List(Protocol, group))],
+            Effects = [.. tallied.Zip(groups, ListEffects).SelectMany(effects => effects)],
             Comparisons = model.Comparisons,
         };
+    }
+
+    private GroupFindings ReadGroup(TalliedFigures totals, ImmutableArray<ReportedFigure> figures)
+    {
+        var group = new GroupReader(results.Model, totals).Read(figures);
+        return results.Model.Withheld is { } withheld ? new PublicFindings(Protocol, withheld, totals.Group).Hide(group) : group;
+    }
+
+    private IEnumerable<EffectFindings> ListEffects(TalliedFigures totals, GroupFindings group)
+    {
+        var all = TalliedEffects.List(Protocol, totals);
+        if (results.Model.Withheld is not { } withheld)
+            return all;
+        var findings = new PublicFindings(Protocol, withheld, totals.Group);
+        return all.Select(effects => effects.Group == totals.Group ? findings.Hide(effects, group.Outcomes, totals.Patients) : effects);
     }
 
     private int? CountAllPatients(List<TalliedFigures> groups)

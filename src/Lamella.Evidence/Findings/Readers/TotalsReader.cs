@@ -60,11 +60,11 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
                 continue;
             var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group.Group).Name}";
             var about = group.HasExactCounts ? "" : "about ";
-            small.Add($"{about}{rarest:0}{where}");
+            small.Add(HidesOutcomes(group) ? $"fewer than {StudyLimits.EnoughEvents}{where}" : $"{about}{rarest:0}{where}");
         }
 
         foreach (var group in Results.Model.ListGroups().Where(group => group is { HasOnlySize: true, Patients: > 0 }))
-            yield return $"With {group.Patients} patients, little can be concluded from the {GroupWords.Of(group.Group).Name}.";
+            yield return $"With {ShowSize(group)} patients, little can be concluded from the {GroupWords.Of(group.Group).Name}.";
         if (small.Count > 0)
         {
             var counted = Protocol.Task is SurvivalTask ? "Patients with the event" : "Patients of the rarest class";
@@ -75,7 +75,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         if (Results.Model.IsLocal)
             yield break;
 
-        foreach (var limit in DescribeNoise())
+        foreach (var limit in DescribeRetraining().Concat(DescribeNoise()))
             yield return limit;
         if (Results.Model.Deployment is null)
             yield return StudyLimits.Simulated;
@@ -89,6 +89,26 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
 
     protected override IEnumerable<string> DescribeMethods() =>
         [.. Results.Model.Texts.DescribeStatistics(Results.MetricName, totals)];
+
+    private ShownCount ShowSize(TalliedFigures group) => ShownCount.Hide([group.Patients], Protocol.Reporting.MinimumCell)[0];
+
+    private bool HidesOutcomes(TalliedFigures group) => Results.Model.Withheld is { } withheld
+        && (withheld.Hides(group.Group, CountKind.Outcomes) || group.Outcomes?.Min() < Protocol.Reporting.MinimumCell);
+
+    private IEnumerable<string> DescribeRetraining()
+    {
+        if (Results.Model.Withheld is { Counts.IsEmpty: false })
+        {
+            yield return "Some counts, means or curves are withheld, because their difference from an earlier study would describe a few "
+                + $"patients. Members of the consortium find them in {FileAudiences.MembersReport}.";
+        }
+
+        if (!totals.Tally.AssumedShares.IsEmpty)
+        {
+            yield return "Where the public report withholds a group\u2019s outcomes, its intervals assume the first study\u2019s share of "
+                + "each outcome, or equal shares. They still allow for the variance that was measured.";
+        }
+    }
 
     private bool HasCalibration(TalliedFigures group) =>
         TalliedEffects.List(Protocol, group).Any(effects => effects.Calibration is not null);
@@ -130,8 +150,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         var headline = known is [var only]
             ? $"The {Results.MetricName} is {ReportFormat.Value(only.Value)} at {Results.SiteName(only.Sites!.Value[0])}."
             : $"The {Results.MetricName} ranges from {range} over {new HospitalShare(known.Count, Protocol)}.";
-        var each = known.Select(figure => $"{Results.SiteName(figure.Sites!.Value[0])}: {ReportFormat.ValueWithInterval(figure)}, "
-            + $"{ReportFormat.Count(figure.Patients, "patient")}.");
+        var each = known.Select(figure => $"{Results.SiteName(figure.Sites!.Value[0])}: {ReportFormat.ValueWithInterval(figure)}"
+            + (figure.Patients == 0 ? "." : $", {ReportFormat.Count(figure.Patients, "patient")}."));
         return new ReportAnswer(Question, headline, [string.Join(' ', each)], VerdictKind.Unknown);
     }
 }

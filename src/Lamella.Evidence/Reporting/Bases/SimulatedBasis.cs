@@ -47,7 +47,7 @@ internal class SimulatedBasis : ReportBasis
         "The protocol names these analyses. A simulation cannot show that it was written before the results.";
 
     public override string DescribeSize(ReportView view) =>
-        ReportFormat.Count(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)), "patient");
+        view.Model.DescribeSize(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)));
 
     public override string DescribeFigure(ArmSummary arm, HospitalShare share) =>
         ReportFormat.Range(arm.Low, arm.High) + (arm.Sites is null ? "" : $", mean of {share}");
@@ -60,10 +60,7 @@ internal class SimulatedBasis : ReportBasis
 
     public override IEnumerable<XElement?> BuildOrigin(ReportView view) =>
     [
-        El("p", "Beside this report, the folder predictions has each patient\u2019s id, outcome and predictions. "
-            + (view.Model.Comparisons.Models is null ? "Pass the report on alone, or delete that folder first."
-                : "The study has one such folder at the top, and one for each model in by-model. Pass on only the files report.html, "
-                    + "or delete all these folders first.")),
+        El("p", "Beside this report, the folder predictions has each patient\u2019s id, outcome and predictions."),
     ];
 
     public override ModelPassport AddOrigin(ModelPassport passport) => passport with

@@ -96,6 +96,12 @@ public sealed record ReportModel
     /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
     internal bool IsLocal => Tally?.Local is not null;
 
+    /// <summary>Gets what the study's public files and passports must leave out.</summary>
+    internal Withholding ToWithhold { get; init; } = Withholding.None;
+
+    /// <summary>Gets what this report leaves out; null unless it is a <see cref="PublicReport"/>.</summary>
+    internal Withholding? Withheld { get; init; }
+
     /// <summary>Gets the texts about what was done. A local study does less than its protocol asks of hospitals.</summary>
     internal RecipeTexts Texts => IsLocal ? new LocalTexts(Protocol) : Protocol.Texts;
 
@@ -124,6 +130,11 @@ public sealed record ReportModel
 
     /// <summary>Gets whether a tally gives the figure over all patients, and the differences between models.</summary>
     internal static bool HasMaskedTotals(StudyTally? tally) => tally is { Summed: > 0, Hospitals.IsEmpty: false };
+
+    internal bool HidesSize(SiteId site) => Withheld?.Sizes.Contains(site) is true;
+
+    /// <inheritdoc cref="Withholding.DescribeSize"/>
+    internal string DescribeSize(int patients) => (Withheld ?? Withholding.None).DescribeSize(patients);
 
     /// <summary>Reads what follows from the totals; null unless <see cref="HasTalliedPatients"/>.</summary>
     internal TalliedFigures? ReadTotals() => HasTalliedPatients ? Tally!.GetFigures(Protocol) : null;

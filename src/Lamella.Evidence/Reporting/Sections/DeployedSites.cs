@@ -21,11 +21,12 @@ internal static class DeployedSites
         [
             view.SiteName(site.Site.Value),
             HospitalTable.DescribeRole(view.Protocol, site.Site),
-            ShowCount(site.TrainPatients),
-            ShowCount(site.TestPatients),
+            ShowCount(site.TrainPatients, view.Model.HidesSize(site.Site)),
+            ShowCount(site.TestPatients, view.Model.HidesSize(site.Site)),
             El("td", style, status.DescribeProgress()),
         ];
     }
 
-    private static string ShowCount(int patients) => patients == 0 ? ReportFormat.Dash : $"{patients:#,0}";
+    private static object ShowCount(int patients, bool isWithheld) =>
+        patients == 0 && !isWithheld ? ReportFormat.Dash : HospitalTable.Show(patients, isWithheld);
 }

@@ -62,9 +62,10 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     /// <summary>Says how to read the counts beside some ratios, after a space.</summary>
     private string NoteCounts(IEnumerable<Effect> terms)
     {
+        const string LeftOut = " A count is left out where it could set a few patients apart.";
         if (!effects.IsExact)
-            return " Counts are approximate.";
-        return terms.Any(term => term.Size?.Events is null) ? " A count is left out where it could set a few patients apart." : "";
+            return " Counts are approximate." + (terms.Any(term => term.Size is { Events: null }) ? LeftOut : "");
+        return terms.Any(term => term.Size?.Events is null) ? LeftOut : "";
     }
 
     private ForestRow CreateRatioRow(string name, Effect effect)

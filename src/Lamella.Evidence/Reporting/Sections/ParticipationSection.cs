@@ -29,6 +29,11 @@ internal static partial class ParticipationSection
         return Section("rounds", "Rounds of training", table, BuildReasons(view));
     }
 
+    public static bool HasNumber(string note) => Number().IsMatch(note);
+
+    public static bool CountsFew(string note, int smallestCell) =>
+        Number().Matches(note).Any(number => int.TryParse(number.Value, out var count) && ShownCount.IsSmall(count, smallestCell));
+
     private static XElement Collapse(string title, int rows, XElement table) =>
         rows <= MaxOpenRows ? table : El("details", El("summary", $"{title} ({rows} rows)"), table);
 
@@ -38,7 +43,7 @@ internal static partial class ParticipationSection
         if (!view.Model.SummedPatients.IsEmpty)
         {
             var summed = new SummedPatientTable(view);
-            return Table(summed.Caption, summed.ShownHeads, [.. summed.ListRows()]);
+            return Table(summed.Caption, summed.ShownHeads, [.. summed.ListShownRows()]);
         }
 
         if (view.Model.Patients.IsEmpty)
@@ -67,7 +72,8 @@ internal static partial class ParticipationSection
             var owners = sites.FindAll(site => site.Notes.Contains(note));
             var isCommon = owners.Count > 1 && owners.Count == sites.Count;
             var names = isCommon ? "Each hospital" : view.JoinNames(owners.Select(site => site.Site));
-            items.Add(El("li", view.Findings.IsLocal ? note : $"{names}: {note}"));
+            var text = FullPaths.RemoveFromNote(note);
+            items.Add(El("li", view.Findings.IsLocal ? text : $"{names}: {text}"));
         }
 
         return items.Count == 0 ? null : El("ul", items);
@@ -76,7 +82,12 @@ internal static partial class ParticipationSection
     private static bool RevealsSmallGroup(ReportView view, string note)
     {
         var minimum = view.Protocol.Reporting.MinimumCell;
-        if (Number().Matches(note).Any(number => int.TryParse(number.Value, out var count) && count > 0 && count < minimum))
+        if (CountsFew(note, minimum))
+            return true;
+
+        // The rows of a shared table, less those of the other hospitals, would give a withheld size.
+        var hidesSizes = view.Model.Withheld is { Sizes.IsEmpty: false } || HospitalTable.HidesTestSets(view.Model);
+        if (hidesSizes && HasNumber(note))
             return true;
 
         // A withheld exclusion would follow from the patients that a map selects, or from an exact total less the others' exclusions.

@@ -14,7 +14,7 @@ internal static class ProvenanceSection
             "provenance",
             view.Basis.Words.OriginTitle,
             El("p", view.Basis.Words.Rerun),
-            El("pre", El("code", model.RerunCommand)),
+            El("pre", El("code", FullPaths.RemoveFromCommand(model.RerunCommand, workingFolder: null))),
             view.Basis.BuildOrigin(view),
             Facts("Hashes (SHA-256)", hashes),
             BuildModels(view),

@@ -33,7 +33,9 @@ internal static class ShortcutSection
         var rows = new List<object?[]>();
         void Add(string name, ArmSummary? summary)
         {
-            if (summary is not null)
+            if (summary?.Withheld == Withholding.Reason)
+                rows.Add([name, El("td", Class("withheld"), "withheld"), ReportFormat.Dash]);
+            else if (summary is not null)
                 rows.Add([name, ReportFormat.Value(summary.Mean), ReportFormat.RangeWithLevel(summary.Low, summary.High, summary.Level)]);
         }
 

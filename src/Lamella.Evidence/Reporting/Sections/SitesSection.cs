@@ -54,6 +54,13 @@ internal static class SitesSection
             return null;
         if (view.Model.Deployment is not null && view.Protocol.Texts.Findings.FindOmission(FigureKind.Hospital) is { } omission)
             return El("p", omission);
+        if (view.Model.Withheld is not null)
+        {
+            return El("p", $"These hospitals have no public result: {string.Join("; ", small.Select(group => group.Name))}. A result is "
+                + $"withheld if it rests on fewer than {view.Protocol.Reporting.MinimumCell} patients of an outcome, or if it would give "
+                + $"such a count away by subtraction. Members of the consortium find more in {FileAudiences.MembersReport}.");
+        }
+
         return El("p", $"These hospitals have fewer than {Math.Max(1, view.Protocol.Reporting.MinimumCell)} patients of an outcome, and so "
             + $"no result of their own: {string.Join("; ", small.Select(group => group.Name))}.");
     }

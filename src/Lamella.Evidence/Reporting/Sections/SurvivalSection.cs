@@ -9,6 +9,8 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     public IEnumerable<XElement> Build()
     {
+        if (effects.CurvesAbsence is not null)
+            return [El("p", Class("withheld"), $"There are no curves. {effects.CurvesAbsence}"), BuildTable()];
         if (effects.Curves.Any(curve => curve.Points.Count > 1))
             return [DrawCurves(), BuildTable(), .. BuildCalibration()];
 

@@ -68,6 +68,6 @@ internal static class TalliedArms
         var isDifference = figure.Kind is FigureKind.MinusOwnModels or FigureKind.MinusClinicalModel;
         var value = isDifference ? ReportFormat.Difference(figure.Value) : ReportFormat.Value(figure.Value);
         var interval = ReportFormat.RangeWithLevel(figure.Low, figure.High, figure.Level, signed: isDifference);
-        return [name, El("b", value), interval, figure.Hospitals, $"{figure.Patients:#,0}"];
+        return [name, El("b", value), interval, figure.Hospitals, figure.Patients == 0 ? "withheld" : $"{figure.Patients:#,0}"];
     }
 }

@@ -10,6 +10,9 @@ internal static class CorrectionsNote
         if (!flows.Exists(flow => flow.Corrections is not null))
             return null;
 
+        if (flows.Exists(flow => flow.IsWithheld))
+            return El("p", El("b", "Corrections by hand."), $" {PublicFindings.Reason}");
+
         // The groups' noise is independent, so its variances add.
         var noise = Math.Sqrt(flows.Sum(flow => flow.CountNoise * flow.CountNoise));
         var small = ShownCount.Small(view.Protocol.Reporting.MinimumCell);

@@ -28,7 +28,11 @@ internal sealed class HospitalTable(ReportView view)
         return Table(GetCaption(), ["Hospital", .. columns.Select(column => column.Head)], rows);
     }
 
-    private static object Show(int count, bool isWithheld) => isWithheld ? El("span", Class("withheld"), "withheld") : $"{count:#,0}";
+    /// <summary>Gets whether a hospital has so few patients in the test set that no hospital's part of it is public.</summary>
+    public static bool HidesTestSets(ReportModel report) => report.Withheld is not null
+        && report.Sites.Any(site => ShownCount.IsSmall(site.HeldOutPatients, report.Protocol.Reporting.MinimumCell));
+
+    public static object Show(int count, bool isWithheld) => isWithheld ? El("span", Class("withheld"), "withheld") : $"{count:#,0}";
 
     private static int Count(SiteSummary site, string label, bool isTest) =>
         site.Outcomes.Where(outcome => outcome.Label == label).Sum(outcome => isTest ? outcome.Test : outcome.Train);
@@ -41,7 +45,7 @@ internal sealed class HospitalTable(ReportView view)
         if (!HasOneSplit(protocol))
             caption += $" Splits differ by seed; counts are those of seed {protocol.Seeds[0]}.";
         if (minimum > 1)
-            caption += $" Withheld: a group has fewer than {minimum} patients.";
+            caption += $" Withheld: a group has fewer than {minimum} patients, or would give such a group away.";
         return caption;
     }
 
@@ -55,7 +59,7 @@ internal sealed class HospitalTable(ReportView view)
 
         int CountFound(SiteSummary site) => site.CountPatients(protocol) + reasons.Sum(site.CountExcluded);
 
-        yield return new("Found", site => Show(CountFound(site), site.WithholdsExclusions(minimum)));
+        yield return new("Found", site => Show(CountFound(site), site.WithholdsExclusions(minimum) || HidesWhole(site)));
         foreach (var reason in reasons)
             yield return new($"Excluded: {reason}", site => Show(site.CountExcluded(reason), site.WithholdsExclusions(minimum)));
     }
@@ -65,17 +69,13 @@ internal sealed class HospitalTable(ReportView view)
         if (protocol.Split is CrossValidation { TestSet: true } split)
         {
             int CountTestSet(SiteSummary site) => site.TrainPatients > 0 ? site.HeldOutPatients : site.TestPatients;
-            yield return CreateCount("Patients", site => site.CountPatients(protocol));
+            yield return CreateWhole("Patients", site => site.CountPatients(protocol));
             yield return CreateCount("of them training", site => site.TrainPatients);
-            yield return CreateCount("of them test set", site => split.HasTestSetAt(site.Site) ? CountTestSet(site) : 0);
+            yield return CreateWhole("of them test set", site => split.HasTestSetAt(site.Site) ? CountTestSet(site) : 0);
             yield break;
         }
 
-        yield return CreateCount("Patients", site => site.TestPatients);
-
-        var withholding = sites.FindAll(site => site.WithholdsOutcomes(minimum, isTest: true));
-        if (Outcomes.Any(label => FollowsFromTotals(withholding, site => Count(site, label, isTest: true))))
-            yield break;
+        yield return CreateWhole("Patients", site => site.TestPatients);
         foreach (var label in Outcomes)
             yield return new(label, site => ShowOutcome(site, label, isTest: true));
     }
@@ -101,11 +101,21 @@ internal sealed class HospitalTable(ReportView view)
     private bool FollowsFromTotals(List<SiteSummary> withholding, Func<SiteSummary, int> count)
     {
         var byRole = withholding.GroupBy(site => DescribeRole(protocol, site.Site));
-        return view.Findings.Groups.Any(group => group.IsExact) && byRole.Any(own => ShownCount.IsSmall(own.Sum(count), minimum));
+        var isRevealed = byRole.Any(own => HospitalRule.RevealsParts(own.Sum(count), own.Count(), minimum));
+        return isRevealed && view.Findings.Groups.Any(group => group.IsExact);
     }
 
     private Column CreateCount(string head, Func<SiteSummary, int> count) =>
-        new(head, site => $"{count(site):#,0}", Total: $"{sites.Sum(count):#,0}");
+        new(head, site => Show(count(site), view.Model.HidesSize(site.Site)), Total: $"{sites.Sum(count):#,0}");
+
+    /// <summary>Creates a column that counts held-out patients too.</summary>
+    private Column CreateWhole(string head, Func<SiteSummary, int> count)
+    {
+        var total = view.Model.Withheld?.UncountedPatients > 0 ? "withheld" : $"{sites.Sum(count):#,0}";
+        return new Column(head, site => Show(count(site), HidesWhole(site)), total);
+    }
+
+    private bool HidesWhole(SiteSummary site) => view.Model.HidesSize(site.Site) || (site.TrainPatients > 0 && HidesTestSets(view.Model));
 
     private object ShowOutcome(SiteSummary site, string label, bool isTest) =>
         Show(Count(site, label, isTest), site.WithholdsOutcomes(minimum, isTest));

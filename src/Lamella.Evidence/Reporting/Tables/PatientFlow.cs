@@ -18,7 +18,7 @@ internal static class PatientFlow
         var used = sites.SelectMany(site => site.Excluded).Select(group => group.Reason).ToList();
         var criteria = ExclusionReasons.ListCriteria(view.Protocol.Include, ExclusionReasons.DependsOnSlides(view.Protocol));
         var reasons = criteria.Intersect(used).Union(used).ToList();
-        if (reasons.Count == 0)
+        if (reasons.Count == 0 || view.Model.Withheld?.UncountedPatients > 0)
             return null;
 
         // The table of hospitals shows the others' counts, so a total would tell what the withholding hospitals hide.
@@ -59,6 +59,8 @@ internal static class PatientFlow
         var flow = groups.Select(group => group.Flow!).Aggregate(Add);
         var id = view.GetIdPrefix(groups[0].Group) + Id;
         var omission = DescribeOmission(view.Protocol, groups);
+        if (groups.Exists(group => group.Flow!.IsWithheld))
+            return BuildWithheld(groups, flow, id, omission);
         if (flow.CountNoise == 0)
             return BuildExact(view.Protocol, groups, flow, id, omission);
 
@@ -88,6 +90,17 @@ internal static class PatientFlow
             return Draw(id, boxes, remark);
         AddSlides(boxes, view.Protocol, flow, minShown);
         return Draw(id, boxes, remark + SlidesRemark);
+    }
+
+    private static XElement BuildWithheld(List<GroupFindings> groups, FlowCounts flow, string id, string omission)
+    {
+        List<Box> boxes =
+        [
+            new(0, "Patients found: number withheld", "in the tables"),
+            new(Indent, "Excluded: number withheld", "for any reason"),
+            new(0, $"Analysed: {flow.Analysed:#,0}", string.Join("; ", groups.Select(DescribeGroup))),
+        ];
+        return Draw(id, boxes, $" {PublicFindings.Reason}{omission}");
     }
 
     /// <summary>Says so, after a space, if the tables also hold a test set that has no totals.</summary>

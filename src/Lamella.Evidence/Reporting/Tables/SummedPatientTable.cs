@@ -43,12 +43,24 @@ internal sealed class SummedPatientTable(ReportView view)
         foreach (var label in MergeLabels(columns))
         {
             var cells = columns.ConvertAll(column => column.FirstOrDefault(row => row.Label == label));
-            var head = cells.Exists(cell => cell?.Mean is not null) ? $"{label}, mean (SD)" : label;
+            // A retraining keeps the rows of a number that it withholds.
+            var isWithheldNumber = view.Model.Withheld is { Counts.IsEmpty: false } && view.Protocol.Dictionary.Any(v => v.Name == label);
+            var head = isWithheldNumber || cells.Exists(cell => cell?.Mean is not null) ? $"{label}, mean (SD)" : label;
             yield return [head, .. cells.Zip(Counted, (cell, rows) => rows is null ? Show(cell) : ShowExact(Find(rows, label)))];
 
             var quartiles = Counted.Select(rows => Find(rows, label)?.Quartiles).ToList();
-            if (quartiles.Exists(known => known is not null))
+            if (isWithheldNumber || quartiles.Exists(known => known is not null))
                 yield return [$"{label}, median (quartiles)", .. quartiles.Select(ShowQuartiles)];
+        }
+    }
+
+    /// <summary>Lists the rows on the page, where a researcher's own study marks those about single patients.</summary>
+    public IEnumerable<string[]> ListShownRows()
+    {
+        foreach (var row in ListRows())
+        {
+            var isFew = view.Findings.IsLocal && Counted.Any(column => SinglePatients.IsFew(Find(column, row[0])?.Patients?.Value));
+            yield return isFew ? [$"{row[0]} {SinglePatients.Mark}", .. row[1..]] : row;
         }
     }
 
@@ -74,6 +86,10 @@ internal sealed class SummedPatientTable(ReportView view)
             caption += " Medians and quartiles are interpolated in narrow ranges.";
         if (rows.Exists(row => row.Patients is { Value: null }))
             caption += $" A range hides a count below {smallestCell}, or one that would give it away.";
+        if (view.Model.Withheld is { Counts.IsEmpty: false })
+            caption += $" {PublicFindings.Reason}";
+        if (view.Findings.IsLocal && rows.Exists(row => SinglePatients.IsFew(row.Patients?.Value)))
+            caption += $" {SinglePatients.Mark} Fewer than {SinglePatients.MinPatients} patients: check this row before you publish it.";
         if (Counted.Any(column => column is null))
             caption += " A column without counts carries noise.";
         return $"{caption} patients.csv has the same table.";

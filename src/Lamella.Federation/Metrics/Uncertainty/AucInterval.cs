@@ -36,6 +36,28 @@ public static class AucInterval
     public static Interval? Of(TaskSpec task, ScoredPatients patients) =>
         Mean(task, [new SeedScores([.. Enumerable.Range(0, patients.Count).Select(i => $"{i}")], patients)]).Interval;
 
+    /// <summary>
+    /// Gets whether a signed interval can belong to these numbers of patients. Under the right ones, both ends lie equally many standard
+    /// errors from the AUC, and at least 1.96.
+    /// </summary>
+    internal static bool FitsSigned(double auc, Interval signed, int positives, int negatives)
+    {
+        // Hospitals sign four decimals.
+        const double Rounding = 5e-5;
+        var fewest = Interval.Z95;
+        var most = double.PositiveInfinity;
+        foreach (var end in new[] { signed.Low, signed.High }.Where(end => end is > 0 and < 1))
+        {
+            var errors = new[] { end - Rounding, end + Rounding }
+                .Select(limit => Math.Sqrt(GetHanleyMcNeilVariance(limit, [(positives, negatives)]))).ToList();
+            var distance = Math.Abs(auc - end);
+            fewest = Math.Max(fewest, (distance - (2 * Rounding)) / errors.Max());
+            most = Math.Min(most, (distance + (2 * Rounding)) / errors.Min());
+        }
+
+        return fewest <= most;
+    }
+
     private static Interval Of(double auc, double variance, int[] groups, int[] classes) =>
         Of(auc, variance, [.. classes.Select(c => ((double)groups.Count(g => g == c), (double)groups.Count(g => g != c)))], Interval.Z95);
 

@@ -10,11 +10,13 @@ internal sealed record CharacteristicRow(TableRowSummary Summary)
     public ImmutableArray<double>? Quartiles { get; init; }
 
     /// <summary>Lists the rows of a variable, and hides what is below the smallest cell.</summary>
-    public static IEnumerable<CharacteristicRow> List(CountedVariable counted, int patients, int smallestCell)
+    public static IEnumerable<CharacteristicRow> List(CountedVariable counted, int patients, int smallestCell, bool isOutcome = false)
     {
         var variable = counted.Variable;
         var missing = patients - counted.Counts.Sum();
-        var shown = ShownCount.Hide([.. counted.Counts, missing], smallestCell);
+        var shown = isOutcome
+            ? ShownCount.HideOutcomes(counted.Counts, smallestCell)
+            : ShownCount.Hide([.. counted.Counts, missing], smallestCell);
         if (variable.Type == VariableType.Code)
         {
             foreach (var (code, count) in variable.Codes.Zip(shown))
@@ -25,7 +27,7 @@ internal sealed record CharacteristicRow(TableRowSummary Summary)
             yield return OfNumber(counted);
         }
 
-        if (missing > 0)
+        if (missing > 0 && !isOutcome)
             yield return OfCount($"{variable.Name}, missing", shown[^1], patients);
     }
 

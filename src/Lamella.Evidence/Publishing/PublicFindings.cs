@@ -1,0 +1,108 @@
+namespace Lamella.Evidence;
+
+/// <summary>Removes from the findings about a group the counts that would describe a few patients.</summary>
+internal sealed class PublicFindings(StudyProtocol protocol, Withholding withheld, PatientGroup group)
+{
+    public const string Reason = "Withheld: the difference from an earlier study would describe a few patients.";
+
+    private readonly int smallestCell = protocol.Reporting.MinimumCell;
+
+    private bool HidesOutcomes => Hides(CountKind.Outcomes);
+
+    public GroupFindings Hide(GroupFindings findings)
+    {
+        var result = findings with
+        {
+            Characteristics = Hide(findings.Characteristics),
+            CountedCharacteristics = findings.CountedCharacteristics?.Select(Hide).ToImmutableArray(),
+            Flow = findings.Flow is { } flow && Hides(CountKind.Flow) ? Blank(flow) : findings.Flow,
+        };
+        if (!HidesOutcomes)
+            return result;
+
+        // The curves of survival belong to the effects.
+        var curves = protocol.Task is SurvivalTask ? findings.Curves : Blank(findings.Curves);
+        return result with { Outcomes = [], Curves = curves, ClinicalCurves = findings.ClinicalCurves is { } other ? Blank(other) : null };
+    }
+
+    public ImmutableArray<TableRowSummary> Hide(ImmutableArray<TableRowSummary> rows) =>
+        [.. rows.Select(row => IsWithheld(row) ? new TableRowSummary(row.Label) : row)];
+
+    /// <param name="outcomes">The group's public counts of outcomes; empty if it has none.</param>
+    public EffectFindings Hide(EffectFindings effects, ImmutableArray<int> outcomes, int patients)
+    {
+        var result = effects with
+        {
+            Alone = [.. effects.Alone.Select(HideInFit)],
+            Adjusted = [.. effects.Adjusted.Select(HideInFit)],
+            RiskGroups = [.. effects.RiskGroups.Select(HideInFit)],
+            Subgroups = [.. effects.Subgroups.GroupBy(level => level.Variable).SelectMany(levels => Hide([.. levels], outcomes))],
+            Curves = [.. effects.Curves.Select(curve => curve with { Size = HideEvents(curve.Size) })],
+        };
+        if (effects.Curves.IsEmpty || !(HidesOutcomes || Hides(CountKind.SurvivalCurves)))
+            return result;
+        var starts = result.Curves.Select(curve => curve with { Points = [curve.Points[0]] });
+        return result with { Curves = [.. starts], Calibration = null, CurvesAbsence = Reason };
+
+        GroupSize HideEvents(GroupSize size) => outcomes.IsEmpty ? size with { Events = null } : size;
+
+        Effect HideInFit(Effect term)
+        {
+            if (term.Size is null || (term.Size.Patients != patients && Hides(CountKind.FitSizes)))
+                return term with { Size = null };
+            return term with { Size = HideEvents(term.Size) };
+        }
+    }
+
+    private static PredictionCurves Blank(PredictionCurves curves) => new(curves.CountNoise, curves.IsWithinHospitals)
+    {
+        Absence = Reason,
+        Auc = curves.Auc,
+        CalibrationSlope = curves.CalibrationSlope,
+        Rates = [.. curves.Rates.Select(rates => new DiagnosticRates(rates.Name))],
+    };
+
+    private static FlowCounts Blank(FlowCounts flow) => flow with
+    {
+        IsWithheld = true,
+        Excluded = [.. flow.Excluded.Select(reason => reason with { Patients = null })],
+        Slides = flow.Slides?.ToImmutableSortedDictionary(use => use.Key, _ => (double?)null),
+        Corrections = flow.Corrections is null ? null : new CorrectedSlides(null, null),
+    };
+
+    private static SubgroupEffect WithoutEvents(SubgroupEffect level) =>
+        level.Score.Size is { } size ? level with { Score = level.Score with { Size = size with { Events = null } } } : level;
+
+    private bool Hides(CountKind kind, string variable = "") => withheld.Hides(group, kind, variable);
+
+    private CharacteristicRow Hide(CharacteristicRow row) => IsWithheld(row.Summary) ? new(new TableRowSummary(row.Summary.Label)) : row;
+
+    private bool IsWithheld(TableRowSummary row)
+    {
+        if (withheld.Counts.IsEmpty)
+            return false;
+        var variables = new FirstTable(protocol).Variables;
+        var variable = variables.Where(one => row.Label.StartsWith(one.Name, StringComparison.Ordinal)).MaxBy(one => one.Name.Length)!;
+        if (row.Label == variable.Name && Hides(CountKind.Numbers))
+            return true;
+        return Hides(CountKind.Characteristic, variable.Name) || (variable == variables[^1] && HidesOutcomes);
+    }
+
+    private IEnumerable<SubgroupEffect> Hide(List<SubgroupEffect> levels, ImmutableArray<int> outcomes)
+    {
+        if (Hides(CountKind.SubgroupSizes, levels[0].Variable))
+            return levels.Select(level => level with { Score = level.Score with { Size = null } });
+        if (outcomes is not [var others, var events] || Hides(CountKind.SubgroupEvents, levels[0].Variable))
+            return levels.Select(WithoutEvents);
+
+        // All patients, less the subgroups that show their events, are a group too. One further subgroup hides it.
+        var shown = levels.FindAll(level => level.Score.Size is { Events: { } own } size && IsLarge(size.Patients, own));
+        var restPatients = others + events - shown.Sum(level => level.Score.Size!.Patients);
+        var restEvents = events - shown.Sum(level => level.Score.Size!.Events!.Value);
+        if (restPatients > 0 && !IsLarge(restPatients, restEvents) && shown.Count > 0)
+            shown.Remove(shown.MinBy(level => level.Score.Size!.Patients)!);
+        return levels.Select(level => shown.Contains(level) ? level : WithoutEvents(level));
+    }
+
+    private bool IsLarge(int patients, int events) => Math.Min(events, patients - events) >= smallestCell;
+}

@@ -1,0 +1,81 @@
+namespace Lamella.Evidence;
+
+/// <summary>Writes <c>SHARING.md</c>, which says beside a study's files who may have each.</summary>
+internal static class SharingNote
+{
+    public const string FileName = "SHARING.md";
+
+    /// <summary>Says in one paragraph who may have a report.</summary>
+    public static string DescribeReport(ReportModel report)
+    {
+        if (report.IsLocal)
+            return "This report has your exact figures, and some of them describe single patients.";
+        if (FileAudiences.FindObstacle(report) is { } obstacle)
+            return $"This report is for members of the consortium. Lamella has not cleared it of small groups, because {obstacle}.";
+        if (report.Withheld is null)
+            return $"This report is for members of the consortium, because it can describe small groups. Publish {ReportWriter.FileName}.";
+
+        var cell = report.Protocol.Reporting.MinimumCell;
+        return $"This report may be published. It withholds what would count fewer than {cell} patients of a hospital, an outcome or a "
+            + $"characteristic. Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
+    }
+
+    /// <summary>Points to the note of a results folder, or says how one of an earlier release gets one.</summary>
+    public static string PointTo(string folder)
+    {
+        var path = Path.Combine(folder, FileName);
+        if (File.Exists(path))
+            return $"Who may have each file: {path}";
+        return "An earlier release wrote this report, which can describe small groups. Before you publish it, delete "
+            + $"{Path.Combine(folder, ReportFindings.FileName)} and repeat the command.";
+    }
+
+    public static void Write(string folder, ReportView view)
+    {
+        // The results are written last, because they mark the folder as finished. Earlier reports come and go.
+        var names = new DirectoryInfo(folder).GetFileSystemInfos().Select(entry => entry.Name).Union([ResultsFile.ResultsName]);
+        var listed = names.Except([FileName, StudyFiles.ByModelName, EarlierReports.FolderName]).Where(name => !name.StartsWith('.'));
+        var byAudience = listed.Order(StringComparer.Ordinal).ToLookup(name => FileAudiences.Of(name, view.Model));
+
+        List<string> paragraphs = ["# Who may have these files"];
+        if (view.Findings.Comparisons.Models is not null)
+            paragraphs.Add($"The same rules hold for each model's folder in `{StudyFiles.ByModelName}`.");
+        foreach (var audience in Enum.GetValues<Audience>())
+        {
+            paragraphs.AddRange(Introduce(audience, view));
+            if (byAudience.Contains(audience))
+                paragraphs.Add(string.Join('\n', byAudience[audience].Select(name => $"- `{name}`")));
+        }
+
+        DurableFile.ReplaceText(Path.Combine(folder, FileName), string.Join("\n\n", paragraphs) + "\n");
+    }
+
+    private static IEnumerable<string> Introduce(Audience audience, ReportView view) => audience switch
+    {
+        Audience.Public => IntroducePublic(view),
+        Audience.Members => IntroduceMembers(view.Model),
+        _ =>
+        [
+            "## Stay at home",
+            "Every other file stays on this computer, and so do replaced reports in `earlier`. Predictions and rosters name patients.",
+        ],
+    };
+
+    private static IEnumerable<string> IntroducePublic(ReportView view)
+    {
+        yield return view.Model.IsLocal ? "## For the public, after your own check" : "## For the public";
+        yield return string.Join(' ', SinglePatients.List(view).Prepend(DescribeReport(view.Model)));
+        if (FileAudiences.IsPublic(view.Model))
+            yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";
+    }
+
+    private static IEnumerable<string> IntroduceMembers(ReportModel report)
+    {
+        yield return report.IsLocal ? "## For members of your project" : "## For members of the consortium";
+        yield return "Counts of a few patients can be read or calculated from these files. Do not publish them.";
+        if (report.Protocol.IsEvaluation)
+            yield break;
+        yield return FileAudiences.WarnOfModel(report.Protocol, isSimulated: report.Deployment is null)
+            ?? "Differential privacy protects the model. The consortium decides who gets its passport.";
+    }
+}

@@ -1,0 +1,52 @@
+namespace Lamella.Evidence;
+
+/// <summary>Shows a researcher what describes single patients in the report of her own study, which withholds nothing.</summary>
+internal static class SinglePatients
+{
+    public const string Mark = "\u2020";
+
+    /// <summary>The smallest cell of a draft, which journals and registries commonly ask for.</summary>
+    public const int MinPatients = 5;
+
+    public static bool IsFew(double? patients) => ShownCount.IsSmall(patients ?? 0, MinPatients);
+
+    /// <summary>Lists a sentence for each such part; nothing for a report between hospitals.</summary>
+    public static IEnumerable<string> List(ReportView view)
+    {
+        if (!view.Findings.IsLocal)
+            yield break;
+        var parts = view.Findings.Groups.SelectMany(ListCounts).Concat(ListSubgroups(view.Findings)).Distinct().ToList();
+        if (view.Model.Sites.SelectMany(site => site.Notes).Any(note => ParticipationSection.CountsFew(note, MinPatients)))
+            parts.Add("the notes on the data");
+        if (parts.Count > 0)
+            yield return $"These parts count fewer than {MinPatients} patients: {string.Join("; ", parts)}.";
+        yield return view.Protocol.Task switch
+        {
+            SurvivalTask => "A step of a survival curve, like its row in survival.csv, can give one patient\u2019s time and outcome.",
+            RegressionTask => "A point in the plot of predicted against measured values can stand for a few patients.",
+            _ => "A step of a ROC curve can give one patient\u2019s outcome.",
+        };
+    }
+
+    private static IEnumerable<string> ListCounts(GroupFindings group)
+    {
+        foreach (var row in (group.CountedCharacteristics ?? []).Where(row => IsFew(row.Patients?.Value)))
+            yield return $"the row {ReportFormat.Quote(row.Summary.Label)} in the table of patients";
+        if (group.Flow is { } flow && flow.Excluded.Select(reason => reason.Patients).Concat(flow.Slides?.Values ?? []).Any(IsFew))
+            yield return "the flow of patients";
+
+        var tables = group.Curves.Rates.Select(rates => rates.Counts).OfType<Calls>();
+        var cells = tables.SelectMany(one => new[] { one.TruePositives, one.FalsePositives, one.FalseNegatives, one.TrueNegatives });
+        if (cells.Any(count => IsFew(count)) || group.Curves.Confusion.SelectMany(row => row).Any(count => IsFew(count)))
+            yield return "the tables of predicted against true outcomes";
+    }
+
+    private static IEnumerable<string> ListSubgroups(ReportFindings findings)
+    {
+        foreach (var level in findings.Effects.SelectMany(effects => effects.Subgroups))
+        {
+            if (level.Score.Size is { Patients: > 0, Events: { } events } size && Math.Min(events, size.Patients - events) < MinPatients)
+                yield return $"the outcomes of the subgroup {ReportFormat.Quote($"{level.Variable}: {level.Label}")}";
+        }
+    }
+}

@@ -1,0 +1,45 @@
+namespace Lamella.EndToEnd.Tests;
+
+public sealed class SharingTests : FolderTests
+{
+    private static readonly string[] Hospitals = ["ash", "oak", "yew"];
+
+    [Fact]
+    public void An_own_study_keeps_its_small_counts_and_marks_them()
+    {
+        var rows = Enumerable.Range(0, 60).Select(i => $"P{i},{(i < 2 ? "" : $"{40 + (i * 7 % 37)}")},{i % 3 / 2}");
+
+        var report = Simulate(rows.Prepend("patient,age,response"));
+
+        Assert.Contains("age, missing \u2020", report);
+        Assert.Contains("\"age, missing\",2 (3 %)", File.ReadAllText(PathOf("results", "patients.csv")));
+        Assert.Contains("the row \u201Cage, missing\u201D", File.ReadAllText(PathOf("results", SharingNote.FileName)));
+        Assert.Contains("under a contract", File.ReadAllText(PathOf("results", "passport", PassportFolder.Card)));
+    }
+
+    [Fact]
+    public void A_small_part_of_a_test_set_is_not_public_and_neither_is_its_common_outcome()
+    {
+        // Ash and Oak hold out 12 patients each, and Yew 2. None of them has responded.
+        var rows = from hospital in Hospitals
+                   from i in Enumerable.Range(0, hospital == "yew" ? 32 : 42)
+                   select $"{hospital}{i},{hospital},{40 + (i * 7 % 37)},{(i < 30 ? $"train,{i % 3 / 2}" : "test,0")}";
+
+        var report = Simulate(rows.Prepend("patient,hospital,age,split,response"), "--site", "hospital");
+
+        var ofYew = System.Xml.Linq.XDocument.Parse(report).Descendants("tr").First(row => row.Elements().First().Value == "yew");
+        Assert.Equal(["yew", "trains", "withheld", "30", "withheld"], ofYew.Elements().Select(cell => cell.Value));
+        Assert.Contains("response: 1,30 (33 %),withheld", File.ReadAllText(PathOf("results", "patients.csv")));
+        Assert.DoesNotMatch("same class|32 of 116", report);
+    }
+
+    private string Simulate(IEnumerable<string> table, params string[] options)
+    {
+        File.WriteAllLines(PathOf("table.csv"), table);
+        var study = new DraftedStudy(Cli.Commands.All, PathOf("study.yaml"), Folder);
+        study.Draft(["--table", PathOf("table.csv"), "--outcome", "response", .. options]);
+        var run = study.Run("simulate", study.File, "--data", Folder, "--out", PathOf("results"), "--set", "reporting.bootstrap=20");
+        Assert.True(run.Exit == 0, run.Output);
+        return File.ReadAllText(PathOf("results", ReportWriter.FileName));
+    }
+}
