@@ -69,7 +69,8 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
         var trained = members.Where(patient => !consortium.External.Contains(patient.Hospital)).ToLookup(patient => patient.Outcome);
         var rarest = consortium.IsSurvival ? Positive : consortium.Outcomes.MinBy(outcome => trained[outcome].Count());
         Add(SelectGroup("") with { Outcome = rarest }, ReportPage.FindNumber(page.Text, @"are few: #(\.| in the training)"));
-        if (Regex.Match(page.Text, "no two patients have different outcomes|have the same (outcome|class|event)") is { Success: true } said)
+        const string SharedOutcome = "no two patients have different outcomes|have the same (outcome|class|event)|few of them differ in";
+        if (Regex.Match(page.Text, SharedOutcome) is { Success: true } said)
             Sentences.Add($"In words: {said}.");
         return this;
     }

@@ -64,15 +64,29 @@ internal sealed class HospitalRule(StudyCounts study)
         if (small is [var only] && group.Patients == only.Patients + shown.Sum(hospital => hospital.Patients))
             return true;
 
-        var allAtMaximum = small.Count * (smallestCell - 1);
         foreach (var (outcome, total) in group.Outcomes.Index())
         {
             var fewest = total - shown.Sum(hospital => hospital.Outcomes[outcome].High);
             var most = total - shown.Sum(hospital => hospital.Outcomes[outcome].Low);
-            if (fewest < smallestCell || (fewest <= allAtMaximum && allAtMaximum <= most))
+            if (fewest < smallestCell || small.Exists(hospital => IsDetermined(hospital, small, new ShownCount(fewest, most))))
                 return true;
         }
 
         return false;
     }
+
+    /// <summary>Gets whether a sum over the small hospitals can leave only one count for one of them.</summary>
+    private bool IsDetermined(HospitalCounts hospital, List<HospitalCounts> small, ShownCount sum)
+    {
+        HashSet<int> sumsOfOthers = [0];
+        foreach (var other in small.Where(other => other.Site != hospital.Site))
+            sumsOfOthers = [.. ListPossible(other).SelectMany(count => sumsOfOthers.Select(rest => count + rest))];
+
+        var sums = Enumerable.Range(sum.Low, sum.High - sum.Low + 1);
+        return sums.Any(total => ListPossible(hospital).Count(count => sumsOfOthers.Contains(total - count)) == 1);
+    }
+
+    /// <summary>A small hospital has only a few patients with an outcome, or only a few without it.</summary>
+    private IEnumerable<int> ListPossible(HospitalCounts small) =>
+        Enumerable.Range(0, small.Patients + 1).Where(count => Math.Min(count, small.Patients - count) < smallestCell);
 }

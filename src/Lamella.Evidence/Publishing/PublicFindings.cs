@@ -39,10 +39,15 @@ internal sealed class PublicFindings(StudyProtocol protocol, Withholding withhel
             Subgroups = [.. effects.Subgroups.GroupBy(level => level.Variable).SelectMany(levels => Hide([.. levels], outcomes))],
             Curves = [.. effects.Curves.Select(curve => curve with { Size = HideEvents(curve.Size) })],
         };
-        if (effects.Curves.IsEmpty || !(HidesOutcomes || Hides(CountKind.SurvivalCurves)))
+
+        // The curves of a single hospital would show that nearly all its patients have had the event.
+        var isSmallHospital = effects.Hospitals == 1 && outcomes.IsEmpty;
+        var isNearEarlier = HidesOutcomes || Hides(CountKind.SurvivalCurves);
+        if (effects.Curves.IsEmpty || !(isSmallHospital || isNearEarlier))
             return result;
+        var reason = isNearEarlier ? Reason : "Withheld: the hospital has too few patients with or without the event.";
         var starts = result.Curves.Select(curve => curve with { Points = [curve.Points[0]] });
-        return result with { Curves = [.. starts], Calibration = null, CurvesAbsence = Reason };
+        return result with { Curves = [.. starts], Calibration = null, CurvesAbsence = reason };
 
         GroupSize HideEvents(GroupSize size) => outcomes.IsEmpty ? size with { Events = null } : size;
 
@@ -79,6 +84,9 @@ internal sealed class PublicFindings(StudyProtocol protocol, Withholding withhel
 
     private bool IsWithheld(TableRowSummary row)
     {
+        // A numeric outcome without a deviation is that of each patient.
+        if (protocol.Task is RegressionTask task && row.Label == task.Outcome && row.Deviation == 0)
+            return true;
         if (withheld.Counts.IsEmpty)
             return false;
         var variables = new FirstTable(protocol).Variables;

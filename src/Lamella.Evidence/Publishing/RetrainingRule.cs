@@ -31,7 +31,12 @@ internal sealed class RetrainingRule(StudyCounts study, StudyCounts earlier, Wit
                 result = result.AddFigures(group.Hospitals.Where(AddsKnowledge).Select(hospital => hospital.Site));
         }
 
-        return result;
+        if (study.Groups.IsEmpty || earlier.Groups.IsEmpty)
+            return result;
+
+        // The models are compared on the new patients of all groups. The latest study comes last, and so decides.
+        var ofAll = Compare(AddUp(study.Groups), AddUp(earlier.Groups));
+        return result with { HidesComparison = ofAll.Contains(new CountKey(CountKind.Outcomes)) };
     }
 
     private static int[] Add(int[] one, int[] other, int sign = 1) => [.. one.Zip(other, (a, b) => a + (sign * b))];

@@ -78,7 +78,8 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
         {
             // A site's summary names the event first, and the totals name it last.
             var outcomes = protocol.Task is MulticlassTask ? site.Outcomes : site.Outcomes.Reverse();
-            var isSmall = patients < smallestCell || site.WithholdsOutcomes(smallestCell, isTest: true);
+            var hasOneOutcome = first.Patients.Where(one => one.Site == site.Site).DistinctBy(one => one.Outcome).Count() == 1;
+            var isSmall = patients < smallestCell || hasOneOutcome || site.WithholdsOutcomes(smallestCell, isTest: true);
             var exact = outcomes.Select(outcome => new ShownCount(outcome.Test, outcome.Test));
             return new HospitalCounts(site.Site, patients, HasFigure: !isSmall, [.. exact]) { IsSmall = isSmall };
         }

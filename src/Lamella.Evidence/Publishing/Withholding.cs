@@ -29,7 +29,10 @@ internal sealed record Withholding
     /// <summary>Gets the public shares of the classes in the oldest study that has each group.</summary>
     public ImmutableDictionary<PatientGroup, (double With, double Without)[]> EarlierShares { get; init; } = [];
 
-    public bool IsEmpty => Figures.IsEmpty && Outcomes.IsEmpty && Counts.IsEmpty && UncountedPatients == 0;
+    /// <summary>Gets whether a retraining's new patients have too few of an outcome for a public comparison of both models.</summary>
+    public bool HidesComparison { get; init; }
+
+    public bool IsEmpty => Outcomes.IsEmpty && Counts.IsEmpty && UncountedPatients == 0 && !HidesComparison;
 
     /// <param name="studies">The studies that it retrains, from the oldest, and then the study itself.</param>
     public static Withholding Decide(IReadOnlyList<StudyCounts> studies)

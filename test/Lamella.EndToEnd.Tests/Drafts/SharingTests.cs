@@ -33,6 +33,32 @@ public sealed class SharingTests : FolderTests
         Assert.DoesNotMatch("same class|32 of 116", report);
     }
 
+    [Fact]
+    public void The_table_of_a_private_simulation_has_no_tiny_hospital()
+    {
+        var rows = from hospital in Hospitals.Zip([50, 40, 2])
+                   from i in Enumerable.Range(0, hospital.Second)
+                   select $"{hospital.First}{i},{hospital.First},{40 + (i * 7 % 37)},{i % 2}";
+
+        Simulate(rows.Prepend("patient,hospital,age,response"), "--site", "hospital", "--epsilon", "5");
+
+        Assert.Contains("Patients,50,withheld,withheld,92", File.ReadLines(PathOf("results", "patients.csv")));
+    }
+
+    [Fact]
+    public void A_number_that_all_patients_of_a_hospital_share_is_withheld()
+    {
+        var rows = from hospital in Hospitals
+                   from i in Enumerable.Range(0, 30)
+                   select $"{hospital}{i},{hospital},{40 + (i * 7 % 37)},{(hospital == "yew" ? 7.5 : 1.5 * (i * 11 % 29))}";
+
+        Simulate(rows.Prepend("patient,hospital,age,response"), "--site", "hospital", "--external", "yew");
+
+        Assert.Matches("response, mean.*,withheld", File.ReadAllText(PathOf("results", "patients.csv")));
+        var ofYew = PassportFolder.Open(PathOf("results", "passport")).Passport.Results.Where(result => result.Scope == "site:yew");
+        Assert.Equal([null, null], ofYew.Select(result => result.Value));
+    }
+
     private string Simulate(IEnumerable<string> table, params string[] options)
     {
         File.WriteAllLines(PathOf("table.csv"), table);

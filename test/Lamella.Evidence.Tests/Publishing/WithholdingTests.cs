@@ -10,6 +10,8 @@ public sealed class WithholdingTests
     [InlineData("20/60 12/30 1/25 3/14", "bcd", "")]
     [InlineData("20/60 12/30 3/25 3/14", "cd", "")]
     [InlineData("20/60 12/30 4/25 4/14", "bcd", "")]
+    [InlineData("20/60 12/30 4/45 7/7", "bcd", "")]
+    [InlineData("20/60 12/30 0/45 32/36", "bcd", "")]
     [InlineData("20/60 12/30 9/25 1/3", "cd", "cd")]
     [InlineData("20/60 12/30 4/35 2/3", "cd", "cd")]
     [InlineData("20/60 12/30 2/4 2/3 1/3", "cde", "cde")]
@@ -65,6 +67,13 @@ public sealed class WithholdingTests
 
         Assert.Equal(isWithheld, Withholding.Decide([Count(before), Count(now)]).Hides(group.Group, key.Kind, key.Variable));
     }
+
+    [Theory]
+    [InlineData("20/60 12/30*; 20/90 12/30*", true)]
+    [InlineData("20/60 12/30*; 23/90 12/30*", true)]
+    [InlineData("20/60 12/30*; 30/90 13/35*", false)]
+    public void The_models_are_compared_in_public_if_all_new_patients_have_enough_of_each_outcome(string studies, bool isHidden) =>
+        Assert.Equal(isHidden, Withholding.Decide([.. studies.Split("; ").Select(Parse)]).HidesComparison);
 
     [Theory]
     [InlineData(0)]

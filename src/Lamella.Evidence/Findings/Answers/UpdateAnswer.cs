@@ -21,7 +21,11 @@ internal sealed class UpdateAnswer(StudyProtocol study)
         if (!report.HasTalliedPatients)
             return Decline("Not known yet.", study.Texts.Findings.DescribePendingTotals()!);
 
-        return new UpdateAnswer(study).Read(comparison.Read(report.Tally!));
+        // Without any event there is no figure. A few events must look the same, or its absence would tell every outcome.
+        var found = comparison.Read(report.Tally!);
+        if (report.Withheld is { HidesComparison: true })
+            found = found with { Earlier = null, Difference = null };
+        return new UpdateAnswer(study).Read(found);
     }
 
     /// <summary>Describes the comparison for a paper; nothing if the report has none.</summary>
@@ -44,7 +48,7 @@ internal sealed class UpdateAnswer(StudyProtocol study)
         var patients = ReportFormat.Count(found.Patients, "new patient");
         if (found is not { Earlier: { } earlier, Difference: { } difference })
         {
-            var lack = found.Patients < Tally.MinGroup ? $"a comparison needs {Tally.MinGroup}" : "too few of them differ in outcome";
+            var lack = found.Patients < Tally.MinGroup ? $"a comparison needs {Tally.MinGroup}" : "a public comparison needs more of them";
             var declined = Decline($"No verdict: the study could test {patients}, and {lack}.", UpdateWords.DescribeLeftOut(study));
             return declined with { Patients = found.Patients };
         }

@@ -38,7 +38,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         if (hospitals.InMean < tallied)
         {
             var others = tallied < hospitals.All ? "The other hospitals that sent totals" : "The other hospitals";
-            evidence += $" {others} are too small to train and test a model of their own.";
+            evidence += $" {others} lack the patients to train and test a model of their own.";
         }
 
         var reason = VerdictText.Explain(Results.Model.DeclaredProtocol ?? Protocol, difference);

@@ -56,9 +56,9 @@ internal static class SitesSection
             return El("p", omission);
         if (view.Model.Withheld is not null)
         {
+            var more = view.Model.Withheld.IsEmpty ? "" : $" Members of the consortium find more in {FileAudiences.MembersReport}.";
             return El("p", $"These hospitals have no public result: {string.Join("; ", small.Select(group => group.Name))}. A result is "
-                + $"withheld if it rests on fewer than {view.Protocol.Reporting.MinimumCell} patients of an outcome, or if it would give "
-                + $"such a count away by subtraction. Members of the consortium find more in {FileAudiences.MembersReport}.");
+                + "withheld if it would describe a small group of patients, directly or by subtraction." + more);
         }
 
         return El("p", $"These hospitals have fewer than {Math.Max(1, view.Protocol.Reporting.MinimumCell)} patients of an outcome, and so "

@@ -16,6 +16,7 @@ internal sealed class PatientTable
     private const string Withheld = "withheld";
     private readonly StudyProtocol protocol;
     private readonly int minimum;
+    private readonly Withholding? withholding;
     private readonly ImmutableArray<SiteSummary> sites;
     private readonly List<SiteSummary[]> hospitals;
     private readonly List<StudyPatient[]> columns;
@@ -25,6 +26,7 @@ internal sealed class PatientTable
     {
         protocol = model.Protocol;
         minimum = model.Protocol.Reporting.MinimumCell;
+        withholding = model.Withheld;
         sites = [.. model.Sites.OrderBy(s => s.Site)];
         SiteSummary[] small = [.. sites.Where(s => IsCell(s.CountPatients(protocol)) || WithholdsOutcomes(s))];
         hospitals = small.Length < 2 || sites.Length <= MaxColumns ? [.. sites.Select(s => new[] { s })]
@@ -45,8 +47,10 @@ internal sealed class PatientTable
     public IEnumerable<string[]> Rows()
     {
         yield return Row("Patients", p => $"{p.Length}", _ => false);
+
+        // The figures of the training hospitals would split the outcomes of all patients, and leave those of an external hospital.
         foreach (var row in Outcomes())
-            yield return row;
+            yield return withholding is { Outcomes.IsEmpty: false } ? WithoutTotals(row) : row;
         for (var i = 0; i < protocol.Inputs.Clinical.Length; i++)
         {
             foreach (var row in Variable(protocol.Dictionary.First(v => v.Name == protocol.Inputs.Clinical[i]), i))
@@ -59,6 +63,18 @@ internal sealed class PatientTable
         variable.Type == VariableType.Code ? variable.Codes
         : patients.All(p => p.Values[index] is 0 or 1 or double.NaN) ? ["0", "1"] : [];
 
+    private string[] WithoutTotals(string[] row) => [.. row.Select((cell, place) => place > columns.Count ? Withheld : cell)];
+
+    /// <summary>Any count with its percentage would give a withheld size away.</summary>
+    private bool HidesSize(StudyPatient[] patients) => patients.Any(patient => withholding?.Sizes.Contains(patient.Site) is true);
+
+    /// <summary>Gets whether a mean rests on a few values. In a public report, those that differ from the usual one count too.</summary>
+    private bool HasFewValues(List<double> known)
+    {
+        var unusual = known.Count - known.CountBy(value => value).Select(same => same.Value).DefaultIfEmpty().Max();
+        return IsCell(known.Count) || (withholding is not null && IsCell(unusual));
+    }
+
     private IEnumerable<string[]> Outcomes()
     {
         // Who could subtract the counts of the training patients from these would know withheld ones of the test patients.
@@ -67,7 +83,7 @@ internal sealed class PatientTable
             [var one] => WithholdsOutcomes(one),
             var some when HasSets && patients.Length < columns.Sum(c => c.Count(p => some.Exists(s => s.Site == p.Site))) =>
                 some.Exists(WithholdsOutcomes),
-            _ => patients.CountBy(p => p.Outcome).Any(outcome => IsCell(outcome.Value)),
+            _ => patients.CountBy(p => p.Outcome).Any(outcome => IsCell(outcome.Value)) || HasOneOutcome(patients),
         };
         string Share(StudyPatient[] patients, float value) => Count(patients.Count(p => p.Outcome == value), patients.Length);
         switch (protocol.Task)
@@ -88,7 +104,8 @@ internal sealed class PatientTable
                         p => IsCell(p.Count(x => x.Time <= 0)));
                 break;
             default:
-                yield return Row($"{protocol.Task.OutcomeVariables[0]}, mean (SD)", p => Mean(p.Select(x => (double)x.Outcome)), IsFew);
+                yield return Row($"{protocol.Task.OutcomeVariables[0]}, mean (SD)", p => Mean(p.Select(x => (double)x.Outcome)),
+                    p => IsFew(p) || HasOneOutcome(p));
                 break;
         }
     }
@@ -109,25 +126,29 @@ internal sealed class PatientTable
         }
 
         if (codes.IsEmpty)
-            yield return Row($"{variable.Name}{Unit(variable)}, mean (SD)", p => Mean(Known(p)), p => IsCell(Known(p).Count()));
+            yield return Row($"{variable.Name}{Unit(variable)}, mean (SD)", p => Mean(Known(p)), p => HasFewValues([.. Known(p)]));
         if (columns.Sum(Missing) > 0)
             yield return Row($"{variable.Name}, missing", p => Count(Missing(p), p.Length), IsSmall);
     }
 
     private string[] Row(string label, Func<StudyPatient[], string> cell, Func<StudyPatient[], bool> isSmall)
     {
-        var cells = columns.ConvertAll(patients => patients.Length == 0 ? "\u2013" : isSmall(patients) ? Withheld : cell(patients));
+        string Show(StudyPatient[] patients) => isSmall(patients) || HidesSize(patients) ? Withheld : cell(patients);
+        var cells = columns.ConvertAll(patients => patients.Length == 0 ? "\u2013" : Show(patients));
         StudyPatient[] all = [.. columns.SelectMany(c => c)];
         StudyPatient[][] groups = HasSets ? [all, [.. all.Where(p => !p.IsTest)], [.. all.Where(p => p.IsTest)]] : [all];
         StudyPatient[] hidden = [.. columns.Where((_, c) => cells[c] == Withheld).SelectMany(c => c)];
         bool IsWithheld(int group) => group == 0 ? hidden.Length > 0 && isSmall(hidden) : hidden.Length > 0 || groups[1..].Any(isSmall);
-        return [label, .. cells, .. groups.Select((g, i) => IsWithheld(i) ? Withheld : g.Length == 0 ? "\u2013" : cell(g))];
+        string[] row = [label, .. cells, .. groups.Select((g, i) => IsWithheld(i) ? Withheld : g.Length == 0 ? "\u2013" : cell(g))];
+        return withholding?.UncountedPatients > 0 ? WithoutTotals(row) : row;
     }
 
     private bool WithholdsOutcomes(SiteSummary site) =>
         site.WithholdsOutcomes(minimum, isTest: false) || site.WithholdsOutcomes(minimum, isTest: true);
 
     private bool IsCell(int patients) => patients > 0 && patients < minimum;
+
+    private bool HasOneOutcome(StudyPatient[] patients) => withholding is not null && patients.DistinctBy(p => p.Outcome).Count() == 1;
 
     private bool IsFew(StudyPatient[] patients) => IsCell(patients.Length);
 
