@@ -57,6 +57,38 @@ public sealed class DraftCodeTests
     public void An_index_counts_the_unused_columns() =>
         Assert.Equal("Remission", Find(Read(Draft([Death, Response]), "dictionary.2.meaning=Remission"), "response").Meaning);
 
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(5, true)]
+    public void A_code_of_five_patients_without_an_outcome_stays(int patients, bool stays)
+    {
+        var history = new DraftColumn("history", [.. History.Cells.Select((cell, row) => row < patients ? "porphyria" : cell)]);
+        var response = new DraftColumn("response", [.. Response.Cells.Select((cell, row) => row < patients ? "" : cell)]);
+
+        var draft = Draft([history, response]);
+
+        Assert.Equal(stays, Find(Read(draft), "history").Codes.Contains("porphyria"));
+        Assert.Equal(!stays, draft.Maps.Values.Single().Contains("lack the outcome have these codes"));
+    }
+
+    [Fact]
+    public void A_criterion_with_an_omitted_code_says_to_draft_again()
+    {
+        var draft = Draft([History, Response], "history=gout");
+
+        var reading = ProtocolReader.Read(draft.Protocol, ["title=A study", "question=Why?", "include.0.codes=[gout, porphyria]"]);
+
+        Assert.Contains("draft again", Assert.Single(reading.Faults).ToString());
+    }
+
+    [Fact]
+    public void A_draft_declares_exactly_the_variables_that_its_study_uses()
+    {
+        var protocol = Read(Draft([History, Death, Column("consent", "no", "yes"), Response], "consent=yes"));
+
+        Assert.Equal(UsedVariables.List(protocol).Order(), protocol.Dictionary.Select(variable => variable.Name).Order());
+    }
+
     [Fact]
     public void Remarks_do_not_predict_whatever_their_column_is_called()
     {

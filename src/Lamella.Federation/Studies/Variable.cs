@@ -26,6 +26,9 @@ public enum KnownAt
 /// <summary>A variable in the data dictionary.</summary>
 public sealed record Variable
 {
+    /// <summary>The number of patients below which a code describes single patients.</summary>
+    internal const int MinPatientsOfCode = 5;
+
     /// <summary>Gets the name used in the protocol.</summary>
     public required string Name { get; init; }
 

@@ -10,4 +10,7 @@ public sealed record CohortPatient(string Id, ImmutableArray<double> Values, flo
 {
     /// <summary>Gets the values of the variables that the protocol's analyses read, like <see cref="Values"/>.</summary>
     public ImmutableArray<double> Analysed { get; init; } = [];
+
+    /// <summary>Gets the inputs that a prediction reads as missing, because the dictionary lacks the patient's code.</summary>
+    internal ImmutableArray<string> Unlisted { get; init; } = [];
 }

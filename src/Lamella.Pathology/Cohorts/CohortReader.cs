@@ -141,14 +141,15 @@ public static class CohortReader
         var joined = new JoinedTables(folder, map, problems, []);
         EligiblePatients.SelectRows(protocol, map, joined);
         var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
-        var excluded = EligiblePatients.ListContradicting(protocol, map, joined);
         var outcome = protocol.Task.OutcomeVariables.All(name => joined.Has(VariableReader.SourceOf(map, name).To[0]))
             ? new OutcomeReader(protocol, map, joined) : null;
+        var omitted = inputs.ToDictionary(input => input, new OmittedCodes(protocol, map, joined, outcome).ListPatients);
         var patients = joined.Patients.Where(id => !map.Without.Contains(id, ComposedText.Comparer)).Select(id =>
         {
             var (value, time) = outcome?.Read(id) ?? (float.NaN, float.NaN);
-            var values = inputs.Select(input => excluded.Contains(id) ? input.ReadExcluded(id) : input.Read(id));
-            return new CohortPatient(id, [.. values], value, time);
+            var unlisted = inputs.FindAll(input => omitted[input].Contains(id));
+            var values = inputs.Select(input => unlisted.Contains(input) ? double.NaN : input.Read(id));
+            return new CohortPatient(id, [.. values], value, time) { Unlisted = [.. unlisted.Select(input => input.Variable.Name)] };
         }).ToImmutableArray();
         // A prediction needs no outcome, so one that cannot be read is only unknown.
         inputs.ForEach(v => v.Report(problems, notes));

@@ -43,21 +43,27 @@ internal sealed class EligiblePatients
     public static List<Criterion> SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined) =>
         [.. (protocol.Include ?? []).Where(criterion => !SelectRows(protocol, map, joined, criterion))];
 
-    /// <summary>Lists the patients who have a value that a criterion excludes. Criteria without a column are skipped.</summary>
-    public static HashSet<string> ListContradicting(StudyProtocol protocol, SiteMap map, JoinedTables joined)
+    /// <summary>Lists the criteria that each patient fails, by their variables. Criteria without a column are skipped.</summary>
+    public static ILookup<string, string> ListUnmet(StudyProtocol protocol, SiteMap map, JoinedTables joined)
     {
-        var found = new HashSet<string>();
+        var unmet = new List<(string Patient, string Variable)>();
         foreach (var criterion in protocol.Include ?? [])
         {
             if (map.Times.ContainsKey(criterion.Variable) || !joined.Has(VariableReader.SourceOf(map, criterion.Variable).To[0]))
                 continue;
 
             var reader = new VariableReader(protocol, map, joined, criterion.Variable);
-            bool Contradicts(double value) => !double.IsNaN(value) && !criterion.Includes(reader.Variable, value);
-            found.UnionWith(joined.Patients.Where(id => Contradicts(reader.ReadFirst(id))));
+            var values = joined.Patients.ToDictionary(id => id, reader.ReadFirst);
+
+            // A column that is empty, or has only codes of its own, says nothing about who is included.
+            if (values.Values.All(double.IsNaN))
+                continue;
+
+            var failing = joined.Patients.Where(id => !criterion.Includes(reader.Variable, values[id]));
+            unmet.AddRange(failing.Select(id => (id, criterion.Variable)));
         }
 
-        return found;
+        return unmet.ToLookup(entry => entry.Patient, entry => entry.Variable);
     }
 
     /// <summary>Excludes further patients, and returns their number.</summary>

@@ -63,6 +63,15 @@ internal sealed class VariableColumn
         return joined.RowsOf(reader.Table, patient).Select(row => reader.Read(reader.Table.Cell(row, reader.Column)));
     }
 
+    /// <summary>Finds a patient's first invalid cell; null for none.</summary>
+    public string? FindInvalidCell(string patient)
+    {
+        if (reader is null)
+            return null;
+        var cells = joined.RowsOf(reader.Table, patient).Select(row => reader.Table.Cell(row, reader.Column));
+        return cells.FirstOrDefault(cell => reader.Read(cell).Kind == CellKind.Invalid);
+    }
+
     /// <summary>Gets the line of a patient's value, which is known.</summary>
     public int LineOf(string patient) => joined.RowsOf(reader!.Table, patient)
         .First(row => !double.IsNaN(reader.Read(reader.Table.Cell(row, reader.Column)).Value)).Line;

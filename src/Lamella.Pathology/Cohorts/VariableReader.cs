@@ -50,8 +50,14 @@ internal sealed class VariableReader
     public double ReadExcluded(string patient) => HasUnlistedCode(patient) ? double.NaN : Read(patient);
 
     /// <summary>Gets whether a patient has a code that neither dictionary nor map knows.</summary>
-    public bool HasUnlistedCode(string patient) =>
-        Variable.Type == VariableType.Code && columns[0].ListCells(patient).Any(cell => cell.Kind == CellKind.Invalid);
+    public bool HasUnlistedCode(string patient) => FindUnlistedCode(patient) is not null;
+
+    /// <summary>Finds a patient's code that neither dictionary nor map knows; null for none.</summary>
+    public string? FindUnlistedCode(string patient) => Variable.Type == VariableType.Code ? columns[0].FindInvalidCell(patient) : null;
+
+    /// <summary>Gets whether a patient has any value, valid or not.</summary>
+    public bool IsFilled(string patient) =>
+        columns[0].ListCells(patient).Any(cell => cell.Kind == CellKind.Invalid || !double.IsNaN(cell.Value));
 
     /// <summary>Lists the different codes in a patient's rows.</summary>
     public IEnumerable<string> ListCodes(string patient) => columns[0].ListCells(patient)

@@ -80,8 +80,7 @@ internal static class DraftMap
         [
             .. Section("codes", "CHECK: own cell, and what it is read as", table.Decisions.Codes,
                 codes => $"{{{string.Join(", ", codes.Select(c => $"{YamlText.Of(c.Key)}: {YamlText.Of(c.Value)}"))}}}"),
-            .. Section("missingIn", "CHECK: these cells do not fit their column; to keep one, translate it under codes",
-                table.Decisions.Missing, YamlText.ListOf),
+            .. Section("missingIn", $"CHECK: {ExplainMissing(table, plan)}", table.Decisions.Missing, YamlText.ListOf),
             .. Section("times", "CHECK: the first known column of 'to' counts", table.Decisions.Times,
                 time => $"{{{(time.From.Length > 0 ? $"from: {YamlText.Of(time.From)}, " : "")}to: {YamlText.ListOf(time.To)}}}"),
         ];
@@ -89,6 +88,20 @@ internal static class DraftMap
         IEnumerable<string> Section<T>(string key, string remark, Dictionary<string, T> decisions, Func<T, string> write) =>
             Of(decisions, table, plan).Select(d => $"  {YamlText.Of(d.Variable)}: {write(d.Decision)}").ToList() is { Count: > 0 } lines
                 ? [$"{key}:   # {remark}", .. lines] : [];
+    }
+
+    private static string ExplainMissing(DraftTable table, DraftPlan plan)
+    {
+        const string Odd = "cells do not fit their column; to keep one, translate it under codes";
+        var cells = Of(table.Decisions.Missing, table, plan).SelectMany(column => column.Decision).Distinct().ToList();
+        var omitted = cells.FindAll(table.Decisions.OmittedCodes.Contains);
+        if (omitted.Count == 0)
+            return $"these {Odd}";
+
+        const string Outside = "only patients who are excluded or lack the outcome have";
+        if (omitted.Count == cells.Count)
+            return $"{Outside} these codes; to include them, draft again";
+        return $"{Outside} {YamlText.ListOf(omitted)}; to include them, draft again. The other {Odd}";
     }
 
     /// <summary>Gets the decisions about the columns that the study reads.</summary>

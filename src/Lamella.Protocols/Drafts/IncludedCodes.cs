@@ -5,8 +5,11 @@ internal sealed class IncludedCodes
 {
     private readonly DraftPlan plan;
 
-    /// <summary>The rows of the patients who meet the criteria, and have a hospital and an outcome.</summary>
-    private readonly List<int> rows;
+    /// <summary>The rows of the patients who meet the criteria, and have a hospital.</summary>
+    private readonly List<int> eligible;
+
+    /// <summary>Those of these rows that also have an outcome.</summary>
+    private readonly List<int> included;
 
     public IncludedCodes(DraftPlan plan)
     {
@@ -14,7 +17,8 @@ internal sealed class IncludedCodes
         var hospitals = plan.Sites.Select(site => plan.HospitalOf(site.Table, site.Cell)).ToHashSet();
         var inDoubt = hospitals.Where(plan.HasDoubtfulCriterion).ToHashSet();
         var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>().ToList();
-        rows = [.. Enumerable.Range(0, plan.Rows.Count).Where(MayTakePart).Where(HasOutcome)];
+        eligible = [.. Enumerable.Range(0, plan.Rows.Count).Where(MayTakePart)];
+        included = eligible.FindAll(HasOutcome);
 
         bool MayTakePart(int row)
         {
@@ -26,9 +30,6 @@ internal sealed class IncludedCodes
             outcomes.TrueForAll(column => column.Cells[row].Length > 0 && !DraftGuess.Missing(column).Contains(column.Cells[row]));
     }
 
-    /// <summary>Gets the number of patients below which a code describes single patients.</summary>
-    public static int MinPatients => StartingPolicy.Value.MinCellSize;
-
     /// <summary>Lists the codes that the dictionary gets.</summary>
     public List<string> List(DraftColumn column)
     {
@@ -38,7 +39,9 @@ internal sealed class IncludedCodes
         if (plan.KeepsAllColumns || plan.Criteria.Reads(column))
             return [.. all];
 
-        var present = column == plan.Outcome ? Count(column).Keys.Union(plan.Task.Codes) : Count(column).Keys;
+        // A frequent code describes nobody, and a study of another outcome needs it.
+        var frequent = Count(column, eligible).Where(code => code.Value >= Variable.MinPatientsOfCode).Select(code => code.Key);
+        var present = Count(column).Keys.Union(column == plan.Outcome ? plan.Task.Codes : frequent);
         var codes = all.Intersect(present).ToList();
 
         // A variable needs two codes.
@@ -48,22 +51,14 @@ internal sealed class IncludedCodes
     }
 
     /// <summary>Counts the included patients of each code that they have.</summary>
-    public Dictionary<string, int> Count(DraftColumn column)
-    {
-        var codes = DraftGuess.TypeOf(column).Codes;
-        if (codes.Length == 0 || column == plan.Time || column == plan.Event)
-            return [];
-
-        var values = DraftGuess.ValuesOf(column, codes);
-        var known = rows.Where(row => !double.IsNaN(values[row])).DistinctBy(row => (plan.Rows[row], values[row]));
-        return known.CountBy(row => codes[(int)values[row]]).ToDictionary();
-    }
+    public Dictionary<string, int> Count(DraftColumn column) => Count(column, included);
 
     /// <summary>Names the codes that only a few included patients have; null for none.</summary>
     public string? DescribeRare(DraftColumn column)
     {
-        var rare = Count(column).Where(code => code.Value < MinPatients).Select(code => code.Key).Order(StringComparer.Ordinal).ToList();
-        return rare.Count == 0 ? null : $"fewer than {MinPatients} patients have {YamlText.ListOf(rare)}";
+        var rare = Count(column).Where(code => code.Value < Variable.MinPatientsOfCode)
+            .Select(code => code.Key).Order(StringComparer.Ordinal).ToList();
+        return rare.Count == 0 ? null : $"fewer than {Variable.MinPatientsOfCode} patients have {YamlText.ListOf(rare)}";
     }
 
     /// <summary>Lets the maps read the other codes as missing, so that wider criteria or a prediction do not stop at them.</summary>
@@ -78,8 +73,21 @@ internal sealed class IncludedCodes
             foreach (var table in plan.Tables)
             {
                 var own = CommonColumns.Named(table, column.Name)!;
-                table.Decisions.ReadAsMissing(own.Name, own.Cells.Distinct().Where(cell => others.Contains(CodeNormaliser.KeyOf(cell))));
+                var cells = own.Cells.Distinct().Where(cell => others.Contains(CodeNormaliser.KeyOf(cell))).ToList();
+                table.Decisions.ReadAsMissing(own.Name, cells);
+                table.Decisions.OmittedCodes.UnionWith(cells);
             }
         }
+    }
+
+    private Dictionary<string, int> Count(DraftColumn column, List<int> rows)
+    {
+        var codes = DraftGuess.TypeOf(column).Codes;
+        if (codes.Length == 0 || column == plan.Time || column == plan.Event)
+            return [];
+
+        var values = DraftGuess.ValuesOf(column, codes);
+        var known = rows.Where(row => !double.IsNaN(values[row])).DistinctBy(row => (plan.Rows[row], values[row]));
+        return known.CountBy(row => codes[(int)values[row]]).ToDictionary();
     }
 }

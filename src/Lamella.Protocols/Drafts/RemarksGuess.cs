@@ -11,7 +11,7 @@ internal static partial class RemarksGuess
     /// <param name="patients">The number of patients who have each of the column's codes.</param>
     public static bool HasRemarks(string name, Dictionary<string, int> patients)
     {
-        var rare = patients.Keys.Where(code => patients[code] < IncludedCodes.MinPatients && code.Any(char.IsLetter)).ToList();
+        var rare = patients.Keys.Where(code => patients[code] < Variable.MinPatientsOfCode && code.Any(char.IsLetter)).ToList();
         if (RemarksName().IsMatch(ColumnName.ToWords(name)))
             return rare.Count > 0;
 

@@ -9,8 +9,6 @@ internal static class UnusedColumns
     /// <summary>What the remark behind such a column begins with.</summary>
     public const string Mark = "not used: ";
 
-    private static readonly string[] SectionsWithVariables = ["include", "task", "inputs", "analyses"];
-
     /// <summary>Puts the columns into the dictionary, each at its place.</summary>
     /// <returns>Their entries.</returns>
     public static List<DocumentNode> Insert(DocumentNode root, string text)
@@ -28,7 +26,7 @@ internal static class UnusedColumns
     /// <summary>Removes the inserted columns that the settings have neither changed nor named.</summary>
     public static void RemoveUntouched(DocumentNode root, List<DocumentNode> columns)
     {
-        var sections = SectionsWithVariables.Select(key => root[key]).OfType<DocumentNode>();
+        var sections = UsedVariables.Sections.Select(key => root[key]).OfType<DocumentNode>();
         var named = sections.SelectMany(ListSettings).Select(node => node.Text).ToHashSet();
         foreach (var column in columns)
         {

@@ -12,9 +12,7 @@ internal static class QuotedCodes
 
         var tables = new Lazy<List<JoinedTables>>(() => [.. hospitals.Select(hospital => Open(hospital.Source))]);
         var criteria = (protocol.Include ?? []).Select(criterion => criterion.Variable).ToList();
-        HashSet<string> used =
-            [.. protocol.Inputs.Clinical, .. protocol.Task.OutcomeVariables, .. criteria, .. protocol.Analyses?.ListVariables() ?? []];
-        used.UnionWith(protocol.Tune?.Settings.SelectMany(setting => setting.Inputs.Clinical) ?? []);
+        var used = UsedVariables.List(protocol);
         foreach (var variable in protocol.Dictionary.Where(variable => variable.Type == VariableType.Code))
         {
             var codes = GeneralKnowledge.ListUnusual(variable.Codes);
@@ -28,7 +26,7 @@ internal static class QuotedCodes
             }
             else if (hospitals.Count == protocol.Sites.Length && ListRare(variable.Name, codes) is [_, ..] rare)
             {
-                yield return $"Warning: fewer than {IncludedCodes.MinPatients} patients of the study have {YamlText.ListOf(rare)} in "
+                yield return $"Warning: fewer than {Variable.MinPatientsOfCode} patients of the study have {YamlText.ListOf(rare)} in "
                     + $"'{variable.Name}'. Protocol, report and passport quote each code, so merge those that could identify a patient "
                     + "(docs/reference/columns.md#codes).";
             }
@@ -37,14 +35,22 @@ internal static class QuotedCodes
         List<string> ListRare(string name, List<string> codes)
         {
             var found = new List<string>();
+            var ofEligible = new List<string>();
             foreach (var ((source, cohort), joined) in hospitals.Zip(tables.Value))
             {
                 // A criterion also reads the patients whom it excludes.
                 var patients = criteria.Contains(name) ? joined.Patients : cohort.Patients.Select(patient => patient.Id);
-                found.AddRange(patients.SelectMany(new VariableReader(protocol, source.Map, joined, name).ListCodes));
+                var reader = new VariableReader(protocol, source.Map, joined, name);
+                found.AddRange(patients.SelectMany(reader.ListCodes));
+
+                var unmet = EligiblePatients.ListUnmet(protocol, source.Map, joined);
+                ofEligible.AddRange(joined.Patients.Where(id => !unmet.Contains(id)).SelectMany(reader.ListCodes));
             }
 
-            return codes.FindAll(code => found.Count(code.Equals) < IncludedCodes.MinPatients);
+            // A code that nobody in the study has may be frequent among the patients who only lack the outcome.
+            var outside = ofEligible.Except(found).ToHashSet();
+            found.AddRange(ofEligible.Where(outside.Contains));
+            return codes.FindAll(code => found.Count(code.Equals) < Variable.MinPatientsOfCode);
         }
     }
 

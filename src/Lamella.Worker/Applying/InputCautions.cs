@@ -22,8 +22,8 @@ internal sealed class InputCautions
     }
 
     /// <summary>Lists the reasons for each patient, in their order.</summary>
-    public IEnumerable<ImmutableArray<string>> ListForEach() =>
-        patients.Select(patient => inputs.Zip(patient.Values, (input, value) => Warn(input, value)).OfType<string>().ToImmutableArray());
+    public IEnumerable<ImmutableArray<string>> ListForEach() => patients.Select(patient =>
+        inputs.Zip(patient.Values, (input, value) => Warn(patient, input, value)).OfType<string>().ToImmutableArray());
 
     /// <summary>Lists the reasons for all patients together.</summary>
     /// <param name="hasOwnMap">Whether the reader has written the map, and so can settle a doubt in it.</param>
@@ -42,7 +42,12 @@ internal sealed class InputCautions
             yield return "This model scales its inputs by the patients that it is given. With other patients, each result changes.";
         foreach (var (i, name) in protocol.Inputs.Clinical.Index())
         {
-            if (patients.Count(p => double.IsNaN(p.Values[i])) is > 0 and var missing)
+            var unlisted = patients.Count(p => p.Unlisted.Contains(name));
+            if (unlisted > 0)
+                yield return $"WARNING: '{name}' has a code that the model does not know for {Readable.Counted(unlisted, "patient")}, "
+                    + "and is read as missing. Do not rely on their results. Their rows have a warning.";
+            var missing = patients.Count(p => double.IsNaN(p.Values[i])) - unlisted;
+            if (missing > 0)
                 yield return $"'{name}' is missing for {Readable.Counted(missing, "patient")}. Their results are less certain.";
             if (!IsDoubted(inputs[i]) && patients.Count(p => IsFar(inputs[i], p.Values[i])) is > 0 and var far)
                 yield return $"'{name}' is far from the study's typical {inputs[i].Typical:G4} for "
@@ -55,8 +60,10 @@ internal sealed class InputCautions
 
     private bool IsDoubted(Variable input) => doubts.Exists(doubt => doubt.Variable == input.Name);
 
-    private string? Warn(Variable input, double value)
+    private string? Warn(CohortPatient patient, Variable input, double value)
     {
+        if (patient.Unlisted.Contains(input.Name))
+            return $"'{input.Name}' has a code that the model does not know: do not rely on the result.";
         if (double.IsNaN(value))
             return $"'{input.Name}' is missing, so the result is less certain.";
         if (IsDoubted(input))

@@ -12,6 +12,9 @@ internal sealed class CellDecisions
     /// <summary>Gets, for each column, the odd cells that are read as missing.</summary>
     public Dictionary<string, SortedSet<string>> Missing { get; } = [];
 
+    /// <summary>Gets those of the <see cref="Missing"/> cells that are codes of patients outside the study.</summary>
+    public HashSet<string> OmittedCodes { get; } = [];
+
     /// <summary>Gets, for each column, the cells that were rewritten as plain numbers.</summary>
     public Dictionary<string, ILookup<string, string>> Spellings { get; } = [];
 

@@ -83,7 +83,7 @@ internal static class SelectedCodes
         var kept = codes.Except(rare).ToList();
         return rare.Count == 0 ? null : [.. kept, NameOthers(kept)];
 
-        bool IsRareAndExcluded(string key) => !selected.Contains(key) && patients.GetValueOrDefault(key) < IncludedCodes.MinPatients;
+        bool IsRareAndExcluded(string key) => !selected.Contains(key) && patients.GetValueOrDefault(key) < Variable.MinPatientsOfCode;
     }
 
     private static DraftColumn Reduce(DraftTable table, DraftColumn column, string[] codes) => TableCleaner.Rewrite(column, cell =>
