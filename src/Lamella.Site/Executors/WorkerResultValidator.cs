@@ -49,6 +49,7 @@ internal static class WorkerResultValidator
             && cohort.Membership is null or { Patients: >= 0, FromSums: null or (>= 0 and <= 100), FromModel: null or (>= 0 and <= 100) }
             && cohort.Membership?.WorstOutcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 }
             && cohort.Membership?.ModelOutcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 }
+            && cohort.Membership?.RawOutcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 }
             && cohort.Membership?.Outcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 };
     }
 

@@ -24,7 +24,9 @@ public static class PolicyLimits
                 "Lower its learning rate, or choose another head.");
         }
 
-        if (risk?.WorstOutcomes is { } worst && worst.GetRevealed() > policy.MaxOutcomesRevealed)
+        OutcomeRisk?[] measured = [risk?.WorstOutcomes, risk?.RawOutcomes];
+        var worst = measured.MaxBy(outcomes => outcomes?.GetRevealed());
+        if (worst is not null && worst.GetRevealed() > policy.MaxOutcomesRevealed)
             yield return new($"updates.maxOutcomesRevealed: an attacker can read the outcomes of {worst.OfMembers} % of the training "
                 + $"patients and of {worst.OfOthers} % of others; the maximum difference is {policy.MaxOutcomesRevealed}",
                 "Set 'privacy={epsilon: 5}'");

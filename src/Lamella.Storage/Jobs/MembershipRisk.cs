@@ -28,6 +28,11 @@ public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal OutcomeRisk? ModelOutcomes { get; init; }
 
+    /// <summary>Gets the regressions' widest difference, in which others may score below guessing. Policies limit it too.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal OutcomeRisk? RawOutcomes { get; init; }
+
     /// <summary>Gets whether a network could not be attacked, so that the figures leave it out.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -13,7 +13,11 @@ internal static class MembershipAttack
         foreach (var summed in regression.Method.Plan.Sum.IsMasked ? [regression]
             : regression.Hospitals.Select(patients => regression with { Hospitals = [patients] }))
             SumsAttack.Create(summed).AddScores(sums, outcomes);
-        var risk = new MembershipRisk(regression.PatientCount, null, null) { Outcomes = outcomes.ToRisk() };
+        var risk = new MembershipRisk(regression.PatientCount, null, null)
+        {
+            Outcomes = outcomes.ToRiskAboveChance(regression.Method.Model.Task.Outputs),
+            RawOutcomes = outcomes.ToRisk(),
+        };
         if (regression.PatientCount < MembershipRisk.MinPatients)
             return risk;
         return WeightFindings.AddTo(risk, sums.GetPercentFound(), () => RegressionWeightsAttack.Run(regression));

@@ -18,6 +18,7 @@ public static class PrivacyAudit
         var ofSums = new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), FromModel: null)
         {
             Outcomes = risks.Select(r => r.Outcomes).MaxBy(outcomes => outcomes?.OfMembers),
+            RawOutcomes = risks.Select(r => r.RawOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
             HasUntriedModel = risks.Exists(r => r.HasUntriedModel),
             WorstOutcomes = risks.Select(r => r.WorstOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
         };

@@ -2,6 +2,13 @@ namespace Lamella.Site.Tests;
 
 public sealed class OutcomeLimitTests
 {
+    [Fact]
+    public void The_limit_counts_the_whole_difference_where_others_score_below_guessing()
+    {
+        var risk = new MembershipRisk(30, null, null) { Outcomes = new(100, 50), RawOutcomes = new(100, 35) };
+        Assert.Single(PolicyLimits.OfAudit(Protocols.StartingPolicy.Value with { MaxOutcomesRevealed = 60 }, risk));
+    }
+
     [Theory]
     [InlineData(80, null, 0)]
     [InlineData(79, null, 1)]

@@ -111,7 +111,7 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
     {
         var made = MadeUpRegression.Create(MadeUpRegression.Study(4), 100);
         var risk = MembershipAttack.Measure(made with { Hospitals = [[.. Enumerable.Repeat(made.Hospitals[0][0], 100)]] });
-        Assert.Equal(new MembershipRisk(100, 10, 10), risk with { Outcomes = null, ModelOutcomes = null });
+        Assert.Equal(new MembershipRisk(100, 10, 10), risk with { Outcomes = null, RawOutcomes = null, ModelOutcomes = null });
     }
 
     [Fact]
@@ -119,8 +119,19 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
         Assert.Equal(Measure(MadeUpRegression.Study(20), 60), Measure(MadeUpRegression.Study(20), 60));
 
     [Fact]
-    public void Too_few_patients_give_no_figure() =>
-        Assert.Equal(new MembershipRisk(49, null, null), Measure(MadeUpRegression.Study(5), 49) with { Outcomes = null });
+    public void Bad_luck_with_outsiders_reveals_no_outcome()
+    {
+        var risks = Enumerable.Range(10, 20).Select(columns => Measure(MadeUpRegression.Study(columns), patients: 20));
+
+        var unlucky = risks.Where(risk => risk.RawOutcomes!.OfOthers < 50).ToList();
+
+        Assert.NotEmpty(unlucky);
+        Assert.All(unlucky, risk => Assert.Equal(new OutcomeRisk(risk.RawOutcomes!.OfMembers, 50), risk.WorstOutcomes));
+    }
+
+    [Fact]
+    public void Too_few_patients_give_no_figure() => Assert.Equal(
+        new MembershipRisk(49, null, null), Measure(MadeUpRegression.Study(5), 49) with { Outcomes = null, RawOutcomes = null });
 
     private MembershipRisk Measure(StudyProtocol study, int patients)
     {
