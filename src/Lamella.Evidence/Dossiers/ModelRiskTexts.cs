@@ -6,13 +6,18 @@ internal static class ModelRiskTexts
     public const string SlideModel = "A slide model without differential privacy is not anonymous. Whoever has it and a patient's "
         + "slides can often tell whether she was in the study, and her outcome.";
 
-    public const string Recipients =
-        "Give it only to members of the consortium, or to others under a contract that forbids identifying patients.";
+    public const string Recipients = $"Give it only to members of the consortium, {OrOthers}";
 
     public const string WithGuarantee = "Differential privacy also covers the model, so the limits above apply to whoever has it.";
 
+    private const string OrOthers = "or to others under a contract that forbids identifying patients.";
+
     /// <summary>Says what a model without differential privacy reveals, and who may have it.</summary>
     public static string Warn(StudyProtocol protocol) => $"{DescribeExposure(protocol)} {Recipients}";
+
+    /// <summary>Says the same to a researcher who works without a consortium.</summary>
+    public static string WarnResearcher(StudyProtocol protocol) =>
+        $"{DescribeExposure(protocol)} Give it only to members of your project, {OrOthers}";
 
     /// <summary>Describes a model without differential privacy.</summary>
     public static string DescribeExposure(StudyProtocol protocol)
@@ -28,7 +33,12 @@ internal static class ModelRiskTexts
         if (risk is null)
             return "A hospital's check measures the risk on its own patients.";
         if (risk.FromModel is not { } recognised)
-            return "An attack on the model was not tried here, so assume that it works.";
+        {
+            var reason = risk.Patients < MembershipRisk.MinPatients
+                ? $"Below {MembershipRisk.MinPatients} patients, no trial attack can measure this"
+                : "The trial's training failed, so an attack was not tried";
+            return $"{reason}. Assume that the model reveals who took part.";
+        }
 
         var members = $"One trial attack on its weights recognised {recognised} % of the patients ({AuditTexts.Guessing})";
         if (risk.ModelOutcomes is not { } read)

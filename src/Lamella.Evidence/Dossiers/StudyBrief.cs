@@ -78,14 +78,13 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
 
     private string DescribeModel() => texts.Trains(site)
         ? texts.SummariseModel(Trial?.Membership)
-        : "This study trains no model on this hospital's patients. Their results can appear in what comes with the model.";
+        : "This study trains no model on this hospital's patients. The model's description can state its accuracy on them.";
 
     private string DescribeChoices(MainRisk risk)
     {
-        var change = risk.Alternative is null ? "a change" : "a change such as differential privacy";
         var choices = IsForbidden
-            ? $"This hospital's policy forbids the study. Ask for {change}, or reject it."
-            : $"Approve under a contract that forbids identifying patients, ask for {change}, or reject. You can revoke later, but "
+            ? "This hospital's policy forbids the study. Ask for a change, or reject it."
+            : "Approve under a contract that forbids identifying patients, ask for a change, or reject. You can revoke later, but "
                 + "finished models and results stay.";
         return $"{choices} {risk.Alternative}".TrimEnd();
     }

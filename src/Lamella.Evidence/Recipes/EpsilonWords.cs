@@ -17,7 +17,8 @@ internal sealed class EpsilonWords(TrainingPlan plan)
             : $"{PrivacyAccountant.GetEpsilon(cost, PrivacySpec.Delta):0.#} over {situation.Attempts} attempts";
         var text = $"Differential privacy (epsilon {epsilon}) limits what is learned, but does not prevent it. Whoever holds patients' "
             + $"data recognises at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of those who took part; guessing finds "
-            + $"{100 * PrivacyAccountant.FalseAlarms:0} %. {Disclosure.DescribeOutcomes(cost)}";
+            + $"{100 * PrivacyAccountant.FalseAlarms:0} %. {Disclosure.DescribeOutcomes(cost)} "
+            + "A false alarm names an outcome that she does not have.";
         if (situation.StudiesWithoutNoise.IsEmpty)
             return text;
         return $"{text} These bounds do not cover what this hospital's studies without differential privacy have revealed: "
@@ -80,7 +81,7 @@ internal sealed class EpsilonWords(TrainingPlan plan)
     private string DescribeReliance(NoiseReliance reliance, int attempts)
     {
         if (reliance.Needed == 1)
-            return "This hospital adds all the noise itself, so differential privacy needs no other hospital, confirmed or not.";
+            return "This hospital adds all the noise itself, so its protection depends on no other hospital.";
 
         var text = $"Differential privacy needs the noise of {reliance.Needed} honest hospitals of the {reliance.Named} in a sum. "
             + $"Confirmed as real: {reliance.Confirmed}, counting this one.";

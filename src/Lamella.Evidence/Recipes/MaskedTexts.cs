@@ -49,8 +49,19 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation)
     {
         if (!Trains(site))
-            return new($"{DescribeRevealingResults(site)} No trial attack measures this.");
+            return new(string.Join(' ', SummariseRiskOfTesting(site)));
         return FindRiskOfTraining(trial) with { Alternative = FindAlternative(trial?.Membership, situation) };
+    }
+
+    private IEnumerable<string> SummariseRiskOfTesting(SiteId site)
+    {
+        yield return "A member of the consortium may work out a patient's outcome from the test results.";
+        if (SummariseRiskOfTotals(site) is not null)
+            yield return "Knowing all other patients in a total is enough.";
+        if (MayBeExact)
+            yield return $"If the counts are exact, holding her {NameInputs()} can be enough.";
+        yield return "A model that was built to single her out can reveal her outcome, and so can a test that is repeated after she "
+            + "withdraws consent. No trial attack measures this.";
     }
 
     private MainRisk FindRiskOfTraining(HospitalTrial? trial)
@@ -77,7 +88,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     private string NameRemainingRisk(HospitalTrial? trial)
     {
         if (!AuditTexts.IsHiddenFromAll(Protocol))
-            return "Whoever reads this hospital's updates may compute patients' data from them, or tell who took part.";
+            return "Whoever reads this hospital's updates may compute patients' data, tell who took part, and read their outcomes.";
         if (trial?.MinPatients < TallyRules.MinOwnPatients)
             return "So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.";
         return $"A member of the consortium who holds a patient's {NameInputs()} may tell that she took part, and her outcome.";
@@ -86,11 +97,11 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     private static string SummariseTrial(MembershipRisk? risk) => risk switch
     {
         null => "A hospital's check measures this on its own patients.",
-        { HasUntriedModel: true } => "The trial attack was not tried on every model, so assume that it works.",
+        { HasUntriedModel: true } => "The trial attack was not tried on every model. Assume that patients can be recognised.",
         { FromSums: { } recognised } => $"A trial attack recognised {recognised} % of the patients; {AuditTexts.Guessing}.",
         { WorstOutcomes: { } read } => $"A trial attack read {read.OfMembers} % of the outcomes, and {read.OfOthers} % for others. "
             + "Assume that these few patients can be recognised.",
-        _ => "The patients are too few to measure this, so assume that it works.",
+        _ => "The patients are too few to measure this. Assume that they can be recognised.",
     };
 
     public override IEnumerable<string> SummariseMembers(SiteId site, MembershipRisk? risk, HospitalSituation situation)
@@ -129,8 +140,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             return "All members see the results, with noise.";
         if (!WithholdsSmallGroups)
             return "All members and the report's readers see this hospital's results, however few patients they describe.";
-        return "All members see this hospital's results. Public files withhold figures that would reveal a small group, but members can "
-            + "still calculate a withheld hospital's outcomes from the ledger.";
+        return "All members see this hospital's results. Public files omit figures on small groups, but members can still calculate "
+            + "those patients' outcomes.";
     }
 
     public override string SummariseModel(MembershipRisk? risk) => $"{WarnOfModel()} {ModelRiskTexts.SummariseTrial(risk)}";

@@ -181,8 +181,21 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Says who reads a hospital's updates or, if it only tests, its totals.</summary>
     protected string SummariseReaders(SiteId site)
     {
-        var readers = Trains(site) ? Disclosure.Describe(protocol, Disclosure.ForHospital) : Disclosure.DescribeAt(protocol, site);
-        return $"{ReportFormat.Capital(readers)}.";
+        if (Trains(site))
+            return $"{ReportFormat.Capital(Disclosure.Describe(protocol, Disclosure.ForHospital))}.";
+
+        var hospital = protocol.Sites.FirstOrDefault(spec => spec.Id == site);
+        if (hospital is null || protocol.Plan.Recipe.FindHeldOut(hospital) is not { } group)
+            return "This hospital sends only test results.";
+
+        var readers = protocol.Plan.Groups.ListSites(group).Length switch
+        {
+            1 => "All members can read this hospital's sums and counts.",
+            2 => "The other testing hospital can read this hospital's sums and counts. Other members see only the total of both.",
+            var sites => $"Members see this hospital's sums and counts only in a total over up to {sites} hospitals.",
+        };
+        var exception = protocol.Plan.Recipe.PermitsExactTotals ? ", unless all hospitals agree to exact counts" : "";
+        return $"{readers} Random noise is added{exception}.";
     }
 
     protected DossierLine DescribeSignedInLine()

@@ -47,7 +47,8 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
     public override string DescribeReaders() => Plan.Sum.MinSites switch
     {
         1 => "the coordinator sees the one hospital's model updates, with noise",
-        2 => "the coordinator sees only sums over both hospitals; each can read the other's part, which therefore has the full noise",
+        2 => "the coordinator sees only sums over both training hospitals; each can read the other's part, which therefore has the "
+            + "full noise",
         _ => base.DescribeReaders(),
     };
 

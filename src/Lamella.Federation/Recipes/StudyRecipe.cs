@@ -92,7 +92,7 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     public virtual string DescribeReaders() => plan.Sum.MinSites switch
     {
         1 => "only one hospital trains, so the coordinator sees its model updates and sums",
-        2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
+        2 => "the coordinator sees only sums over both training hospitals; each can subtract its own part and read the other's updates",
         var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",
     };
 

@@ -94,8 +94,8 @@ internal sealed class ProtectionForecast
         const string Otherwise = "approve only if you trust the members, or reject the study.";
         if (!HasCounts)
         {
-            return $"Differential privacy would need at least about {Needed:N0} {RarestWords} over all hospitals. If the study has "
-                + $"fewer, it is no option: {Otherwise}";
+            return $"Ask for differential privacy only if all hospitals together have about {Needed:N0} {RarestWords}, or more. "
+                + $"Otherwise {Otherwise}";
         }
 
         var rarest = CountRarest(study.MainSites);

@@ -49,7 +49,7 @@ public sealed class StudyBriefTests(ITestOutputHelper output)
         Assert.Equal("Grave risk", brief.Risk.Name);
         Assert.Contains("right for 100 % of the training patients, and for 50 % of others", brief.Risk.Words);
         Assert.Matches("is not anonymous.*under a contract.*recognised 79 %.*read 96 %", Read(brief, Holders));
-        Assert.Matches("98 % in a trial.*can still calculate a withheld hospital's outcomes", Read(brief, Members));
+        Assert.Matches("98 % in a trial.*can still calculate those patients' outcomes", Read(brief, Members));
         Assert.DoesNotContain("earlier study", Read(brief, Members));
     }
 
@@ -69,6 +69,25 @@ public sealed class StudyBriefTests(ITestOutputHelper output)
 
         Assert.All([brief.Risk.Words, Read(brief, Holders)], words => Assert.Contains("not tried", words));
         Assert.DoesNotContain("12 %", brief.Risk.Words + Read(brief, Members));
+    }
+
+    [Fact]
+    public void A_small_hospital_reads_why_its_model_has_no_figure() => Assert.Matches(
+        "Below 50 patients.*Assume that the model reveals",
+        Read(Write(TrainingWays.Of("drafted"), new MembershipRisk(30, null, null)), Holders));
+
+    [Fact]
+    public void With_two_hospitals_that_train_and_one_that_tests_each_reads_its_own_risk()
+    {
+        var protocol = TrainingWays.Of("drafted-two", "sites=[{id: north}, {id: south}, {id: tester, role: external}]");
+
+        var training = Write(protocol, risk: null);
+        var testing = new StudyBrief(protocol, Tester, new HospitalSituation()).Write();
+
+        Assert.Contains("read their outcomes", training.Risk.Words);
+        Assert.Contains("both training hospitals", Read(training, Members));
+        Assert.Contains("outcome from the test results", testing.Risk.Words);
+        Assert.StartsWith("All members can read this hospital's sums", Read(testing, Members));
     }
 
     [Fact]

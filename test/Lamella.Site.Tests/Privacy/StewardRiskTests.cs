@@ -91,7 +91,7 @@ public sealed class StewardRiskTests : FolderTests
     [Theory]
     [InlineData(12, "about 36 patients of the rarer class, too few for differential privacy")]
     [InlineData(400, "You can ask the researcher for it")]
-    [InlineData(null, "If the study has fewer, it is no option")]
+    [InlineData(null, "Ask for differential privacy only if all hospitals together have")]
     public void Differential_privacy_is_suggested_only_where_the_answers_show_enough_patients(int? positives, string advice)
     {
         var study = Propose("drafted-two", Sites[..3]);
