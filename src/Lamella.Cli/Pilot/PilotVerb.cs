@@ -76,6 +76,8 @@ internal sealed class PilotVerb
         ResultText.Write(writer, pilot.Protocol, findings);
         writer.WriteLine("\n4/4  Preparing the pages");
         writer.WriteLine($"Report: {Path.Combine(folder.Results, ReportWriter.FileName)}");
+        writer.WriteLine(SharingNote.PointTo(folder.Results));
+        writer.WriteLine($"The model: {ModelRiskTexts.WarnResearcher(pilot.Protocol)}");
         if (parsed.GetValue(open) ?? hasTerminal)
             await PilotServer.ServeAsync(pilot, writer, startsBrowser: hasTerminal, cancellation);
         else

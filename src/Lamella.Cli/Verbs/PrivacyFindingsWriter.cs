@@ -34,6 +34,24 @@ internal static class PrivacyFindingsWriter
             output.WriteLine($"The model: {warning}");
     }
 
+    /// <summary>Writes what the model of a researcher's own study reveals. Its sums never leave her computer.</summary>
+    public static void WriteLocal(StudyProtocol protocol, MembershipRisk? risk, TextWriter output)
+    {
+        output.WriteLine($"The model: {ModelRiskTexts.WarnResearcher(protocol)}");
+        if (risk is null)
+            return;
+        if (risk.FromModel is not { } recognised)
+        {
+            output.WriteLine($"  {ModelRiskTexts.SummariseTrial(risk)}");
+            return;
+        }
+
+        output.WriteLine($"  Of the training patients, one trial attack recognised {recognised} % from the final model; "
+            + $"{AuditTexts.Guessing}. A better attack may find more.");
+        if (risk.ModelOutcomes is { } read)
+            output.WriteLine($"  It read {read.OfMembers} % of their outcomes, and guessed {read.OfOthers} % for other patients.");
+    }
+
     private static void WriteRebuilt(StudyProtocol protocol, List<SiteCheckResult> training, TextWriter output)
     {
         const string Heading = "Trial attack on each hospital's updates:";

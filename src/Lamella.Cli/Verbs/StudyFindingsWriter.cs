@@ -30,7 +30,9 @@ internal static class StudyFindingsWriter
             WriteTotals(protocol, found, cohorts, output);
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
-        if (!found.IsLocal)
+        if (found.IsLocal)
+            PrivacyFindingsWriter.WriteLocal(protocol, found.Membership, output);
+        else
             PrivacyFindingsWriter.Write(protocol, found, output);
         foreach (var line in SiteDoubts.Describe(cohorts, withRemedy: true))
             output.WriteLine(line);

@@ -26,7 +26,7 @@ public static class StudyChecker
         faults.AddRange(ContractFaults(sites));
         faults.AddRange(shared.ListFaults());
         var isLocal = policyFile is null && LocalStudy.IsPossible(protocol);
-        var audited = faults.Count > 0 || isLocal ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
+        var audited = faults.Count > 0 ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
         var readable = sites.Where(s => s.Fault is null).Select(s => (s.Source!, s.Cohort!));
         return new StudyFindings(reading)
         {

@@ -17,6 +17,7 @@ public sealed class ReleasedPilotTests : IDisposable
 
         Assert.Contains("have [porphyria] in 'history'", output);
         Assert.Contains("does not use 'cause_of_death', but protocol and passport quote its codes [accident]", output);
+        Assert.Matches("is not anonymous.*\n.*trial attack", output);
     }
 
     [Fact]
@@ -29,8 +30,22 @@ public sealed class ReleasedPilotTests : IDisposable
         var output = await DeployedConsortium.DoAsync(Pilot);
 
         Assert.Contains("[porphyria]", output);
+        Assert.Contains("is not anonymous", output);
         Assert.Equal(hash, Study.Load(Protocol, PathOf()).ProtocolSha256);
         Assert.Empty(models.Except(folders.HashFiles("piloted", "pilot", "results", "models")));
+        Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task Its_advice_for_the_earlier_report_gives_a_note_on_sharing()
+    {
+        var findings = PathOf("pilot", "results", "findings.json");
+        Assert.Contains($"delete {findings} and repeat", await DeployedConsortium.DoAsync(Pilot));
+
+        File.Delete(findings);
+
+        Assert.Contains("Who may have each file", await DeployedConsortium.DoAsync(Pilot));
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
     }
 
