@@ -7,7 +7,7 @@ namespace Lamella.Evidence;
 internal sealed record Withholding
 {
     /// <summary>The same for a small hospital and for the one that hides it, so that the words do not tell them apart.</summary>
-    public const string Reason = "it could reveal a small group of patients, here or at another hospital";
+    public const string Reason = "to protect a small group";
 
     public static Withholding None { get; } = new();
 

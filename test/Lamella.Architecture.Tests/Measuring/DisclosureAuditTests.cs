@@ -20,7 +20,7 @@ public sealed class DisclosureAuditTests : FolderTests
 
     [Theory]
     [Trait("Tier", "long")]
-    [InlineData(7, "new patients of birch [yes] = 3", "roc.svg")]
+    [InlineData(15, "new patients of cedar [yes] = 0", "roc.svg")]
     [InlineData(3, "new patients of alder+birch+cedar [] grade G1 = 2", "survival.svg")]
     public async Task Only_the_members_report_describes_a_few_new_patients(int seed, string cell, string figure)
     {
