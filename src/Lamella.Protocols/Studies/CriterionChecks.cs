@@ -28,7 +28,7 @@ internal static class CriterionChecks
                 case "code":
                     foreach (var code in criterion["codes"]!.Texts.Except(codes))
                         faults.Add(node, path + ".codes", $"'{code}' is not a code of '{name}'.{Spelling.Suggest(code, codes)}",
-                            $"Allowed: {string.Join(", ", codes)}. If the draft omitted this code, draft again with a wider --include.");
+                            $"Allowed: {string.Join(", ", codes)}. If a draft omitted this code, draft again with wider criteria.");
                     break;
             }
         }
