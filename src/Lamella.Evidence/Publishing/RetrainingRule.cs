@@ -19,7 +19,7 @@ internal sealed class RetrainingRule(StudyCounts study, StudyCounts earlier, Wit
         var result = withholding.AddSizes(ofEarlier.Sizes.Where(site => study.Find(site) is not null), study);
         foreach (var group in study.Groups)
         {
-            var before = earlier.Groups.FirstOrDefault(other => other.Group == group.Group) ?? new GroupCounts(group.Group, 0, []);
+            var before = FindEarlier(group);
             var revealing = ListRevealing(group, before).ToList();
             result = result with { Counts = result.Counts.Union(revealing.Select(key => (group.Group, key))) };
 
@@ -34,9 +34,8 @@ internal sealed class RetrainingRule(StudyCounts study, StudyCounts earlier, Wit
         if (study.Groups.IsEmpty || earlier.Groups.IsEmpty)
             return result;
 
-        // The models are compared on the new patients of all groups. The latest study comes last, and so decides.
-        var ofAll = Compare(AddUp(study.Groups), AddUp(earlier.Groups));
-        return result with { HidesComparison = ofAll.Contains(new CountKey(CountKind.Outcomes)) };
+        // The latest study comes last, and so decides.
+        return result with { HidesComparison = CountNewOutcomes() is { } added && RevealsOutcomes(added) };
     }
 
     private static int[] Add(int[] one, int[] other, int sign = 1) => [.. one.Zip(other, (a, b) => a + (sign * b))];
@@ -65,6 +64,31 @@ internal sealed class RetrainingRule(StudyCounts study, StudyCounts earlier, Wit
 
     private static bool IsUnchanged(HospitalCounts now, HospitalCounts before) => now.Patients == before.Patients
         && now.Outcomes.Zip(before.Outcomes).All(pair => pair.First.Low <= pair.Second.High && pair.Second.Low <= pair.First.High);
+
+    private GroupCounts FindEarlier(GroupCounts group) =>
+        earlier.Groups.FirstOrDefault(other => other.Group == group.Group) ?? new GroupCounts(group.Group, 0, []);
+
+    /// <summary>Counts the outcomes of the new patients of all groups; null if the totals do not give them.</summary>
+    private int[]? CountNewOutcomes()
+    {
+        if (AddUp(study.Groups).Outcomes is not { } added)
+            return null;
+        var haveAllStayed = earlier.Groups.SelectMany(group => group.Hospitals).All(hospital => study.Find(hospital.Site) is not null);
+        if (haveAllStayed)
+            return AddUp(earlier.Groups).Outcomes is { } all ? Add(added, all, sign: -1) : null;
+
+        // The patients of a hospital that has left must not cancel the new ones.
+        foreach (var group in study.Groups.Where(group => group.Outcomes is not null))
+        {
+            var before = FindEarlier(group);
+            var known = IsRegrouped(group, before) ? ListOutcomesByHospital(group, before).FirstOrDefault() : before.Outcomes;
+            if (known is null)
+                return null;
+            added = Add(added, known, sign: -1);
+        }
+
+        return added;
+    }
 
     /// <summary>Lists the group's hospitals as the earlier study had them, in whichever group.</summary>
     private List<HospitalCounts> ListPast(GroupCounts group) =>

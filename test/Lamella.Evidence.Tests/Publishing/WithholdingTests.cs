@@ -72,6 +72,9 @@ public sealed class WithholdingTests
     [InlineData("20/60 12/30*; 20/90 12/30*", true)]
     [InlineData("20/60 12/30*; 23/90 12/30*", true)]
     [InlineData("20/60 12/30*; 30/90 13/35*", false)]
+    [InlineData("20/60 12/30*; 31/90", false)]
+    [InlineData("20/60 12/30; 31/90", false)]
+    [InlineData("20/60 12/30; 22/90", true)]
     public void The_models_are_compared_in_public_if_all_new_patients_have_enough_of_each_outcome(string studies, bool isHidden) =>
         Assert.Equal(isHidden, Withholding.Decide([.. studies.Split("; ").Select(Parse)]).HidesComparison);
 
