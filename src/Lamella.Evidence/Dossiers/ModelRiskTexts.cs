@@ -35,7 +35,7 @@ internal static class ModelRiskTexts
         if (risk.FromModel is not { } recognised)
         {
             var reason = risk.Patients < MembershipRisk.MinPatients
-                ? $"Below {MembershipRisk.MinPatients} patients, no trial attack can measure this"
+                ? $"Below {MembershipRisk.MinPatients} training patients, no trial attack can measure this"
                 : "The trial's training failed, so an attack was not tried";
             return $"{reason}. Assume that the model reveals who took part.";
         }

@@ -73,7 +73,7 @@ public sealed class StudyBriefTests(ITestOutputHelper output)
 
     [Fact]
     public void A_small_hospital_reads_why_its_model_has_no_figure() => Assert.Matches(
-        "Below 50 patients.*Assume that the model reveals",
+        "Below 50 training patients.*Assume that the model reveals",
         Read(Write(TrainingWays.Of("drafted"), new MembershipRisk(30, null, null)), Holders));
 
     [Fact]
