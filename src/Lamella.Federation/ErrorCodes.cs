@@ -42,6 +42,9 @@ public static class ErrorCodes
     /// <summary>A column may have another unit or meaning than the study's variable.</summary>
     public const string DataDoubtful = "LML2008";
 
+    /// <summary>The ids, the exclusions or the bags would give a false result, or two patients could own a file.</summary>
+    public const string InventoryDoubtful = "LML2009";
+
     /// <summary>An HDF5 bag is corrupt or has an unknown layout.</summary>
     public const string BagCorrupt = "LML3001";
 

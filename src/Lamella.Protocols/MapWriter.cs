@@ -14,6 +14,7 @@ public static class MapWriter
         map.Absent.IsEmpty ? null : $"absent: {YamlText.ListOf(map.Absent)}",
         Section("always", map.Always ?? [], YamlText.Of),
         map.Confirmed.IsEmpty ? null : $"confirmed: {YamlText.ListOf(map.Confirmed)}",
+        map.MatchNames is true ? "matchNames: true" : null,
         map.Split is not { } split ? null
             : $"split: {{column: {YamlText.Of(split.Column)}, train: {YamlText.ListOf(split.Train)}, test: {YamlText.ListOf(split.Test)}}}",
     }.OfType<string>().Select(line => line + "\n"));
@@ -25,6 +26,8 @@ public static class MapWriter
         return $"declaredContract: {{encoderSha256: {Text(made.EncoderSha256)}, micronsPerPixel: {made.MicronsPerPixel}, "
             + $"tileSize: {made.TileSize}, preprocessing: {Text(made.Preprocessing)}, dimension: {made.Dimension}}}";
     }
+
+    internal static string? WriteOwners(ImmutableDictionary<string, string> owners) => Section("owners", owners, YamlText.Of);
 
     private static string? Section<T>(string key, ImmutableDictionary<string, T> values, Func<T, string> write) =>
         values.IsEmpty ? null : $"{key}:{string.Concat(Pairs(values, write).Select(pair => $"\n  {pair}"))}";

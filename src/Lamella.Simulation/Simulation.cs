@@ -50,7 +50,9 @@ public static class Simulation
 
         var data = widest.Fingerprint();
         var identity = new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data);
-        if (OutputFolder.IsOutdated(options.Output, identity))
+        var isOutdated = OutputFolder.IsOutdated(options.Output, identity);
+        var inventory = CheckInventory(widest.TakeInventory(), hasBegun: OutputFolder.IsStarted(options.Output) && !isOutdated, options);
+        if (isOutdated)
             options.SetAside?.Invoke();
         using var folder = OutputFolder.Open(options.Output, identity with { IsLocal = LocalStudy.Applies(study, options) });
         var reporting = new SimulatedReports(protocol, folder);
@@ -73,6 +75,7 @@ public static class Simulation
         if (EarlierReports.Keep(folder.FullName) is { } earlier)
             options.Progress.WriteNote($"The folder gets a new report. The earlier one is kept in {earlier}.");
         SimulatedRosters.Write(study, seeds, folder);
+        inventory.Write(folder.PathOf(Inventory.FileName));
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
 
@@ -113,6 +116,17 @@ public static class Simulation
         }
 
         string PlaceOf(StudyProtocol model) => SimulatedReports.PlaceOf(protocol, model);
+    }
+
+    /// <summary>Stops a new study whose data would give a false result, and says its warnings. A study that has begun runs on.</summary>
+    private static Inventory CheckInventory(Inventory inventory, bool hasBegun, SimulationOptions options)
+    {
+        if (hasBegun)
+            inventory = inventory.WithoutStops();
+        inventory.RequireNoStop(hasMap: true);
+        foreach (var warning in options.HasShownInventory ? [] : inventory.ListWarnings(hasMap: true))
+            options.Progress.WriteNote($"Warning: {warning}");
+        return inventory;
     }
 
     /// <summary>Gets whether other seeds make another study: one run trains the fits of all.</summary>

@@ -36,5 +36,8 @@ public sealed record SimulationOptions
     /// <summary>Gets what moves the output folder away if it has another study or other data; null: such a folder is refused.</summary>
     internal Action? SetAside { get; init; }
 
+    /// <summary>Gets whether the caller has shown the warnings about ids, exclusions and bags.</summary>
+    internal bool HasShownInventory { get; init; }
+
     private sealed class SilentProgress : ISimulationProgress;
 }

@@ -35,7 +35,8 @@ public static class SlideFeatures
             Encoder = encoder ?? builtIn!,
             Patients = table is null ? null : SlidePatients.Read(table, null, null),
         };
-        job.RequirePatients(SlideSearch.List(slides, store, job.Retry, cancellation).Slides);
+        var folder = new FolderOfSlides(job, store, cancellation);
+        folder.Job.RequirePatients(folder.Slides);
         using var opened = SlideStore.OpenForWriting(store, contract);
         return Extractor.Run(job, opened, cancellation);
     }

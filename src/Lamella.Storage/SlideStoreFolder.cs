@@ -72,18 +72,26 @@ public static class SlideStoreFolder
         : ClamFolders.Select(name => Path.Combine(folder, name)).FirstOrDefault(clam => Directory.Exists(clam) && ListBags(clam).Count > 0)
             ?? folder;
 
-    /// <summary>Lists the bags of a folder in ordinal order: its HDF5 files, or else its PyTorch files, or else its NumPy files.</summary>
-    public static IReadOnlyList<string> ListBags(string folder)
+    /// <summary>
+    /// Lists the bags of a folder in ordinal order: its HDF5 files, or else its PyTorch files, or else its NumPy files. Hidden files and
+    /// those whose names cannot be opened are skipped.
+    /// </summary>
+    public static IReadOnlyList<string> ListBags(string folder) => [.. ListBagsWithHidden(folder).Where(IsBag)];
+
+    /// <summary>Lists the bags, and the hidden files with their ending. The hashes of approvals and results cover both.</summary>
+    internal static IReadOnlyList<string> ListBagsWithHidden(string folder)
     {
         foreach (var ending in BagEndings)
         {
-            var bags = Directory.GetFiles(folder, "*" + ending);
-            if (bags.Length > 0)
-                return [.. bags.Order(StringComparer.Ordinal)];
+            var files = Directory.GetFiles(folder, "*" + ending).Where(file => !SkippedNames.IsUndecodable(file)).ToList();
+            if (files.Exists(IsBag))
+                return [.. files.Order(StringComparer.Ordinal)];
         }
 
         return [];
     }
+
+    private static bool IsBag(string file) => SkippedNames.OfFile(Path.GetFileName(file)) is null;
 
     /// <summary>Says what to do about features in a format that is not read; null if a folder has none.</summary>
     internal static string? FindConversionAdvice(string folder)

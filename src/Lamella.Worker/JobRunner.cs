@@ -34,7 +34,7 @@ public sealed class JobRunner : IDisposable
                 },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
                 SlideReportJob report => SlideReportJob.Answer.Write(job, SlideReport.Run(report)),
-                LinksJob links => LinksJob.Answer.Write(job, SlideLinker.Link(links, cancellation)),
+                LinksJob links => LinksJob.Answer.Write(job, ExtractionInventory.Take(links, cancellation)),
                 MasksJob masks => MasksJob.Answer.Write(job, MaskLister.List(masks)),
                 CorrectionJob correction => CorrectionJob.Answer.Write(job, CorrectionHandler.Save(correction)),
                 TableJob table => JobAnswers.Table.Write(job, TableOutliner.Outline(table)),

@@ -60,12 +60,19 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (request.Patients.Count == 0 && answers.Patients.All(Has))
             request = request with { Patients = answers.Patients };
 
+        if (earlier.Owners is { } owners && request.Patients.SequenceEqual(answers.Patients))
+            request = request with { Owners = owners.SetItems(request.Owners ?? owners) };
+
         var isSameOutcome = !NamesOutcome(request) || (request.Outcome == answers.Outcome && request.Time == answers.Time);
         if (!isSameOutcome)
             return request;
 
+        if (request.Patients.SequenceEqual(answers.Patients))
+            request = request with { Confirmed = [.. earlier.Confirmed.Union(request.Confirmed)] };
         if (!NamesOutcome(request))
-            request = request with { Outcome = answers.Outcome, Time = answers.Time, FurtherTimes = answers.FurtherTimes };
+            request = request with { Outcome = answers.Outcome, Time = answers.Time };
+        if (request.FurtherTimes.Count == 0 && answers.FurtherTimes.All(Has))
+            request = request with { FurtherTimes = answers.FurtherTimes };
         if (request.Event + request.Censored == "")
             request = request with { Event = answers.Event, Censored = answers.Censored };
         if (request is { Positive.Count: 0, IsOutcomeNumber: false })
@@ -105,6 +112,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
             request = request with { Time = await terminal.ChooseAsync(Question, "--time COLUMN", Names(candidates), guess.Time?.Name) };
         }
 
+        request = await AskForLastContactAsync(request, candidates);
         if (request.Event + request.Censored != "")
             return request;
 
@@ -114,6 +122,20 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         var values = spellings.Select(CodeNormaliser.Of).Order(StringComparer.Ordinal).ToList();
         var value = await terminal.ChooseAsync($"Which value of {name} means that the event happened?", "--event COLUMN=VALUE", values);
         return request with { Event = $"{name}={value}" };
+    }
+
+    /// <summary>Asks for a second column of times where the first has many gaps, unless an earlier answer has settled that.</summary>
+    private async Task<StudyDraftRequest> AskForLastContactAsync(StudyDraftRequest request, List<DraftColumn> candidates)
+    {
+        var time = candidates.Find(column => column.Name.Equals(request.Time, StringComparison.OrdinalIgnoreCase));
+        if (time is null || request.FurtherTimes.Count > 0 || earlier.Answers?.Time == request.Time || !LastContact.IsNeeded(time))
+            return request;
+
+        var others = candidates.FindAll(column => column != time && column.Name != request.Start);
+        var question = $"Many patients have no {time.Name}. Which column has the time or date of their last contact?";
+        var usual = LastContact.Find(time, others)?.Name;
+        var answer = await terminal.ChooseAsync(question, "--time COLUMN COLUMN", [.. Names(others), None], usual);
+        return answer == None ? request : request with { FurtherTimes = [answer] };
     }
 
     /// <summary>A column "site" may name a place in the body, and a "cohort" may be a period.</summary>

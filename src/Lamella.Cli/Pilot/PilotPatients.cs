@@ -7,29 +7,27 @@ internal sealed class PilotPatients
     private const int MinPatients = 20, MinOfOutcome = 5;
 
     private readonly StudyProtocol protocol;
-    private readonly List<SiteSource> sources;
-    private readonly List<Cohort> cohorts;
-    private readonly List<(CohortPatient Patient, string Site)> patients;
-    private readonly List<string> withoutSlide;
+    private readonly List<(SiteSource Source, Cohort Cohort)> cohorts;
+    private readonly List<(CohortPatient Patient, SiteId Site)> patients;
 
-    /// <param name="planned">The slides that will be extracted; null if the bags exist.</param>
-    /// <exception cref="LamellaException">The table is invalid.</exception>
-    public PilotPatients(Study study, PlannedStore? planned)
+    /// <param name="slides">The inventory of the folder of slides; null for features.</param>
+    /// <param name="isPlanned">Whether these slides have yet to be extracted.</param>
+    /// <exception cref="LamellaException">The table or a bag is invalid.</exception>
+    public PilotPatients(Study study, Inventory? slides, bool isPlanned)
     {
         protocol = study.Protocol;
-        sources = [.. study.Sites.Values];
-        cohorts = [.. study.Sites.Select(site => Read(site.Key, site.Value, hasBags: planned is null))];
-        var all = cohorts.SelectMany(cohort => cohort.Patients, (cohort, patient) => (Patient: patient, Site: cohort.Site.Value)).ToList();
-        var linked = planned?.Slides.Select(slide => slide.Patient).ToHashSet(ComposedText.Comparer);
-        patients = all.FindAll(own => linked?.Contains(own.Patient.Id) ?? true);
-
-        var excluded = cohorts.SelectMany(cohort => cohort.Reasons).Where(reason => reason.Value == ExclusionReasons.NoSlide);
-        withoutSlide = [.. all.Except(patients).Select(own => own.Patient.Id), .. excluded.Select(reason => reason.Key)];
+        var known = new KnownPatients { Planned = isPlanned ? [.. slides!.Files.Where(file => file.IsUsedSlide)] : null };
+        cohorts = [.. study.Sites.Select(site => (site.Value, Read(site.Key, site.Value, known)))];
+        var taken = new StudyInventory(protocol, cohorts, slides);
+        patients = [.. taken.Patients];
+        Inventory = taken.Take(readsBags: !isPlanned);
     }
+
+    public Inventory Inventory { get; }
 
     /// <summary>Gets the hospitals that have patients, the largest first.</summary>
     public List<SiteId> Hospitals =>
-        [.. patients.CountBy(own => own.Site).OrderByDescending(count => count.Value).Select(count => new SiteId(count.Key))];
+        [.. patients.CountBy(own => own.Site).OrderByDescending(count => count.Value).Select(count => count.Key)];
 
     /// <param name="what">What these patients have.</param>
     /// <exception cref="LamellaException">They are too few.</exception>
@@ -54,36 +52,30 @@ internal sealed class PilotPatients
             throw TooFew($"A pilot needs at least {MinOfOutcome} patients with {what}, and there are {rarer}.");
     }
 
-    /// <summary>Shows who takes part, the predictors, and what may be wrong with them.</summary>
-    public void Show(PilotTerminal terminal)
+    /// <summary>Shows the predictors, and what may be wrong with them.</summary>
+    public void ShowPredictors(PilotTerminal terminal)
     {
-        terminal.Say($"{patients.Count:N0} patients have a slide and an outcome.");
-        if (withoutSlide.Count > 0)
-            terminal.Say($"Excluded without a slide: {Readable.Counted(withoutSlide.Count, "patient")}, for example {withoutSlide[0]}.");
-
+        var read = cohorts.ConvertAll(own => own.Cohort);
         var clinical = protocol.Inputs.Clinical;
         terminal.Say(clinical.IsEmpty ? "Predictors: the slides alone." : $"Predictors: the slides, and {string.Join(", ", clinical)}.");
-        var reviews = clinical.Select((_, index) => new VariableReview(protocol, cohorts, index)).ToList();
-        foreach (var review in cohorts.Count == 1 ? reviews : [])
-            terminal.Say($"  {review.Name}: {review.Summary(cohorts[0]).ReplaceLineEndings("; ")}");
+        var reviews = clinical.Select((_, index) => new VariableReview(protocol, read, index)).ToList();
+        foreach (var review in read.Count == 1 ? reviews : [])
+            terminal.Say($"  {review.Name}: {review.Summary(read[0]).ReplaceLineEndings("; ")}");
         foreach (var finding in reviews.SelectMany(review => review.Find()).DistinctBy(finding => (finding.Variable, finding.Fault)))
             terminal.Say($"Check {finding.Variable}: {finding.Words}.");
 
         var rows = patients.ConvertAll(own => (own.Patient.Values, own.Patient.OutcomeValue, own.Patient.OutcomeTime));
-        if (LeakWarning.Of(protocol, [.. rows], [.. patients.Select(own => own.Site)]) is { } leak)
+        if (LeakWarning.Of(protocol, [.. rows], [.. patients.Select(own => own.Site.Value)]) is { } leak)
             terminal.Say(leak);
-        foreach (var doubt in SiteDoubts.Describe(cohorts, withRemedy: true))
+        foreach (var doubt in SiteDoubts.Describe(read, withRemedy: true))
             terminal.Say(doubt);
-        foreach (var warning in QuotedCodes.ListWarnings(protocol, [.. sources.Zip(cohorts)]))
+        foreach (var warning in QuotedCodes.ListWarnings(protocol, [.. cohorts]))
             terminal.Say(warning);
     }
 
     private static LamellaException TooFew(string fault) =>
         new(ErrorCodes.CohortEmpty, fault, "Add patients with their slides, or correct what is listed above. Then repeat the command.");
 
-    private Cohort Read(SiteId site, SiteSource source, bool hasBags)
-    {
-        var map = hasBags ? source.Map : source.Map with { Bags = "" };
-        return CohortReader.Read(protocol, site, map, source.Folder, protocol.Seeds[0]);
-    }
+    private Cohort Read(SiteId site, SiteSource source, KnownPatients known) =>
+        CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known);
 }

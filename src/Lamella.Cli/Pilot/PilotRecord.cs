@@ -12,6 +12,12 @@ internal sealed record PilotRecord
     /// <summary>Gets whether a person has named those, where otherwise the draft has guessed them.</summary>
     public bool ArePredictorsChosen { get; init; }
 
+    /// <summary>Gets the patients whom a person has given to files with these answers; null for none.</summary>
+    public ImmutableSortedDictionary<string, string>? Owners { get; init; }
+
+    /// <summary>Gets the checks of the data that a person has settled with these answers.</summary>
+    public ImmutableArray<string> Confirmed { get; init; } = [];
+
     /// <summary>Gets the hash of protocol and maps as they were drafted, by which an edit is noticed; null before a draft.</summary>
     public string? DraftSha256 { get; init; }
 

@@ -9,34 +9,29 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     private StudyDraftRequest draft = request.Draft;
     private SlidesJob? extraction;
 
+    /// <summary>The inventory of the folder of slides; null for features.</summary>
+    private Inventory? slides;
+
     private string Data => StudyDrafter.DataFolder(draft);
+
+    private string InventoryFile => folder.PathOf(Inventory.FileName);
 
     /// <exception cref="LamellaException">An error that the user can fix. What was finished is kept.</exception>
     public async Task<PilotStudy> RunAsync()
     {
-        terminal.Say("1/4  Checking the table");
-        draft = draft with { Bags = [hasFeatures ? request.Slides.Slides : folder.Store], Output = folder.Protocol, IsPilot = true };
-        var sheets = new PatientSheets(draft);
-        var interview = new PilotInterview(sheets, folder.Read(), terminal);
-        if (draft.Predictors is { } written)
-            draft = draft with { Predictors = interview.ReadPredictors(written) };
-        draft = await interview.CompleteAsync(draft);
-
-        // Further sheets are joined by the patient's id, which may be known only now.
-        await LinkAsync(new PatientSheets(draft));
-        var patients = await DraftAsync();
-        patients.Show(terminal);
-        patients.RequireEnough();
+        var (interview, patients) = await CheckAsync();
         await EstimateAsync();
         await ConfirmAsync(interview);
 
         terminal.Say(hasFeatures ? "\n2/4  The features exist, so nothing is extracted" : "\n2/4  Extracting features from the slides");
         if (extraction is not null)
         {
+            var planned = patients.Inventory;
             await ExtractAsync(extraction);
             draft = draft with { Planned = null };
             patients = await DraftAsync();
-            patients.RequireEnough();
+            Show(patients.Inventory, shown: planned);
+            RequireSound(patients);
         }
 
         terminal.Say("\n3/4  Training and testing the models");
@@ -44,45 +39,119 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         return new PilotStudy(folder, Data, patients.Hospitals) { Extraction = extraction, IsUnconfined = request.IsUnconfined };
     }
 
-    private async Task LinkAsync(PatientSheets sheets)
+    /// <summary>Takes the first step: finds out what the table and the folder contain, shows that, and tests it.</summary>
+    /// <exception cref="LamellaException">The table or the folder is invalid, or would give a false result.</exception>
+    public async Task<(PilotInterview Interview, PilotPatients Patients)> CheckAsync()
     {
-        if (hasFeatures)
+        terminal.Say("1/4  Checking the table");
+        draft = draft with
         {
-            RequireOwnFeatures(sheets, request.Slides.Slides);
-            return;
+            Bags = [hasFeatures ? request.Slides.Slides : folder.Store],
+            Output = folder.Protocol,
+            SlideColumn = request.Slides.SlideColumn,
+            IsPilot = true,
+        };
+        var interview = new PilotInterview(new PatientSheets(draft), folder.Read(), terminal);
+        if (draft.Predictors is { } written)
+            draft = draft with { Predictors = interview.ReadPredictors(written) };
+        draft = await interview.CompleteAsync(draft);
+
+        var doubts = new PilotDoubts(terminal);
+        var patients = await LinkAndDraftAsync(doubts);
+        while (!drafter.IsEdited && await doubts.AskForIdsAsync(draft, patients.Inventory) is { } answered)
+        {
+            draft = answered;
+            patients = await LinkAndDraftAsync(doubts);
         }
 
-        var (job, links) = await sheets.LinkSlidesAsync(request.Slides, draft.Patients[0], workers, cancellation);
-        var owners = links.Linked.DistinctBy(slide => slide.Patient).Count();
-        var how = links.SlideColumn.Length > 0 ? $"column '{links.SlideColumn}'" : $"the ids of column '{job.PatientColumn}'";
-        terminal.Say($"Found {Readable.Counted(links.Linked.Length, "slide")} of {Readable.Counted(owners, "patient")}, by {how}.");
-        if (links.Unlinked is [var example, ..])
-            terminal.Say($"In no row, and so not in the study: {Readable.Counted(links.Unlinked.Length, "slide")}, for example {example}.");
-        PilotPatients.RequirePatients(owners, "a slide");
-
-        var encoder = new PilotEncoder(request, folder, terminal);
-        extraction = request.AddDevice(await encoder.ChooseAsync(job, cancellation));
-        draft = draft with { Planned = new PlannedStore(encoder.Describe(extraction), links.Linked), Encoder = "" };
+        Show(patients.Inventory, shown: null);
+        RequireSound(patients);
+        patients.ShowPredictors(terminal);
+        return (interview, patients);
     }
 
-    private void RequireOwnFeatures(PatientSheets sheets, string features)
+    private async Task<PilotPatients> LinkAndDraftAsync(PilotDoubts doubts)
     {
-        if (!SlideStoreFolder.IsStore(features))
+        var linked = await LinkAsync();
+        if (await doubts.AskForOwnersAsync(draft, linked) is { } answered)
         {
-            sheets.LinkBags(SlideStoreFolder.BagsIn(features), draft.Patients[0]);
-            return;
+            draft = answered;
+            linked = await LinkAsync();
         }
 
-        var stored = SlideOwnerTable.Read(features, SlideStoreFolder.In(new SiteMap { Tables = [] }, features));
-        var ids = CommonColumns.Named(sheets.Table, draft.Patients[0])!.Cells;
-        var linked = ids.Intersect(stored.Select(slide => slide.PatientId), ComposedText.Comparer);
-        PilotPatients.RequirePatients(linked.Count(), "a row in the table and a slide in the store");
+        try
+        {
+            // The study asks about the ids itself, when it knows the outcomes.
+            (linked with { Doubts = linked.Doubts.RemoveAll(doubt => doubt.Check is not null) }).RequireNoStop(hasMap: false);
+            PilotPatients.RequirePatients(linked.Patients.Count(), "a slide");
+            if (extraction is not null)
+                await PlanAsync(extraction, linked);
+            return await DraftAsync();
+        }
+        catch (LamellaException)
+        {
+            // Files without a patient are often the cause of an error about too few patients or classes.
+            Show(linked with { Doubts = [] }, shown: null);
+            throw;
+        }
+    }
+
+    /// <summary>Gives the files their patients. Further sheets are joined by the patient's id, so they are read again.</summary>
+    private async Task<Inventory> LinkAsync()
+    {
+        var sheets = new PatientSheets(draft);
+        var patient = draft.Patients[0];
+        var source = request.Slides.Slides;
+        if (!hasFeatures)
+        {
+            var found = await sheets.LinkSlidesAsync(request.Slides with { Owners = draft.Owners }, patient, workers, cancellation);
+            extraction = found.Job;
+            return slides = found.Inventory;
+        }
+
+        if (SlideStoreFolder.IsStore(source))
+        {
+            var table = SlidePatients.Read(sheets.ToMaps(patient)[0], slideColumn: "", owners: null);
+            var stored = SlideStore.ReadRows(source).Select(StoredFiles.Describe);
+            return TableInventory.Take(table, [.. stored], withdrawn: ImmutableHashSet<string>.Empty) with { SlideColumn = null };
+        }
+
+        var bags = new LinkedBags(SlideStoreFolder.BagsIn(source), sheets.ToMaps(patient), draft.SlideColumn, draft.Owners);
+        bags.RequireAny();
+        return bags.TakeInventory();
+    }
+
+    /// <summary>Chooses the encoder once, and describes the store that the extraction will give.</summary>
+    private async Task PlanAsync(SlidesJob job, Inventory linked)
+    {
+        var encoder = new PilotEncoder(request, folder, terminal);
+        extraction = request.AddDevice(await encoder.ChooseAsync(job, cancellation));
+        var encoding = draft.Planned?.Extraction ?? encoder.Describe(extraction);
+        draft = draft with { Planned = new PlannedStore(encoding, [.. linked.Files.Where(file => file.IsUsedSlide)]), Encoder = "" };
     }
 
     private async Task<PilotPatients> DraftAsync()
     {
         draft = await drafter.DraftAsync(draft);
-        return new PilotPatients(Study.Load(folder.Protocol, Data), draft.Planned);
+        return new PilotPatients(Study.Load(folder.Protocol, Data), slides, isPlanned: draft.Planned is not null);
+    }
+
+    /// <summary>Writes an inventory's list, and shows it unless a person has seen the same.</summary>
+    private void Show(Inventory inventory, Inventory? shown)
+    {
+        inventory.Write(InventoryFile);
+        if (shown is null || !Describe(shown).SequenceEqual(Describe(inventory)))
+            InventoryWriter.Write(inventory, InventoryFile, hasMap: drafter.IsEdited, terminal.Output);
+
+        static IEnumerable<string> Describe(Inventory some) =>
+            new InventorySummary(some).ListLines(file: null).Concat(some.ListWarnings(hasMap: false));
+    }
+
+    /// <summary>Stops a pilot whose data would give a false result, or too few patients.</summary>
+    private void RequireSound(PilotPatients patients)
+    {
+        patients.Inventory.RequireNoStop(hasMap: drafter.IsEdited);
+        patients.RequireEnough();
     }
 
     private async Task EstimateAsync()
@@ -120,7 +189,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         if (!drafter.IsEdited)
             earlier = folder.Read() with { Predictors = ReadPredictors(), ArePredictorsChosen = draft.Predictors is not null };
-        folder.Save(earlier with { Answers = draft });
+        folder.Save(earlier with { Answers = draft, Owners = draft.Owners, Confirmed = [.. draft.Confirmed] });
     }
 
     private ImmutableArray<string> ReadPredictors() =>
@@ -132,7 +201,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         try
         {
             draft = draft with { Predictors = predictors };
-            (await DraftAsync()).Show(terminal);
+            (await DraftAsync()).ShowPredictors(terminal);
         }
         catch (LamellaException fault)
         {
@@ -148,8 +217,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
                 .ExtractAsync(job, cancellation));
 
         using var store = SlideStore.OpenForReading(folder.Store);
-        var slides = store.Catalogue.Slides();
-        SlideVerdictWriter.WriteFindings(terminal.Output, slides.Select(slide => (Path.GetFileName(slide.File), slide.Findings)));
+        var stored = store.Catalogue.Slides();
+        SlideVerdictWriter.WriteFindings(terminal.Output, stored.Select(slide => (Path.GetFileName(slide.File), slide.Findings)));
         var summary = report.Summary;
         terminal.Say($"Slides encoded: {summary.Made:N0}; kept from earlier: {summary.Kept:N0}; refused: {summary.Refused:N0}.");
         if (summary.Gone > 0)
@@ -160,8 +229,9 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
                 "Correct what is listed above, then repeat the command. The other slides are kept.");
         }
 
-        var usable = slides.Where(slide => slide.BagSha256.Length > 0 && slide.Patient.Length > 0);
-        PilotPatients.RequirePatients(usable.DistinctBy(slide => slide.Patient).Count(), "a usable slide");
+        slides = slides! with { Files = StoredFiles.Complete(slides.Files, job.Slides, stored) };
+        var usable = slides.Files.Where(file => file.IsUsedSlide).DistinctBy(file => file.Patient);
+        PilotPatients.RequirePatients(usable.Count(), "a usable slide");
     }
 
     private async Task TrainAsync()
@@ -175,6 +245,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
                 Output = folder.Results,
                 Parallel = Environment.ProcessorCount,
                 Progress = progress,
+                HasShownInventory = true,
                 Command = SimulateVerb.CommandLine(["simulate", Relative(folder.Protocol), "--data", Relative(Data), "--out", "RESULTS"]),
                 SetAside = () => progress.WriteNote("The study or its data have changed, and the new model needs its own tissue review. "
                     + $"The earlier results are in {folder.SetAside()}."),

@@ -84,11 +84,26 @@ internal sealed class PilotVerb
             await PilotFiles.WriteAsync(pilot, writer, cancellation);
     }
 
+    /// <exception cref="LamellaException">The file is neither a slide nor a list of DICOM files.</exception>
+    private static void RefuseTableOfVectors(string file)
+    {
+        if (SlideSearch.LooksLikeSlide(file) || SlideArguments.IsDicomDir(file))
+            return;
+
+        var quoted = ShellWord.Quote(file);
+        throw new LamellaException(ErrorCodes.UsageWrong, $"'{file}' is a file, and a pilot reads a folder of slides or features.",
+            "If it is a table with column names, and in each row an id and then its features, make such a folder first: "
+                + $"./lamella bags import {quoted} --header --bag-column 0 --outcome-column -1 --out features");
+    }
+
     /// <exception cref="LamellaException">The folder or the table is missing.</exception>
     private PilotRequest Read(ParseResult parsed)
     {
         if (File.Exists(parsed.GetRequiredValue(slides.Folder)) && Directory.Exists(parsed.GetRequiredValue(table)))
             throw new LamellaException(ErrorCodes.UsageWrong, "The table is given before the slides.", "Give the folder first.");
+
+        if (File.Exists(parsed.GetRequiredValue(slides.Folder)))
+            RefuseTableOfVectors(parsed.GetRequiredValue(slides.Folder));
 
         var draft = columns.Read(parsed) with
         {

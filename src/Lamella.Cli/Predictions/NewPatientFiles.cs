@@ -12,4 +12,7 @@ internal sealed record NewPatientFiles(string? Slides, string? Table)
     public string? Contract { get; init; }
 
     public double? MicronsPerPixel { get; init; }
+
+    /// <inheritdoc cref="SlidesJob.Owners"/>
+    public ImmutableSortedDictionary<string, string>? Owners { get; init; }
 }

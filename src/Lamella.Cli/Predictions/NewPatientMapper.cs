@@ -14,6 +14,9 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     /// <summary>Gets whether the table has the study's own names, codes and units, and not those of the hospital's map.</summary>
     public bool IsInStudyTerms { get; init; }
 
+    /// <summary>Gets what receives the inventory before any slide is encoded, with the file that lists it.</summary>
+    public Action<Inventory, string> OnInventory { get; init; } = (_, _) => { };
+
     /// <exception cref="LamellaException">Something that the model reads is missing or invalid.</exception>
     public async Task<SiteMap> MapAsync(NewPatientFiles files, CancellationToken cancellation)
     {
@@ -34,17 +37,45 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
 
         var slides = RequireFolder(Path.GetFullPath(files.Slides!));
         if (!PatientSheets.HasFeatures(slides))
-        {
-            var job = Plan(files, slides);
-            if (sheets is not null)
-                job = (await sheets.LinkSlidesAsync(job, patient, workers, cancellation)).Job;
-            slides = await ExtractAsync(job, cancellation);
-        }
-
+            return SlideStoreFolder.In(map, await ExtractListedAsync(Plan(files, slides), sheets, patient, cancellation));
         if (SlideStoreFolder.IsStore(slides))
             return SlideStoreFolder.In(map, slides);
-        var bags = SlideStoreFolder.BagsIn(slides);
-        return map with { Bags = bags, Slides = sheets?.LinkBags(bags, patient) };
+
+        map = map with { Bags = SlideStoreFolder.BagsIn(slides) };
+        if (sheets is null)
+            return map;
+
+        var linked = new LinkedBags(map.Bags, sheets.ToMaps(patient), files.SlideColumn, files.Owners);
+        linked.Links.RequireKnownOwners(new FolderOfBags(map.Bags).Bags);
+        linked.RequireAny();
+        Show(linked.TakeInventory());
+        return map with { Slides = linked.Slides, MatchNames = true, Owners = linked.Owners };
+    }
+
+    /// <returns>The store.</returns>
+    private async Task<string> ExtractListedAsync(SlidesJob job, PatientSheets? sheets, string patient, CancellationToken cancellation)
+    {
+        var linker = new SlideExtraction(workers, 1, cluster: null, TimeProvider.System);
+        var linked = sheets is null
+            ? (Job: job, (await linker.LinkAsync(job, sheets: null, cancellation)).Inventory)
+            : await sheets.LinkSlidesAsync(job, patient, workers, cancellation);
+        Show(linked.Inventory);
+        var store = await ExtractAsync(linked.Job, cancellation);
+        File.Copy(SlideStore.InventoryIn(store), InventoryFile, overwrite: true);
+        return store;
+    }
+
+    private string InventoryFile => Path.Combine(extracted, Inventory.FileName);
+
+    /// <summary>A prediction trains nothing, so it does not ask whether several ids are one person.</summary>
+    /// <exception cref="LamellaException">Two patients could own a file.</exception>
+    private void Show(Inventory inventory)
+    {
+        inventory = inventory with { Doubts = inventory.Doubts.RemoveAll(doubt => doubt.Check is not null) };
+        DurableFile.CreatePrivateFolder(extracted);
+        inventory.Write(InventoryFile);
+        OnInventory(inventory, InventoryFile);
+        inventory.RequireNoStop(hasMap: false);
     }
 
     /// <summary>Reads the map of a simulation whose hospitals share one table. Other tables must be in the study's terms.</summary>
@@ -100,13 +131,13 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
             Encoders = new EncoderRegistry().Folder,
             SlideColumn = files.SlideColumn,
             MicronsPerPixel = files.MicronsPerPixel,
+            Owners = files.Owners,
         };
     }
 
     /// <returns>The store.</returns>
     private async Task<string> ExtractAsync(SlidesJob job, CancellationToken cancellation)
     {
-        DurableFile.CreatePrivateFolder(extracted);
         var extraction = new SlideExtraction(workers, 1, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true };
         var done = await extraction.ExtractAsync(job, cancellation);
         if (done.Summary.Made + done.Summary.Kept > 0)

@@ -10,9 +10,11 @@ internal sealed class NewPatientOptions
     private readonly Option<string?> contract = new("--contract") { Description = "The extraction contract. Default: the model's." };
     private readonly Option<double?> resolution = new("--mpp") { Description = "Micrometres per pixel of slides that do not state them." };
 
+    private readonly OwnerOption owners = new();
+
     public NewPatientOptions(Command command)
     {
-        foreach (var option in new Option[] { slides, table, patient, column, contract, resolution })
+        foreach (var option in new Option[] { slides, table, patient, column, contract, resolution, owners })
             command.Add(option);
     }
 
@@ -21,6 +23,7 @@ internal sealed class NewPatientOptions
         PatientColumn = parsed.GetValue(patient),
         SlideColumn = parsed.GetValue(column),
         Contract = parsed.GetValue(contract),
+        Owners = owners.Read(parsed),
         MicronsPerPixel = SlideArguments.RequireResolution(parsed.GetValue(resolution)),
     };
 }

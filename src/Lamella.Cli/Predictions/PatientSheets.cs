@@ -18,11 +18,20 @@ internal sealed class PatientSheets
     public List<DraftColumn> Columns =>
         [.. Table.Columns.Concat(Table.Joined.SelectMany(joined => joined.Table.Columns)).DistinctBy(column => column.Name)];
 
-    /// <summary>Gets whether a folder has features that were extracted already, and not slides.</summary>
+    /// <summary>Gets whether a folder has features that were extracted already. A model's weights may lie among slides too.</summary>
     public static bool HasFeatures(string folder)
     {
-        var bags = SlideStoreFolder.BagsIn(folder);
-        return Directory.Exists(bags) && SlideStoreFolder.ListBags(bags).Count > 0;
+        const int MaxSlidesPerBag = 2;
+        var place = SlideStoreFolder.BagsIn(folder);
+        var bags = Directory.Exists(place) ? SlideStoreFolder.ListBags(place).Count : 0;
+        if (bags == 0 || place != folder)
+            return bags > 0;
+
+        // Thumbnails are plain pictures, so only scanners' formats count.
+        var search = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 2 };
+        var slides = Directory.EnumerateFiles(folder, "*", search).Select(file => Path.GetExtension(file).ToLowerInvariant())
+            .Where(ending => SlideEndings.All.Contains(ending) && ending is not (".png" or ".jpg" or ".jpeg"));
+        return !slides.Skip(MaxSlidesPerBag * bags).Any();
     }
 
     /// <summary>Finds the column with the patient's id.</summary>
@@ -31,33 +40,15 @@ internal sealed class PatientSheets
     public string FindPatientColumn(string named) => DraftPlan.FindPatients([Table], new DraftOptions { Patients = [named] })[0].Name;
 
     /// <summary>Lists the sheets as a map names them, with paths in full.</summary>
-    public ImmutableArray<TableMap> ToMaps(string patient) => [.. ListSheets(patient).Select(ToMap)];
+    public ImmutableArray<TableMap> ToMaps(string patient) => DraftTables.ToMaps(Table, patient, data);
 
-    /// <summary>Finds the column after which a folder's bags are named; null if they are named after the patients.</summary>
-    /// <exception cref="LamellaException">No row has a bag.</exception>
-    public SlideTableMap? LinkBags(string folder, string patient)
-    {
-        var names = BagStore.Open(folder).Patients.ToHashSet(ComposedText.Comparer);
-        foreach (var sheet in ListSheets(patient))
-        {
-            var ids = CommonColumns.Named(sheet.Table, sheet.Patient)!;
-            if (TableOfSlides.FindBagColumn(sheet.Table with { BagNames = names }, ids) is { } column)
-                return new SlideTableMap(ToMap(sheet).File, column.Name, sheet.Patient);
-        }
-
-        if (CommonColumns.Named(Table, patient)!.Cells.Any(names.Contains))
-            return null;
-        throw new LamellaException(ErrorCodes.SlideTableInvalid, $"No row of '{Table.File}' names a file of features in '{folder}'.",
-            $"Add a column with the files' names, such as {PrintableText.Of(names.First())}.");
-    }
-
-    /// <summary>Finds each slide's patient, and gets the job that extracts with the same links.</summary>
+    /// <summary>Takes the inventory of a folder of slides, and gets the job that extracts those with a patient.</summary>
     /// <exception cref="LamellaException">The folder has no slides, or no row has one.</exception>
-    public async Task<(SlidesJob Job, SlideLinks Links)> LinkSlidesAsync(SlidesJob job, string patient, ConfinedJobs workers,
+    public async Task<(SlidesJob Job, Inventory Inventory)> LinkSlidesAsync(SlidesJob job, string patient, ConfinedJobs workers,
         CancellationToken cancellation)
     {
         var tables = ToMaps(patient);
-        var links = await workers.AskAsync(new LinksJob(job.Slides, tables, job.SlideColumn), LinksJob.Answer.Read, _ => { }, cancellation);
+        var links = await new SlideExtraction(workers, 1, cluster: null, TimeProvider.System).LinkAsync(job, tables, cancellation);
         var table = tables[links.Table];
         var linked = job with
         {
@@ -65,13 +56,9 @@ internal sealed class PatientSheets
             Sheet = table.Sheet,
             HeaderRow = table.HeaderRow,
             PatientColumn = table.Patient,
-            SlideColumn = links.SlideColumn,
+            SlideColumn = links.Inventory.SlideColumn,
+            SkipsUnlinked = true,
         };
-        return (linked, links);
+        return (linked, links.Inventory);
     }
-
-    private IEnumerable<JoinedTable> ListSheets(string patient) => Table.Joined.Prepend(new JoinedTable(Table, patient));
-
-    private TableMap ToMap(JoinedTable sheet) =>
-        new(Path.GetFullPath(sheet.Table.File, data), sheet.Patient) { Sheet = sheet.Table.Sheet, HeaderRow = sheet.Table.HeaderRow };
 }

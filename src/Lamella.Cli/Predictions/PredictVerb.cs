@@ -34,7 +34,13 @@ internal static class PredictVerb
         CaseBook.RequireFolder(output);
         var workers = ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined));
         var map = await JobProgressBar.ShowAsync("slides", progress =>
-            new NewPatientMapper(model, output, workers, progress).MapAsync(files with { Slides = files.Slides ?? bags }, cancellation));
+        {
+            var mapper = new NewPatientMapper(model, output, workers, progress)
+            {
+                OnInventory = (inventory, file) => InventoryWriter.Write(inventory, file, hasMap: false, Console.Out),
+            };
+            return mapper.MapAsync(files with { Slides = files.Slides ?? bags }, cancellation);
+        });
         var passport = new PassportModel(Path.GetFullPath(ResultsPassport.Find(model)));
         return new ExplainJobBuilder(passport, map, NewPatientMapper.MapName, output);
     }

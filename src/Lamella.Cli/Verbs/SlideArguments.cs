@@ -28,8 +28,8 @@ internal sealed class SlideArguments(string folderName = "folder")
         new("--patient-column", "--id") { Description = "Column of --table with the patient's id. Default: detected by its name." };
     private readonly Option<string?> slideColumn = new("--slide-column")
     {
-        Description = "Column of the table with the slide's file name, or its identifier in an archive. Default: detected by its name; "
-            + "otherwise ids are matched with file names."
+        Description = "Column of the table with the slide's file name, or its identifier in an archive. Default: the one that fits most "
+            + "files; otherwise ids are matched with file names."
     };
     private readonly Option<int?> readers =
         new("--readers") { Description = "Threads for reading tiles. Default: one for each core." };
@@ -38,6 +38,7 @@ internal sealed class SlideArguments(string folderName = "folder")
 
     private readonly Option<EncoderDevice> device = DeviceOption.Create();
 
+    private readonly OwnerOption owners = new();
     private readonly Option<bool> unconfined = ConfinedWorker.CreateOption();
 
     public Argument<string> Folder => folder;
@@ -48,7 +49,7 @@ internal sealed class SlideArguments(string folderName = "folder")
     {
         command.Add(folder);
         foreach (var option in new Option[] { contract, mpp, overrides, regions, unusedRegions, truth, table, patientColumn, slideColumn,
-            readers, threads, device, unconfined })
+            readers, threads, device, unconfined, owners })
             command.Add(option);
         return command;
     }
@@ -104,6 +105,7 @@ internal sealed class SlideArguments(string folderName = "folder")
             TruthClass = parsed.GetValue(truth),
             Readers = parsed.GetValue(readers),
             Threads = parsed.GetValue(threads),
+            Owners = owners.Read(parsed),
         };
     }
 

@@ -47,7 +47,7 @@ internal static class SlideVerdictWriter
         if (unusedOverrides.Count > 0)
             Console.WriteLine($"Slides in --overrides that are not in the folder: {string.Join(", ", unusedOverrides)}. Check the names.");
         if (otherFiles > 0)
-            Console.WriteLine($"Skipped {Readable.Counted(otherFiles, "other file")}: the name is not that of a slide.");
+            Console.WriteLine($"Skipped {Readable.Counted(otherFiles, "other file")}, such as documents, thumbnails or files in a bin.");
         foreach (var folder in unreadableFolders)
             Console.WriteLine($"Skipped the folder {folder}: this user has no permission to read it.");
     }

@@ -53,9 +53,17 @@ internal static class SlidesExtractVerb
                 job = job with { Scratch = FetchFolder.For(folder, parsed.GetValue(scratch)) };
             if (parsed.GetValue(reuse) is { } other)
                 job = job with { ReusedStores = [RequireReusable(other, job)] };
+            var jobs = ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined));
+            if (job.Archive is null)
+            {
+                var linker = new SlideExtraction(jobs, 1, cluster: null, TimeProvider.System) { Policy = archives };
+                var links = await linker.LinkAsync(job, sheets: null, cancellation);
+                ShowInventory(links.Inventory, parsed.GetValue(json) ? Console.Error : Console.Out);
+            }
+
             ExtractionTrial? trial = null;
             var report = await JobProgressBar.ShowAsync("slides", progress => new SlideExtraction(
-                ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined)), parsed.GetValue(workers),
+                jobs, parsed.GetValue(workers),
                 ReadCluster(parsed.GetValue(cluster)), TimeProvider.System)
             {
                 OnProgress = progress,
@@ -80,6 +88,14 @@ internal static class SlidesExtractVerb
             return report.Summary.Unreachable > 0 ? SlideExitCode.TryAgain : 0;
         });
         return command;
+    }
+
+    /// <summary>A slide that two patients could own is encoded all the same, and can get its patient later.</summary>
+    /// <exception cref="LamellaException">The guessed ids seem not to be people.</exception>
+    private static void ShowInventory(Inventory inventory, TextWriter output)
+    {
+        ExtractionInventory.RequirePeople(inventory);
+        InventoryWriter.Write(inventory.WithoutStops(), file: null, hasMap: false, output);
     }
 
     /// <summary>Gets the full path of a store to reuse, and says why if none of its features fit.</summary>
@@ -142,6 +158,7 @@ internal static class SlidesExtractVerb
                 + "then repeat the command.");
         if (slides.Any(slide => slide.File == slide.Slide && slide.Verdict == SlideVerdict.Refused))
             Console.WriteLine($"To see the identifiers: ./lamella slides report {ShellWord.Quote(store.Folder)} --with-names");
+        Console.WriteLine($"Every row and file is listed in {store.InventoryFile}");
         Console.WriteLine($"Store: {store.Folder}. To view it: ./lamella slides report {ShellWord.Quote(store.Folder)}");
     }
 

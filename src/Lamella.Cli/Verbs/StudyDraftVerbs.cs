@@ -85,6 +85,8 @@ internal static class StudyDraftVerbs
         }
 
         output.Write(drafted.Draft.Protocol);
+        if (drafted.Inventory is { } inventory)
+            InventoryWriter.Write(inventory, file: null, hasMap: false, notes);
         notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
     }
 
@@ -93,6 +95,8 @@ internal static class StudyDraftVerbs
         var protocol = request.Output;
         var (draft, data, maps, isEncoderUnnamed) = drafted;
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
+        if (drafted.Inventory is { } inventory)
+            InventoryWriter.Write(inventory, Path.Combine(maps!, Inventory.FileName), hasMap: false, output);
         foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes).Concat(draft.Forecast?.ListLines() ?? []))
             output.WriteLine(note);
         OrderedOutcomeAdvice.Write(draft, parsed, output);

@@ -17,6 +17,8 @@ internal static class StudyFindingsWriter
         }
 
         Describe(protocol, found.IsLocal, output);
+        if (found.Inventory is { } inventory)
+            InventoryWriter.Write(inventory, found.InventoryFile, hasMap: true, output);
         if (found.Policy is { } policy && (!found.IsLocal || policy.Refusals.Count > 0))
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
         if (found.OutcomeWarning is { } warning)
@@ -39,6 +41,8 @@ internal static class StudyFindingsWriter
         foreach (var line in SiteNotes.Describe(found.Faults.Select(f => (f.Site, $"{f.Fault.Code}: {f.Fault.Fault}\n  {f.Fault.Remedy}")),
             isVerbose))
             output.WriteLine(line);
+        if (found.DataFault is { } stop)
+            output.WriteLine(EventDescriber.PlainLines($"{stop.Code}: {stop.Fault}\n{stop.Remedy}"));
         if (new TestOnlyRemedy(protocol, found.Sites, found.Policy?.Refusals ?? []).Describe() is { } remedy)
             output.WriteLine(remedy);
     }

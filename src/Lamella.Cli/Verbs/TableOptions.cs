@@ -60,9 +60,18 @@ internal sealed class TableOptions
         AllowMultipleArgumentsPerToken = true
     };
 
+    private readonly OwnerOption owners = new();
+
+    private readonly Option<string[]> confirmed = new("--confirm")
+    {
+        Description = "A check that has stopped the command, although the data are right as they are. It then only warns.",
+    };
+
     public TableOptions(Command command)
     {
-        Option[] all = [outcome, positive, asNumber, time, start, seen, censored, patient, site, include, sheet, join, header];
+        confirmed.AcceptOnlyFromAmong([.. DataChecks.All]);
+        Option[] all =
+            [outcome, positive, asNumber, time, start, seen, censored, patient, site, include, sheet, join, header, owners, confirmed];
         foreach (var option in all)
             command.Add(option);
     }
@@ -88,5 +97,7 @@ internal sealed class TableOptions
         Start = parsed.GetValue(start) ?? "",
         Sheet = parsed.GetValue(sheet) ?? "",
         HeaderRow = parsed.GetValue(header),
+        Owners = owners.Read(parsed),
+        Confirmed = parsed.GetValue(confirmed) ?? [],
     };
 }

@@ -35,7 +35,10 @@ public sealed record SiteMap
     /// <summary>Gets, for each number in another unit, how it is converted to the study's.</summary>
     public ImmutableDictionary<string, UnitConversion> Convert { get; init; } = ImmutableDictionary<string, UnitConversion>.Empty;
 
-    /// <summary>Gets the variables whose columns are right, although there is a <see cref="DataDoubt"/> about them.</summary>
+    /// <summary>
+    /// Gets the variables whose columns are right, although there is a <see cref="DataDoubt"/> about them, and the checks of the data
+    /// that a person has settled.
+    /// </summary>
     public ImmutableArray<string> Confirmed { get; init; } = [];
 
     /// <summary>Gets the variables that the hospital has not recorded; they are missing for every patient.</summary>
@@ -54,6 +57,16 @@ public sealed record SiteMap
 
     /// <summary>Gets the folder with the bags; empty when the study uses none.</summary>
     public string Bags { get; init; } = "";
+
+    /// <summary>Gets whether bags are matched like slides; null if each has exactly the name that the table gives it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal bool? MatchNames { get; init; }
+
+    /// <summary>Gets the patient whom a person has given to a bag, by the bag's file name; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableDictionary<string, string>? Owners { get; init; }
 
     /// <summary>Gets the contract of bags whose files do not contain one (CLAM, TRIDENT, STAMP); null: such bags are rejected.</summary>
     public FeatureContract? DeclaredContract { get; init; }

@@ -57,6 +57,8 @@ internal sealed class ArchiveExtraction
             store.UpdateSlideTable();
         }
 
+        var files = store.Catalogue.Slides().Select(StoredFiles.Describe);
+        TableInventory.Take(job.Patients, [.. files], job.Withdrawn).Write(store.InventoryFile);
         var slides = run.seen.Select(slide => slide.ToRelativePath()).ToList();
         DuplicateNameCheck.RequireClearOverrides(job, slides.Where(slide => slide.Contains('/')));
         return tally.ToSummary(new SlideFolderContent(slides, 0, []), RegionFiles.FindUnused(job, slides), store.Catalogue.CountGone());

@@ -56,7 +56,7 @@ internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatien
             numbers.AddRange(SlideOpener.IdsOf(path));
         if (FindPatientId(file) is { } patient)
             numbers.Add(patient);
-        return table?.MatchIdentifier(ArchivedSlide.Parse(GetFullName(file))!.Id, numbers);
+        return table?.MatchIdentifier(ArchivedSlide.Parse(GetFullName(file))!.Id, numbers).Link;
     }
 
     /// <summary>Gets where a slide was fetched to; null if it was not.</summary>

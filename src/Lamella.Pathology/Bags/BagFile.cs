@@ -67,6 +67,13 @@ public static class BagFile
     /// <exception cref="LamellaException">The file is missing or corrupt.</exception>
     public static IReadOnlyList<ScoredTile> ReadScores(string path) => Open(path, options: null, source => source.ReadScores());
 
+    /// <summary>Reads a bag's features alone, without validating them.</summary>
+    internal static void ReadFeatures(string path, BagReadOptions options, Scratch<float> into) => Open(path, options, source =>
+    {
+        source.ReadFeatures(into.Span);
+        return true;
+    });
+
     /// <summary>Reads a bag's features alone, rounded to float16, without validating them.</summary>
     internal static void ReadHalves(string path, BagReadOptions options, Scratch<Half> into) => Open(path, options, source =>
     {

@@ -37,9 +37,9 @@ internal sealed partial class BagFolder(string folder)
                     + "in the table as the bags are named, in a column formatted as text; or rename the bags.";
         }
 
-        return $"Bags there are named like '{Path.GetFileName(example)}'. If these are names of slides, add to the map: slides: {{file: "
-            + "TABLE, slide: COLUMN OF SLIDES, patient: COLUMN OF PATIENTS}. Else extract the missing slides, or remove the rows from the "
-            + "table.";
+        return $"Bags there are named like '{Path.GetFileName(example)}'. If they differ from the table in letter case, or in text around "
+            + "the id, add to the map: matchNames: true. If these are names of slides, add: slides: {file: TABLE, slide: COLUMN OF SLIDES, "
+            + "patient: COLUMN OF PATIENTS}. Else extract the missing slides, or remove the rows from the table.";
     }
 
     private string PathOf(string name) => Path.Combine(folder, name + Ending) is var path && !Ascii.IsValid(name) && !File.Exists(path)

@@ -40,6 +40,9 @@ internal sealed class BagSignature
     /// <summary>Gets the hash of the features; null if the bag is unreadable, or too plain to be recognised.</summary>
     public string? Hash => hash.Value;
 
+    /// <summary>Gets what the comparison of a study's bags needs; null if the header is unreadable.</summary>
+    public BagProfile? Profile => field ??= Header is null ? null : BagProfile.Read(Header, reading);
+
     public static BagSignature Of(string file, BagReadOptions reading)
     {
         var status = FileStatus.Of(file);

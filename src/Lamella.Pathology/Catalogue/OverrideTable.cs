@@ -67,6 +67,10 @@ public sealed class OverrideTable
     internal IEnumerable<IGrouping<string, string>> GroupByRow(IEnumerable<string> files) =>
         files.Where(file => FindRow(file) is not null).GroupBy(file => FindRow(file)!, StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Gets whether a row names a file with its ending.</summary>
+    /// <param name="file">Path relative to the folder of slides.</param>
+    internal bool NamesInFull(string file) => entries.ContainsKey(Normal(file)) || entries.ContainsKey(Path.GetFileName(file));
+
     /// <summary>Gets the table for slides of an archive, where an identifier's row applies to all its slides.</summary>
     internal OverrideTable ForArchive() => new(entries, hasIdentifiers: true);
 

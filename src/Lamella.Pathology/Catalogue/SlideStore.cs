@@ -49,6 +49,9 @@ public sealed class SlideStore : IDisposable
 
     public Pseudonyms Pseudonyms { get; }
 
+    /// <summary>Gets the list of every row and file of the last extraction.</summary>
+    internal string InventoryFile => InventoryIn(Folder);
+
     internal StoredCorrections Corrections => new(whole ?? Folder);
 
     /// <summary>Gets the path of a slide's bag.</summary>
@@ -168,23 +171,34 @@ public sealed class SlideStore : IDisposable
     private string[] CreateFolders() =>
         Array.ConvertAll([BagFolder, OverviewFolder, PicturesIn(isPrivate: true)], folder => Directory.CreateDirectory(folder).FullName);
 
+    /// <inheritdoc cref="InventoryFile"/>
+    internal static string InventoryIn(string store) => Path.Combine(store, "private", Inventory.FileName);
+
     /// <summary>Gets whether a folder has a store's catalogue, which its first extraction creates.</summary>
     internal static bool HasCatalogue(string folder) => File.Exists(Path.Combine(folder, "private", "catalogue.db"));
 
     /// <summary>Reads the rows of the bags in a folder, by slide; none if it is in no store, or the catalogue is unreadable.</summary>
     internal static Dictionary<string, SlideRecord> ReadRowsOf(string bags)
     {
-        if (SlideStoreFolder.FindStoreOf(Path.GetFullPath(bags)) is not { } folder || !HasCatalogue(folder))
+        if (SlideStoreFolder.FindStoreOf(Path.GetFullPath(bags)) is not { } folder)
             return [];
+        return ReadRows(folder).Where(row => row.BagSha256.Length > 0).DistinctBy(row => row.Slide).ToDictionary(row => row.Slide);
+    }
+
+    /// <summary>Reads the rows of a store; none if it does not exist yet, or its catalogue is unreadable.</summary>
+    internal static IReadOnlyList<SlideRecord> ReadRows(string folder)
+    {
+        if (!HasCatalogue(folder))
+            return [];
+
         try
         {
             using var catalogue = SlideCatalogue.Open(Path.Combine(folder, "private", "catalogue.db"));
-            var withBag = catalogue.Slides().Where(row => row.BagSha256.Length > 0);
-            return withBag.DistinctBy(row => row.Slide).ToDictionary(row => row.Slide);
+            return catalogue.Slides();
         }
         catch (Exception fault) when (fault is LamellaException or System.Data.Common.DbException)
         {
-            // A study needs only the bags. Its check says what it could not try.
+            // A study needs only the bags, and its check says what it could not try. An extraction reports this when it opens the store.
             return [];
         }
     }

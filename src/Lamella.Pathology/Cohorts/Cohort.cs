@@ -42,6 +42,12 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// <summary>Gets why each other patient of the tables was not selected; empty if a roster was read.</summary>
     internal IReadOnlyDictionary<string, string> Reasons { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>Gets why each selected patient who is in no set was left out; empty if a roster was read.</summary>
+    internal IReadOnlyDictionary<string, string> Unplaced { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Gets the tables from which it was read; null if a roster was read.</summary>
+    internal JoinedTables? Tables { get; init; }
+
     /// <summary>Gets the slides of all patients in the tables, used or not; empty if the study reads none.</summary>
     internal ImmutableArray<StudySlide> Slides { get; init; } = [];
 

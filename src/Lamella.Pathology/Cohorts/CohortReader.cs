@@ -31,7 +31,7 @@ public static class CohortReader
         var candidates = joined.Patients.Where(id => known.IsCandidate(id) && !uncounted.Contains(id)).ToList();
         if (known.Earlier is { } earlier)
             candidates = UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
-        var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes); // (2)
+        var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes, known.Planned); // (2)
         if (isolatesPatients)
         {
             IsolationChecks.CheckLimit(map, problems);
@@ -73,11 +73,13 @@ public static class CohortReader
         }
 
         test = unseen;
-        var split = train.Union(test).Count();
+        var placed = train.Union(test).ToList();
+        var split = placed.Count;
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
         var trainedUnderAnySeed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
         var summed = protocol.Plan.Recipe.SelectBooked(trainedUnderAnySeed, [.. patients], heldOut);
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
+        var unplaced = ListUnplaced(selected.Patients.Except(heldOut), placed, kept: train.Union(test));
         (string Reason, int Patients)[] excluded = [
             .. selected.Excluded,
             (ExclusionReasons.NoSet, withOutcome - split - heldOut.Length),
@@ -101,6 +103,8 @@ public static class CohortReader
             Doubts = selected.Doubts,
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
             Reasons = selected.Reasons,
+            Unplaced = unplaced,
+            Tables = joined,
             Selected = [.. selected.Patients],
             Slides = [.. selected.Slides],
             FirstIds = selected.FirstIds,
@@ -181,6 +185,17 @@ public static class CohortReader
             Excluded = [.. selected.Excluded],
             FirstIds = selected.FirstIds,
         };
+    }
+
+    /// <param name="placed">The patients of the training and test sets.</param>
+    /// <param name="kept">Those of them whom the map's limit leaves.</param>
+    private static Dictionary<string, string> ListUnplaced(IEnumerable<CohortPatient> selected, List<CohortPatient> placed,
+        IEnumerable<CohortPatient> kept)
+    {
+        var reasons = selected.Except(placed).ToDictionary(patient => patient.Id, _ => ExclusionReasons.NoSet);
+        foreach (var patient in placed.Except(kept))
+            reasons[patient.Id] = ExclusionReasons.Limit;
+        return reasons;
     }
 
     /// <summary>Includes those who withdrew consent, because a withdrawal must move no other patient.</summary>

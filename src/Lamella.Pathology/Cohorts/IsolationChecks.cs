@@ -35,6 +35,17 @@ internal static class IsolationChecks
             "If the bags are named after patients, remove 'slides' from the site's map.");
     }
 
+    /// <summary>Giving a bag to the longer of two ids, or to neither, would let one patient's row take another's slide.</summary>
+    public static void CheckOwners(string folder, SiteMap map, JoinedTables joined, CohortProblems problems)
+    {
+        var bags = Path.Combine(folder, map.Bags);
+        if (!ListedSlides.MatchesNames(folder, map) || !Directory.Exists(bags))
+            return;
+
+        foreach (var doubt in FileDoubts.ListRivalries(new FolderOfBags(bags).Match(map, joined)))
+            problems.Add(ErrorCodes.InventoryDoubtful, $"{doubt.Words} {Reason}", doubt.DescribeRemedy(hasMap: true));
+    }
+
     /// <summary>Leaving out a copy would change another patient, and keeping it could count one person twice.</summary>
     public static void CheckCopies(List<StudySlide> slides, JoinedTables joined, CohortProblems problems)
     {

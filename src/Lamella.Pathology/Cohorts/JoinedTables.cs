@@ -12,6 +12,7 @@ internal sealed class JoinedTables
     private readonly List<Dictionary<string, List<TableRow>>> rowsOf = [];
     private readonly List<Dictionary<string, List<TableRow>>> allRowsOf = [];
     private readonly List<RowCondition> conditions = [];
+    private readonly Dictionary<DelimitedTable, Dictionary<string, string>> patientsById = [];
     private readonly bool lacksOne;
 
     /// <summary>The slide table, unless it is also one of the patient tables.</summary>
@@ -115,6 +116,21 @@ internal sealed class JoinedTables
     /// <summary>Gets a patient's rows in one of the tables, selected or not.</summary>
     public List<TableRow> AllRowsOf(DelimitedTable table, string patient) =>
         allRowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
+
+    /// <summary>Finds the patient of the first table to whom an id of one of the tables belongs; null for none.</summary>
+    public string? FindPatient(DelimitedTable table, string id)
+    {
+        if (!patientsById.TryGetValue(table, out var patients))
+        {
+            var own = allRowsOf[tables.IndexOf(table)];
+            patients = new Dictionary<string, string>(own.Comparer);
+            foreach (var patient in allRowsOf[0].Keys.Where(own.ContainsKey))
+                patients[table.Cell(own[patient][0], table.Map.Patient)] = patient;
+            patientsById[table] = patients;
+        }
+
+        return patients.GetValueOrDefault(id);
+    }
 
     /// <summary>Lists the conditions so far on the rows of a table.</summary>
     /// <param name="patient">The only patient whose rows show whether a condition divides patients; null for all.</param>

@@ -18,6 +18,9 @@ internal sealed record KnownPatients
     /// <inheritdoc cref="TrainedPatients.Withdrawn"/>
     public ImmutableArray<string> Withdrawn { get; init; } = [];
 
+    /// <summary>Gets the slides that the map's store will have after its extraction; null if its bags exist.</summary>
+    public IReadOnlyList<FoundFile>? Planned { get; init; }
+
     /// <summary>Removes the test patients whom the model has seen, under their own id or under another.</summary>
     public ImmutableArray<CohortPatient> WithoutTrained(ImmutableArray<CohortPatient> test, List<StudySlide> slides, List<string> notes)
     {

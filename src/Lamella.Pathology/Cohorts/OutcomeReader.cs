@@ -35,6 +35,16 @@ internal sealed class OutcomeReader
         return unsure is null || unsure.Accepts(patient, isNegative: outcome.Value == 0) ? outcome : null;
     }
 
+    /// <summary>Reads as much of an outcome as is there: an event without its time, or a time without its event. NaN is missing.</summary>
+    public (double Value, double Time) ReadParts(string patient)
+    {
+        if (task is not SurvivalTask)
+            return (Read(patient)?.Value ?? double.NaN, Time: 0);
+
+        var seen = columns[1].Read(patient);
+        return (double.IsNaN(seen) ? seen : EventOf(seen), columns[0].Read(patient));
+    }
+
     /// <inheritdoc cref="VariableReader.HasUnlistedCode"/>
     public bool HasUnlistedCode(string patient) => columns.Exists(column => column.HasUnlistedCode(patient));
 
@@ -77,11 +87,18 @@ internal sealed class OutcomeReader
 
     private string CodeOf(double index) => columns[0].Variable.Codes[(int)index];
 
+    private double EventOf(double seen)
+    {
+        if (columns[1].Variable is not { Type: VariableType.Code } code)
+            return seen;
+        return code.Codes[(int)seen] == "1" ? 1 : 0;
+    }
+
     private (float Value, float Time)? Survival(string patient, VariableColumn source, double time, double seen)
     {
         if (double.IsNaN(time) || double.IsNaN(seen))
             return null;
-        var value = columns[1].Variable is { Type: VariableType.Code } code ? code.Codes[(int)seen] == "1" ? 1 : 0 : seen;
+        var value = EventOf(seen);
         wrongEvents += value is 0 or 1 ? 0 : 1;
         undatedEvents += value == 1 && source == columns[0].Fallback ? 1 : 0;
         if (time < 0)

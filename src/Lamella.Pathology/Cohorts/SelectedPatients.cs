@@ -7,21 +7,22 @@ internal sealed class SelectedPatients
     private readonly List<string> notes;
 
     /// <param name="candidates">The patients of the tables to choose from.</param>
+    /// <param name="planned">See <see cref="KnownPatients.Planned"/>.</param>
     public SelectedPatients(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined, IReadOnlyList<string> candidates,
-        CohortProblems problems, List<string> notes)
+        CohortProblems problems, List<string> notes, IReadOnlyList<FoundFile>? planned = null)
     {
         this.notes = notes;
         eligible = new EligiblePatients(protocol, map, joined, candidates, problems, notes);
         if ((protocol.Inputs.Bags is not null || ExclusionReasons.DependsOnSlides(protocol)) && map.Bags.Length > 0)
         {
-            var selection = new SlideSelection(protocol, map, folder, joined);
+            var selection = new SlideSelection(protocol, map, folder, joined, planned);
             SlideWarnings = [.. selection.Review(eligible.Ids, problems)];
             notes.AddRange(SlideWarnings);
             var asked = candidates.ToHashSet();
             Slides = selection.Slides.FindAll(slide => asked.Contains(slide.Patient));
 
             // If nobody in the table has a bag, the two do not belong together.
-            if (protocol.RequireSlides is true && selection.Slides.Count == 0)
+            if (protocol.RequireSlides is true && selection.Slides.Count == 0 && planned is null && map.MatchNames is not true)
                 BagStore.Open(Path.Combine(folder, map.Bags), new() { Slides = SlideOwnerTable.Read(folder, map) }).Require(eligible.Ids);
             ExcludeWithoutSlides(protocol);
         }

@@ -20,7 +20,7 @@ internal sealed class DuplicateNameCheck
         var here = files.Where(file => job.Overrides.Find(file) is not { Exclude: true })
             .Select(file => new Slide(job.GetFullName(file), job.FindInTable(file), Digest: null));
         var elsewhere = stored.Where(row => row.BagSha256.Length > 0 && !row.File.StartsWith(folder, StringComparison.Ordinal))
-            .Select(row => new Slide(row.File, table.Match(Path.GetFileName(row.File), row.File, []), row.Digest));
+            .Select(row => new Slide(row.File, table.Match(new NamedFile(Path.GetFileName(row.File), row.File, [])).Link, row.Digest));
         foreach (var namesakes in here.Concat(elsewhere).Where(slide => slide.Match?.Name is not null)
             .GroupBy(slide => (slide.Match!.Patient, slide.Match.Name!.ToUpperInvariant())))
         {

@@ -53,10 +53,30 @@ public sealed record ExtractionJob
     /// <summary>Gets the ids of the patients who have withdrawn consent, whose slides are not encoded.</summary>
     internal IReadOnlySet<string> Withdrawn { get; init; } = ImmutableHashSet<string>.Empty;
 
+    /// <summary>Gets whether slides without a patient are not encoded.</summary>
+    internal bool SkipsUnlinked { get; init; }
+
+    /// <summary>Gets the patients that the store has for slides, by their full paths.</summary>
+    internal IReadOnlyDictionary<string, string> StoredPatients { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>Finds a slide in the table of patients; null if it is not there, or without a table.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
-    internal SlideMatch? FindInTable(string file) => Archive is not null ? Archive.FindInTable(file)
-        : Patients?.Match(file, GetFullName(file), SlideOpener.IdsOf(GetFullName(file)));
+    internal SlideMatch? FindInTable(string file) => Archive is not null ? Archive.FindInTable(file) : Match(file).Link;
+
+    /// <summary>Matches a slide of the folder with the table. One that two patients could own stays with her who has it.</summary>
+    /// <param name="file">Path relative to the folder of slides.</param>
+    internal FileMatch Match(string file)
+    {
+        if (Patients is null)
+            return FileMatch.None;
+
+        var slide = NamedFile.OfSlide(SlideFolder, file);
+        var match = Patients.Match(slide);
+
+        // A DICOM slide that names another patient itself is no matter of spelling.
+        var isKept = StoredPatients.TryGetValue(slide.FullName, out var stored) && match.Rivals.Contains(stored) && slide.Ids.Count == 0;
+        return isKept ? match with { Link = match.Claims.First(claim => claim.Patient == stored) } : match;
+    }
 
     /// <summary>Reads what the table, the archive and the file say of a slide; null if its file is needed and was not fetched.</summary>
     /// <param name="known">The description in the catalogue, for what this run cannot read.</param>
@@ -99,9 +119,12 @@ public sealed record ExtractionJob
     public void RequirePatients(IReadOnlyList<string> slides)
     {
         const int Tried = 200;
-        if (Patients is not null && slides.All(file => FindInTable(file) is null))
-            throw Patients.CreateMismatchException(
-                [.. slides.Take(Tried).Select(file => (file, SlideOpener.IdsOf(Path.Combine(SlideFolder, file))))]);
+        if (Patients is null || slides.Select(Match).Any(match => match.Link is not null || !match.Claims.IsEmpty))
+            return;
+
+        throw SlideTableAdvice.CreateMismatchException(Patients, [.. slides.Take(Tried).Select(Name)]);
+
+        NamedFile Name(string file) => NamedFile.OfSlide(SlideFolder, file);
     }
 
     /// <summary>Gets the number of reading threads in use.</summary>

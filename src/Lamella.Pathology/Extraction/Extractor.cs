@@ -40,14 +40,16 @@ public sealed class Extractor : IDisposable
     /// <exception cref="OperationCanceledException">The run was cancelled. Finished bags are kept.</exception>
     public static ExtractionSummary Run(ExtractionJob job, SlideStore store, CancellationToken cancellationToken = default)
     {
-        var folder = SlideSearch.List(job.SlideFolder, store.Folder, job.Retry, cancellationToken);
-        DuplicateNameCheck.RequireClearOverrides(job, folder.Slides);
-        var unusedRegions = RegionFiles.FindUnused(job, folder.Slides);
+        var listed = new FolderOfSlides(job, store.Folder, cancellationToken);
+        var folder = listed.Content;
+        job = listed.Job;
+        DuplicateNameCheck.RequireClearOverrides(job, listed.Slides);
+        var unusedRegions = RegionFiles.FindUnused(job, listed.Slides);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var committer = new BagCommitter(job, store);
         var collected = SlideQueue.Collect(store, committer);
-        var preparer = new SlidePreparer(job, store, folder.Slides, stop.Token);
-        var tally = new ExtractionTally(job, folder.Slides.Count, preparer.Bytes, collected);
+        var preparer = new SlidePreparer(job, store, listed.Slides, stop.Token);
+        var tally = new ExtractionTally(job, folder.Slides.Count, folder.Slides.Sum(preparer.GetBytes), collected);
         try
         {
             Run(job, preparer.Order(folder.Slides).Select(preparer.Prepare), committer.Commit, tally, stop);
@@ -58,7 +60,8 @@ public sealed class Extractor : IDisposable
             store.UpdateSlideTable();
         }
 
-        return tally.ToSummary(folder, unusedRegions, store.Catalogue.CountGone());
+        listed.WriteInventory(store);
+        return tally.ToSummary(folder with { Slides = listed.Slides }, unusedRegions, store.Catalogue.CountGone());
     }
 
     /// <summary>Extracts slides in the given order.</summary>

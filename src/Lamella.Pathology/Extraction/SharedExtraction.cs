@@ -14,7 +14,8 @@ public static class SharedExtraction
     /// <exception cref="LamellaException">The folder is unreadable, or the disk is full.</exception>
     public static void Plan(ExtractionJob job, SlideStore store, string queue, CancellationToken cancellationToken = default)
     {
-        var folder = SlideSearch.List(job.SlideFolder, store.Folder, job.Retry, cancellationToken);
+        var folder = new FolderOfSlides(job, store.Folder, cancellationToken);
+        job = folder.Job;
         DuplicateNameCheck.RequireClearOverrides(job, folder.Slides);
         _ = RegionFiles.FindUnused(job, folder.Slides);
         var slides = new SlideQueue(store.Folder, queue);
@@ -23,7 +24,7 @@ public static class SharedExtraction
         var queued = slides.List().Select(ticket => ticket.Slide).ToHashSet();
         SlideQueue.Collect(store, new BagCommitter(job, store));
         var preparer = new SlidePreparer(job, store, folder.Slides, cancellationToken);
-        foreach (var file in folder.Slides.Where(preparer.IsNew))
+        foreach (var file in folder.Content.Slides.Where(preparer.IsNew))
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (SlideTicket.Of(file, preparer.GetBytes(file)) is var ticket && !queued.Contains(ticket.Slide))

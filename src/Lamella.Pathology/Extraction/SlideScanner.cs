@@ -40,7 +40,9 @@ public static class SlideScanner
     /// <exception cref="LamellaException">The folder is missing or unreadable.</exception>
     public static SlideScan Run(ExtractionJob job, CancellationToken cancellationToken = default)
     {
-        var folder = SlideSearch.List(job.SlideFolder, except: null, job.Retry, cancellationToken);
+        var listed = new FolderOfSlides(job, store: null, cancellationToken);
+        var folder = listed.Content;
+        job = listed.Job;
         DuplicateNameCheck.RequireClearOverrides(job, folder.Slides);
         var unusedRegions = RegionFiles.FindUnused(job, folder.Slides);
         var slides = new ScannedSlide[folder.Slides.Count];

@@ -23,7 +23,7 @@ internal static class SlideComparison
     public static bool LeavesOut(SlideRecord slide) => slide.Has(FindingCodes.ExcludedByHand)
         || slide.Has(FindingCodes.Rescan) || (slide.Has(FindingCodes.OtherPatient) && !PatientIdCheck.IsConfirmed(slide));
 
-    private static bool IsOwn(Finding finding) =>
+    public static bool IsOwn(Finding finding) =>
         finding.Code is FindingCodes.Rescan or FindingCodes.OtherPatient or FindingCodes.ExcludedByHand;
 
     private static bool IsUsable(SlideRecord slide) => slide.TilesInBag > 0 && slide.Patient.Length > 0 && !LeavesOut(slide);

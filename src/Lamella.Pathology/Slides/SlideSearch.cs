@@ -27,110 +27,69 @@ public static class SlideSearch
         }
     }
 
-    /// <summary>Lists slides. Follows each link to a folder once, and skips hidden files and folders.</summary>
+    /// <summary>
+    /// Lists slides. Follows each link to a folder once, and skips hidden files, bins, snapshots and other programs' small pictures.
+    /// </summary>
     /// <param name="except">A folder to skip: the store, if it is inside.</param>
     /// <param name="retry">How long to wait for a network share.</param>
     /// <exception cref="LamellaException">The folder is missing or unreadable, or contains no slides.</exception>
     public static SlideFolderContent List(string folder, string? except = null, ShareRetryOptions? retry = null,
-        CancellationToken cancellationToken = default)
+        CancellationToken cancellationToken = default) =>
+        Summarise(folder, Walk(folder, except, retry ?? new ShareRetryOptions(), cancellationToken));
+
+    /// <summary>Lists every file in ordinal order. All but the slides and their parts have a reason.</summary>
+    /// <exception cref="LamellaException">The folder is missing.</exception>
+    internal static List<FoundFile> Walk(string folder, string? except, ShareRetryOptions retry, CancellationToken cancellation)
     {
         if (!Directory.Exists(folder))
-            throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{folder}' does not exist.", File.Exists(folder) ? "This is a "
-                + "file. To examine one slide: ./lamella slides inspect FILE" : "Check the path, and that the network share is mounted.");
-        var search = new Search(folder, except is null ? null : Real(except), retry ?? new ShareRetryOptions(), cancellationToken);
-        search.Enter(folder);
-        if (search.Unreadable.Contains("."))
-            throw new LamellaException(ErrorCodes.SlideUnreachable, "This user has no permission to "
-                + $"read the folder '{folder}'.", "Give read permission to the user that runs Lamella.");
-        if (search.Slides.Count == 0)
-            throw new LamellaException(ErrorCodes.FileMissing, $"No slides found in '{folder}'.", search.Unreadable.Count > 0
-                ? $"This user has no permission to read {Readable.Counted(search.Unreadable.Count, "folder")} in it. Give read permission "
-                    + "to the user that runs Lamella."
-                : $"Check the path. Slides are DICOM files, or have one of these extensions: {string.Join(' ', Extensions.Order())}");
-        search.Slides.Sort(StringComparer.Ordinal);
-        return new SlideFolderContent(search.Slides, search.Others, search.Unreadable);
-    }
-
-    private static string Real(string path)
-    {
-        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        var parent = Path.GetDirectoryName(full);
-        if (parent is null || !Path.Exists(full))
-            return full;
-        var target = new DirectoryInfo(full).ResolveLinkTarget(returnFinalTarget: true)?.FullName;
-        return target is not null ? Real(target) : Path.Combine(Real(parent), Path.GetFileName(full));
-    }
-
-    private sealed class Search(string root, string? except, ShareRetryOptions retry, CancellationToken cancellationToken)
-    {
-        private readonly HashSet<string> seen = [];
-
-        public List<string> Slides { get; } = [];
-
-        public List<string> Unreadable { get; } = [];
-
-        public int Others { get; private set; }
-
-        public void Enter(string folder)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            string[] files, folders;
-            try
-            {
-                var real = Real(folder);
-                if (real == except || !seen.Add(real))
-                    return;
-                (files, folders) = ShareRetry.Run(retry, () => (Directory.GetFiles(folder), Directory.GetDirectories(folder)),
-                    cancellationToken);
-            }
-            catch (Exception fault) when (fault is UnauthorizedAccessException or IOException)
-            {
-                Unreadable.Add(Path.GetRelativePath(root, folder));
-                return;
-            }
-
-            // A store contains images of slides, not slides.
-            if (files.Any(file => Path.GetFileName(file) == "contract.json") && folders.Any(inner => Path.GetFileName(inner) == "private"))
-                return;
-            if (files.Any(file => Path.GetFileName(file) == SlideStoreFolder.PilotName))
-                return;
-
-            var dicom = DicomSeries.FindIn(files.Where(file => !IsHidden(file)));
-            Slides.AddRange(dicom.Slides.Select(file => Path.GetRelativePath(root, file)));
-            foreach (var file in files.Where(file => !IsHidden(file) && !dicom.Files.Contains(file)))
-            {
-                if (Extensions.Contains(Path.GetExtension(file)) || UnsupportedFormats.Contains(file) || MayLinkToSlides(file))
-                    Slides.Add(Path.GetRelativePath(root, file));
-                else
-                    Others++;
-            }
-
-            // The folder next to a MIRAX slide contains its parts.
-            var parts = files.Where(f => Path.GetExtension(f).Equals(".mrxs", StringComparison.OrdinalIgnoreCase))
-                .Select(f => Path.ChangeExtension(f, null)).ToHashSet();
-            foreach (var inner in folders.Where(inner =>
-                !IsHidden(inner) && !parts.Contains(inner) && !UnsupportedFormats.HoldsPartsOf(inner, files)).Order(StringComparer.Ordinal))
-            {
-                if (UnsupportedFormats.Contains(inner))
-                    Slides.Add(Path.GetRelativePath(root, inner));
-                else
-                    Enter(inner);
-            }
+            var remedy = File.Exists(folder)
+                ? "This is a file. To examine one slide: ./lamella slides inspect FILE"
+                : "Check the path, and that the network share is mounted.";
+            throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{folder}' does not exist.", remedy);
         }
 
-        /// <summary>Returns true for a link whose target is missing, unless its name is that of another kind of file.</summary>
-        private static bool MayLinkToSlides(string file)
+        var files = new FolderWalk(folder, except, retry, cancellation).Files;
+        var small = SmallPictures.Find(folder, [.. files.Where(file => file.IsUsedSlide).Select(file => file.Path)]);
+        return files.ConvertAll(file => small.Contains(file.Path) ? file with { Reason = InventoryReasons.SmallPicture } : file);
+    }
+
+    /// <exception cref="LamellaException">The folder is unreadable, or contains no slides.</exception>
+    internal static SlideFolderContent Summarise(string folder, List<FoundFile> files)
+    {
+        var unreadable = ListPaths(file => file.Reason == InventoryReasons.NotPermitted);
+        if (unreadable.Contains("."))
         {
-            try
-            {
-                return DicomSeries.IsCandidate(file) && File.ResolveLinkTarget(file, returnFinalTarget: true) is { Exists: false };
-            }
-            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-            {
-                return true;
-            }
+            throw new LamellaException(ErrorCodes.SlideUnreachable, $"This user has no permission to read the folder '{folder}'.",
+                "Give read permission to the user that runs Lamella.");
         }
 
-        private static bool IsHidden(string path) => Path.GetFileName(path).StartsWith('.');
+        var slides = ListPaths(file => file.IsUsedSlide);
+        if (slides.Count == 0)
+            throw new LamellaException(ErrorCodes.FileMissing, $"No slides found in '{folder}'.", Advise(folder, files, unreadable.Count));
+
+        var others = files.Count(file => file.Reason is not ("" or InventoryReasons.Hidden or InventoryReasons.NotPermitted
+            or InventoryReasons.OwnFolder or InventoryReasons.LinkedAgain));
+        return new SlideFolderContent(slides, others, unreadable);
+
+        List<string> ListPaths(Predicate<FoundFile> which) =>
+            files.FindAll(which).ConvertAll(file => file.Path.Replace('/', Path.DirectorySeparatorChar));
+    }
+
+    private static string Advise(string folder, List<FoundFile> files, int unreadable)
+    {
+        if (unreadable > 0)
+        {
+            return $"This user has no permission to read {Readable.Counted(unreadable, "folder")} in it. Give read permission to the user "
+                + "that runs Lamella.";
+        }
+
+        var bags = files.Where(file => SlideStoreFolder.BagEndings.Contains(Path.GetExtension(file.Path)));
+        if (bags.FirstOrDefault(file => file.Reason == InventoryReasons.NoSlide && file.Path.Contains('/')) is { } bag)
+            return $"If you mean the features, give their own folder: {Path.GetDirectoryName(Path.Combine(folder, bag.Path))}";
+
+        var skipped = new InventorySummary(new Inventory([], [.. files])).ListLosses();
+        var usual = $"Check the path. Slides are DICOM files, or have one of these extensions: {string.Join(' ', Extensions.Order())}";
+        return string.Join('\n', skipped.Append(usual));
     }
 }

@@ -12,10 +12,8 @@ internal static class UnsupportedFormats
     /// <summary>Returns true if a file or folder is such a slide, by its name.</summary>
     public static bool Contains(string path) => NameOf(path) is not null;
 
-    /// <summary>Returns true if a folder contains the parts of a file next to it: <c>_A007_</c> for <c>A007.vsi</c>.</summary>
-    public static bool HoldsPartsOf(string folder, IEnumerable<string> files) =>
-        Path.GetFileName(folder) is ['_', .. var name, '_']
-            && files.Any(file => Path.GetFileName(file).Equals(name + ".vsi", StringComparison.OrdinalIgnoreCase));
+    /// <summary>Gets the name of the folder with the parts of a file: <c>_A007_</c> for <c>A007.vsi</c>; null for other files.</summary>
+    public static string? FindFolderOfParts(string file) => HasEnding(file, ".vsi") ? $"_{Path.GetFileNameWithoutExtension(file)}_" : null;
 
     /// <summary>Refuses such a slide without opening it.</summary>
     /// <exception cref="SlideException">The file has an unsupported format.</exception>

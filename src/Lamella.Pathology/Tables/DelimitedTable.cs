@@ -62,6 +62,9 @@ public sealed class DelimitedTable
     /// <summary>Gets the names that occur once. <see cref="Columns"/> also has a repeated one, as long as all its cells agree.</summary>
     internal IReadOnlyList<string> UniqueColumns { get; }
 
+    /// <inheritdoc cref="TableLayout.Skipped"/>
+    internal IReadOnlyList<(int Line, string Why)> SkippedLines => layout.Skipped;
+
     /// <summary>Reads a table. Detects what the map does not state.</summary>
     /// <param name="map">The file and its format.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.TableUnreadable"/>.</exception>

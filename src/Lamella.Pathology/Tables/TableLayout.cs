@@ -55,6 +55,9 @@ internal sealed class TableLayout
     /// <summary>Gets sentences that name the skipped lines.</summary>
     public List<string> Notes { get; } = [];
 
+    /// <summary>Gets each skipped line, and why it is skipped.</summary>
+    public List<(int Line, string Why)> Skipped { get; } = [];
+
     public static LamellaException Unreadable(TableMap map, int line, string reason) => new(
         ErrorCodes.TableUnreadable,
         $"Invalid table '{map.File}', line {line}: {reason}.",
@@ -128,6 +131,7 @@ internal sealed class TableLayout
 
     private void Note(List<TableRow> rows, string why)
     {
+        Skipped.AddRange(rows.Select(row => (row.Line, why)));
         if (rows.Count > 0)
             Notes.Add($"Skipped in {map.File}, {why}: line{(rows.Count > 1 ? "s" : "")} {LinesOf(rows)}"
                 + $"{(rows.Count > MaxLinesShown ? $" and {rows.Count - MaxLinesShown} more" : "")}.");

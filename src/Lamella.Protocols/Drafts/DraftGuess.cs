@@ -69,7 +69,7 @@ internal static partial class DraftGuess
     {
         int CountLinked(DraftColumn? column) => column?.Cells.Distinct().Count(table.LinkedPatients.Contains) ?? 0;
         var named = table.Columns.FirstOrDefault(c => PatientColumnName.IsUsual(c.Name))
-            ?? table.Columns.Where(c => ParticipantName().IsMatch(ColumnName.ToWords(c.Name)) && !HasFewPatients(c))
+            ?? table.Columns.Where(c => PatientColumnName.IsOfParticipant(c.Name) && !HasFewPatients(c))
                 .MinBy(c => c.Cells.Distinct().Count());
         return table.Columns.MaxBy(CountLinked) is var linked && CountLinked(linked) > CountLinked(named) ? linked : named;
     }
@@ -139,10 +139,6 @@ internal static partial class DraftGuess
 
     [GeneratedRegex(@"\b(date|dob|dt)\b|datum\b|birthday|last (contact|follow ?up)\z")]
     private static partial Regex DateName();
-
-    [GeneratedRegex(@"^((bcr )?patient|pat|pt|case|u?subj(ect)?|participant|donor|person|trial|study|record|(cases? )?submitter)"
-        + @" ?(id|identifier|nr|no|number|code|barcode)\z|^(participant|donor|pseudonym)\z")]
-    private static partial Regex ParticipantName();
 
     [GeneratedRegex(@"^((resp |is |t)?pcr( rd)?|responder|((pathologic(al)? )?complete|pathologic(al)?|treatment|therapy) response)"
         + @"( (status|label|flag))?\z")]

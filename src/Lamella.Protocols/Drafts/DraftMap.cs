@@ -25,6 +25,12 @@ internal static class DraftMap
             text.Append(WriteSlides(PartWith(table, slides.Name, plan), slides.Name));
         if (table.Bags.Length > 0)
             text.Append($"bags: {YamlText.Of(table.Bags)}\n");
+        if (table.MatchesNames)
+            text.Append("matchNames: true   # CHECK: letter case and the text around the id do not matter\n");
+        if (!table.Owners.IsEmpty)
+            text.Append($"{MapWriter.WriteOwners(table.Owners)}\n");
+        if (plan.Confirmed.Count > 0)
+            text.Append($"confirmed: {YamlText.ListOf(plan.Confirmed.Distinct())}\n");
         if (table.Declared is { } made)
             text.Append($"{MapWriter.Declare(made)}   # "
                 + $"{(made.EncoderSha256 == FeatureContract.EncoderToName ? "WRITE" : "CHECK")}: "

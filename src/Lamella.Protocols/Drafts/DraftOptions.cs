@@ -68,6 +68,9 @@ public sealed record DraftOptions
     /// <summary>Gets the columns that predict; null: all that seem to be known at diagnosis.</summary>
     internal IReadOnlyList<string>? Predictors { get; init; }
 
+    /// <summary>Gets the <see cref="DataChecks"/> that a person has settled, so that they only warn.</summary>
+    internal IReadOnlyList<string> Confirmed { get; init; } = [];
+
     /// <summary>Gets whether the draft must run unedited. It then has a title, and excludes the patients without a slide.</summary>
     internal bool IsPilot { get; init; }
 

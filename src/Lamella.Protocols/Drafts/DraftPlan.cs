@@ -13,6 +13,7 @@ internal sealed class DraftPlan
     {
         Tables = tables;
         KeepsAllColumns = options.KeepsAllColumns;
+        Confirmed = options.Confirmed;
         File = string.Join(", ", tables.Select(table => table.File));
 
         // 1. The patients, their hospitals, and who is included.
@@ -62,6 +63,9 @@ internal sealed class DraftPlan
 
     /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
     public bool KeepsAllColumns { get; }
+
+    /// <inheritdoc cref="DraftOptions.Confirmed"/>
+    public IReadOnlyList<string> Confirmed { get; }
 
     /// <inheritdoc cref="SelectedSlides.Stain"/>
     public string? Stain => Tables[0].Selection.Stain;

@@ -36,7 +36,13 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
     /// <summary>Gets the patients to whom <see cref="Slides"/> links slides.</summary>
     public IReadOnlySet<string> LinkedPatients { get; init; } = FrozenSet<string>.Empty;
 
-    /// <summary>Gets the names of the bags, without their ending.</summary>
+    /// <inheritdoc cref="SiteMap.MatchNames"/>
+    internal bool MatchesNames { get; init; }
+
+    /// <inheritdoc cref="SiteMap.Owners"/>
+    internal ImmutableDictionary<string, string> Owners { get; init; } = [];
+
+    /// <summary>Gets the names of the bags without their ending, or as the table spells them.</summary>
     public IReadOnlySet<string> BagNames { get; init; } = FrozenSet<string>.Empty;
 
     /// <summary>Gets the table with some of its rows, which may repeat.</summary>

@@ -25,12 +25,16 @@ public static class StudyChecker
         List<(SiteId, LamellaException)> faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!))];
         faults.AddRange(ContractFaults(sites));
         faults.AddRange(shared.ListFaults());
+        var readable = sites.Where(s => s.Cohort is not null && s.Source is not null).Select(s => (s.Source!, s.Cohort!)).ToList();
+        var inventory = TakeInventory(protocol, readable, faults);
         var isLocal = policyFile is null && LocalStudy.IsPossible(protocol);
-        var audited = faults.Count > 0 ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
-        var readable = sites.Where(s => s.Fault is null).Select(s => (s.Source!, s.Cohort!));
+        var audited = faults.Count > 0 || inventory?.FindStop(hasMap: true) is not null ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
+        var sound = sites.Where(s => s.Fault is null).Select(s => (s.Source!, s.Cohort!));
         return new StudyFindings(reading)
         {
-            CodeWarnings = [.. QuotedCodes.ListWarnings(protocol, [.. readable])],
+            CodeWarnings = [.. QuotedCodes.ListWarnings(protocol, [.. sound])],
+            Inventory = inventory,
+            InventoryFile = inventory is null ? null : RenewInventory(file, protocol, inventory),
             Sites = sites,
             IsLocal = isLocal,
             AllowsExact = policy is null || SiteMetrics.AllowExactTotals(policy.Metrics),
@@ -46,10 +50,53 @@ public static class StudyChecker
         };
     }
 
+    /// <param name="faults">Receives the error of bags that cannot be compared.</param>
+    /// <returns>Null if no hospital's tables are readable.</returns>
+    private static Inventory? TakeInventory(StudyProtocol protocol, List<(SiteSource Source, Cohort Cohort)> cohorts,
+        List<(SiteId Site, LamellaException Fault)> faults)
+    {
+        if (cohorts.Count == 0)
+            return null;
+
+        var taken = new StudyInventory(protocol, cohorts);
+        try
+        {
+            return taken.Take(readsBags: true);
+        }
+        catch (LamellaException fault)
+        {
+            // This error names all such bags, where a hospital's own names the first.
+            faults.RemoveAll(known => known.Fault.Code == fault.Code);
+            faults.Add((cohorts[0].Cohort.Site, fault));
+            return taken.Take(readsBags: false);
+        }
+    }
+
+    /// <summary>Replaces the list that a draft has left beside its maps. A check creates no file.</summary>
+    /// <returns>Its path; null if there is none.</returns>
+    private static string? RenewInventory(string file, StudyProtocol protocol, Inventory inventory)
+    {
+        var path = Path.Combine(Path.GetDirectoryName(file) ?? "", protocol.Study, Inventory.FileName);
+        if (!File.Exists(path))
+            return null;
+
+        try
+        {
+            inventory.Write(path);
+            return path;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or LamellaException)
+        {
+            // A colleague can check a study in a folder that she may only read.
+            return null;
+        }
+    }
+
     private static IEnumerable<string> DescribeSlides(StudyProtocol protocol, List<Cohort> cohorts)
     {
         var review = new SlideReview(protocol, cohorts);
-        yield return string.Join(' ', review.ListNotes().Prepend(RosterRows.Summarise(cohorts)));
+        foreach (var note in review.ListNotes())
+            yield return note;
         foreach (var warning in review.ListWarnings())
             yield return $"Warning: {warning}";
     }

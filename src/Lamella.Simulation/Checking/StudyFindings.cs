@@ -19,7 +19,16 @@ public sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets the warning of predictors that give away the outcome; null for none.</summary>
     public string? OutcomeWarning { get; init; }
 
-    /// <summary>Gets the number of slides, and the warnings of shortcuts and of slides that count twice.</summary>
+    /// <summary>Gets what the study uses and leaves out; null without readable tables.</summary>
+    internal Inventory? Inventory { get; init; }
+
+    /// <summary>Gets the file that lists <see cref="Inventory"/>; null for none.</summary>
+    internal string? InventoryFile { get; init; }
+
+    /// <summary>Gets why the ids, exclusions or bags would give a false result; null if nothing suggests that.</summary>
+    public LamellaException? DataFault => Inventory?.FindStop(hasMap: true);
+
+    /// <summary>Gets the notes on the slides, and the warnings of shortcuts and of slides that count twice.</summary>
     internal IReadOnlyList<string> SlideNotes { get; init; } = [];
 
     /// <summary>Gets the warnings of <see cref="QuotedCodes"/>.</summary>
@@ -38,5 +47,6 @@ public sealed record StudyFindings(ProtocolReading Reading)
     public IReadOnlyList<(SiteId Site, LamellaException Fault)> Faults { get; init; } = [];
 
     /// <summary>Gets whether the study can run.</summary>
-    public bool IsPassed => Reading.Protocol is not null && Faults.Count == 0 && Policy is not { IsBinding: true, Refusals.Count: > 0 };
+    public bool IsPassed => Reading.Protocol is not null && Faults.Count == 0 && DataFault is null
+        && Policy is not { IsBinding: true, Refusals.Count: > 0 };
 }

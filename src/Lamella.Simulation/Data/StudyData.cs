@@ -14,6 +14,10 @@ internal sealed record StudyData(ImmutableArray<StudySite> Sites, Standardiser? 
 
     public IEnumerable<StudySite> Training => Sites.Where(s => s.Site.Role == SiteRole.Train);
 
+    /// <inheritdoc cref="SimulatedModel.TakeInventory" path="/exception"/>
+    public Inventory TakeInventory(Study study) =>
+        new StudyInventory(study.Protocol, Sites.Select(site => (study.Sites[site.Site.Id], site.Cohort))).Take(readsBags: true);
+
     /// <summary>Gets the group of a hospital's fold, whose patients one model has scored.</summary>
     /// <param name="place">The hospital's place among those that train.</param>
     public int GroupOf(int place, int? fold) => place + ((fold ?? 0) * Sites.Length);

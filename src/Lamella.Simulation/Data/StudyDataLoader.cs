@@ -99,7 +99,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
                 continue;
             if (loader.Contract is { } contract)
                 Add(contract.Hash());
-            foreach (var bag in SlideStoreFolder.ListBags(folder).Select(file => new FileInfo(file)))
+            foreach (var bag in SlideStoreFolder.ListBagsWithHidden(folder).Select(file => new FileInfo(file)))
             {
                 Add($"{bag.Name} {bag.Length}");
                 hash.AppendData(Ends(bag));

@@ -30,6 +30,9 @@ internal sealed class SimulatedModel
     /// <summary>Gets a note for patients whom several hospitals have.</summary>
     public IEnumerable<string> Overlaps => CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]);
 
+    /// <exception cref="LamellaException">Bags are unreadable, or have values that are not finite.</exception>
+    public Inventory TakeInventory() => data.Values.First().TakeInventory(study);
+
     /// <summary>Gets the hash of the data that the model reads.</summary>
     public string Fingerprint() => loader.Fingerprint();
 

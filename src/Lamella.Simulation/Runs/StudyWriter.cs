@@ -77,6 +77,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Predictions = predictions,
             Sites = sites,
             Doubts = [.. SiteDoubts.ListForReport(cohorts)],
+            InventoryWarnings = [.. data.Values.First().TakeInventory(study).ReportWarnings],
 
             // The report judges the number of tiles from its totals, as it does between hospitals.
             SlideShortcuts = [.. shortcuts.Where(shortcut => shortcut.Trait != SlideTrait.TileCount)],

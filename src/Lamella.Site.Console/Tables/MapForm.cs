@@ -47,6 +47,12 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// <summary>Gets the name of the field for a variable's column.</summary>
     public static string FieldOf(Variable variable) => $"column {variable.Name}";
 
+    /// <summary>Gets the one answer that settles a check of the data.</summary>
+    public static IReadOnlyList<string> CheckAnswers { get; } = ["The data are right as they are"];
+
+    /// <summary>Gets the name of the field that settles one of the <see cref="DataChecks"/>.</summary>
+    public static string FieldOfCheck(string check) => $"check {check}";
+
     /// <summary>Gets the name of the field for a cell. It names the column, so that an answer about another column is not used.</summary>
     public string FieldOf(Variable variable, int cell) => $"code {cell} {Columns.ToList().IndexOf(ColumnOf(variable)!)} {variable.Name}";
 
@@ -136,6 +142,8 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         var map = new SiteMap
         {
             Tables = [new TableMap(file, Read("patient") ?? "")],
+            MatchNames = Read("bags") is null ? null : true,
+            Confirmed = [.. DataChecks.All.Where(check => Read(FieldOfCheck(check)) is not null)],
             Absent = [.. protocol.Dictionary.Where(v => ColumnOf(v) == NotRecorded).Select(v => v.Name)],
             Always = Variables.Where(v => FindCodeOfAll(v) is not null).ToImmutableDictionary(v => v.Name, v => FindCodeOfAll(v)!),
         };

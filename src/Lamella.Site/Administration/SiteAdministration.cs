@@ -91,7 +91,7 @@ public sealed class SiteAdministration(
             .Concat(PolicyLimits.OfAudit(policies.Read(), found.Membership)).FirstOrDefault()?.Reason;
         long? reported = code.Length == 0 && policies.Read().SharesPatientCounts && !study.Plan.RoundsCounts
             && policies.GetBlockingReason(study) is null ? patients : null;
-        if (request.ReportsResult)
+        if (request.ReportsResult && StudyCheck.MayLeave(code))
         {
             await site.RunAsync(agent =>
             {

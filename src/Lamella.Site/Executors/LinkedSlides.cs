@@ -22,7 +22,7 @@ internal sealed class LinkedSlides
     {
         var (folders, store) = job switch
         {
-            LinksJob links => ([links.Slides], null),
+            LinksJob links => ([links.Slides], links.Store),
             SlidesJob slides => ([.. new[] { slides.Slides, slides.Regions }.OfType<string>()], null),
             InspectJob or BagsJob => ([.. (job as BagsJob)?.Tiles ?? job.Reads], null),
             PatientsJob patients => (patients.Slides, patients.Store),

@@ -27,7 +27,7 @@ internal static class SiteCheckVerb
             var disk = DiskCheck.Judge(DiskCheck.GetFreeSiteBytes(place), result.Result.Bytes);
             var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(asked.Protocol));
             Show(protocol, result, disk, output);
-            if (!parsed.GetValue(quiet))
+            if (!parsed.GetValue(quiet) && StudyCheck.MayLeave(result.Code))
                 output.WriteLine($"Sent to the coordinator: {(result.Code.Length == 0 ? "no problems" : result.Code)}"
                     + result.ReportedPatients switch
                     {

@@ -27,9 +27,13 @@ public sealed record CohortCheck(
     /// <summary>Gets the warning that the hospital's held-out patients are too few for the report's figure; null for none.</summary>
     public string? HeldOutWarning { get; init; }
 
-    /// <summary>Gets the warnings that a model may learn something else from the slides than the disease.</summary>
+    /// <summary>Gets the warnings about ids, exclusions and bags, and that a model may learn something else than the disease.</summary>
     [JsonInclude]
     internal ImmutableArray<string> SlideWarnings { get; init; } = [];
+
+    /// <summary>Gets the doubts about ids, exclusions and bags that a steward can settle, or has settled, in the map.</summary>
+    [JsonInclude]
+    internal ImmutableArray<InventoryDoubt> Confirmable { get; init; } = [];
 
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
     public MembershipRisk? Membership { get; init; }

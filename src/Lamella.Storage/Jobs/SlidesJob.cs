@@ -95,6 +95,20 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal int? HeaderRow { get; init; }
 
+    /// <summary>Gets the patients whom a person has given to slides, by the slides' paths; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableSortedDictionary<string, string>? Owners { get; init; }
+
+    /// <summary>Gets whether slides without a patient are not encoded.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool SkipsUnlinked { get; init; }
+
+    /// <summary>Gets how <see cref="Table"/> is read; null without one.</summary>
+    internal TableMap? TableEntry =>
+        Table is null ? null : new TableMap(Table, PatientColumn ?? "") { Sheet = Sheet ?? "", HeaderRow = HeaderRow };
+
     /// <summary>Gets the file of the given contract, or else that of an existing store; null for the default contract.</summary>
     internal string? ContractFile => Contract
         ?? (Store is { } store && SlideStoreFolder.IsStore(store) ? Path.Combine(store, SlideStoreFolder.ContractName) : null);

@@ -44,6 +44,18 @@ internal sealed class SlideDistance
 
     public DistanceReference Reference { get; }
 
+    /// <summary>Adds the squared z-scores of some columns of a row to a total.</summary>
+    public static double AddScores(double total, ReadOnlySpan<float> row, Standardiser scale, int[] columns)
+    {
+        foreach (var column in columns)
+        {
+            var score = (row[column] - scale.Mean[column]) / scale.Deviation[column];
+            total += Math.Min(score * score, MaxScore * MaxScore);
+        }
+
+        return total;
+    }
+
     public double Measure(PatientBag bag)
     {
         var rows = GetSummedRows(bag);
@@ -52,13 +64,7 @@ internal sealed class SlideDistance
         rows.ForEachBlock(block =>
         {
             for (var start = 0; start < block.Length; start += width)
-            {
-                foreach (var column in columns)
-                {
-                    var score = (block[start + column] - scale.Mean[column]) / scale.Deviation[column];
-                    total += Math.Min(score * score, MaxScore * MaxScore);
-                }
-            }
+                total = AddScores(total, block.Slice(start, width), scale, columns);
         });
         return total / rows.Count / columns.Length;
     }

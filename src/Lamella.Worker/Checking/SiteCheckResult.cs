@@ -28,11 +28,12 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
     internal static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data, TrainedPatients? trained)
     {
         Cohort? cohort = null;
+        SiteSource? source = null;
         try
         {
             var (mapFile, folder) = SiteMapLocator.Find(file, protocol.Study, site.Id, data);
             var map = MapReader.ReadOrThrow(mapFile);
-            var source = new SiteSource(map, mapFile, folder) { Trained = trained }.Shared();
+            source = new SiteSource(map, mapFile, folder) { Trained = trained }.Shared();
             var loader = new SiteDataLoader(protocol, site, source);
             cohort = loader.ReadCohort(protocol.Seeds[0]);
             loader.OpenBags(cohort);
@@ -46,7 +47,7 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
         }
         catch (LamellaException fault)
         {
-            return new SiteCheckResult(site, cohort, null, fault);
+            return new SiteCheckResult(site, cohort, null, fault) { Source = cohort is null ? null : source };
         }
     }
 

@@ -49,7 +49,7 @@ internal static class CohortFingerprint
 
     private static IEnumerable<FileInfo> BagsOf(SiteMap map) => map.Bags.Length == 0 ? []
         : Directory.Exists(map.Bags)
-        ? SlideStoreFolder.ListBags(map.Bags).Select(file => new FileInfo(file))
+        ? SlideStoreFolder.ListBagsWithHidden(map.Bags).Select(file => new FileInfo(file))
         : throw Missing(map.Bags);
 
     private static byte[] Digest(string path, bool coversSlideKinds)

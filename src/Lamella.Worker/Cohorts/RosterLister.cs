@@ -8,7 +8,8 @@ internal static class RosterLister
     {
         var protocol = job.Study.ReadProtocol();
         var site = protocol.Sites.First(s => s.Id == job.Study.Site);
-        var cohort = new SiteDataLoader(protocol, site, SiteSource.Of(job.Study, job.Map, mapFile: "")).ReadCohort(protocol.Seeds[0]);
+        var source = SiteSource.Of(job.Study, job.Map, mapFile: "");
+        var cohort = new SiteDataLoader(protocol, site, source).ReadCohort(protocol.Seeds[0]);
         List<string> summary = [RosterRows.Summarise([cohort]), .. SlideSelection.DescribeLeftOut(cohort.Slides)];
         var hasBegun = job.Study.Roster is not null || job.Study.Members is not null;
         if (hasBegun)
@@ -25,7 +26,12 @@ internal static class RosterLister
         if (job.Output is null)
             return list;
         DurableFile.ReplacePrivate(Path.Combine(job.Output, RosterJob.FileName), file => file.Write(Encoding.UTF8.GetBytes(list.ToCsv())));
-        return list with { Rows = [] };
+        if (cohort.Tables is null)
+            return list with { Rows = [] };
+
+        var inventory = Path.Combine(job.Output, Inventory.FileName);
+        new StudyInventory(protocol, [(source, cohort)]).Take(readsBags: false).Write(inventory);
+        return list with { Summary = list.Summary.Add($"Every row and file is listed in {inventory}"), Rows = [] };
     }
 
     private static IEnumerable<RosterRow> MarkChanges(IEnumerable<RosterRow> rows, Cohort cohort, ILookup<string, string> changes)
@@ -45,8 +51,8 @@ internal static class RosterLister
         if (cohort.Slides.IsEmpty)
             return [];
         var withdrawn = Withdrawals.List(map, cohort.FirstIds);
-        var table = new JoinedTables("/", map, new CohortProblems(cohort.Site), []).SlideTable;
-        return ListedSlides.Read("/", map, table).ExceptBy(cohort.Slides.Select(slide => slide.Slide), slide => slide.Slide)
+        var joined = new JoinedTables("/", map, new CohortProblems(cohort.Site), []);
+        return ListedSlides.Read("/", map, joined).ExceptBy(cohort.Slides.Select(slide => slide.Slide), slide => slide.Slide)
             .Where(slide => !withdrawn.Contains(slide.Patient))
             .Select(slide => new RosterRow(slide.Patient, slide.Name, Set: "", Fold: null, Reason));
     }

@@ -56,6 +56,10 @@ internal sealed class StudyDescriber
         // Only the review before an approval refuses: a study that is approved keeps running.
         foreach (var draw in draws)
             draw.Cohort.RequireNoDoubts();
+
+        // A cohort from a roster was approved once, and keeps its patients when its steward approves again.
+        if (draws[0].Cohort is { Tables: not null } cohort && loader.Source.Members is null)
+            new StudyInventory(protocol, [(loader.Source, cohort)]).Take(readsBags: true).RequireNoStop(hasMap: true);
         return found with
         {
             Leak = UpdateAttack.TryMeasure(protocol, loader.Site, loader.Source),

@@ -37,10 +37,12 @@ internal static class StudyTrial
             && splits.Count > 0)
             splits[0] = splits[0] with { Notes = splits[0].Notes.Add(warning) };
         var slides = new SlideReview(protocol, patients is null ? [] : [patients]);
-        if (patients is { Slides.IsEmpty: false })
+        var inventory = patients is null ? null : TakeInventory(new StudyInventory(protocol, [(source, patients)]));
+        if (inventory is not null)
         {
-            var copies = new SharedSlides(protocol, [patients]).ListWarnings();
-            splits[0] = splits[0] with { Notes = [RosterRows.Summarise([patients]), .. slides.ListNotes(), .. splits[0].Notes, .. copies] };
+            var summary = new InventorySummary(inventory, withNames: false).ListLines(file: null);
+            var copies = new SharedSlides(protocol, [patients!]).ListWarnings();
+            splits[0] = splits[0] with { Notes = [.. summary, .. slides.ListNotes(), .. splits[0].Notes, .. copies] };
         }
 
         Try(() =>
@@ -48,6 +50,7 @@ internal static class StudyTrial
             loader.OpenBags(patients);
             loader.RequireContract();
         });
+        Try(() => inventory?.RequireNoStop(hasMap: true));
         if (faults.Count == 0 && spec.Role == SiteRole.Train)
         {
             Try(() => steps.AddRange(protocol.EachModel().Select(model =>
@@ -65,9 +68,19 @@ internal static class StudyTrial
             MinTrained = trained.Min(),
             Membership = membership,
             Doubts = doubts,
-            SlideWarnings = [.. slides.ListWarnings()],
+            SlideWarnings = [.. inventory?.ListWarnings(hasMap: true) ?? [], .. slides.ListWarnings()],
+            Confirmable = [.. (inventory?.Doubts ?? []).Where(IsConfirmable)],
             HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients], job.AllowsExact).FirstOrDefault(),
         };
+
+        bool IsConfirmable(InventoryDoubt doubt) => doubt.Check is { } check && (doubt.IsStop || job.Map.Confirmed.Contains(check));
+
+        Inventory TakeInventory(StudyInventory taken)
+        {
+            Inventory? withBags = null;
+            Try(() => withBags = taken.Take(readsBags: true));
+            return withBags ?? taken.Take(readsBags: false);
+        }
 
         void Try(Action look)
         {
@@ -83,17 +96,8 @@ internal static class StudyTrial
     }
 
     private static ImmutableSortedDictionary<string, long> Count(TaskSpec task, IEnumerable<CohortPatient> patients) =>
-        patients.GroupBy(p => ClassOf(task, p.OutcomeValue))
+        patients.GroupBy(p => task is RegressionTask ? "all" : CohortInventory.NameOutcome(task, p.OutcomeValue))
             .ToImmutableSortedDictionary(g => g.Key, g => g.LongCount(), StringComparer.Ordinal);
-
-    private static string ClassOf(TaskSpec task, double outcome) => task switch
-    {
-        BinaryTask binary => outcome == 1 ? binary.PositiveName : "other",
-        MulticlassTask several => several.Classes[(int)outcome],
-        SurvivalTask => outcome == 1 ? "event" : "censored",
-        RegressionTask => "all",
-        _ => outcome.ToString(),
-    };
 
     /// <summary>Estimates the training steps of all rounds and runs.</summary>
     private static double StepsOf(StudyProtocol protocol, long patients)

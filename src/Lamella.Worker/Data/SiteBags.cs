@@ -64,9 +64,7 @@ public sealed class SiteBags
                 + $"{source.MapFile} has no 'bags' entry.", "Add 'bags: FOLDER' to the map.");
         var store = BagStore.Open(Path.Combine(source.Folder, source.Map.Bags), new BagStoreOptions
         {
-            Slides = slides is null || source.Map.Slides is null
-                ? SlideOwnerTable.Read(source.Folder, source.Map)
-                : slides.ConvertAll(slide => new SlideOfPatient(slide.Slide, slide.Patient)),
+            Slides = ListOwners(source, slides),
             MaxTiles = input.MaxTiles,
             Seed = seed,
             Reading = BagReadOptions.Of(source.Map),
@@ -80,6 +78,15 @@ public sealed class SiteBags
         {
             throw new LamellaException(fault.Code, Name(site) + fault.Fault, fault.Remedy, fault) { Step = fault.Step };
         }
+    }
+
+    /// <returns>Nothing if the bags are named after patients.</returns>
+    private static IReadOnlyList<SlideOfPatient> ListOwners(SiteSource source, List<StudySlide>? slides)
+    {
+        var isMatched = ListedSlides.MatchesNames(source.Folder, source.Map);
+        if (slides is not null && (isMatched || source.Map.Slides is not null))
+            return slides.ConvertAll(slide => new SlideOfPatient(slide.Slide, slide.Patient));
+        return isMatched ? [] : SlideOwnerTable.Read(source.Folder, source.Map);
     }
 
     private static string Name(SiteId? site) => site is null ? "" : $"Site {site}: ";

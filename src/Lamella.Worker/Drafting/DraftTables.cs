@@ -21,7 +21,22 @@ internal sealed class DraftTables(StudyDraftRequest request, string data, Action
 
     public static string Relative(string folder, string path) => Path.GetRelativePath(folder, Path.GetFullPath(path)).Replace('\\', '/');
 
-    private string PatientOf(int table) => request.Patients.ElementAtOrDefault(request.Patients.Count > 1 ? table : 0) ?? "";
+    /// <summary>Gets the column of ids that a request names for one of its tables; empty for none.</summary>
+    public static string PatientOf(StudyDraftRequest request, int table) =>
+        request.Patients.ElementAtOrDefault(request.Patients.Count > 1 ? table : 0) ?? "";
+
+    /// <summary>Lists a table and its further sheets as a map names them, with paths in full.</summary>
+    public static ImmutableArray<TableMap> ToMaps(DraftTable table, string patient, string data)
+    {
+        var sheets = table.Joined.Prepend(new JoinedTable(table, patient));
+        return [.. sheets.Select(sheet => new TableMap(Path.GetFullPath(sheet.Table.File, data), sheet.Patient)
+        {
+            Sheet = sheet.Table.Sheet,
+            HeaderRow = sheet.Table.HeaderRow,
+        })];
+    }
+
+    private string PatientOf(int table) => PatientOf(request, table);
 
     private DraftTable ReadWithSheets(string path, string patient)
     {

@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Describes a slide store before its extraction, so that a study can be drafted and checked first.</summary>
-internal sealed record PlannedStore(StudyExtraction Extraction, ImmutableArray<LinkedSlide> Slides)
+internal sealed record PlannedStore(StudyExtraction Extraction, ImmutableArray<FoundFile> Slides)
 {
     /// <summary>Gets the store's table of slides. It has what files say of stain and specimen only for slides that were read.</summary>
     /// <param name="present">The table that the store has now; null for none.</param>
@@ -9,7 +9,7 @@ internal sealed record PlannedStore(StudyExtraction Extraction, ImmutableArray<L
     {
         List<DraftColumn> columns =
         [
-            new("slide", [.. Slides.Select(slide => slide.File)]),
+            new("slide", [.. Slides.Select(slide => slide.Path)]),
             new("patient", [.. Slides.Select(slide => ComposedText.Of(slide.Patient))]),
             new("name", [.. Slides.Select(slide => ComposedText.Of(slide.Name))]),
         ];

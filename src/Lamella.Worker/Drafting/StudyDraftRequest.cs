@@ -41,6 +41,15 @@ public sealed record StudyDraftRequest(
     /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
     internal bool KeepsAllColumns { get; init; }
 
+    /// <summary>Gets the column that names the bags; null for the one that fits most of them.</summary>
+    internal string? SlideColumn { get; init; }
+
+    /// <summary>Gets the patients whom a person has given to files; null for none.</summary>
+    internal ImmutableSortedDictionary<string, string>? Owners { get; init; }
+
+    /// <inheritdoc cref="DraftOptions.Confirmed"/>
+    internal IReadOnlyList<string> Confirmed { get; init; } = [];
+
     /// <summary>Gets what the one store of <see cref="Bags"/> will contain; null if the bags exist.</summary>
     internal PlannedStore? Planned { get; init; }
 }

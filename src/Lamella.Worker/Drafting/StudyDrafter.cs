@@ -5,7 +5,9 @@ public static class StudyDrafter
 {
     /// <summary>Drafts the study, and writes its files if the request names an output.</summary>
     /// <param name="onNote">Receives how each table was read, which may explain an error that follows.</param>
-    /// <exception cref="LamellaException">A table or the bags are missing or invalid, or the files exist.</exception>
+    /// <exception cref="LamellaException">
+    /// A table or the bags are missing or invalid, the ids or exclusions would give a false result, or the files exist.
+    /// </exception>
     public static StudyDraftResult Draft(StudyDraftRequest request, Action<string> onNote)
     {
         if (request.Bags.Count > 1 && request.Bags.Count != request.Tables.Count)
@@ -19,9 +21,8 @@ public static class StudyDrafter
         // Every folder must have a bag, and the first one describes them all.
         var existing = request.Planned is null ? request.Bags : [];
         var bag = existing.Select(folder => FirstOf(SlideStoreFolder.BagsIn(folder))).ToList().FirstOrDefault();
-        var tables = new DraftTables(request, data, onNote).Read()
-            .Select((table, i) => WithBags(table, FolderOf(request, i), data, request))
-            .ToList();
+        var tables = new DraftTables(request, data, onNote).Read().Select((table, i) => WithBags(table, i, data, request)).ToList();
+        RequireKnownOwners(request, tables);
 
         // Behind an = stand the values that mean the event, unless it is part of a column's name.
         var seen = request.Event.Contains('=') && !tables[0].Columns.Any(c => c.Name == request.Event) ? request.Event.Split('=', 2)
@@ -52,21 +53,42 @@ public static class StudyDrafter
             Predictors = request.Predictors,
             IsPilot = request.IsPilot,
             KeepsAllColumns = request.KeepsAllColumns,
+            Confirmed = request.Confirmed,
         };
         if (request.Planned?.Extraction is { } plan)
             options = options with { BagDimension = plan.Dimension, HasTiles = true, BagContract = plan.ContractSha256, Extraction = plan };
 
         var draft = DraftWriter.Write(tables, options);
-        return new StudyDraftResult(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
-            tables.Exists(t => t.Declared is { NamesEncoder: false }));
+        // A pilot takes the inventory of its files as they are on the disk, where a person may have edited them.
+        var inventory = request.IsPilot ? null : DraftInventory.TryTake(draft, data);
+        if (inventory?.FindStop(hasMap: false) is { } stop)
+        {
+            new InventorySummary(inventory).ListLines(file: null).ForEach(onNote);
+            throw stop;
+        }
+
+        var maps = request.Output.Length > 0 ? WriteFiles(request, draft) : null;
+        if (maps is not null)
+            inventory?.Write(Path.Combine(maps, Inventory.FileName));
+        return new StudyDraftResult(draft, data, maps, tables.Exists(t => t.Declared is { NamesEncoder: false })) { Inventory = inventory };
+    }
+
+    /// <summary>Checks that each owner applies to some hospital's folder of features. Those of slides are the extraction's.</summary>
+    private static void RequireKnownOwners(StudyDraftRequest request, List<DraftTable> tables)
+    {
+        if (request.Owners is null || (request.IsPilot && tables[0].Store is not null))
+            return;
+
+        foreach (var owner in request.Owners.Where(owner => !tables.Exists(table => table.Owners.ContainsKey(owner.Key))))
+            throw SlidePatients.CreateOwnerException(owner);
     }
 
     private static string? FolderOf(StudyDraftRequest request, int table) =>
         request.Bags.Count == 0 ? null : request.Bags[Math.Min(table, request.Bags.Count - 1)];
 
-    private static DraftTable WithBags(DraftTable table, string? folder, string data, StudyDraftRequest request)
+    private static DraftTable WithBags(DraftTable table, int place, string data, StudyDraftRequest request)
     {
-        if (folder is null)
+        if (FolderOf(request, place) is not { } folder)
             return table;
         if (request.Planned is { } planned)
         {
@@ -75,13 +97,13 @@ public static class StudyDrafter
         }
 
         var bags = SlideStoreFolder.BagsIn(folder);
-        table = table with
-        {
-            Bags = DraftTables.Relative(data, bags),
-            BagNames = BagStore.Open(bags).Patients.ToHashSet(ComposedText.Comparer),
-            Declared = ForeignFeatures.Propose(bags, request.Encoder),
-        };
-        return SlideStoreFolder.IsStore(folder) ? WithStore(table, folder, data, ReadSlides(folder)) : table;
+        table = table with { Bags = DraftTables.Relative(data, bags), Declared = ForeignFeatures.Propose(bags, request.Encoder) };
+        if (SlideStoreFolder.IsStore(folder))
+            return WithStore(table, folder, data, ReadSlides(folder));
+
+        var patient = DraftPlan.FindPatients([table], new DraftOptions { Patients = [DraftTables.PatientOf(request, place)] })[0];
+        var linked = new LinkedBags(bags, DraftTables.ToMaps(table, patient.Name, data), request.SlideColumn, request.Owners);
+        return table with { BagNames = linked.Names, MatchesNames = linked.NeedsMatching(), Owners = linked.Owners };
     }
 
     private static DraftTable WithStore(DraftTable table, string store, string data, DraftTable slides) => table with

@@ -25,6 +25,7 @@ internal static class SlidesHandler
             Readers = asked.Readers,
             ReusedStores = asked.ReusedStores ?? [],
             Withdrawn = (asked.Withdrawn ?? []).ToHashSet(ComposedText.Comparer),
+            SkipsUnlinked = asked.SkipsUnlinked,
             Progress = new Reporter(progress),
         };
 
@@ -35,7 +36,7 @@ internal static class SlidesHandler
         if (asked is { Archive: { } name, Scratch: { } scratch })
             job = job with { Archive = new(name, new FetchFolder(scratch), job.Patients!), Overrides = job.Overrides.ForArchive() };
         else if (asked.Worker is null)
-            job.RequirePatients(SlideSearch.List(asked.Slides, asked.Store, job.Retry, cancellation).Slides);
+            job = Link(asked, job, cancellation);
         if (asked.IsTrial)
             return JobAnswers.Trial.Write(id, TrialHandler.Run(asked, job, job.Time.GetElapsedTime(started), cancellation));
         if (asked.Store is null)
@@ -59,11 +60,21 @@ internal static class SlidesHandler
         return JobAnswers.Extraction.Write(id, report.ToAnswer());
     }
 
+    /// <summary>Gets the job with the way of linking that fits its folder.</summary>
+    /// <exception cref="LamellaException">The table lists none of the slides, or its guessed ids seem not to be people.</exception>
+    private static ExtractionJob Link(SlidesJob asked, ExtractionJob job, CancellationToken cancellation)
+    {
+        var folder = new FolderOfSlides(job, asked.Store, cancellation);
+        folder.Job.RequirePatients(folder.Slides);
+        if (asked is { Table: not null, PatientColumn: null, Store: not null })
+            ExtractionInventory.RequirePeople(ExtractionInventory.Take(folder, isIdGuessed: true));
+        return folder.Job;
+    }
+
     private static SlidePatients? ReadTable(SlidesJob asked) => (asked.Table, asked.Archive) switch
     {
         (null, null) => null,
-        ({ } table, null) => SlidePatients.Read(
-            new TableMap(table, asked.PatientColumn ?? "") { Sheet = asked.Sheet ?? "", HeaderRow = asked.HeaderRow }, asked.SlideColumn),
+        (not null, null) => SlidePatients.Read(asked.TableEntry!, asked.SlideColumn, asked.Owners),
         ({ } table, _) => SlidePatients.ReadIdentifiers(table, asked.PatientColumn, asked.SlideColumn),
         _ => throw new LamellaException(ErrorCodes.UsageWrong, "Slides from an archive need a table that lists them.",
             "Give the extraction a table with the patients and their accession numbers, study numbers or file names."),

@@ -38,6 +38,8 @@ internal static class StudyWarnings
         var leak = results.Model.Comparisons.Warning ?? LeakWarning.Of(results.Model);
         if (leak is not null)
             yield return new(WarningKind.Leak, leak) { Brief = "A predictor may give away the outcome." };
+        foreach (var warning in results.Model.InventoryWarnings)
+            yield return new(WarningKind.Data, warning) { Brief = "The choice of patients or slides may distort the result." };
         var unusual = results.Model.IsLocal ? "Some values look unusual." : "A hospital\u2019s values look unusual.";
         foreach (var doubt in results.Model.Doubts)
             yield return new(WarningKind.Data, doubt) { Brief = unusual };

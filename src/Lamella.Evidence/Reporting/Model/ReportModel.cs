@@ -81,6 +81,9 @@ public sealed record ReportModel
     /// <summary>Gets the doubts about hospitals' columns that a simulation found, as sentences.</summary>
     internal ImmutableArray<string> Doubts { get; init; } = [];
 
+    /// <summary>Gets the warnings about the ids, the exclusions and the bags of a simulation.</summary>
+    internal ImmutableArray<string> InventoryWarnings { get; init; } = [];
+
     /// <summary>Gets the traits of slides that go together with the outcome in a simulation, apart from the number of tiles.</summary>
     internal ImmutableArray<SlideShortcut> SlideShortcuts { get; init; } = [];
 

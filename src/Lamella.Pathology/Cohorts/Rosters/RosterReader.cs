@@ -30,7 +30,7 @@ internal sealed class RosterReader
         var joined = new JoinedTables(folder, map, problems, []);
         EligiblePatients.SelectRows(protocol, map, joined);
         if (!roster.Slides.IsEmpty)
-            listed = ListedSlides.Read(folder, map, joined.SlideTable);
+            listed = ListedSlides.Read(folder, map, joined);
         ids = joined.Patients.Union(map.Without).Union(listed.Select(slide => slide.Patient)).ToDictionary(roster.NameOf);
         var removed = roster.Patients.Where(patient => patient.Stamp is null).Select(patient => IdOf(patient.Name));
         this.map = map with { Without = [.. map.Without.Union(removed)] };
@@ -38,7 +38,7 @@ internal sealed class RosterReader
         patients = PatientValues.Read(protocol, map, joined, present, problems, []).ToDictionary(patient => patient.Id);
         problems.ThrowIfAny();
         if (!roster.Slides.IsEmpty)
-            FindSlides(unlisted: ListedSlides.Read(folder, map, table: null));
+            FindSlides(unlisted: ListedSlides.ReadNamed(folder, map, table: null));
     }
 
     /// <exception cref="LamellaException">The study did not run with this seed.</exception>

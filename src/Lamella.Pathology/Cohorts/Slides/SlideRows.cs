@@ -59,8 +59,14 @@ internal sealed class SlideRows
     private List<TableRow> Find(StudySlide slide, string candidate) =>
         joined.AllRowsOf(Table, slide.Patient).FindAll(row => IsNameOf(slide, Table.Cell(row, candidate)));
 
-    private bool IsNameOf(StudySlide slide, string cell) =>
-        isSlideTable ? SlideOwnerTable.NameIn(cell) == slide.Slide : KeyOf(cell, slide) == KeyOf(slide.Name, slide);
+    private bool IsNameOf(StudySlide slide, string cell)
+    {
+        if (!isSlideTable)
+            return KeyOf(cell, slide) == KeyOf(slide.Name, slide);
+
+        // A store's table has pseudonyms. Any other has the names by which the bags were found.
+        return SlideOwnerTable.NameIn(cell) == (joined.IsStore ? slide.Slide : slide.Name);
+    }
 
     private string? FindColumn(List<IGrouping<string, StudySlide>> patients)
     {

@@ -5,19 +5,24 @@ internal sealed class SlideSelection
 {
     private readonly StudyProtocol protocol;
     private readonly SiteMap map;
+    private readonly string folder;
     private readonly JoinedTables joined;
 
     /// <summary>The rules that all rows suggest. If patients are isolated, they only give warnings.</summary>
     private readonly SlideRules overall;
 
+    /// <param name="planned">See <see cref="KnownPatients.Planned"/>.</param>
     /// <exception cref="LamellaException">The slide table is missing or invalid.</exception>
-    public SlideSelection(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined)
+    public SlideSelection(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined, IReadOnlyList<FoundFile>? planned = null)
     {
         this.protocol = protocol;
         this.map = map;
+        this.folder = folder;
         this.joined = joined;
-        SlideOwnerTable.Validate(folder, map, joined.SlideTable);
-        var listed = ListedSlides.Read(folder, map, joined.SlideTable).ToLookup(slide => slide.Patient, ComposedText.Comparer);
+        if (planned is null)
+            SlideOwnerTable.Validate(folder, map, joined.SlideTable);
+        var all = planned is null ? ListedSlides.Read(folder, map, joined) : ListedSlides.Plan(folder, map, joined, planned);
+        var listed = all.ToLookup(slide => slide.Patient, ComposedText.Comparer);
         var slides = joined.Patients.SelectMany(id => listed[id], (id, slide) => slide with { Patient = id }).ToList();
         overall = new SlideRules(protocol, map, joined, slides, patient: null);
         Slides = joined.IsolatesPatients ? [.. slides.GroupBy(s => s.Patient).SelectMany(JudgeAlone)] : slides.ConvertAll(overall.Judge);
@@ -41,7 +46,10 @@ internal sealed class SlideSelection
         if (protocol.Stain is not null && map.Columns.TryGetValue(Stains.Column, out var mapped))
             joined.Require(mapped, "the slides' stain");
         if (joined.IsolatesPatients)
+        {
             IsolationChecks.CheckSlideTable(map, joined, problems);
+            IsolationChecks.CheckOwners(folder, map, joined, problems);
+        }
 
         var usedOf = Slides.Where(slide => slide.IsUsed).ToLookup(slide => slide.Patient);
         var used = patients.Select(id => usedOf[id].ToList()).ToList();

@@ -22,10 +22,11 @@ internal static class TrialSlides
     /// <summary>Groups the files by size, and takes the middle one of each group.</summary>
     private static IEnumerable<TrialSlide> ChooseFiles(ExtractionJob job, SlideStore? store, CancellationToken cancellation)
     {
-        var files = SlideSearch.List(job.SlideFolder, store?.Folder, job.Retry, cancellation).Slides;
-        var remaining = files.Where(file => !IsExcluded(job, file) && !PictureNames.ShowsLabel(file));
+        var folder = new FolderOfSlides(job, store?.Folder, cancellation);
+        job = folder.Job;
+        var remaining = folder.Content.Slides.Where(file => !IsExcluded(job, file) && !PictureNames.ShowsLabel(file));
         if (store is not null)
-            remaining = remaining.Where(new SlidePreparer(job, store, files, cancellation).IsNew);
+            remaining = remaining.Where(new SlidePreparer(job, store, folder.Slides, cancellation).IsNew);
         var index = new SlideFileIndex();
         var bytes = remaining.ToDictionary(file => file, file => Math.Max(1.0, index.Measure(job.Locate(file)).Bytes));
         foreach (var group in Divide([.. bytes.Keys.OrderBy(file => bytes[file])], MaxFiles))

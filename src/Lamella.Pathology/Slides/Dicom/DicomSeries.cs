@@ -17,6 +17,7 @@ internal static class DicomSeries
             .. SlideSearch.Extensions.Where(ending => ending != ".dcm"), ".bmp", ".gif", ".jp2", ".svg", ".webp", ".csv", ".tsv", ".txt",
             ".log", ".md", ".json", ".geojson", ".xml", ".yaml", ".yml", ".html", ".pdf", ".doc", ".docx", ".xls", ".xlsx", ".zip", ".gz",
             ".tar", ".7z", ".h5", ".npy", ".npz", ".pt", ".safetensors", ".parquet", ".qpdata", ".part", ".filepart", ".tmp",
+            ".db", ".ini", ".lnk", ".md5", ".sha256", ".py", ".sh", ".pptx", ".ods", ".odt", ".pkl",
         ], StringComparer.OrdinalIgnoreCase);
 
     private static readonly ConcurrentDictionary<string, (long Bytes, DateTime Changed, DicomHeader? Header)> Known = [];
@@ -38,15 +39,22 @@ internal static class DicomSeries
 
     /// <summary>Finds the DICOM objects among a folder's files.</summary>
     /// <returns>
-    /// One file of each series, by which the slide is known: its finest level, or the first file of a series without levels. A file that
-    /// names no series is one of its own. Then all files that are DICOM.
+    /// For each, the file by which its slide is known: the finest level of its series, or the first file of a series without levels. A
+    /// file that names no series is one of its own. A list of files has none.
     /// </returns>
-    public static (IReadOnlyList<string> Slides, IReadOnlySet<string> Files) FindIn(IEnumerable<string> files)
+    public static Dictionary<string, string?> FindIn(IEnumerable<string> files)
     {
         var found = files.Where(IsCandidate).Select(f => (File: f, Header: Find(f))).Where(f => f.Header is not null).ToList();
-        return ([.. found.Where(f => !f.Header!.IsList).GroupBy(f => f.Header!.NameIn(DicomTag.Series))
-            .Select(series => series.OrderByDescending(f => f.Header!.IsTissue ? f.Header.Width : 0)
-                .ThenBy(f => f.File, StringComparer.Ordinal).First().File)], found.Select(f => f.File).ToHashSet());
+        var slideOf = found.ToDictionary(f => f.File, _ => (string?)null);
+        foreach (var series in found.Where(f => !f.Header!.IsList).GroupBy(f => f.Header!.NameIn(DicomTag.Series)))
+        {
+            var finest = series.OrderByDescending(f => f.Header!.IsTissue ? f.Header.Width : 0).ThenBy(f => f.File, StringComparer.Ordinal);
+            var slide = finest.First().File;
+            foreach (var (file, _) in series)
+                slideOf[file] = slide;
+        }
+
+        return slideOf;
     }
 
     /// <summary>Gets whether a file may be DICOM by its name: archives call their files anything.</summary>

@@ -61,6 +61,12 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
         return cluster is null ? found : found with { Time = found.Time / Math.Clamp(found.Slides, 1, count) };
     }
 
+    /// <summary>Takes the inventory of a job's folder and table, without decoding a picture.</summary>
+    /// <param name="sheets">The tables of which one names the slides; null for the job's own.</param>
+    /// <exception cref="LamellaException">The folder has no slides, a table is invalid, or no row has a slide.</exception>
+    internal Task<SlideLinks> LinkAsync(SlidesJob job, ImmutableArray<TableMap>? sheets, CancellationToken cancellation) =>
+        jobs.AskAsync(LinksJob.For(AddWithdrawals(job), sheets), LinksJob.Answer.Read, _ => { }, cancellation);
+
     /// <summary>Gets whether one slide can cause a trial's error. The extraction then names it, and extracts the others.</summary>
     internal static bool MayBeOfOneSlide(LamellaException fault) => fault.Code is ErrorCodes.WorkerDied or ErrorCodes.FeatureNotFinite;
 

@@ -18,5 +18,6 @@ internal static class PredictionMap
         Without = [],
         Slides = null,
         Bags = "",
+        Owners = null,
     };
 }

@@ -10,8 +10,7 @@ internal static class LateSlides
     /// <returns>A heading; null if nothing has arrived.</returns>
     public static string? Describe(IEnumerable<string> folders, string? table, DateTimeOffset extracted)
     {
-        var files = folders.Where(Directory.Exists).SelectMany(folder => Directory.EnumerateFiles(folder, "*", Search));
-        var late = files.Count(file => SlideEndings.All.Contains(Path.GetExtension(file)) && GetArrival(file) > extracted);
+        var late = folders.Where(Directory.Exists).SelectMany(ListSlides).Count(file => GetArrival(file) > extracted);
         if (late > 0)
             return $"{Readable.Counted(late, "slide file")} arrived after the last extraction";
 
@@ -26,4 +25,8 @@ internal static class LateSlides
 
         return new[] { File.GetCreationTimeUtc(file), File.GetLastWriteTimeUtc(file) }.Max();
     }
+
+    private static IEnumerable<string> ListSlides(string folder) => Directory.EnumerateFiles(folder, "*", Search)
+        .Where(file => SlideEndings.All.Contains(Path.GetExtension(file)))
+        .Where(file => SkippedNames.OfPath(Path.GetRelativePath(folder, file)) is null);
 }

@@ -14,4 +14,7 @@ public sealed record StudyCheck(CohortCheck Result, string? PolicyObjection, str
     /// <summary>Gets whether the totals will be exact, and why; null unless the protocol permits it.</summary>
     [JsonInclude]
     internal string? Totals { get; init; }
+
+    /// <summary>Gets whether the coordinator may learn a check's code. What its inventory doubts is for the steward alone.</summary>
+    internal static bool MayLeave(string code) => code != ErrorCodes.InventoryDoubtful;
 }

@@ -1,0 +1,41 @@
+namespace Lamella.Cli;
+
+/// <summary>Asks a person about those doubts of a pilot's inventory that an answer can settle.</summary>
+internal sealed class PilotDoubts(PilotTerminal terminal)
+{
+    /// <summary>For more files, a column of slides is less work than answers.</summary>
+    private const int MaxAskedFiles = 10;
+
+    /// <summary>Asks whose each file is that two patients could own.</summary>
+    /// <returns>The request with the answers; null if nothing was asked.</returns>
+    public async Task<StudyDraftRequest?> AskForOwnersAsync(StudyDraftRequest request, Inventory inventory)
+    {
+        var disputed = inventory.Files.Where(file => file.Reason == InventoryReasons.TwoOwners && file.PartOf is null).ToList();
+        if (!terminal.CanAsk || disputed.Count is 0 or > MaxAskedFiles)
+            return null;
+
+        var owners = request.Owners ?? ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+        foreach (var file in disputed)
+        {
+            var answer = await terminal.ChooseAsync($"Whose is {file.Path}?", "--owner FILE=ID", [.. file.Rivals, SlidePatients.Nobody]);
+            owners = owners.SetItem(file.Path, answer);
+        }
+
+        return request with { Owners = owners };
+    }
+
+    /// <summary>Asks which of two columns names the people.</summary>
+    /// <returns>The request with the answer; null if nothing was asked.</returns>
+    public async Task<StudyDraftRequest?> AskForIdsAsync(StudyDraftRequest request, Inventory inventory)
+    {
+        var doubt = inventory.Doubts.FirstOrDefault(found => found is { IsStop: true, PatientColumn: not null });
+        if (!terminal.CanAsk || doubt?.PatientColumn is not { } other)
+            return null;
+
+        terminal.Say($"\n{doubt.Words}");
+        var chosen = await terminal.ChooseAsync("Which column names the people?", "--id COLUMN", [other, request.Patients[0]], other);
+        if (chosen == other)
+            return request with { Patients = [other] };
+        return request with { Confirmed = [.. request.Confirmed, DataChecks.PatientIds] };
+    }
+}

@@ -1,0 +1,115 @@
+namespace Lamella.Pathology;
+
+/// <summary>Says where a study has put each row and file of one hospital. The reasons are those that its flow chart counts.</summary>
+internal sealed class CohortInventory
+{
+    private readonly StudyProtocol protocol;
+    private readonly Cohort cohort;
+    private readonly JoinedTables joined;
+    private readonly HashSet<string> withdrawn;
+    private readonly HashSet<string> selected;
+
+    /// <summary>The patients whom the study reads, and who have a slide if it needs one.</summary>
+    private readonly Dictionary<string, CohortPatient> used;
+
+    /// <param name="cohort">A cohort that was read from its tables, and not from a roster.</param>
+    public CohortInventory(StudyProtocol protocol, SiteMap map, Cohort cohort)
+    {
+        this.protocol = protocol;
+        this.cohort = cohort;
+        joined = cohort.Tables!;
+        withdrawn = Withdrawals.List(map, cohort.FirstIds);
+        selected = joined.Patients.ToHashSet();
+        used = cohort.Patients.ToDictionary(patient => patient.Id);
+        if (protocol.Inputs.Bags is not null && map.Bags.Length > 0)
+            WithoutSlide = [.. used.Keys.Except(cohort.Slides.Where(slide => slide.IsUsed).Select(slide => slide.Patient))];
+        foreach (var patient in WithoutSlide)
+            used.Remove(patient);
+    }
+
+    /// <summary>Gets the patients who lack a slide although the protocol does not exclude such patients.</summary>
+    public HashSet<string> WithoutSlide { get; } = [];
+
+    public IEnumerable<CohortPatient> Patients => used.Values;
+
+    /// <summary>Gets the hospital's own tables. That of a store only repeats its slides.</summary>
+    public IEnumerable<DelimitedTable> Tables => joined.Tables.Where(table => !joined.IsStore || table != joined.SlideTable);
+
+    public static string NameOutcome(TaskSpec task, float outcome) => task switch
+    {
+        BinaryTask binary => outcome == 1 ? binary.PositiveName : "other",
+        MulticlassTask several => several.Classes[(int)outcome],
+        SurvivalTask => outcome == 1 ? "event" : "censored",
+        _ => outcome.ToString(CultureInfo.InvariantCulture),
+    };
+
+    /// <summary>Gets why a patient of the first table is left out; empty if she is used.</summary>
+    public string FindReason(string patient)
+    {
+        if (used.ContainsKey(patient))
+            return "";
+        if (withdrawn.Contains(patient))
+            return InventoryReasons.Withdrawn;
+        if (!selected.Contains(patient))
+            return InventoryReasons.Filtered;
+
+        var reason = cohort.Reasons.GetValueOrDefault(patient) ?? cohort.Unplaced.GetValueOrDefault(patient);
+        if (reason is null && !WithoutSlide.Contains(patient))
+            return InventoryReasons.EarlierStudy;
+        return ExclusionReasons.Describe(protocol, reason ?? ExclusionReasons.NoSlide);
+    }
+
+    public IEnumerable<FoundRow> ListRows(DelimitedTable table) =>
+        TableInventory.ListRows(table, row => Judge(table, row)).Select(Complete);
+
+    /// <summary>Says what the study does with files that have their patients.</summary>
+    public IEnumerable<FoundFile> Judge(IEnumerable<FoundFile> files)
+    {
+        var slides = cohort.Slides.DistinctBy(slide => slide.Slide).ToDictionary(slide => slide.Slide);
+        return files.Select(file => file.IsUsedSlide ? JudgeSlide(file, slides.GetValueOrDefault(file.Slide ?? file.Path)) : file);
+    }
+
+    private FoundFile JudgeSlide(FoundFile file, StudySlide? slide)
+    {
+        var patient = slide?.Patient ?? joined.FindPatient(joined.Tables[0], file.Patient);
+        if (patient is null)
+            return file with { Reason = InventoryReasons.NoRow };
+
+        file = file with { Patient = patient };
+        if (slide is { IsUsed: false, Use: not SlideUse.PatientExcluded })
+            return file with { Reason = slide.Reason };
+
+        var reason = FindReason(patient);
+        if (reason.Length == 0)
+            return slide is null ? file with { Reason = InventoryReasons.NoRow } : file;
+        return file with { Reason = reason == InventoryReasons.Filtered ? reason : InventoryReasons.OfExcludedPatient(reason) };
+    }
+
+    private (string Patient, string Reason) Judge(DelimitedTable table, TableRow row)
+    {
+        var id = table.Cell(row, table.Map.Patient);
+        if (id.Length == 0)
+            return (id, InventoryReasons.NoId);
+        if (joined.FindPatient(table, id) is not { } patient)
+            return (id, InventoryReasons.NotInFirstTable);
+
+        var reason = FindReason(patient);
+        if (reason.Length > 0 || joined.RowsOf(table, patient).Exists(own => own.Line == row.Line))
+            return (patient, reason);
+        return (patient, InventoryReasons.OtherRow);
+    }
+
+    private FoundRow Complete(FoundRow row)
+    {
+        if (row.Reason == InventoryReasons.Withdrawn)
+            return row with { Patient = $"withdrawn in line {row.Line}" };
+        if (selected.Contains(row.Patient))
+            row = row with { Hospital = cohort.Site.Value };
+        if (!row.IsUsed)
+            return row;
+
+        var patient = used[row.Patient];
+        var time = protocol.Task is SurvivalTask ? patient.OutcomeTime.ToString(CultureInfo.InvariantCulture) : "";
+        return row with { Outcome = NameOutcome(protocol.Task, patient.OutcomeValue), Time = time };
+    }
+}

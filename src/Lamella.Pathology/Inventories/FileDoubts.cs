@@ -1,0 +1,57 @@
+namespace Lamella.Pathology;
+
+/// <summary>Words what the matching of files could not decide, or did not find.</summary>
+internal static class FileDoubts
+{
+    private const int MaxShown = 10;
+
+    /// <summary>Asks about the files that two patients could own. It stops nothing if a store has given all of them to one.</summary>
+    public static IEnumerable<InventoryDoubt> ListRivalries(IEnumerable<FoundFile> files)
+    {
+        var disputed = files.Where(file => !file.Rivals.IsEmpty).DistinctBy(file => file.Path).ToList();
+        if (disputed.Count == 0)
+            yield break;
+
+        var shown = disputed.Take(MaxShown).ToList();
+        var list = string.Join("; ", shown.Select(file => $"{file.Path} ({string.Join(" or ", file.Rivals)}{DescribeKept(file)})"));
+        var rest = disputed.Count > MaxShown ? $", and {disputed.Count - MaxShown:N0} more" : "";
+        var options = shown.Select(file => $"--owner {ShellWord.Quote($"{file.Path}={Propose(file)}")}");
+        var pairs = shown.Select(file => $"{DataDoubt.Quote(file.Path)}: {DataDoubt.Quote(Propose(file))}");
+        const string Advice = $"Write the patient's id in place of {SlidePatients.Nobody}, which leaves a file out.";
+        var words = $"Two patients could own {Readable.Counted(disputed.Count, "file")}: {list}{rest}.";
+        yield return new InventoryDoubt(words, IsStop: disputed.Exists(file => file.Patient.Length == 0))
+        {
+            ByOption = $"{Advice} Add: {string.Join(' ', options)}",
+            ByMap = $"{Advice} Add to the site's map: owners: {{{string.Join(", ", pairs)}}}",
+        };
+
+        static string DescribeKept(FoundFile file) => file.Patient.Length > 0 ? $"; the store has it for {file.Patient}" : "";
+
+        // A remedy that is pasted without reading must not give a patient a stranger's slide.
+        static string Propose(FoundFile file) => file.Patient.Length > 0 ? file.Patient : SlidePatients.Nobody;
+    }
+
+    /// <summary>Warns of slides that a table names and the folder lacks, although their patients have others.</summary>
+    public static IEnumerable<InventoryDoubt> ListMissing(SlidePatients links, IReadOnlyList<FoundFile> files)
+    {
+        if (links.SlideColumn is not { } column)
+            yield break;
+
+        var found = files.Select(file => file.Cell).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var withSlide = files.Where(file => file.IsUsed).Select(file => file.Patient).ToHashSet(ComposedText.Comparer);
+        var lines = links.Table.Rows.Where(IsMissing).Select(row => row.Line).ToList();
+        if (lines.Count == 0)
+            yield break;
+
+        var words = $"Column '{column}' names {Readable.Counted(lines.Count, "slide")} without a usable file, first in line {lines[0]}. "
+            + "The patients' other slides are used.";
+        yield return new InventoryDoubt(words, IsStop: false);
+
+        bool IsMissing(TableRow row)
+        {
+            var cell = links.Table.Cell(row, column);
+            var isNamed = cell.Length > 0 && !MissingValue.IsUsualMark(cell, []);
+            return isNamed && !found.Contains(cell) && withSlide.Contains(links.Table.Cell(row, links.PatientColumn));
+        }
+    }
+}

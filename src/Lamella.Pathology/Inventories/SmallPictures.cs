@@ -1,0 +1,116 @@
+using NetVips;
+
+namespace Lamella.Pathology;
+
+/// <summary>
+/// Finds the thumbnails, masks and heatmaps that other programs leave near slides. It goes by the files' relation to each other, and not
+/// by words in their names. Only headers are read. A picture that states a microscope's resolution is always a slide.
+/// </summary>
+internal sealed class SmallPictures
+{
+    /// <summary>The longest side of a picture that is small beside any slide, in pixels.</summary>
+    private const int MaxSide = 2048;
+
+    /// <summary>Among plain pictures, a reduced copy has at most a third of its original's sides, and the same shape within 5 %.</summary>
+    private const double MinReduction = 3, MaxDistortion = 1.05;
+
+    /// <summary>Screens and printers state far larger pixels than this, in micrometres.</summary>
+    private const double MaxMicronsPerPixel = 8;
+
+    /// <summary>With more pictures for each scanner's slide, the pictures are what the folder is about.</summary>
+    private const int MaxPicturesPerSlide = 4;
+
+    private readonly string folder;
+    private readonly NameSearch originals;
+    private readonly bool isOfScanner;
+
+    private SmallPictures(string folder, IReadOnlyList<string> slides)
+    {
+        this.folder = folder;
+        var namesakes = slides.GroupBy(SlidePaths.StemOf, StringComparer.OrdinalIgnoreCase);
+        originals = new NameSearch(namesakes.Select(same => (FindOriginal([.. same]), same.Key, same.Key)));
+        var pictures = slides.Count(slide => KindOf(slide) == FileKind.Picture);
+        isOfScanner = pictures <= MaxPicturesPerSlide * (slides.Count - pictures);
+    }
+
+    /// <summary>The kinds of file, from the one that programs most likely make of a slide.</summary>
+    private enum FileKind
+    {
+        Picture,
+        Tiff,
+        Scanner,
+    }
+
+    /// <param name="slides">Paths relative to the folder.</param>
+    public static HashSet<string> Find(string folder, IReadOnlyList<string> slides)
+    {
+        var candidates = slides.Where(PictureSlide.IsPicture).ToList();
+        return candidates.Count == 0 ? [] : [.. candidates.Where(new SmallPictures(folder, slides).IsDerived)];
+    }
+
+    private static FileKind KindOf(string file)
+    {
+        if (!PictureSlide.IsPicture(file))
+            return FileKind.Scanner;
+        return Path.GetExtension(file).StartsWith(".tif", StringComparison.OrdinalIgnoreCase) ? FileKind.Tiff : FileKind.Picture;
+    }
+
+    private static bool IsReduced(Header small, Header? large)
+    {
+        if (large is null)
+            return false;
+
+        var across = (double)large.Width / small.Width;
+        var down = (double)large.Height / small.Height;
+        return Math.Min(across, down) >= MinReduction && Math.Max(across / down, down / across) <= MaxDistortion;
+    }
+
+    private string FindOriginal(List<string> namesakes) => namesakes.Count == 1 ? namesakes[0]
+        : namesakes.MaxBy(file => (KindOf(file), CountBytes(file)))!;
+
+    private long CountBytes(string file) => SlideOpener.Resolve(Path.Combine(folder, file)) is { Exists: true } found ? found.Length : 0;
+
+    private bool IsDerived(string file)
+    {
+        var kind = KindOf(file);
+        var named = originals.FindEach(new NameParts(SlidePaths.StemOf(file)))
+            .Where(claim => claim.IsPlain && claim.Patient != file)
+            .Select(claim => claim.Patient)
+            .ToList();
+        var isAmongSlides = kind == FileKind.Picture && isOfScanner;
+        if ((named.Count == 0 && !isAmongSlides) || ReadHeader(file) is not { StatesResolution: false } own)
+            return false;
+
+        var isSmall = Math.Max(own.Width, own.Height) <= MaxSide;
+        if (isAmongSlides && isSmall)
+            return true;
+        if (named.Exists(original => KindOf(original) > kind) && (isSmall || kind == FileKind.Picture))
+            return true;
+        return named.Exists(original => KindOf(original) == kind && IsReduced(own, ReadHeader(original)));
+    }
+
+    /// <returns>Null if the header is unreadable. The extraction then says why.</returns>
+    private Header? ReadHeader(string file)
+    {
+        const double MicronsPerMillimetre = 1000;
+        var path = Path.Combine(folder, file);
+        if (CountBytes(file) == 0)
+            return null;
+
+        try
+        {
+            VipsLibrary.Prepare();
+            using var source = Source.NewFromFile(path);
+            using var image = Image.NewFromSource(source, access: Enums.Access.Sequential);
+            var description = image.Contains("image-description") ? image.Get("image-description") as string : null;
+            var statesResolution = MicronsPerMillimetre / image.Xres <= MaxMicronsPerPixel || Resolution.FromOme(description) is not null;
+            return new Header(image.Width, image.Height, statesResolution);
+        }
+        catch (VipsException)
+        {
+            return null;
+        }
+    }
+
+    private sealed record Header(int Width, int Height, bool StatesResolution);
+}

@@ -1,0 +1,97 @@
+namespace Lamella.Pathology;
+
+/// <summary>Tries each way in which tables can name the files of a folder, and takes the one that fits most patients.</summary>
+internal static class SlideColumnChoice
+{
+    /// <param name="sheets">The tables, of which one names the slides.</param>
+    /// <param name="stored">The patients that a store has, by the full paths of its slides. The way that keeps most of them wins.</param>
+    public static SlidePatients ForSlides(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files,
+        IReadOnlyDictionary<string, string> stored)
+    {
+        var ways = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: false));
+        return ways.MaxBy(way => (CountKept(way), Rate(way, files)))!;
+
+        int CountKept(SlidePatients way) =>
+            files.Count(file => stored.TryGetValue(file.FullName, out var patient) && way.Match(file).Link?.Patient == patient);
+    }
+
+    /// <summary>Chooses for bags. A column that only repeats the ids is not taken, so that the map needs no table of slides.</summary>
+    public static SlidePatients ForBags(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files)
+    {
+        var best = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: true)).MaxBy(way => Rate(way, files))!;
+        if (!sheets[0].IsSlideColumnOpen)
+            return best;
+
+        var byIds = sheets[0].With(slideColumn: null, files);
+        return files.All(RepeatsId) ? byIds : best;
+
+        bool RepeatsId(NamedFile file)
+        {
+            var patient = best.Match(file).Link?.Patient;
+            return patient == byIds.Match(file).Link?.Patient && (patient is null || patient == file.Stem.Text);
+        }
+    }
+
+    /// <summary>Lists the columns that can name slides. One that has the same value for several patients, as a clinic, cannot.</summary>
+    public static IEnumerable<string> ListPossible(SlidePatients links)
+    {
+        var table = links.Table;
+        return table.Columns.Where(column => table.DistinctCells(column).Length > 0 && HasOnePatientForEachCell(column));
+
+        bool HasOnePatientForEachCell(string column)
+        {
+            var owners = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+            foreach (var row in table.Rows)
+            {
+                var cell = table.Cell(row, column).Replace('\\', '/');
+                var patient = table.Cell(row, links.PatientColumn);
+                var isTaken = cell.Length > 0 && patient.Length > 0 && !owners.TryAdd(cell, patient);
+                if (isTaken && !ComposedText.Comparer.Equals(owners[cell], patient) && !MissingValue.IsUsualMark(cell, []))
+                    return false;
+            }
+
+            return true;
+        }
+    }
+
+    /// <summary>Lists the ways of one table, the most likely first.</summary>
+    /// <param name="acceptsSmallNumbers">
+    /// Whether a column of small numbers may name the files. One that only counts the rows fits numbered slides, but in another order.
+    /// </param>
+    private static IEnumerable<SlidePatients> ListWays(SlidePatients links, IReadOnlyList<NamedFile> files, bool acceptsSmallNumbers)
+    {
+        yield return links.With(links.SlideColumn, files);
+        if (!links.IsSlideColumnOpen)
+            yield break;
+
+        if (links.SlideColumn is not null)
+            yield return links.With(slideColumn: null, files);
+        foreach (var column in ListPossible(links).Where(column => column != links.PatientColumn && column != links.SlideColumn))
+        {
+            var cells = links.Table.DistinctCells(column);
+            var isDistinctive = 2 * cells.Count(NameSearch.IsDistinctive) > cells.Length;
+            if ((isDistinctive || acceptsSmallNumbers) && !HoldsFractions(cells))
+                yield return links.With(column, files);
+        }
+    }
+
+    /// <summary>A table may have thousands of measurements, which need not be tried. 12345.1 may be the first slide of a case.</summary>
+    private static bool HoldsFractions(string[] cells) =>
+        cells.Any(cell => cell.StartsWith("0.", StringComparison.Ordinal) || cell.StartsWith("0,", StringComparison.Ordinal));
+
+    /// <summary>
+    /// Counts the patients with a file. A column of whole names also says which slides of a patient are meant, so they count twice: ids
+    /// in file names win only if no such column fits half as well.
+    /// </summary>
+    private static int Rate(SlidePatients way, IReadOnlyList<NamedFile> files)
+    {
+        var points = new Dictionary<string, int>();
+        foreach (var file in files)
+        {
+            if (way.Match(file).Link is { } link)
+                points[link.Patient] = Math.Max(points.GetValueOrDefault(link.Patient), way.IsListed(file) ? 2 : 1);
+        }
+
+        return points.Values.Sum();
+    }
+}

@@ -1,0 +1,33 @@
+namespace Lamella.Worker;
+
+/// <summary>Takes the inventory of a draft by reading its own maps, so that it shows what the study will use.</summary>
+internal static class DraftInventory
+{
+    /// <param name="data">The folder at which the maps' paths start.</param>
+    /// <returns>Null if the draft cannot be read yet. Its check then lists the errors.</returns>
+    public static Inventory? TryTake(ProtocolDraft draft, string data)
+    {
+        if (draft.Checked is not { } protocol)
+            return null;
+
+        // Until the author has named the positive class, either code serves to count the patients.
+        if (protocol.Task is BinaryTask task && draft.OpenCodes is [var code, ..])
+            protocol = protocol with { Task = task with { Positive = code } };
+        try
+        {
+            var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data));
+            return new StudyInventory(protocol, cohorts).Take(readsBags: false);
+        }
+        catch (LamellaException)
+        {
+            return null;
+        }
+    }
+
+    private static (SiteSource Source, Cohort Cohort) Read(StudyProtocol protocol, SiteSpec site, string text, string data)
+    {
+        const string MapName = "the drafted map";
+        var source = new SiteSource(MapReader.ParseOrThrow(text, MapName), MapName, data);
+        return (source, new SiteDataLoader(protocol, site, source).ReadCohort(protocol.Seeds[0]));
+    }
+}

@@ -1,0 +1,69 @@
+namespace Lamella.Worker;
+
+/// <summary>A folder of features, matched with a table before any map exists.</summary>
+internal sealed class LinkedBags
+{
+    private readonly FolderOfBags folder;
+    private readonly List<FoundFile> bags;
+
+    /// <param name="sheets">The table and its further sheets, with paths in full.</param>
+    /// <param name="slideColumn">The column that names the bags; null for the one that fits most of them.</param>
+    /// <param name="owners">The patients whom a person has given to bags; null for none.</param>
+    /// <exception cref="LamellaException">A table is invalid, or an owner is unknown.</exception>
+    public LinkedBags(string bagFolder, ImmutableArray<TableMap> sheets, string? slideColumn,
+        ImmutableSortedDictionary<string, string>? owners)
+    {
+        Folder = bagFolder;
+        folder = new FolderOfBags(bagFolder);
+        var tables = ExtractionInventory.ReadSheets(sheets, slideColumn, owners);
+        Links = SlideColumnChoice.ForBags([.. tables.Values], folder.Bags);
+        Sheet = sheets[tables.First(table => table.Value.Table == Links.Table).Key];
+        bags = folder.Match(Links, isolatesPatients: false);
+        Owners = (owners ?? ImmutableSortedDictionary<string, string>.Empty).Where(owner => Links.IsOwnerOf(owner, folder.Bags))
+            .ToImmutableDictionary();
+    }
+
+    public string Folder { get; }
+
+    public SlidePatients Links { get; }
+
+    /// <summary>Gets the sheet that names the bags.</summary>
+    public TableMap Sheet { get; }
+
+    /// <summary>Gets those of the given owners whose bags and patients are here.</summary>
+    public ImmutableDictionary<string, string> Owners { get; }
+
+    /// <summary>Gets the ids, or the cells of the column of slides, that have a bag.</summary>
+    public HashSet<string> Names => bags.Where(bag => bag.IsUsed)
+        .Select(bag => bag.Cell.Length > 0 ? SlideOwnerTable.NameIn(bag.Cell) : bag.Patient).ToHashSet(ComposedText.Comparer);
+
+    /// <summary>Gets the map's table of slides; null if the ids are in the bags' names.</summary>
+    public SlideTableMap? Slides => Links.SlideColumn is { } column ? new SlideTableMap(Sheet.File, column, Sheet.Patient) : null;
+
+    /// <summary>Gets whether a map needs <see cref="SiteMap.MatchNames"/>, because exact names would give other slides.</summary>
+    public bool NeedsMatching()
+    {
+        if (!Owners.IsEmpty || bags.Exists(bag => !bag.Rivals.IsEmpty))
+            return true;
+
+        var used = bags.FindAll(bag => bag.IsUsed);
+        if (Links.SlideColumn is not { } column)
+            return used.Exists(bag => !ComposedText.Comparer.Equals(bag.Slide, bag.Patient));
+
+        var exact = new BagFolder(Folder);
+        var named = Links.Table.DistinctCells(column).Select(cell => exact.FileOf(exact.NameOf(SlideOwnerTable.NameIn(cell))));
+        return !named.Select(Path.GetFileName).ToHashSet().SetEquals(used.Select(bag => bag.Path));
+    }
+
+    public Inventory TakeInventory() => TableInventory.Take(Links, folder.AddOthers(bags), withdrawn: ImmutableHashSet<string>.Empty);
+
+    /// <exception cref="LamellaException">No row has a bag.</exception>
+    public void RequireAny()
+    {
+        if (bags.Exists(bag => bag.IsUsed || !bag.Rivals.IsEmpty))
+            return;
+        throw new LamellaException(ErrorCodes.SlideTableInvalid,
+            $"No row of '{Links.Table.Map.File}' names a file of features in '{Folder}'.",
+            $"Add a column with the files' names, such as {PrintableText.Of(bags[0].Slide!)}.");
+    }
+}

@@ -1,0 +1,137 @@
+namespace Lamella.Worker;
+
+/// <summary>
+/// Asks whether a study's bags are alike. It finds those with a single value, and those on another scale: a gap in the sizes of the values
+/// divides the bags, and a prediction would call the one part unlike the other (<see cref="SlideLikeness"/>).
+/// </summary>
+internal static class BagCheck
+{
+    private const int MaxNamed = 100;
+
+    /// <summary>A smaller share of odd bags only warns.</summary>
+    private const double StopShare = 0.05;
+
+    /// <summary>The factors between the two parts' sizes from which a study warns, and from which it stops.</summary>
+    private const double WarningFactor = 1.5, StopFactor = 3;
+
+    /// <summary>A gap must be so many times the scatter within the larger part, both as logarithms.</summary>
+    private const double MinGapInScatters = 4;
+
+    /// <param name="slides">The slides that the study reads.</param>
+    /// <exception cref="LamellaException">Bags are unreadable, or have values that are not finite. The message names all.</exception>
+    public static List<InventoryDoubt> ListDoubts(IReadOnlyList<StudySlide> slides)
+    {
+        var profiles = AllCores.Select(slides, slide => slide.ReadSignature().Profile);
+        var bags = slides.Zip(profiles).Where(pair => pair.Second is not null).Select(pair => new Bag(pair.First, pair.Second!)).ToList();
+        RequireReadable(bags);
+
+        var doubts = new List<InventoryDoubt>();
+        var constant = bags.FindAll(bag => bag.Profile.IsConstant);
+        if (constant.Count > 0)
+            doubts.Add(DescribeConstant(constant, bags.Count));
+
+        var varied = bags.Where(bag => bag.Profile is { IsConstant: false, Magnitude: > 0 }).OrderBy(bag => bag.Size).ToList();
+        if (FindOtherScale(varied) is { } other)
+            doubts.Add(other);
+        return doubts;
+    }
+
+    private static void RequireReadable(List<Bag> bags)
+    {
+        var broken = bags.FindAll(bag => bag.Profile.Fault is not null);
+        if (broken is not [{ Profile.Fault: { } first }, .. var others])
+            return;
+
+        var rest = others.Count == 0 ? "" : $" {Readable.Counted(others.Count, "more bag")} cannot be used either: {Name(others)}.";
+        throw new LamellaException(first.Code, first.Fault + rest, first.Remedy, first);
+    }
+
+    private static InventoryDoubt DescribeConstant(List<Bag> constant, int all)
+    {
+        var words = $"{constant.Count:N0} of {all:N0} bags are constant, with only zeros or another single value, as after a failed "
+            + $"extraction: {Name(constant)}.";
+        return new InventoryDoubt(words, IsStop: constant.Count >= StopShare * all)
+        {
+            Check = DataChecks.Bags,
+            ForReport = "Some slides have constant features, as after a failed extraction. The model learns nothing from their tissue.",
+            ByOption = "Extract these slides again, or move their files out of the folder.",
+        };
+    }
+
+    /// <param name="bags">In the order of their sizes.</param>
+    private static InventoryDoubt? FindOtherScale(List<Bag> bags)
+    {
+        if (bags.Count <= SlideLikeness.MinGroup || bags.DistinctBy(bag => bag.Profile.Mean.Length).Count() > 1)
+            return null;
+
+        // One very odd bag can have the widest gap, and must not hide a whole part. So each gap is tried, the most central first.
+        var cuts = Enumerable.Range(1, bags.Count - 1).Where(cut => bags[cut].Size - bags[cut - 1].Size >= Math.Log(WarningFactor));
+        foreach (var cut in cuts.OrderBy(cut => Math.Abs((2 * cut) - bags.Count)))
+        {
+            var isLowerUsual = 2 * cut > bags.Count;
+            var usual = isLowerUsual ? bags[..cut] : bags[cut..];
+            var odd = isLowerUsual ? bags[cut..] : bags[..cut];
+            var gap = bags[cut].Size - bags[cut - 1].Size;
+            if (gap >= MinGapInScatters * MeasureScatter(usual) && (IsUnlike(odd, usual) || IsUnlike(usual, odd)))
+                return DescribeScale(odd, usual);
+        }
+
+        return null;
+    }
+
+    private static double MiddleSize(List<Bag> sorted) => sorted[sorted.Count / 2].Size;
+
+    /// <summary>Gets the standard deviation of a normal distribution with the sizes' distance between the quartiles.</summary>
+    private static double MeasureScatter(List<Bag> sorted)
+    {
+        const double QuartilesInDeviations = 1.349;
+        return (sorted[3 * sorted.Count / 4].Size - sorted[sorted.Count / 4].Size) / QuartilesInDeviations;
+    }
+
+    /// <summary>Gets whether a model of some bags would call most of the others unlike its own.</summary>
+    private static bool IsUnlike(List<Bag> others, List<Bag> own)
+    {
+        var dimension = own[0].Profile.Mean.Length;
+        var sum = new double[dimension];
+        var squares = new double[dimension];
+        foreach (var bag in own)
+            ColumnArithmetic.AddMoments(bag.Profile.Mean, 1, sum, squares);
+
+        var scale = Standardiser.FromSums([new ColumnSums([.. Enumerable.Repeat((long)own.Count, dimension)], [.. sum], [.. squares])]);
+        int[] columns = [.. Enumerable.Range(0, dimension)];
+        var distances = others.ConvertAll(bag => SlideDistance.AddScores(0, bag.Profile.Mean, scale, columns) / dimension);
+
+        // The reference needs a group. Fewer bags get its limit, because the gap has set them apart already.
+        var reference = new DistanceReference(Math.Max(own.Count, SlideLikeness.MinGroup), dimension, dimension, Noise: 0);
+        var likeness = new SlideLikeness(reference, distances);
+        return likeness.IsGroupUnlike ?? 2 * distances.Count(likeness.IsUnlike) > distances.Count;
+    }
+
+    private static InventoryDoubt DescribeScale(List<Bag> odd, List<Bag> usual)
+    {
+        var difference = MiddleSize(odd) - MiddleSize(usual);
+        var factor = Math.Exp(Math.Abs(difference));
+        var all = odd.Count + usual.Count;
+        var words = $"{odd.Count:N0} of {all:N0} bags are on another scale: their values are about {factor:N1} times "
+            + $"{(difference > 0 ? "larger" : "smaller")} than the others'. "
+            + $"They may be normalised, or be from another encoder: {Name(odd)}.";
+        return new InventoryDoubt(words, IsStop: factor >= StopFactor && odd.Count >= StopShare * all)
+        {
+            Check = DataChecks.Bags,
+            ForReport = "The features of some slides are on another scale than the others. The model may have learned this difference "
+                + "instead of the tissue.",
+            ByOption = "Extract all slides in the same way, or move these files out of the folder.",
+        };
+    }
+
+    private static string Name(List<Bag> bags)
+    {
+        var names = bags.Select(bag => PrintableText.Of(Path.GetFileName(bag.Slide.BagFile))).Order(StringComparer.Ordinal);
+        return string.Join(", ", names.Take(MaxNamed)) + (bags.Count > MaxNamed ? $" and {bags.Count - MaxNamed:N0} more" : "");
+    }
+
+    private sealed record Bag(StudySlide Slide, BagProfile Profile)
+    {
+        public double Size { get; } = Math.Log(Profile.Magnitude);
+    }
+}

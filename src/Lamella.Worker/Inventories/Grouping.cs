@@ -1,0 +1,117 @@
+namespace Lamella.Worker;
+
+/// <summary>What kind of values a <see cref="Grouping"/> has, which says how likely they name people.</summary>
+internal enum GroupingKind
+{
+    /// <summary>A column that is named like a patient's id.</summary>
+    Named,
+
+    /// <summary>A column of words, or of numbers that are written like ids.</summary>
+    Code,
+
+    /// <summary>A part of the ids, or of the files' paths.</summary>
+    Name,
+
+    /// <summary>Whole numbers, which may be a measurement.</summary>
+    Number,
+
+    Date,
+}
+
+/// <summary>One way to join patients in groups: those with the same value of a column, or with the same part of a name.</summary>
+internal sealed class Grouping
+{
+    /// <summary>The share of the groups within which a value must be the same.</summary>
+    public const double MinAgreeing = 0.8;
+
+    /// <summary>Fewer different values are a list of codes.</summary>
+    private const int MinValues = 10;
+
+    /// <summary>A group is small with this many ids, or with a tenth of all.</summary>
+    private const int SmallSize = 10;
+
+    /// <summary>The patients of each value, in the order of the values where they have one.</summary>
+    private readonly List<List<int>> members;
+
+    /// <param name="values">Each patient's value; null if she has none.</param>
+    public Grouping(string source, GroupingKind kind, IReadOnlyList<CheckedPatient> patients, string?[] values)
+    {
+        Source = source;
+        Kind = kind;
+        Values = values;
+        var known = Enumerable.Range(0, values.Length).Where(i => values[i] is not null).ToList();
+        if (IsOrdered)
+            known = [.. known.OrderBy(i => PlaceOf(values[i]!))];
+        members = [.. known.GroupBy(i => (patients[i].Hospital, values[i])).Select(same => same.ToList())];
+
+        // A few large groups may be placeholders for an unknown id. More are hospitals or classes.
+        var maxSize = Math.Max(SmallSize, known.Count / 10);
+        Groups = members.FindAll(group => group.Count > 1 && group.Count <= maxSize);
+        var inLarge = members.Where(group => group.Count > maxSize).Sum(group => group.Count);
+        HasSmallGroups = Groups.Count > 0 && CountValues() >= MinValues && 4 * inLarge <= known.Count;
+    }
+
+    /// <summary>Gets the column's name; for a part of a name, the words that describe it.</summary>
+    public string Source { get; }
+
+    public GroupingKind Kind { get; }
+
+    public string?[] Values { get; }
+
+    /// <summary>Gets the small groups with several patients.</summary>
+    public List<List<int>> Groups { get; }
+
+    /// <summary>Gets whether it joins the patients as an id of people would.</summary>
+    public bool HasSmallGroups { get; }
+
+    public bool IsOrdered => Kind is GroupingKind.Number or GroupingKind.Date;
+
+    public int CountValues() => Values.OfType<string>().Distinct().Count();
+
+    /// <summary>
+    /// Measures whether other values agree within the groups. The evidence is minus the logarithm of a bound on the chance that so many
+    /// groups agree by accident. A group of s patients does so with the chance sum(p^s), over the shares p of the different values.
+    /// </summary>
+    /// <param name="other">Each patient's value; null if she has none.</param>
+    /// <returns>The share of the groups that agree, and the evidence; null if no group has two known values.</returns>
+    public (double Share, double Evidence)? MeasureAgreement(string?[] other)
+    {
+        var known = members.SelectMany(group => group).Select(i => other[i]).OfType<string>().ToList();
+        var shares = known.CountBy(value => value).Select(same => (double)same.Value / known.Count).ToList();
+        var alike = IsOrdered ? MeasureNeighbours(other) : 0;
+        var chances = new Dictionary<int, double>();
+        var tested = 0;
+        var agreeing = 0;
+        var evidence = 0.0;
+        foreach (var group in Groups)
+        {
+            var values = group.Select(i => other[i]).OfType<string>().ToList();
+            if (values.Count < 2)
+                continue;
+
+            tested++;
+            if (values.Distinct().Count() > 1)
+                continue;
+
+            agreeing++;
+            if (!chances.TryGetValue(values.Count, out var chance))
+                chances[values.Count] = chance = Math.Max(shares.Sum(p => Math.Pow(p, values.Count)), Math.Pow(alike, values.Count - 1));
+            evidence -= Math.Log(chance);
+        }
+
+        // Any of the groups could have been those that agree.
+        return tested == 0 ? null : ((double)agreeing / tested, evidence - Hypergeometric.LogChoose(tested, agreeing));
+    }
+
+    private static double PlaceOf(string value) => DateCell.IsWritten(value) ? DateCell.Parse(value, "") : NumberCell.Parse(value, '.');
+
+    /// <summary>
+    /// Gets how often the next larger value has the same other value. An outcome that is cut from a score agrees within each value of the
+    /// score, but between neighbouring values too.
+    /// </summary>
+    private double MeasureNeighbours(string?[] other)
+    {
+        var firsts = members.Select(group => other[group[0]]).OfType<string>().ToList();
+        return firsts.Count < 2 ? 0 : firsts.Zip(firsts.Skip(1)).Average(pair => pair.First == pair.Second ? 1 : 0);
+    }
+}

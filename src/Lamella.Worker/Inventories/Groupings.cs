@@ -1,0 +1,93 @@
+namespace Lamella.Worker;
+
+/// <summary>Lists the ways in which a table's other columns, and the names of ids and files, join patients.</summary>
+internal static class Groupings
+{
+    /// <summary>So many parts of a name are tried, from its start and from its end.</summary>
+    private const int MaxParts = 6;
+
+    private const string OfIds = "the start of the ids", OfNames = "a part of the files' names", OfFolders = "the files' folder";
+
+    /// <summary>Reads a column, with null for a missing value.</summary>
+    public static string?[] Read(IReadOnlyList<CheckedPatient> patients, string column)
+    {
+        var cells = patients.Select(patient => patient.ReadCell(column)).ToList();
+        var keys = cells.Distinct().ToDictionary(cell => cell, KeyOf);
+        return [.. cells.Select(cell => keys[cell])];
+
+        static string? KeyOf(string cell) => cell.Length == 0 || MissingValue.IsUsualMark(cell, []) ? null : CodeNormaliser.KeyOf(cell);
+    }
+
+    /// <returns>Null for a column of fractions, which names nobody.</returns>
+    public static Grouping? OfColumn(IReadOnlyList<CheckedPatient> patients, string column, string?[] values)
+    {
+        if (FindKind(column, [.. values.OfType<string>().Distinct()]) is not { } kind)
+            return null;
+        return new Grouping(column, kind, patients, values);
+    }
+
+    public static IEnumerable<Grouping> OfNamesAndIds(IReadOnlyList<CheckedPatient> patients)
+    {
+        var ids = patients.Select(patient => new NameParts(patient.Id).Key.Split('-')).ToList();
+        for (var cut = 1; cut <= MaxParts; cut++)
+        {
+            if (JoinStarts(ids, parts => parts.Length - cut) is { } starts)
+                yield return new Grouping(OfIds, GroupingKind.Name, patients, starts);
+        }
+
+        var rests = patients.Select(patient => patient.File is null ? null : RemoveId(patient.File, patient.Id)).ToList();
+        var names = patients.Select(patient => new NameParts(SlidePaths.StemOf(patient.File ?? "")).Key.Split('-')).ToList();
+        var hasIds = 2 * rests.Count(rest => rest is not null) > patients.Count;
+        for (var count = 1; count <= MaxParts; count++)
+        {
+            var starts = hasIds ? [.. rests.Select(rest => Join(rest, 0, count))] : JoinStarts(names, _ => count);
+            if (starts is not null)
+                yield return new Grouping(OfNames, GroupingKind.Name, patients, starts);
+            if (hasIds)
+                yield return new Grouping(OfNames, GroupingKind.Name, patients, [.. rests.Select(rest => Join(rest, count, 2))]);
+        }
+
+        yield return new Grouping(OfFolders, GroupingKind.Name, patients, [.. patients.Select(own => Path.GetDirectoryName(own.File))]);
+    }
+
+    private static GroupingKind? FindKind(string column, List<string> values)
+    {
+        if (PatientColumnName.IsUsual(column) || PatientColumnName.IsOfParticipant(column))
+            return GroupingKind.Named;
+        if (2 * values.Count(DateCell.IsWritten) > values.Count)
+            return GroupingKind.Date;
+
+        var numbers = values.Where(value => !DraftGuess.HasLeadingZero(value)).Select(value => NumberCell.Parse(value, '.'))
+            .Where(double.IsFinite).ToList();
+        if (2 * numbers.Count <= values.Count)
+            return GroupingKind.Code;
+        return numbers.TrueForAll(double.IsInteger) ? GroupingKind.Number : null;
+    }
+
+    /// <summary>
+    /// Joins the first parts of each name, if the next part repeats, as the number of a block does. A next part that is new for most
+    /// patients names them itself, and the start is then a hospital or a year.
+    /// </summary>
+    private static string?[]? JoinStarts(List<string[]> names, Func<string[], int> countKept)
+    {
+        var nextParts = names.Select(parts => parts.ElementAtOrDefault(Math.Max(0, countKept(parts))));
+        if (2 * nextParts.Distinct().Count() > names.Count)
+            return null;
+        return [.. names.Select(parts => Join(parts, 0, countKept(parts)))];
+    }
+
+    private static string? Join(string[]? parts, int first, int count)
+    {
+        var joined = string.Join('-', (parts ?? []).Skip(first).Take(count));
+        return joined.Length > 0 ? joined : null;
+    }
+
+    /// <returns>The parts of a file's name without those of the id; null if the id is not among them.</returns>
+    private static string[]? RemoveId(string file, string id)
+    {
+        var name = $"-{new NameParts(SlidePaths.StemOf(file)).Key}-";
+        var key = $"-{new NameParts(id).Key}-";
+        var at = name.IndexOf(key, StringComparison.Ordinal);
+        return at < 0 ? null : name.Remove(at, key.Length - 1).Split('-', StringSplitOptions.RemoveEmptyEntries);
+    }
+}
