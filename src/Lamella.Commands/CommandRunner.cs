@@ -39,9 +39,11 @@ public static partial class CommandRunner
     internal static async Task<int> RunAsync(RootCommand root, string[] args, TextWriter output, TextWriter error, CancellationToken stop)
     {
         string? folder = null;
+        List<FileRole> roles = [];
         try
         {
             var parsed = root.Parse(args);
+            roles = ListRoles(parsed);
             folder = parsed.CommandResult.Children.OfType<ArgumentResult>().FirstOrDefault(a => a.Argument.Name == "folder")?.Tokens
                 is [var typed] ? typed.Value : null;
             using var errors = new StringWriter { NewLine = "\n" };
@@ -64,7 +66,7 @@ public static partial class CommandRunner
             Styled(error).WriteLine("Stopped. Repeat the command to continue.");
             return 2;
         }
-        catch (Exception e) when (ExceptionMapper.ToUserError(e) is { } fault)
+        catch (Exception e) when (ExceptionMapper.ToUserError(e, roles) is { } fault)
         {
             Styled(error).MarkupLineInterpolated($"[red]{fault.Code}[/] {EventDescriber.PlainLines(fault.Fault)}");
             var remedy = folder is null || args[0] is not ("site" or "coordinator") ? fault.Remedy
@@ -79,6 +81,21 @@ public static partial class CommandRunner
             Styled(error).WriteLine(ExceptionMapper.DescribeBug(e));
             return 3;
         }
+    }
+
+    /// <summary>Lists the values of a command line with their options and arguments, because any of them may be a path.</summary>
+    private static List<FileRole> ListRoles(ParseResult parsed)
+    {
+        var roles = new List<FileRole>();
+        foreach (var given in parsed.CommandResult.Children)
+        {
+            if (given is OptionResult option)
+                roles.AddRange(option.Tokens.Select(token => new FileRole(option.Option.Name, token.Value)));
+            if (given is ArgumentResult argument)
+                roles.AddRange(argument.Tokens.Select(token => new FileRole($"the argument <{argument.Argument.Name}>", token.Value)));
+        }
+
+        return roles;
     }
 
     /// <summary>Names a type of the program to people.</summary>

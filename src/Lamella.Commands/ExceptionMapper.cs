@@ -4,15 +4,16 @@ namespace Lamella.Commands;
 public static class ExceptionMapper
 {
     /// <summary>Gets the error with code and remedy behind an exception; null for a bug.</summary>
-    public static LamellaException? ToUserError(Exception e) => e switch
+    public static LamellaException? ToUserError(Exception e) => ToUserError(e, roles: []);
+
+    /// <summary>Gets the error with code and remedy behind an exception; null for a bug.</summary>
+    /// <param name="roles">The files and folders that the command was given.</param>
+    internal static LamellaException? ToUserError(Exception e, IReadOnlyList<FileRole> roles) => e switch
     {
         LamellaException fault => fault,
         AggregateException { InnerExceptions.Count: > 0 } several =>
-            several.InnerExceptions.Select(ToUserError).FirstOrDefault(f => f is not null),
-        IOException or UnauthorizedAccessException when Disk.IsFull(e) => Disk.CreateDiskFullException("the output folder", e),
-        IOException => new LamellaException(ErrorCodes.FileMissing, e.Message,
-            "Check the path, the disk and the share, then try again.", e),
-        _ => LoaderFault.Find(e),
+            several.InnerExceptions.Select(inner => ToUserError(inner, roles)).FirstOrDefault(f => f is not null),
+        _ => FileFaults.Find(e, roles) ?? LoaderFault.Find(e),
     };
 
     /// <summary>Describes a bug by types and stack traces. The messages are left out, because they might contain data.</summary>

@@ -102,6 +102,9 @@ public static class ErrorCodes
     /// <summary>A model's passport was changed or is incomplete.</summary>
     public const string PassportInvalid = "LML5006";
 
+    /// <summary>A file system has no file locks.</summary>
+    public const string LocksMissing = "LML5007";
+
     /// <summary>Making a bundle failed.</summary>
     public const string BundleFailed = "LML5021";
 

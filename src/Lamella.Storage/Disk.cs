@@ -9,6 +9,9 @@ public static class Disk
     private const int ReadOnlyFlag = 0;
     private const int NoSpace = 28, ReadOnlyDisk = 30, OverQuota = 122, WindowsDiskFull = unchecked((int)0x80070070);
 
+    /// <summary>The errors by which a file system says that it cannot flush folders: EBADF, EINVAL, ENOSYS and EOPNOTSUPP.</summary>
+    private static readonly int[] FlushUnsupported = OperatingSystem.IsMacOS() ? [9, 22, 78, 45] : [9, 22, 38, 95];
+
     /// <summary>Gets whether the disk is full or not writable.</summary>
     public static bool IsFull(Exception fault) => fault switch
     {
@@ -23,11 +26,38 @@ public static class Disk
     public static LamellaException CreateDiskFullException(string path, Exception fault)
     {
         var cause = fault is TargetInvocationException { InnerException: { } inner } ? inner : fault;
-        return new LamellaException(
-            ErrorCodes.DiskFull, $"Writing '{path}' failed: {cause.Message}",
-            cause is UnauthorizedAccessException
-                ? "Give this account permission to write there, or use another folder."
-                : "Free some space. Sites and coordinators then continue by themselves; repeat any other command.", fault);
+        if (TemporarySpace.Contains(path))
+            return TemporarySpace.CreateFault($"is unusable: {cause.Message}", fault);
+        return new LamellaException(ErrorCodes.DiskFull, $"Writing '{path}' failed: {cause.Message}", GetRemedy(cause), fault);
+    }
+
+    /// <summary>Gets what to do about a disk that is full or not writable.</summary>
+    internal static string GetRemedy(Exception cause) => cause switch
+    {
+        UnauthorizedAccessException => "Give this account permission to write there, or use another folder.",
+        PathTooLongException => "Use a shorter name, or a folder with a shorter path.",
+        IOException { HResult: ReadOnlyDisk } => "Use a folder on a writable disk, or ask the administrator why this one is read-only.",
+        IOException { HResult: OverQuota } => "Delete some of this account's files, or ask for a larger quota. Then repeat the command.",
+        _ => "Free some space. Sites and coordinators then continue by themselves; repeat any other command.",
+    };
+
+    /// <summary>Lets only the owner open an existing folder.</summary>
+    /// <param name="role">What the folder is for, such as "output folder".</param>
+    /// <param name="remedy">What to do if its permissions cannot be changed.</param>
+    internal static void MakePrivate(string folder, string role, string remedy)
+    {
+        const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+        if (OperatingSystem.IsWindows() || File.GetUnixFileMode(folder) == OwnerOnly)
+            return;
+        try
+        {
+            File.SetUnixFileMode(folder, OwnerOnly);
+        }
+        catch (UnauthorizedAccessException fault)
+        {
+            throw new LamellaException(ErrorCodes.DiskFull, $"Closing the {role} '{folder}' to other users failed: it belongs to another "
+                + "user, or its file system has fixed permissions.", remedy, fault);
+        }
     }
 
     /// <summary>Runs a disk operation, and reports a full disk as <see cref="ErrorCodes.DiskFull"/>.</summary>
@@ -90,9 +120,12 @@ public static class Disk
         if (descriptor < 0)
             return;
         var flushed = FlushFile(descriptor);
+        var error = Marshal.GetLastPInvokeError();
         _ = CloseFile(descriptor);
-        if (flushed != 0)
-            throw new IOException($"Flushing the folder '{folder}' to disk failed.");
+
+        // Some network file systems cannot flush folders. Their server decides when a rename is durable.
+        if (flushed != 0 && !FlushUnsupported.Contains(error))
+            throw new IOException($"Flushing the folder '{folder}' to disk failed: {Marshal.GetPInvokeErrorMessage(error)}.", error);
     }
 
     [DllImport("libc", EntryPoint = "open", SetLastError = true, CharSet = CharSet.Ansi, BestFitMapping = false,

@@ -47,7 +47,7 @@ public sealed class JobRunner : IDisposable
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
             };
         }
-        catch (Exception e) when ((e as LamellaException ?? LoaderFault.Find(e)) is { } fault)
+        catch (Exception e) when (FindUserError(e, spec) is { } fault)
         {
             result = new JobResult(job) { Refusal = JobRefusal.Of(fault) };
         }
@@ -60,6 +60,22 @@ public sealed class JobRunner : IDisposable
     {
         session?.Dispose();
         viewer?.Dispose();
+    }
+
+    /// <summary>Gets the error that a person can fix; null if the worker must end.</summary>
+    private static LamellaException? FindUserError(Exception e, JobSpec spec)
+    {
+        if ((e as LamellaException ?? LoaderFault.Find(e)) is { } known)
+            return known;
+
+        // A site repeats a round whose worker has ended, which outlasts a short failure of a disk.
+        if (spec is RunJob)
+            return null;
+
+        var roles = spec.Reads.Select(path => new FileRole("the input", path));
+        if (spec.Writes is { } output)
+            roles = roles.Prepend(new FileRole("the output folder", output));
+        return FileFaults.Find(e, roles);
     }
 
     private StudySession SessionFor(JobFolder folder, RunJob spec)

@@ -18,7 +18,7 @@ internal sealed class PilotFolder : IDisposable
         {
             reservation = new FileStream(PathOf(".lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException fault) when (!Disk.IsFull(fault))
+        catch (IOException fault) when (FileLocks.IsHeld(fault))
         {
             throw new LamellaException(ErrorCodes.AlreadyRunning, $"A pilot is already running in '{FullName}'.",
                 "Stop it with Ctrl-C, or choose another folder with --out.", fault);
@@ -83,8 +83,8 @@ internal sealed class PilotFolder : IDisposable
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{FullName}' contains other files.", "Choose a new folder with --out.");
 
         DurableFile.CreatePrivateFolder(FullName);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(FullName, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Disk.MakePrivate(FullName, "output folder", "It will contain patients' data. Name a new folder, which then belongs to you: "
+            + $"--out {ShellWord.Quote(PathOf("pilot"))}");
         Save(new PilotRecord());
     }
 }

@@ -7,6 +7,8 @@ internal static class ConfinedWorker
 
     private static readonly Lazy<WorkerSandbox> Sandbox = new(WorkerSandbox.Detect);
 
+    private static bool hasCheckedLimits;
+
     /// <summary>Gets whether this machine has a sandbox.</summary>
     public static bool HasSandbox => Sandbox.Value.IsActive;
 
@@ -59,7 +61,11 @@ internal static class ConfinedWorker
 
     /// <summary>Creates the service that runs a command's jobs.</summary>
     /// <param name="isUnconfined">Whether workers run without a sandbox.</param>
-    public static ConfinedJobs CreateJobs(bool isUnconfined) => new(
-        ChooseSandbox(isUnconfined), isUnconfined, $"Or add --unconfined; {Unconfined}",
-        TimeProvider.System);
+    public static ConfinedJobs CreateJobs(bool isUnconfined)
+    {
+        var isFirst = !Interlocked.Exchange(ref hasCheckedLimits, true);
+        if (isFirst && MachineLimit.ReadMaxProcessorTime() is { } maxTime)
+            Console.Error.WriteLine(MachineLimit.DescribeProcessorTime(maxTime));
+        return new(ChooseSandbox(isUnconfined), isUnconfined, $"Or add --unconfined; {Unconfined}", TimeProvider.System);
+    }
 }

@@ -76,7 +76,7 @@ internal static class EncoderShareVerb
     private static StudyExtraction Describe(EncoderAddVerb.Request request, EncoderPrecision? precision, TextWriter warnings,
         CancellationToken cancellation)
     {
-        var registry = new EncoderRegistry(Directory.CreateTempSubdirectory("lamella-encoder-").FullName);
+        var registry = new EncoderRegistry(TemporarySpace.CreateFolder());
         try
         {
             var built = EncoderAddVerb.Add(registry, request, cancellation).Encoder;

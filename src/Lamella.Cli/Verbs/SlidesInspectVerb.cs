@@ -41,6 +41,10 @@ internal static class SlidesInspectVerb
             return;
         Console.WriteLine($"Format      {slide.Format}, {slide.Width} x {slide.Height} px");
         Console.WriteLine($"Resolution  {Words(inspection.Resolution, slide)}");
+        if (slide.Measures.Magnification is { } magnification)
+            Console.WriteLine($"Objective   {magnification:0.##}x, as the file states");
+        if (slide.Measures.HasColourProfile is true)
+            Console.WriteLine("Colours     The file has an ICC colour profile. Lamella reads RGB pixels as stored, without it.");
         Console.WriteLine("Levels      "
             + string.Join(", ", inspection.Levels.Select(level => $"{level.Width} x {level.Height} (1/{level.ScaleX:0.##})")));
         Console.WriteLine($"Tissue      {slide.Measures.TissueSquareMillimetres ?? 0:0.##} mm2 in "

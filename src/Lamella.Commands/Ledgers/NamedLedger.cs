@@ -40,21 +40,22 @@ internal sealed class NamedLedger : IEnumerable<LedgerEntry>, IDisposable
     {
         source.Dispose();
         if (temporary is not null)
-            File.Delete(temporary);
+            Directory.Delete(temporary, recursive: true);
     }
 
     private static NamedLedger Fetch(LocalClient client)
     {
-        var file = Path.GetTempFileName();
+        var folder = TemporarySpace.CreateFolder();
+        var file = Path.Combine(folder, "ledger");
         try
         {
             using (var to = File.OpenWrite(file))
                 client.CopyAsync("ledger", to, CancellationToken.None).GetAwaiter().GetResult();
-            return new NamedLedger(LedgerSource.Open(file), file);
+            return new NamedLedger(LedgerSource.Open(file), folder);
         }
         catch
         {
-            File.Delete(file);
+            Directory.Delete(folder, recursive: true);
             throw;
         }
     }

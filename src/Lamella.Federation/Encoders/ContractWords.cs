@@ -17,7 +17,7 @@ internal static class ContractWords
 
     public static string[] Precisions { get; } = [StudyExtraction.Float32, "int8", "fast8"];
 
-    public static string[] TissueMethods { get; } = ["otsu", "saturation", "adaptive", "structure"];
+    public static string[] TissueMethods { get; } = ["otsu", "saturation", "adaptive", "structure", "gaps"];
 
     /// <summary>Gets the defects of tiles, in the order in which the hash lists them.</summary>
     public static string[] Defects { get; } = ["blur", "ink", "fold"];

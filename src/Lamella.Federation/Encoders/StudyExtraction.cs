@@ -26,7 +26,7 @@ internal sealed record StudyExtraction
         MaxTiles = TileBudget.Default.MaxTiles,
         Sampling = TileBudget.Default.Sampling,
         Dimension = BuiltInDimension,
-        Tissue = "structure",
+        Tissue = "gaps",
         LeaveOut = ["blur", "ink"],
     };
 

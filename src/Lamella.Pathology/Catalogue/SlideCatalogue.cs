@@ -56,7 +56,7 @@ public sealed class SlideCatalogue : IDisposable
         catch (SqliteException fault)
         {
             connection.Dispose();
-            throw Fault(path, fault);
+            throw CatalogueFaults.Explain(path, fault);
         }
         catch
         {
@@ -202,15 +202,7 @@ public sealed class SlideCatalogue : IDisposable
     private static DateTimeOffset Time(string text) =>
         DateTimeOffset.Parse(text, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind);
 
-    private static LamellaException Fault(string what, SqliteException fault) => fault.SqliteErrorCode switch
-    {
-        13 or 10 => new LamellaException(ErrorCodes.DiskFull, $"Writing the catalogue failed: {fault.Message}",
-            "Free some disk space, then try again.", fault),
-        _ => new LamellaException(ErrorCodes.StoreUnusable, $"Reading {what} failed: {fault.Message}", "Restore it from a backup, or "
-            + "extract into a new folder.", fault),
-    };
-
-    private static void Guarded(Action work)
+    private void Guarded(Action work)
     {
         try
         {
@@ -218,7 +210,7 @@ public sealed class SlideCatalogue : IDisposable
         }
         catch (SqliteException fault)
         {
-            throw Fault("the catalogue", fault);
+            throw CatalogueFaults.Explain(connection.DataSource, fault);
         }
     }
 

@@ -76,7 +76,8 @@ public sealed class SlideStore : IDisposable
     {
         var stored = Catalogue.Slides();
         var judged = SlideComparison.Judge(stored, Corrections);
-        SlideTableFile.Write(SlideTable, judged, hasEarlierContract: ReadContract().Tissue != TissueMethod.Structure);
+        var hasEarlierContract = EarlierTissueRule.IsIn(ReadContract().ToFeatureContract(dimension: 1));
+        SlideTableFile.Write(SlideTable, judged, hasEarlierContract);
         foreach (var (before, now) in stored.Zip(judged))
         {
             if (!before.Findings.SequenceEqual(now.Findings))
@@ -132,11 +133,11 @@ public sealed class SlideStore : IDisposable
                 + "files; nothing was changed.", AskForOther("Choose an empty folder or a store with --out."));
         var inner = Path.Combine(folder, "private");
         Directory.CreateDirectory(inner);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(inner, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Disk.MakePrivate(inner, "store's folder", "Run the command as the store's owner, or extract into a folder on another disk.");
         var held = Hold(folder, Path.Combine(inner, "lock"), wait);
         try
         {
+            FileLocks.Require(held, $"the store '{folder}'");
             if (!File.Exists(contractFile))
                 contract.Write(contractFile);
             else if (Difference(ExtractionContract.Read(contractFile), contract) is { } difference)
@@ -258,7 +259,7 @@ public sealed class SlideStore : IDisposable
             {
                 return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1);
             }
-            catch (IOException fault) when (Directory.Exists(Path.GetDirectoryName(path)))
+            catch (IOException fault) when (FileLocks.IsHeld(fault))
             {
                 if (wait is null)
                     throw new LamellaException(ErrorCodes.StoreUnusable, $"Another program is writing to '{folder}'.",

@@ -15,7 +15,7 @@ public sealed record ExtractionContract
 
     /// <summary>Gets the settings of new contracts. The defaults of the properties are what a file without their keys means.</summary>
     public static ExtractionContract Usual { get; } =
-        new ExtractionContract { Tissue = TissueMethod.Structure, LeaveOut = UsualDefects }.WithBudget(TileBudget.Default);
+        new ExtractionContract { Tissue = TissueMethod.Gaps, LeaveOut = UsualDefects }.WithBudget(TileBudget.Default);
 
     private static readonly QualityOptions Bounds = new();
 

@@ -106,6 +106,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             MicronsPerPixel = resolution?.Mean,
             PixelAspect = resolution is null || resolution.X.Equals(resolution.Y) ? null : resolution.X / resolution.Y,
             ClaimedMicronsPerPixel = slide.Info.Resolution?.Mean,
+            Magnification = slide.Info.Magnification,
+            HasColourProfile = slide.Info.HasColourProfile,
             WantedMicronsPerPixel = job.Contract.MicronsPerPixel,
             LongerSide = Math.Max(slide.Info.Width, slide.Info.Height),
             Levels = slide.Levels.Count,
@@ -130,7 +132,9 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
 
         // Where no ink can enter the bag, a slide is judged by the tiles that remain.
         var quality = tissue.Covers is null ? job.Quality : job.Quality with { PenRefused = 1 };
-        var findings = SlideJudge.Judge(measures, quality, encoder).ToList();
+        var findings = SlideJudge.Judge(measures, quality, encoder, slide.Info.Format).ToList();
+        if (job.Contract.Tissue is TissueMethod.Structure && tissue.WhiteShare > 0)
+            findings = findings.ConvertAll(finding => ReadingFindings.AddWhiteGround(finding, encoder));
         if (regionFinding is not null)
             findings.Add(regionFinding);
         if (outlines.Missing is { } missing)
@@ -149,6 +153,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
                 + $"{job.Encoder.Dimension} features, more than a bag can contain.")
                 .Then(SlideSteps.ChangeContract("Use a contract with fewer", encoder, "--max-tiles 10000")));
         findings.AddRange(ReadingFindings.OfResolution(slide.Info.Resolution, resolution, job));
+        if (resolution is not null && ResolutionDoubt.Find(resolution, slide.Info.Magnification) is { } doubt)
+            findings.Add(doubt);
         findings.AddRange(ReadingFindings.OfTags(slide.Info, resolution, job.Quality));
         findings.AddRange(ReadingFindings.OfColours(slide.Info));
         findings.AddRange(ReadingFindings.OfImages(slide.Info, hasRegions: regions is not null));

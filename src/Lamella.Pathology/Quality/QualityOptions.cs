@@ -50,7 +50,7 @@ public sealed record QualityOptions
 
     /// <summary>
     /// Share of ink above which a slide is refused, because too little tissue remains or the stain itself is blue or green. Default: 0.6.
-    /// It does not apply to <see cref="TissueMethod.Structure"/>.
+    /// It does not apply to <see cref="TissueMethod.Structure"/> and <see cref="TissueMethod.Gaps"/>.
     /// </summary>
     public double PenRefused { get; init; } = 0.6;
 

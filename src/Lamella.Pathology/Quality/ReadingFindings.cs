@@ -61,6 +61,13 @@ internal static class ReadingFindings
                 + "if it has another resolution or is named like a photo.");
     }
 
+    /// <summary>Adds to a finding of pen that <see cref="TissueMethod.Structure"/> may have taken a white ground for glass.</summary>
+    public static Finding AddWhiteGround(Finding finding, string encoder)
+    {
+        const string Advice = "If the slide has no pen, and was cut out onto white, use a contract with the tissue rule 'gaps'";
+        return finding.Code == FindingCodes.Pen ? finding.Then(SlideSteps.ChangeContract(Advice, encoder, "--tissue gaps")) : finding;
+    }
+
     /// <summary>Gets the finding on a picture whose colours were converted for printing.</summary>
     public static IEnumerable<Finding> OfColours(SlideInfo info)
     {

@@ -6,13 +6,18 @@ public static class SlideJudge
     // The worst of five sound slides has 8 %, all of them dark tissue that looks folded.
     private const double MaxBadTiles = 0.1;
 
+    // Tiles that are cut at a wrong scale look blurred, or are too large for the tissue.
+    private const string CheckResolution = "Check the slide's resolution first, and correct a wrong one in a table of overrides.";
+
     /// <summary>Gets all findings, in the order resolution, tissue, sharpness, ink and gaps, stain.</summary>
-    public static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options) => Judge(measures, options, "ENCODER");
+    public static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options) =>
+        Judge(measures, options, "ENCODER", format: "");
 
     /// <summary>Gets all findings.</summary>
     /// <param name="encoder">The name of the encoder in the commands that remedies give.</param>
-    internal static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options, string encoder) =>
-        [.. Resolution(measures, options, encoder), .. Tissue(measures, options, encoder), .. Sharpness(measures, options),
+    /// <param name="format">The slide's format.</param>
+    internal static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options, string encoder, string format) =>
+        [.. Resolution(measures, options, encoder, format), .. Tissue(measures, options, encoder), .. Sharpness(measures, options),
             .. Overlay(measures, options), .. Staining(measures)];
 
     /// <summary>Gets the worst verdict of the findings; Ok without findings.</summary>
@@ -23,35 +28,40 @@ public static class SlideJudge
     /// <param name="tiles">Number of tiles, bad ones included.</param>
     public static IEnumerable<Finding> Tiles(BadTiles bad, int tiles)
     {
+        var otherCause = bad.Blur > bad.Ink + bad.Fold ? " A wrong resolution also makes tiles look blurred, so check it first." : "";
         if (bad.LeftOut == tiles)
-            yield return Refused(FindingCodes.BadTiles, $"No tile is usable: {bad}. Clean the cover glass, and scan the slide again.");
+            yield return Refused(FindingCodes.BadTiles, $"No tile is usable: {bad}. Clean the cover glass, and scan the slide again."
+                + otherCause);
         else if (bad.Count > tiles * MaxBadTiles)
             yield return Warning(FindingCodes.BadTiles, $"{Percent(bad.Count / (double)tiles)} of the tiles are bad: {bad}. "
                 + $"{(bad.LeftOut > 0 ? $"{bad.LeftOut:N0} are left out of the bag" : "They are in the bag")}. The report shows where they "
-                + "are. If they matter, clean the cover glass and scan the slide again.");
+                + $"are. If they matter, clean the cover glass and scan the slide again.{otherCause}");
     }
 
-    private static IEnumerable<Finding> Resolution(SlideMeasures slide, QualityOptions options, string encoder)
+    private static IEnumerable<Finding> Resolution(SlideMeasures slide, QualityOptions options, string encoder, string format)
     {
+        var hint = slide.Magnification is { } magnification ? $"{ResolutionDoubt.DescribeUsual(magnification)} " : "";
         if ((slide.MicronsPerPixel ?? slide.ClaimedMicronsPerPixel) is not { } resolution)
         {
-            yield return Refused(FindingCodes.NoResolution, "The size of a pixel is unknown. Ask the scanner's operator for the "
+            yield return Refused(FindingCodes.NoResolution, $"The size of a pixel is unknown. {hint}Ask the scanner's operator for the "
                 + "micrometres per pixel, and set it").Then(SlideSteps.SetResolution);
         }
         else if (slide.MicronsPerPixel is null || !options.IsPlausible(resolution, resolution))
         {
             yield return Refused(FindingCodes.AbsurdResolution, $"The file states {resolution:0.####} um/px, which is wrong: slides have "
-                + $"pixels of {options.MinMicronsPerPixel:0.##} to {options.MaxMicronsPerPixel:0.##} um. Set the correct value")
+                + $"pixels of {options.MinMicronsPerPixel:0.##} to {options.MaxMicronsPerPixel:0.##} um. {hint}Set the correct value")
                 .Then(SlideSteps.SetResolution);
         }
         else if (slide.WantedMicronsPerPixel is { } wanted && resolution > wanted * options.CoarseFactor)
         {
             var refused = resolution > wanted * options.RefusedCoarseFactor;
+            var missingFile = format == DicomSlide.Format ? "The largest file of its DICOM series may be missing; if so, add it. " : "";
             yield return new Finding(
                 FindingCodes.CoarseResolution,
                 refused ? SlideVerdict.Refused : SlideVerdict.Warning,
                 $"The slide has {resolution:0.###} um/px, but the contract requires {wanted:0.###}, so tiles are enlarged "
-                    + $"{resolution / wanted:0.0} times. Scan it again at a higher resolution.")
+                    + $"{resolution / wanted:0.0} times. {missingFile}If the resolution is wrong, correct it in a table of overrides. "
+                    + "Otherwise, scan the slide again at a higher resolution.")
                 .Then(SlideSteps.ChangeContract("If most slides are like this, use a contract with theirs", encoder,
                     $"--mpp {resolution:0.##}"));
         }
@@ -90,8 +100,9 @@ public static class SlideJudge
         if (slide.TilesFound is not { } tiles)
             yield break;
         if (tiles == 0)
-            yield return Refused(FindingCodes.NoTile, $"The slide has {area:0.##} mm² of tissue, but no tile has enough of it.")
-                .Then(SlideSteps.ChangeContract("Exclude the slide, or use a contract that requires less", encoder, LessTissue));
+            yield return Refused(FindingCodes.NoTile, $"The slide has {area:0.##} mm² of tissue, but no tile has enough of it. "
+                + CheckResolution)
+                .Then(SlideSteps.ChangeContract("Otherwise, exclude the slide, or use a contract that requires less", encoder, LessTissue));
         else if (tiles < options.MinTiles)
             yield return Warning(FindingCodes.FewTiles, $"The slide has only {Readable.Counted(tiles, "tile")} (fewer than "
                 + $"{options.MinTiles}). Add other slides of the patient, or")
@@ -109,7 +120,7 @@ public static class SlideJudge
             $"The slide is out of focus: sharpness {focus:0.#}; "
                 + $"{(refused ? $"below {options.MinUsableFocus:0.#}, nuclei are invisible"
                     : $"sharp slides have more than {options.MinFocus:0.#}")}"
-                + ". Scan it again.");
+                + $". {CheckResolution} Otherwise, scan the slide again.");
     }
 
     private static IEnumerable<Finding> Overlay(SlideMeasures slide, QualityOptions options)

@@ -15,6 +15,16 @@ public sealed record SlideMeasures
     /// <summary>Size that the file states, even if impossible; null if it states none.</summary>
     public double? ClaimedMicronsPerPixel { get; init; }
 
+    /// <summary>The magnification of the objective that the file states; null if it states none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal double? Magnification { get; init; }
+
+    /// <summary>True if the file has an ICC colour profile. Null from 0.5.0 and earlier.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal bool? HasColourProfile { get; init; }
+
     /// <summary>The contract's resolution in um/px.</summary>
     public double? WantedMicronsPerPixel { get; init; }
 

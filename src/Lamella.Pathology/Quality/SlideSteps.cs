@@ -18,6 +18,6 @@ internal static class SlideSteps
     {
         const string Outline = "outline the tissue in QuPath with the class Tissue, and";
         var advice = $"{Outline} {AddOutlines} If the contract has another method, use one for pale stains";
-        return ChangeContract(advice, encoder, "--tissue structure") with { OnPage = $"{Outline} {AddOutlines.OnPage}" };
+        return ChangeContract(advice, encoder, "--tissue gaps") with { OnPage = $"{Outline} {AddOutlines.OnPage}" };
     }
 }

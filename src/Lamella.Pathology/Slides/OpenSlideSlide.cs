@@ -33,6 +33,8 @@ internal sealed unsafe class OpenSlideSlide : ISlide
         Info = new SlideInfo(Property("openslide.vendor") ?? "unknown", levels[0].Width, levels[0].Height, Resolution.From(Property))
         {
             ScannedArea = ScannedArea.From(Property),
+            Magnification = StatedMagnification.From(Property),
+            HasColourProfile = Property("openslide.icc-size") is not null || HasProfileTag(path),
             Device = SlideDescription.NameDevice(Property("tiff.Make"), Property("tiff.Model"), Property("aperio.ScanScope ID"),
                 Property("hamamatsu.NDP.S/N"), Property("philips.DICOM_DEVICE_SERIAL_NUMBER")),
         };
@@ -96,6 +98,13 @@ internal sealed unsafe class OpenSlideSlide : ISlide
         if (!disposed)
             OpenSlideNative.Close(handle);
         disposed = true;
+    }
+
+    /// <summary>Looks for a colour profile in a TIFF file, because OpenSlide reports profiles only from version 4.</summary>
+    private static bool HasProfileTag(string path)
+    {
+        using var file = TiffFile.Open(path);
+        return file?.FindFirstImage()?.HasColourProfile ?? false;
     }
 
     private void ThrowIfFailed()

@@ -21,11 +21,11 @@ internal sealed class PictureSlide : ISlide
 
     static PictureSlide() => VipsLibrary.Prepare();
 
-    private PictureSlide(Image pixels, Resolution? claimed, bool isCmyk)
+    private PictureSlide(Image pixels, SlideInfo info)
     {
         this.pixels = pixels;
         Levels = [new SlideLevel(pixels.Width, pixels.Height, 1, 1)];
-        Info = new SlideInfo(SlideInfo.Picture, pixels.Width, pixels.Height, claimed) { IsCmyk = isCmyk };
+        Info = info;
     }
 
     public SlideInfo Info { get; }
@@ -68,9 +68,15 @@ internal sealed class PictureSlide : ISlide
             var fields = image.GetFields();
             var identifying = IdentifyingInfo.Of(fields.Where(f => f.StartsWith("exif-", StringComparison.Ordinal)
                 || f.Contains("description") || f.StartsWith("png-comment", StringComparison.Ordinal)), []);
-            var claimed = Resolution.FromOme(fields.Contains(Description) ? image.Get(Description) as string : null) ?? Claimed(image);
-            var isCmyk = image.Interpretation is Enums.Interpretation.Cmyk;
-            if (isCmyk && !fields.Contains("icc-profile-data"))
+            var description = fields.Contains(Description) ? image.Get(Description) as string : null;
+            var claimed = Resolution.FromOme(description) ?? Claimed(image);
+            var info = new SlideInfo(SlideInfo.Picture, image.Width, image.Height, claimed)
+            {
+                IsCmyk = image.Interpretation is Enums.Interpretation.Cmyk,
+                Magnification = StatedMagnification.FromDescription(description ?? ""),
+                HasColourProfile = fields.Contains("icc-profile-data"),
+            };
+            if (info.IsCmyk && !info.HasColourProfile)
             {
                 // Without a profile, each ink is the lack of a colour, as TIFF defines it. libvips would assume a printing press.
                 var light = Then(Then(image.Invert()).Linear([image.Format is Enums.BandFormat.Ushort ? 1 / 257.0 : 1], [0]));
@@ -87,12 +93,12 @@ internal sealed class PictureSlide : ISlide
             if (image.Format is not Enums.BandFormat.Uchar)
                 image = Then(image.Cast(Enums.BandFormat.Uchar));
             var decoded = image.Width * (long)image.Height <= MaxBytesInMemory ? image.CopyMemory() : CopyToFile(image);
-            return new PictureSlide(decoded, claimed, isCmyk) { Identifying = identifying };
+            return new PictureSlide(decoded, info) { Identifying = identifying };
         }
         catch (VipsException fault) when (fault.Message.Contains("write", StringComparison.Ordinal))
         {
             throw SlideException.Unsupported("A large plain image needs a temporary file, and writing it failed.",
-                "Free some disk space in the temporary folder, or convert the image to a pyramidal tiled TIFF.");
+                "Free some space in the temporary folder (TMPDIR), or convert the image to a pyramidal tiled TIFF.");
         }
         catch (VipsException fault)
         {
@@ -132,7 +138,16 @@ internal sealed class PictureSlide : ISlide
     private static Image CopyToFile(Image image)
     {
         var file = Image.NewTempFile("%s.v");
-        image.Write(file);
-        return file;
+        try
+        {
+            image.Write(file);
+            return file;
+        }
+        catch (VipsException)
+        {
+            // An open file would keep the disk full, so that the worker could not write its result.
+            file.Dispose();
+            throw;
+        }
     }
 }

@@ -27,6 +27,12 @@ public sealed record SlideInfo(string Format, long Width, long Height, Resolutio
     /// <summary>Gets whether the file stores the four inks of a printer, and not red, green and blue.</summary>
     internal bool IsCmyk { get; init; }
 
+    /// <summary>Gets the magnification of the objective that the file states; null if it is missing.</summary>
+    internal double? Magnification { get; init; }
+
+    /// <summary>Gets whether the file has an ICC colour profile.</summary>
+    internal bool HasColourProfile { get; init; }
+
     /// <inheritdoc cref="SlideDescription.Device"/>
     internal string Device { get; init; } = "";
 }

@@ -4,9 +4,12 @@ namespace Lamella.Pathology;
 internal static class EarlierTissueRule
 {
     public const string Advice = "These bags have an earlier rule for tissue, which keeps black and red pen, haze and the edges of glass. "
-        + "New contracts have a better rule ('tissue: structure'). For a new study, extract into a new store with --reuse OLD_STORE.";
+        + "New contracts have a better rule ('tissue: gaps'). For a new study, extract into a new store with --reuse OLD_STORE.";
+
+    /// <summary>The rules that leave out pen of any colour.</summary>
+    private static readonly string[] RulesWithoutPen = ["structure", "gaps"];
 
     /// <param name="contract">The contract of bags that Lamella has extracted.</param>
     public static bool IsIn(FeatureContract contract) =>
-        !contract.Preprocessing.Contains($"tissue {StudyExtraction.BuiltIn.Tissue}", StringComparison.Ordinal);
+        !RulesWithoutPen.Any(rule => contract.Preprocessing.Contains($"tissue {rule}", StringComparison.Ordinal));
 }

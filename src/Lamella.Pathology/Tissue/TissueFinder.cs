@@ -39,7 +39,7 @@ public static class TissueFinder
         var kinds = FindBlackAndWhite(overview);
         var black = kinds.AsSpan().Count(PixelKind.Black);
         var white = kinds.AsSpan().Count(PixelKind.White);
-        var covers = options.Method is TissueMethod.Structure ? new SlideCovers(overview, micronsPerPixel, closeUp) : null;
+        var covers = SlideCovers.Find(overview, micronsPerPixel, options.Method, closeUp);
         var pen = covers?.Pen ?? PenInk.Find(overview, kinds, micronsPerPixel);
         TakeOut(kinds, pen, covers?.Edges ?? [], regions);
 
@@ -47,7 +47,7 @@ public static class TissueFinder
         Dilation.Disk(mask, width, height, options.Dilation);
         for (var i = 0; i < mask.Length; i++)
             mask[i] &= kinds[i] is PixelKind.Usable;
-        if (options.Method is TissueMethod.Adaptive or TissueMethod.Structure)
+        if (options.Method is TissueMethod.Adaptive or TissueMethod.Structure or TissueMethod.Gaps)
             Add(mask, kinds, PaleTissue.Find(overview, kinds, mask, micronsPerPixel));
         if (regions is not null && regions.Tissue.Contains(true))
             Add(mask, kinds, regions.Tissue);

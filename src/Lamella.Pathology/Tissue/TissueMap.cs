@@ -12,6 +12,6 @@ namespace Lamella.Pathology;
 public sealed record TissueMap(TissueMask Mask, double PenShare, double BlackShare, double WhiteShare, bool[] Pen, int PixelsOfTissue,
     double TissueSquareMillimetres)
 {
-    /// <summary>Gets the ink and the edges; null unless the method is <see cref="TissueMethod.Structure"/>.</summary>
+    /// <summary>Gets the ink and the edges; null for the methods before <see cref="TissueMethod.Structure"/>.</summary>
     internal SlideCovers? Covers { get; init; }
 }

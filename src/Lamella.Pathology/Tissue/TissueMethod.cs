@@ -14,7 +14,13 @@ public enum TissueMethod
 
     /// <summary>
     /// As <see cref="Adaptive"/>, but tissue must let light through and have structure. This leaves out pen of any colour, haze, the edges
-    /// of glass and heavy blur, and other tiles take their place in the budget. New contracts use it.
+    /// of glass and heavy blur, and other tiles take their place in the budget.
     /// </summary>
     Structure,
+
+    /// <summary>
+    /// As <see cref="Structure"/>, but where a slide shows hardly any glass, the gaps in its tissue give the colour of the glass. Dense
+    /// tissue that was cut out onto white is then not taken for pen. New contracts use it.
+    /// </summary>
+    Gaps,
 }

@@ -57,7 +57,7 @@ internal sealed class OutputFolder : IDisposable
             held = new FileStream(Path.Combine(path, LockFile), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1,
                 FileOptions.DeleteOnClose);
         }
-        catch (IOException e) when (!Disk.IsFull(e))
+        catch (IOException e) when (FileLocks.IsHeld(e))
         {
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"Another run is using the output folder {path}.",
                 "Wait for it to finish, or choose another folder with --out.", e);

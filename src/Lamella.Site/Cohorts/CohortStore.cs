@@ -50,7 +50,7 @@ public sealed partial class CohortStore(SiteFolder folder)
         {
             return new FileStream(Path.Combine(folder.Cohorts, ".lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException fault)
+        catch (IOException fault) when (FileLocks.IsHeld(fault))
         {
             throw new LamellaException(ErrorCodes.RequestRefused,
                 "Another program is changing this hospital's cohorts. Nothing was changed.", "Try again.", fault);

@@ -66,7 +66,7 @@ public static class DoctorChecks
     {
         var settings = SiteSettings.Read(Path.Combine(site, SiteFolder.SettingsName));
         var cluster = settings.Cluster;
-        var folder = cluster is null ? Directory.CreateTempSubdirectory("lamella-doctor-").FullName
+        var folder = cluster is null ? TemporarySpace.CreateFolder()
             : Path.Combine(new SiteFolder(site).RequirePrivateJobs(), "doctor");
         DurableFile.CreatePrivateFolder(folder);
         var timeout = cluster is null ? SiteDoctor.DefaultTimeout : MaxQueueTime;

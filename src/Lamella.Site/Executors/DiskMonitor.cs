@@ -16,11 +16,18 @@ internal sealed class DiskMonitor(string folder, long maxBytes, Func<string, lon
     /// <summary>On a nearly full disk, the worker may use half of the rest.</summary>
     private readonly long minFreeBytes = Math.Min(DiskCheck.MinFreeBytes, free(folder) / 2);
 
+    /// <summary>Gets the lack of space that has stopped the worker; null if it has not.</summary>
+    public MachineLimit? ReachedLimit { get; private set; }
+
     /// <summary>Gets the reason why the worker must stop; null when it may continue.</summary>
     public string? GetBlockingReason()
     {
         if (free(folder) < minFreeBytes)
-            return $"the site stopped it because the disk had less than {Readable.Bytes(minFreeBytes)} left";
+        {
+            ReachedLimit = DescribeShortage();
+            return ReachedLimit.Cause;
+        }
+
         var taken = 0L;
         try
         {
@@ -38,5 +45,13 @@ internal sealed class DiskMonitor(string folder, long maxBytes, Func<string, lon
         }
 
         return null;
+    }
+
+    private MachineLimit DescribeShortage()
+    {
+        var shortage = $"had less than {Readable.Bytes(minFreeBytes)} left";
+        if (TemporarySpace.Contains(folder))
+            return new($"it was stopped because the temporary folder '{TemporarySpace.Root}' {shortage}", TemporarySpace.Remedy);
+        return new($"the site stopped it because the disk of its job folder '{folder}' {shortage}", "Free some space, then try again.");
     }
 }

@@ -11,6 +11,9 @@ internal interface IWorkerProcess : IAsyncDisposable
     /// <summary>Gets whether it ended for a reason of the cluster, which says nothing of its work.</summary>
     bool IsEndedByCluster => false;
 
+    /// <summary>Gets the limit of the machine that has ended it, once its exit reason is known; otherwise null.</summary>
+    MachineLimit? ReachedLimit => null;
+
     /// <summary>Sends the worker a job folder.</summary>
     /// <exception cref="IOException">The worker has ended, or could not be started.</exception>
     Task SendAsync(string folder, CancellationToken cancellation);

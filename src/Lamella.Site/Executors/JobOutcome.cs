@@ -22,4 +22,7 @@ public sealed record WorkerCrashed(string Cause, JobProgress? Last, string Error
 {
     /// <summary>Gets whether the cluster is the reason, and not the work: it took no job, or a node failed.</summary>
     public bool IsByCluster { get; init; }
+
+    /// <summary>Gets the limit of the machine that is the reason; null for other reasons.</summary>
+    internal MachineLimit? ReachedLimit { get; init; }
 }

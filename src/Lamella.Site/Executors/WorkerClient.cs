@@ -24,6 +24,7 @@ internal sealed class WorkerClient(IWorkerProcess process, string folder, string
             new(limits is null ? cause : limits.DescribeCause(cause, process.ErrorText), last, process.ErrorText)
             {
                 IsByCluster = process.IsEndedByCluster,
+                ReachedLimit = process.ReachedLimit,
             };
         var id = job.GetJobId();
         try

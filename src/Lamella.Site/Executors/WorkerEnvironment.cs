@@ -30,13 +30,16 @@ internal static class WorkerEnvironment
         var allotted = Environment.GetEnvironmentVariable(CardView.Variable);
         if (job.UsesCuda && CardView.Choose(allotted, (job as SlidesJob)?.Place) is { } cards)
             variables[CardView.Variable] = cards;
-        if (FindSlideLibrary(job) is { } folder)
-            variables[Libraries] = folder;
+        if (ListLibraryFolders(job) is { Count: > 0 } folders)
+            variables[Libraries] = string.Join(':', folders);
         return variables.ToImmutable();
     }
 
-    /// <summary>Finds an OpenSlide that this process would load in place of the system's, such as conda's; null for none.</summary>
-    public static string? FindSlideLibrary(JobSpec job) => !WorkerLimits.OpensSlides(job) && job is not SelfTestJob ? null
-        : Environment.GetEnvironmentVariable(Libraries)?.Split(':')
-            .FirstOrDefault(folder => Path.IsPathRooted(folder) && File.Exists(Path.Combine(folder, "libopenslide.so.1")));
+    /// <summary>Lists the folders of an OpenSlide that this process would load in place of the system's, if the job needs it.</summary>
+    public static IReadOnlyList<string> ListLibraryFolders(JobSpec job)
+    {
+        if (!WorkerLimits.OpensSlides(job) && job is not SelfTestJob)
+            return [];
+        return SlideLibraryFolders.List(Environment.GetEnvironmentVariable(Libraries) ?? "");
+    }
 }

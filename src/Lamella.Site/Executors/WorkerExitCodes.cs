@@ -3,6 +3,9 @@ namespace Lamella.Site;
 /// <summary>Describes exit codes.</summary>
 internal static class WorkerExitCodes
 {
+    /// <summary>The exit codes after SIGKILL, SIGXCPU and SIGXFSZ.</summary>
+    public const int Killed = BySignal + Kill, OverTime = BySignal + 24, FileTooLarge = BySignal + 25;
+
     private const int BySignal = 128, Abort = 6, Kill = 9, Segment = 11, Terminate = 15, BadCall = 31;
 
     /// <summary>Gets whether a process was ended from outside.</summary>
@@ -18,6 +21,8 @@ internal static class WorkerExitCodes
         BySignal + Abort => "it aborted (signal 6)",
         BySignal + Segment => "it crashed (signal 11)",
         BySignal + Terminate => "it was terminated (signal 15)",
+        OverTime => "it reached the limit on processor time (ulimit -t)",
+        FileTooLarge => "a file grew beyond this account's limit (ulimit -f)",
         _ => $"it ended with exit code {exit}",
     };
 }

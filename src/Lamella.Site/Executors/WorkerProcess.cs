@@ -13,9 +13,12 @@ internal sealed class WorkerProcess : IWorkerProcess
     private readonly Task draining;
     private readonly ErrorTail errors = new();
     private readonly BoundedLineReader output;
+    private readonly DiskMonitor? disk;
+    private readonly long startedAt = TimeProvider.System.GetTimestamp();
 
-    private WorkerProcess(Process process, Task<string?> exited)
+    private WorkerProcess(Process process, Task<string?> exited, DiskMonitor? disk)
     {
+        this.disk = disk;
         (this.process, this.exited) = (process, exited);
         output = new BoundedLineReader(process.StandardOutput.BaseStream.ReadAsync);
         draining = errors.DrainAsync(process.StandardError.BaseStream);
@@ -24,6 +27,8 @@ internal sealed class WorkerProcess : IWorkerProcess
     public string ErrorText => errors.Text();
 
     public bool IsRunning => !exited.IsCompleted;
+
+    public MachineLimit? ReachedLimit { get; private set; }
 
     /// <param name="start">How to start the process.</param>
     /// <param name="disk">Ends the process when it uses too much disk space; null for no limit.</param>
@@ -36,7 +41,7 @@ internal sealed class WorkerProcess : IWorkerProcess
         var keeper = new Thread(Keep) { IsBackground = true, Name = "worker" };
         keeper.Start();
         await started.Task;
-        return new WorkerProcess(process, exited.Task);
+        return new WorkerProcess(process, exited.Task, disk);
 
         void Keep()
         {
@@ -86,7 +91,15 @@ internal sealed class WorkerProcess : IWorkerProcess
 
         // Its last words may still be in the pipe.
         await Task.WhenAny(draining, Task.Delay(wait, time));
-        return over ?? WorkerExitCodes.Describe(process.ExitCode);
+        if (over is not null)
+        {
+            ReachedLimit = disk!.ReachedLimit;
+            return over;
+        }
+
+        var possibleTime = TimeProvider.System.GetElapsedTime(startedAt) * Environment.ProcessorCount;
+        ReachedLimit = MachineLimit.Find(process.ExitCode, MachineLimit.ReadMaxProcessorTime(), possibleTime);
+        return ReachedLimit?.Cause ?? WorkerExitCodes.Describe(process.ExitCode);
     }
 
     /// <summary>Ends the process and its children.</summary>

@@ -35,6 +35,7 @@ public sealed class WorkerQuestions(IExecutor executor, string folder)
         {
             JobCompleted done when read(done.Result) is { } answer => answer,
             JobRejected { Reason: var why } => throw why.ToException(),
+            WorkerCrashed { ReachedLimit: { } limit } => throw new MachineLimitException(limit),
             var other => throw new LamellaException(
                 ErrorCodes.WorkerDied, "The worker did not answer: "
                     + $"{(other is WorkerCrashed died ? died.Cause : "it returned an invalid result")}.", executor.CrashRemedy),

@@ -115,11 +115,11 @@ public sealed class WorkerSandbox
 
     private static WorkerSandbox Try(string bwrap, params string[] furtherLocks)
     {
-        var folder = Directory.CreateTempSubdirectory("lamella-confinement-");
+        var folder = TemporarySpace.CreateFolder();
         try
         {
             var start = new ProcessStartInfo { RedirectStandardError = true, RedirectStandardOutput = true };
-            Fill(start, [bwrap, .. furtherLocks], WriteFilter(folder.FullName, forCuda: false),
+            Fill(start, [bwrap, .. furtherLocks], WriteFilter(folder, forCuda: false),
                 [.. System(forCuda: false), "--", .. new WorkerLimits(1 << 30, 0).GetCommandPrefix(), "/bin/true"]);
             using var process = Process.Start(start)!;
             var said = process.StandardError.ReadToEnd();
@@ -130,7 +130,7 @@ public sealed class WorkerSandbox
         }
         finally
         {
-            folder.Delete(recursive: true);
+            Directory.Delete(folder, recursive: true);
         }
     }
 
@@ -163,6 +163,10 @@ public sealed class WorkerSandbox
         start.Environment.Clear();
         foreach (var (name, value) in WorkerEnvironment.Variables(spec))
             start.Environment[name] = value;
+
+        // A large plain picture is decoded into a temporary file.
+        if (WorkerLimits.OpensSlides(spec))
+            start.Environment["TMPDIR"] = job.OutFolder;
         return start;
     }
 
@@ -200,7 +204,7 @@ public sealed class WorkerSandbox
     {
         var linked = new LinkedSlides(spec, site);
         // bwrap refuses paths that this user cannot reach, and not only missing ones.
-        var data = spec.Reads.Append(spec.CardRuntime).Append(WorkerEnvironment.FindSlideLibrary(spec)).OfType<string>()
+        var data = spec.Reads.Append(spec.CardRuntime).Concat(WorkerEnvironment.ListLibraryFolders(spec)).OfType<string>()
             .Distinct(StringComparer.Ordinal).Where(p => Path.Exists(p) && !linked.Shows(p)).ToList();
         bool IsInSite(string path) => path.StartsWith(site + Path.DirectorySeparatorChar, StringComparison.Ordinal);
         var shown = linked.Targets.Concat(data.Where(p => !IsInSite(p))).Concat(command.Folders()).ToList();
@@ -217,8 +221,6 @@ public sealed class WorkerSandbox
                 ? ["--bind", fetch.Wanted, fetch.Wanted, .. ReadOnly(fetch.Fetched)] : Array.Empty<string>(),
             .. linked.FindAliases([.. SystemFolders, .. shown, .. data, site, job.InFolder, job.OutFolder, spec.Writes ?? site])
                 .SelectMany(alias => new[] { "--symlink", alias.Value, alias.Key }),
-            // A large plain picture is decoded into a temporary file.
-            .. WorkerLimits.OpensSlides(spec) ? ["--setenv", "TMPDIR", job.OutFolder] : Array.Empty<string>(),
             .. hidden.SelectMany(h => new[] { "--remount-ro", h }), "--remount-ro", "/",
         ];
     }

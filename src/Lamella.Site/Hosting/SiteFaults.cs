@@ -33,7 +33,7 @@ public sealed class SiteFaults(ILogger log)
     public void Report(string kind, Exception fault)
     {
         if (Disk.IsFull(fault))
-            fault = Disk.CreateDiskFullException("the site's folder", fault);
+            fault = FileFaults.Find(fault, roles: [])!;
         if (!IsRefusedFile(kind, fault))
             open[kind] = fault;
         if (fault is LamellaException known)

@@ -20,7 +20,7 @@ public sealed class SiteLock : IDisposable
         {
             file = new FileStream(folder.Lock, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException fault) when (File.Exists(folder.Lock))
+        catch (IOException fault) when (FileLocks.IsHeld(fault))
         {
             var number = File.Exists(folder.ProcessIdFile) ? File.ReadAllText(folder.ProcessIdFile) : "unknown";
             throw new LamellaException(ErrorCodes.AlreadyRunning, $"This site is already running (process {number}).",
@@ -29,6 +29,7 @@ public sealed class SiteLock : IDisposable
 
         try
         {
+            FileLocks.Require(file, $"the site's folder '{folder.FullName}'");
             DurableFile.Replace(folder.ProcessIdFile,
                 stream => stream.Write(Encoding.ASCII.GetBytes(Environment.ProcessId.ToString())));
             return new SiteLock(file);

@@ -224,8 +224,9 @@ public sealed class SqliteEventStore : IEventStore
     private LamellaException Translated(SqliteException fault) => fault.SqliteErrorCode switch
     {
         _ when SqliteErrors.IsFull(fault) => Disk.CreateDiskFullException(path, fault),
+        _ when SqliteErrors.LacksLocks(fault) => FileLocks.CreateFault($"the ledger '{path}'", fault),
         Busy or Locked => new LamellaException(ErrorCodes.LedgerUnreadable, $"Another process is using the ledger '{path}'.",
-            "Stop the other process: a ledger has only one writer.", fault),
+            "Stop the other process: a ledger has only one writer. On NFS, also check that the lock service runs.", fault),
         NotADatabase or Corrupt => Unreadable("it is damaged or not a ledger", fault),
         CannotOpen => new LamellaException(ErrorCodes.FileMissing, $"Opening the ledger '{path}' failed.",
             "Check the path and its permissions.", fault),

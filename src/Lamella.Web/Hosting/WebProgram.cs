@@ -148,7 +148,7 @@ public static class WebProgram
             {
                 file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
             }
-            catch (IOException e) when (File.Exists(path))
+            catch (IOException e) when (FileLocks.IsHeld(e))
             {
                 throw new LamellaException(ErrorCodes.AlreadyRunning, $"This program is already running in '{folder}'.", "Stop it first.",
                     e);

@@ -100,7 +100,7 @@ public sealed class PaleTissueTests
     [Fact]
     public void New_contracts_use_the_method_and_a_file_without_the_key_does_not()
     {
-        Assert.Contains("tissue structure", ExtractionContract.Usual.ToFeatureContract(1).Preprocessing);
+        Assert.Contains("tissue gaps", ExtractionContract.Usual.ToFeatureContract(1).Preprocessing);
         Assert.Equal(TissueMethod.Otsu, JsonSerializer.Deserialize<ExtractionContract>("""{"Format":""}""")!.Tissue);
     }
 

@@ -60,6 +60,9 @@ public sealed class DicomWriter
     /// <summary>Gets the size of a pixel and the image's place on the glass, in millimetres; null: it states neither.</summary>
     public (double Pixel, double X)? Area { get; init; }
 
+    /// <summary>Gets the objective's magnification, which it states with a colour profile; null: it has neither.</summary>
+    public int? Objective { get; init; }
+
     /// <summary>Writes the file.</summary>
     /// <param name="frames">Plain pixels, or what <see cref="Syntax"/> says.</param>
     public void Write(string path, params byte[][] frames)
@@ -107,6 +110,8 @@ public sealed class DicomWriter
         Long(0x0048_0007, Side * Rows);
         if (Area is not null)
             Nest(0x0048_0008, () => Text(0x0040_072A, "DS", $"{Area.Value.X}"));
+        if (Objective is not null)
+            Nest(0x0048_0105, WriteOptics);
         Long(0x0048_0303, FocalPlanes);
         if (Area is { Pixel: var pixel })
             Nest(0x5200_9229, () => Nest(0x0028_9110, () => Text(0x0028_0030, "DS", $@"{pixel}\{pixel}")));
@@ -141,6 +146,12 @@ public sealed class DicomWriter
         }
 
         Tag(0xE0DD, 0);
+    }
+
+    private void WriteOptics()
+    {
+        Value(0x0028_2000, "OB", new byte[128]);
+        Text(0x0048_0112, "DS", $"{Objective}");
     }
 
     private void WriteSpecimen(DicomGlass glass)

@@ -12,6 +12,8 @@ internal sealed class DicomDataSet
 
     public void Add(DicomTag tag, List<DicomDataSet> inner) => items[tag] = inner;
 
+    public bool Has(DicomTag tag) => values.ContainsKey(tag);
+
     /// <summary>Gets the inner data sets of an element; none if it is missing.</summary>
     public IReadOnlyList<DicomDataSet> Items(DicomTag tag) => items.GetValueOrDefault(tag) ?? [];
 

@@ -67,10 +67,12 @@ internal sealed class DicomParser(Stream file)
             if (tag == DicomTag.EndOfItem)
                 return;
             var (isKnown, next) = (Enum.IsDefined(tag), EndOf(length, end));
-            if (tag == DicomTag.Specimens && length != Undefined)
+            if (tag is DicomTag.Specimens or DicomTag.Optics && length != Undefined)
                 ReadOptionalItems(into, tag, type, next, depth);
             else if (length == Undefined || (isKnown && type == "SQ") || (type.Length == 0 && IsList(tag)))
                 ReadItems(into, tag, type, next, isKnown, depth);
+            else if (tag == DicomTag.ColourProfile)
+                NoteAndSkip(into, tag, next);
             else if (isKnown && length <= MaxValue)
                 into.Add(tag, ReadValue((int)length));
             else
@@ -82,6 +84,14 @@ internal sealed class DicomParser(Stream file)
 
     private static bool IsList(DicomTag tag) => tag is DicomTag.AllFrames or DicomTag.EachFrame or DicomTag.PixelMeasures or DicomTag.Place
         or DicomTag.Origin or DicomTag.PreparationSteps or DicomTag.StepContent or DicomTag.ConceptName or DicomTag.ConceptValue;
+
+    /// <summary>Notes that an element is there, and skips its value, which can have many megabytes.</summary>
+    private void NoteAndSkip(DicomDataSet into, DicomTag tag, long end)
+    {
+        if (end > file.Position)
+            into.Add(tag, Array.Empty<byte>());
+        file.Position = end;
+    }
 
     /// <summary>Reads a list that the pixels do not depend on, and skips it if it is invalid.</summary>
     private void ReadOptionalItems(DicomDataSet into, DicomTag tag, string type, long end, int depth)

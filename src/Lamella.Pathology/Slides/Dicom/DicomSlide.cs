@@ -45,8 +45,13 @@ internal static class DicomSlide
             if (levels.DistinctBy(l => (l.Width, l.Height)).Count() < levels.Count || !tissue.All(h => HasSameArea(h, finest)))
                 throw SlideException.Unsupported("Its series contains several images: different areas, depths of focus or stains.",
                     FolderAdvice);
+            var optics = finest.Elements.Items(DicomTag.Optics);
             return new TiledSlide(Format, levels, ResolutionOf(finest.Elements),
-                [.. series.SelectMany(h => h.Identifying).Distinct().OrderBy(i => i.Kind).ThenBy(i => i.Where, StringComparer.Ordinal)]);
+                [.. series.SelectMany(h => h.Identifying).Distinct().OrderBy(i => i.Kind).ThenBy(i => i.Where, StringComparer.Ordinal)])
+            {
+                Magnification = optics is [var first, ..] ? StatedMagnification.Parse(first.Text(DicomTag.ObjectivePower)) : null,
+                HasColourProfile = optics.Append(finest.Elements).Any(elements => elements.Has(DicomTag.ColourProfile)),
+            };
         }
         catch
         {

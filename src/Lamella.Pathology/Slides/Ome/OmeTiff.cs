@@ -44,7 +44,8 @@ internal static class OmeTiff
             throw SlideException.OnlyPhotos();
         if (tissue is [{ IsFirstPage: true } only] && !(only.First.IsDecodable && TiledSlide.CanRead(only.OpenLevels(isAlone: false)[0])))
             return null;
-        var (scenes, leftOut) = OpenScenes(tissue, isAlone: all.Count == 1, hasAllScenes);
+        var magnification = StatedMagnification.FromDescription(description);
+        var (scenes, leftOut) = OpenScenes(tissue, isAlone: all.Count == 1, hasAllScenes, magnification);
         var doubtful = photos.Count(photo => !PictureNames.NamesPhoto(photo.Image.Name)
             || (!photo.First.HasPhotoSize && photo.Image.Resolution?.Mean < MinPhotoMicrons));
         return new SceneSlide(scenes, leftOut + doubtful,
@@ -59,7 +60,8 @@ internal static class OmeTiff
         && (PictureNames.NamesPhoto(name) || PictureNames.MentionsLabel(name) || !(pages.Image.Resolution?.Mean < MinPhotoMicrons));
 
     /// <summary>Opens the scenes in the order of the file, and counts the images that are neither a scene nor a copy of one.</summary>
-    private static (List<ISlide> Scenes, int LeftOut) OpenScenes(List<OmePages> images, bool isAlone, bool hasAllScenes)
+    private static (List<ISlide> Scenes, int LeftOut) OpenScenes(List<OmePages> images, bool isAlone, bool hasAllScenes,
+        double? magnification)
     {
         // Some converters state the resolution of the scenes for photos, too, but store those without tiles or without a pyramid.
         var finest = images.Min(i => i.Image.Resolution?.Mean);
@@ -78,6 +80,8 @@ internal static class OmeTiff
                 scenes.Add(new TiledSlide(Format, image.OpenLevels(isAlone), resolution, [])
                 {
                     Cache = cache,
+                    Magnification = magnification,
+                    HasColourProfile = main.First.HasColourProfile,
                     TagResolution = Resolution.FromTags(main.First.Property),
                 });
                 last = image;

@@ -62,7 +62,12 @@ internal static class PlainTiff
             var levels = TiffLevel.OpenPyramid(file, colours, copies, statedBits: null);
             var sound = levels.TakeWhile((level, i) => i == 0 || !main.IsJpeg2000
                 || PyramidCheck.ShowsSame(new TiledSlide(Format, [levels[i - 1], level], null, [])));
-            return new TiledSlide(Format, [.. sound], resolution, []) { Cache = cache };
+            return new TiledSlide(Format, [.. sound], resolution, [])
+            {
+                Cache = cache,
+                Magnification = StatedMagnification.FromDescription(main.Description),
+                HasColourProfile = main.HasColourProfile,
+            };
         }
     }
 

@@ -18,6 +18,10 @@ internal static class RgbJpegTiff
             || !JpegTile.HasDifferences(file.Read((long)place, HeadBytes)))
             return null;
         return new TiledSlide(OmeTiff.Format, [.. TiffLevel.ListPyramid(file, image, []).Select(level => new TiffLevel(file, [level]))],
-            Resolution.From(image.Property), IdentifyingInfo.Of(image.Description.Length > 0 ? ["tiff.ImageDescription"] : [], []));
+            Resolution.From(image.Property), IdentifyingInfo.Of(image.Description.Length > 0 ? ["tiff.ImageDescription"] : [], []))
+        {
+            Magnification = StatedMagnification.FromDescription(image.Description),
+            HasColourProfile = image.HasColourProfile,
+        };
     }
 }

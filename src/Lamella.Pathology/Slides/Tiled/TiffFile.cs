@@ -15,6 +15,9 @@ internal sealed class TiffFile : IDisposable
 
     private const int Rational = 5;
 
+    /// <summary>The tag of an ICC profile. Its value can have many megabytes, and is never read.</summary>
+    private const int ProfileTag = 34675;
+
     private readonly FileStream file;
     private readonly bool isLittle, isLarge;
     private readonly Dictionary<long, TiffImage> images = [];
@@ -95,9 +98,11 @@ internal sealed class TiffFile : IDisposable
         var (countBytes, entryBytes, count) = MeasureEntries(at);
         var entries = Read(at + countBytes, (long)count * entryBytes);
         var (numbers, texts) = (new Dictionary<int, double[]>(), new Dictionary<int, byte[]>());
+        var hasProfile = false;
         for (var entry = 0; entry < count && (entry + 1) * entryBytes <= entries.Length; entry++)
         {
             var field = entries.AsSpan(entry * entryBytes, entryBytes);
+            hasProfile |= Number(field[..2]) == ProfileTag;
             if (!Used.Contains((int)Number(field[..2])))
                 continue;
             var (type, length) = ((int)Number(field[2..4]), Number(field[4..(isLarge ? 12 : 8)]));
@@ -111,7 +116,7 @@ internal sealed class TiffFile : IDisposable
                 numbers[(int)Number(field[..2])] = NumbersIn(type, found);
         }
 
-        return new TiffImage(numbers, texts);
+        return new TiffImage(numbers, texts) { HasColourProfile = hasProfile };
     }
 
     private (int CountBytes, int EntryBytes, int Count) MeasureEntries(long at)

@@ -76,6 +76,9 @@ internal sealed class TiffImage(Dictionary<int, double[]> numbers, Dictionary<in
         && (Number(262) is Grey or Rgb || (HasDifferences && (IsJpeg || IsJpeg2000)))
         && (IsJpeg ? Bits == 8 : Bits is 8 or 16 && (IsJpeg2000 || Compression is Plain or Lzw or Deflate or OldDeflate or PackBits));
 
+    /// <summary>Gets whether the image has an ICC colour profile.</summary>
+    public bool HasColourProfile { get; init; }
+
     public string Description => texts.GetValueOrDefault(270) is not { } text ? ""
         : (Utf8.IsValid(text) ? Encoding.UTF8 : Encoding.Latin1).GetString(text).TrimEnd('\0');
 

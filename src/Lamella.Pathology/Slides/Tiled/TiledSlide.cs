@@ -30,6 +30,12 @@ internal sealed class TiledSlide : ISlide
     /// <summary>Gets what the TIFF tags state, where other metadata give the resolution.</summary>
     public Resolution? TagResolution { get => Info.TagResolution; init => Info = Info with { TagResolution = value }; }
 
+    /// <inheritdoc cref="SlideInfo.Magnification"/>
+    public double? Magnification { get => Info.Magnification; init => Info = Info with { Magnification = value }; }
+
+    /// <inheritdoc cref="SlideInfo.HasColourProfile"/>
+    public bool HasColourProfile { get => Info.HasColourProfile; init => Info = Info with { HasColourProfile = value }; }
+
     public IReadOnlyList<SlideLevel> Levels { get; }
 
     public IReadOnlyList<IdentifyingInfo> Identifying { get; }

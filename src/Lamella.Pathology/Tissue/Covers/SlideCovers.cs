@@ -13,11 +13,10 @@ internal sealed class SlideCovers
     /// <summary>The inner part of the strokes; null without ink.</summary>
     private readonly bool[]? innerInk;
 
-    /// <param name="closeUp">Null to judge by the overview alone.</param>
-    public SlideCovers(RgbImage overview, double micronsPerPixel, CloseUp? closeUp)
+    private SlideCovers(RgbImage overview, double micronsPerPixel, GlassColour glass, CloseUp? closeUp)
     {
         this.overview = overview;
-        Glass = GlassColour.Estimate(overview);
+        Glass = glass;
         Stains = new StainRange(Glass);
         var cells = new CoarseOverview(overview, micronsPerPixel);
         var colours = cells.Average();
@@ -38,6 +37,19 @@ internal sealed class SlideCovers
     public bool[] Pen { get; }
 
     public bool[] Edges { get; }
+
+    /// <summary>Finds the ink and the edges; null for the methods that do not look for them in this way.</summary>
+    /// <param name="closeUp">Null to judge by the overview alone.</param>
+    public static SlideCovers? Find(RgbImage overview, double micronsPerPixel, TissueMethod method, CloseUp? closeUp)
+    {
+        if (method is not (TissueMethod.Structure or TissueMethod.Gaps))
+            return null;
+
+        var glass = GlassColour.Estimate(overview);
+        if (method is TissueMethod.Gaps && closeUp is not null)
+            glass = TissueGaps.CorrectGlass(glass, overview, micronsPerPixel, closeUp);
+        return new SlideCovers(overview, micronsPerPixel, glass, closeUp);
+    }
 
     /// <summary>Removes the tiles that ink reaches into, since a model could learn even from a sliver of it.</summary>
     public TileGrid RemoveInked(TileGrid grid, SlideInfo slide)

@@ -24,7 +24,7 @@ public sealed class ConfinedJobs(WorkerSandbox sandbox, bool allowsUnconfinedWor
             DurableFile.CreateFolder(output);
 
         // Nodes of a cluster see the disk of the output, but not this machine's temporary folder. Workers must not write each other's jobs.
-        var folder = cluster is null ? Directory.CreateTempSubdirectory("lamella-job-").FullName
+        var folder = cluster is null ? TemporarySpace.CreateFolder()
             : output + $".jobs-{RandomNumberGenerator.GetHexString(12, lowercase: true)}";
         DurableFile.CreatePrivateFolder(folder);
         try

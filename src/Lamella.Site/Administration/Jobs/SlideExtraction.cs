@@ -116,6 +116,8 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
             }
             catch (LamellaException fault) when (fault.Code == ErrorCodes.WorkerDied)
             {
+                if (failures == MaxFailures && fault is MachineLimitException)
+                    throw;
                 if (failures == MaxFailures)
                     throw new LamellaException(fault.Code, fault.Fault, new NextStep(
                         "One slide may end every worker. Exclude it with --overrides. It is 'unreachable' in this report", "slides report",
@@ -206,6 +208,8 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
             {
                 failures = queue.CountSlides() < left ? 0 : failures + 1;
                 if (fault.Code != ErrorCodes.WorkerDied)
+                    return fault;
+                if (failures == MaxFailures && fault is MachineLimitException)
                     return fault;
                 if (failures == MaxFailures)
                     return queue.ListTaken(name) is { Count: > 0 } slides ? WithSlides(fault, slides) : fault;

@@ -64,7 +64,7 @@ internal sealed class ResultArchives(SiteHost host, SiteIdentity identity, SiteF
         var path = Path.Combine(place, $"{study.Edition}-{release}.zip");
         if (File.Exists(path))
             return path;
-        var scratch = Directory.CreateTempSubdirectory("lamella-result-");
+        var scratch = new DirectoryInfo(TemporarySpace.CreateFolder());
         try
         {
             var archive = Path.Combine(scratch.FullName, "archive");
