@@ -52,6 +52,35 @@ public sealed class HospitalTests : ConsoleTests
     }
 
     [Fact]
+    public async Task Cases_of_one_person_cannot_be_approved_until_the_steward_answers_and_the_coordinator_learns_nothing()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        var table = PathOf("data", "export.csv");
+
+        // The outcome repeats every seven rows, and so does each name within a group of 14.
+        await File.WriteAllTextAsync(table, System.Text.RegularExpressions.Regex.Replace(await File.ReadAllTextAsync(table), @"Name (\d+)",
+            name => $"Name {int.Parse(name.Groups[1].Value) / 14}-{int.Parse(name.Groups[1].Value) % 7}"));
+        await MatchAsync(steward);
+        var cohort = $"small-{Study.Split('/')[^1][..6]}";
+        var check = await Assert.ThrowsAsync<InvalidOperationException>(
+            () => Terminal.DoAsync("site", "check", Site.FullName, "small", "--cohort", cohort));
+        var review = await Assert.ThrowsAsync<InvalidOperationException>(
+            () => Terminal.DoAsync("site", "review", Site.FullName, "small", "--cohort", cohort, "--out", PathOf("dossier")));
+        await Terminal.DoAsync("site", "roster", Site.FullName, "small", "--cohort", cohort);
+
+        Assert.Matches("(?s)may be one person.*Answer in the form", await steward.ReadAsync(Study));
+        Assert.Matches("(?s)Used: 48 patients.*LML2009", check.Message);
+        Assert.DoesNotMatch("F-0|Sent to the coordinator", check.Message);
+        Assert.Contains(ErrorCodes.InventoryDoubtful, review.Message);
+        Assert.Single(Directory.GetFiles(Site.FullName, "inventory.csv", SearchOption.AllDirectories));
+        Assert.Contains("The data are right as they are", await steward.ReadAsync($"{Study}/map?table=export.csv"));
+        await MatchAsync(steward, ("check patient-ids", "The data are right as they are"));
+
+        Assert.Matches("(?s)may be one person.*Approve and sign", await steward.ReadAsync(Study));
+        Assert.DoesNotContain("LML2009", await Terminal.DoAsync("study", "status", "small", "--at", CoordinatorFolder));
+    }
+
+    [Fact]
     public async Task A_steward_reads_beside_the_signature_that_withdrawals_may_be_lost_until_they_are_confirmed()
     {
         const string Warning = "withdrawn consent may be included again";

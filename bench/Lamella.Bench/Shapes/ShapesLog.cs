@@ -6,6 +6,7 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<StudyShape> shapes = [];
     private readonly List<double> seconds = [];
     private readonly List<ulong> failed = [];
+    private readonly List<ulong> warned = [];
     private readonly List<NullAnswer> answers = [];
     private readonly List<SlideClaim> slideClaims = [];
     private readonly List<FigureError> errors = [];
@@ -38,6 +39,9 @@ internal sealed class ShapesLog(TextWriter output)
         if (SlideClaim.Read(trail) is { } slideClaim)
             slideClaims.Add(slideClaim);
 
+        if (InventoryRule.HasWarning(trail))
+            warned.Add(shape.Seed);
+
         var hasFailed = breaches.Count > 0;
         output.WriteLine($"{shape.Seed} {(hasFailed ? "FAILED" : "ok")} {elapsedSeconds:0.0} s: {shape}");
         foreach (var breach in breaches)
@@ -55,6 +59,7 @@ internal sealed class ShapesLog(TextWriter output)
         output.WriteLine(DescribeCoverage(shapes));
         foreach (var claim in answers.GroupBy(answer => answer.Claim))
             output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
+        output.WriteLine($"False warnings of the inventory: {warned.Count} of {shapes.Count} {string.Join(' ', warned)}");
         var rates = new SlideClaimRates(slideClaims);
         foreach (var line in rates.Describe())
             output.WriteLine(line);
@@ -72,6 +77,7 @@ internal sealed class ShapesLog(TextWriter output)
             BenchmarkRow.AtMost("shapes/failed", failed.Count, "studies", 0),
             BenchmarkRow.AtMost("shapes/too many false claims", excesses.Count, "groups", 0),
             BenchmarkRow.AtMost("shapes/biased figures", means.Count(mean => mean.IsBiased), "figures", 0),
+            BenchmarkRow.AtMost("shapes/false warnings", warned.Count, "studies", InventoryRule.GetMaxWarnings(shapes.Count)),
             .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
             .. ErrorPercentiles.Summarise(ShapesCommand.Name, exactErrors),

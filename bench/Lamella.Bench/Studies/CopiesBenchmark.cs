@@ -28,7 +28,7 @@ internal sealed class CopiesBenchmark : IBenchmark
             return (process.TotalProcessorTime - start).TotalSeconds;
         }
 
-        var check = Measure(() => Xunit.Assert.Contains($"uses {Bags - Copies:N0} slides", study.Check().Output));
+        var check = Measure(() => Xunit.Assert.Contains($"Used: {Bags - Copies:N0} slides", study.Check().Output));
         var search = Measure(() => Xunit.Assert.Equal(Copies, SlideCopies.Find(slides, slide => slide).Count));
         return
         [

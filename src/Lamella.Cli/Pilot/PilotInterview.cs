@@ -61,7 +61,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
             request = request with { Patients = answers.Patients };
 
         if (earlier.Owners is { } owners && request.Patients.SequenceEqual(answers.Patients))
-            request = request with { Owners = owners.SetItems(request.Owners ?? owners) };
+            request = request with { Owners = KeepPresent(owners, answers.Patients[0]).SetItems(request.Owners ?? owners.Clear()) };
 
         var isSameOutcome = !NamesOutcome(request) || (request.Outcome == answers.Outcome && request.Time == answers.Time);
         if (!isSameOutcome)
@@ -80,6 +80,14 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (request.Predictors is null && earlier.ArePredictorsChosen)
             request = request with { Predictors = earlier.Predictors };
         return request;
+    }
+
+    /// <summary>Drops the owners who are no longer in the table.</summary>
+    private ImmutableSortedDictionary<string, string> KeepPresent(ImmutableSortedDictionary<string, string> owners, string idColumn)
+    {
+        var ids = CommonColumns.Find(sheets.Table, idColumn)?.Cells ?? [];
+        var gone = owners.Where(owner => owner.Value != SlidePatients.Nobody && !ids.Contains(owner.Value));
+        return owners.RemoveRange(gone.Select(owner => owner.Key));
     }
 
     private async Task<string> FindPatientAsync(string named)

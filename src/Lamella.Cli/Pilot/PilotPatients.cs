@@ -12,15 +12,17 @@ internal sealed class PilotPatients
 
     /// <param name="slides">The inventory of the folder of slides; null for features.</param>
     /// <param name="isPlanned">Whether these slides have yet to be extracted.</param>
+    /// <param name="hasBegun">Whether the study has results, so that the three checks only warn.</param>
     /// <exception cref="LamellaException">The table or a bag is invalid.</exception>
-    public PilotPatients(Study study, Inventory? slides, bool isPlanned)
+    public PilotPatients(Study study, Inventory? slides, bool isPlanned, bool hasBegun)
     {
         protocol = study.Protocol;
         var known = new KnownPatients { Planned = isPlanned ? [.. slides!.Files.Where(file => file.IsUsedSlide)] : null };
         cohorts = [.. study.Sites.Select(site => (site.Value, Read(site.Key, site.Value, known)))];
         var taken = new StudyInventory(protocol, cohorts, slides);
         patients = [.. taken.Patients];
-        Inventory = taken.Take(readsBags: !isPlanned);
+        var inventory = taken.Take(readsBags: !isPlanned);
+        Inventory = hasBegun ? inventory.WithoutStops() : inventory;
     }
 
     public Inventory Inventory { get; }

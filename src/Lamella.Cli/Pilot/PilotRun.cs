@@ -51,7 +51,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
             SlideColumn = request.Slides.SlideColumn,
             IsPilot = true,
         };
-        var interview = new PilotInterview(new PatientSheets(draft), folder.Read(), terminal);
+        var interview = new PilotInterview(new PatientSheets(draft), ReadAnswers(), terminal);
         if (draft.Predictors is { } written)
             draft = draft with { Predictors = interview.ReadPredictors(written) };
         draft = await interview.CompleteAsync(draft);
@@ -70,6 +70,15 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         return (interview, patients);
     }
 
+    /// <summary>Reads the earlier answers, without the owners of files that were since renamed or removed.</summary>
+    private PilotRecord ReadAnswers()
+    {
+        var earlier = folder.Read();
+        var source = hasFeatures ? SlideStoreFolder.BagsIn(request.Slides.Slides) : request.Slides.Slides;
+        var gone = (earlier.Owners?.Keys ?? []).Where(file => !File.Exists(Path.Combine(source, file)));
+        return earlier with { Owners = earlier.Owners?.RemoveRange(gone) };
+    }
+
     private async Task<PilotPatients> LinkAndDraftAsync(PilotDoubts doubts)
     {
         var linked = await LinkAsync();
@@ -81,8 +90,6 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         try
         {
-            // The study asks about the ids itself, when it knows the outcomes.
-            (linked with { Doubts = linked.Doubts.RemoveAll(doubt => doubt.Check is not null) }).RequireNoStop(hasMap: false);
             PilotPatients.RequirePatients(linked.Patients.Count(), "a slide");
             if (extraction is not null)
                 await PlanAsync(extraction, linked);
@@ -91,7 +98,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         catch (LamellaException)
         {
             // Files without a patient are often the cause of an error about too few patients or classes.
-            Show(linked with { Doubts = [] }, shown: null);
+            var ofFiles = linked with { Doubts = linked.Doubts.RemoveAll(doubt => doubt.Check is not null) };
+            Show(ofFiles.WithoutStops(), shown: null);
             throw;
         }
     }
@@ -110,11 +118,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         }
 
         if (SlideStoreFolder.IsStore(source))
-        {
-            var table = SlidePatients.Read(sheets.ToMaps(patient)[0], slideColumn: "", owners: null);
-            var stored = SlideStore.ReadRows(source).Select(StoredFiles.Describe);
-            return TableInventory.Take(table, [.. stored], withdrawn: ImmutableHashSet<string>.Empty) with { SlideColumn = null };
-        }
+            return sheets.TakeInventoryOfStore(source, patient);
 
         var bags = new LinkedBags(SlideStoreFolder.BagsIn(source), sheets.ToMaps(patient), draft.SlideColumn, draft.Owners);
         bags.RequireAny();
@@ -133,7 +137,11 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     private async Task<PilotPatients> DraftAsync()
     {
         draft = await drafter.DraftAsync(draft);
-        return new PilotPatients(Study.Load(folder.Protocol, Data), slides, isPlanned: draft.Planned is not null);
+        var study = Study.Load(folder.Protocol, Data);
+
+        // A finished study still opens. If its data have changed, its training checks them as new.
+        var hasBegun = OutputFolder.ReadProtocolHash(folder.Results) == study.ProtocolSha256;
+        return new PilotPatients(study, slides, isPlanned: draft.Planned is not null, hasBegun);
     }
 
     /// <summary>Writes an inventory's list, and shows it unless a person has seen the same.</summary>

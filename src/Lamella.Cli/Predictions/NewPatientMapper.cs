@@ -39,14 +39,22 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         if (!PatientSheets.HasFeatures(slides))
             return SlideStoreFolder.In(map, await ExtractListedAsync(Plan(files, slides), sheets, patient, cancellation));
         if (SlideStoreFolder.IsStore(slides))
+        {
+            var stored = new Inventory([], [.. SlideStore.ReadRows(slides).Select(StoredFiles.Describe)]);
+            Show(sheets?.TakeInventoryOfStore(slides, patient) ?? stored);
             return SlideStoreFolder.In(map, slides);
+        }
 
         map = map with { Bags = SlideStoreFolder.BagsIn(slides) };
+        var bags = new FolderOfBags(map.Bags);
         if (sheets is null)
+        {
+            Show(new Inventory([], bags.AddOthers(bags.Bags.Select(bag => new FoundFile(bag.Path) { Patient = bag.Stem.Text }))));
             return map;
+        }
 
         var linked = new LinkedBags(map.Bags, sheets.ToMaps(patient), files.SlideColumn, files.Owners);
-        linked.Links.RequireKnownOwners(new FolderOfBags(map.Bags).Bags);
+        linked.Links.RequireKnownOwners(bags.Bags);
         linked.RequireAny();
         Show(linked.TakeInventory());
         return map with { Slides = linked.Slides, MatchNames = true, Owners = linked.Owners };

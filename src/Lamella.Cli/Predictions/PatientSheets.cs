@@ -42,6 +42,16 @@ internal sealed class PatientSheets
     /// <summary>Lists the sheets as a map names them, with paths in full.</summary>
     public ImmutableArray<TableMap> ToMaps(string patient) => DraftTables.ToMaps(Table, patient, data);
 
+    /// <summary>Takes the inventory of the table and a store, whose slides have their patients already.</summary>
+    public Inventory TakeInventoryOfStore(string store, string patient)
+    {
+        var table = SlidePatients.Read(ToMaps(patient)[0], slideColumn: "", owners: null);
+        var ids = table.Patients.ToHashSet(ComposedText.Comparer);
+        var files = SlideStore.ReadRows(store).Select(StoredFiles.Describe)
+            .Select(file => file.IsUsed && !ids.Contains(file.Patient) ? file with { Reason = InventoryReasons.NoRow } : file);
+        return TableInventory.Take(table, [.. files], withdrawn: ImmutableHashSet<string>.Empty) with { SlideColumn = null };
+    }
+
     /// <summary>Takes the inventory of a folder of slides, and gets the job that extracts those with a patient.</summary>
     /// <exception cref="LamellaException">The folder has no slides, or no row has one.</exception>
     public async Task<(SlidesJob Job, Inventory Inventory)> LinkSlidesAsync(SlidesJob job, string patient, ConfinedJobs workers,

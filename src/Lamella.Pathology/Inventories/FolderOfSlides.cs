@@ -27,8 +27,13 @@ internal sealed class FolderOfSlides
         if (sheets.Count > 0)
         {
             var slides = content.Slides.Select(file => NamedFile.OfSlide(job.SlideFolder, file)).ToList();
-            Job = job with { Patients = SlideColumnChoice.ForSlides(sheets, slides, storedPatients), StoredPatients = storedPatients };
-            Job.Patients.RequireKnownOwners(slides);
+            var links = SlideColumnChoice.ForSlides(sheets, slides, storedPatients);
+            links.RequireKnownOwners(slides);
+            Job = job with { Patients = links, StoredPatients = storedPatients };
+
+            var overviews = ListOverviews(slides, links);
+            walked = walked.ConvertAll(file => overviews.Contains(file.Path) ? file with { Reason = InventoryReasons.SmallPicture } : file);
+            content = SlideSearch.Summarise(job.SlideFolder, walked);
         }
 
         Slides = content.Slides;
@@ -79,6 +84,21 @@ internal sealed class FolderOfSlides
             return true;
         return file.Reason == InventoryReasons.SmallPicture
             && (Job.Overrides.NamesInFull(file.Path) || sheets.Any(sheet => sheet.NamesInFull(file.Path)));
+    }
+
+    /// <summary>Lists the small pictures that only the id in their names gives to a patient who has a scanner's slide.</summary>
+    private HashSet<string> ListOverviews(List<NamedFile> slides, SlidePatients links)
+    {
+        var byKind = slides.ToLookup(slide => SmallPictures.IsPlain(slide.Path));
+        if (!byKind.Contains(true))
+            return [];
+
+        var scanned = byKind[false].Select(slide => links.Match(slide).Link?.Patient).OfType<string>().ToHashSet();
+        var ofScanned = byKind[true]
+            .Where(picture => !links.IsListed(picture) && scanned.Contains(links.Match(picture).Link?.Patient ?? ""));
+        var skipped = ofScanned.Select(picture => new FoundFile(picture.Path) { Reason = InventoryReasons.SmallPicture });
+        var unwanted = skipped.Where(file => !IsWanted(file, [links])).Select(file => file.Path);
+        return [.. unwanted.Where(path => SmallPictures.IsSmall(Job.SlideFolder, path))];
     }
 
     /// <summary>Lists the slides that have a patient. One that has lost hers is needed too, so that the store drops the link.</summary>

@@ -17,20 +17,14 @@ internal sealed class SmallPictures
     /// <summary>Screens and printers state far larger pixels than this, in micrometres.</summary>
     private const double MaxMicronsPerPixel = 8;
 
-    /// <summary>With more pictures for each scanner's slide, the pictures are what the folder is about.</summary>
-    private const int MaxPicturesPerSlide = 4;
-
     private readonly string folder;
     private readonly NameSearch originals;
-    private readonly bool isOfScanner;
 
     private SmallPictures(string folder, IReadOnlyList<string> slides)
     {
         this.folder = folder;
         var namesakes = slides.GroupBy(SlidePaths.StemOf, StringComparer.OrdinalIgnoreCase);
         originals = new NameSearch(namesakes.Select(same => (FindOriginal([.. same]), same.Key, same.Key)));
-        var pictures = slides.Count(slide => KindOf(slide) == FileKind.Picture);
-        isOfScanner = pictures <= MaxPicturesPerSlide * (slides.Count - pictures);
     }
 
     /// <summary>The kinds of file, from the one that programs most likely make of a slide.</summary>
@@ -45,8 +39,22 @@ internal sealed class SmallPictures
     public static HashSet<string> Find(string folder, IReadOnlyList<string> slides)
     {
         var candidates = slides.Where(PictureSlide.IsPicture).ToList();
-        return candidates.Count == 0 ? [] : [.. candidates.Where(new SmallPictures(folder, slides).IsDerived)];
+        if (candidates.Count == 0)
+            return [];
+
+        var derived = candidates.Where(new SmallPictures(folder, slides).IsDerived).ToHashSet();
+
+        // A folder of thumbnails may also have those of slides that are missing.
+        var folders = candidates.Where(IsPlain).GroupBy(Path.GetDirectoryName).Where(own => 2 * own.Count(derived.Contains) > own.Count());
+        derived.UnionWith([.. folders.SelectMany(own => own).Where(file => !derived.Contains(file) && IsSmall(folder, file))]);
+        return derived;
     }
+
+    /// <summary>Gets whether a file is a PNG or a JPEG by its name.</summary>
+    public static bool IsPlain(string file) => KindOf(file) == FileKind.Picture;
+
+    /// <summary>Gets whether a picture is too small to be taken for a slide beside a scanner's.</summary>
+    public static bool IsSmall(string folder, string file) => ReadHeader(folder, file) is { StatesResolution: false, IsSmall: true };
 
     private static FileKind KindOf(string file)
     {
@@ -65,10 +73,10 @@ internal sealed class SmallPictures
         return Math.Min(across, down) >= MinReduction && Math.Max(across / down, down / across) <= MaxDistortion;
     }
 
-    private string FindOriginal(List<string> namesakes) => namesakes.Count == 1 ? namesakes[0]
-        : namesakes.MaxBy(file => (KindOf(file), CountBytes(file)))!;
+    private static long CountBytes(string path) => SlideOpener.Resolve(path) is { Exists: true } found ? found.Length : 0;
 
-    private long CountBytes(string file) => SlideOpener.Resolve(Path.Combine(folder, file)) is { Exists: true } found ? found.Length : 0;
+    private string FindOriginal(List<string> namesakes) => namesakes.Count == 1 ? namesakes[0]
+        : namesakes.MaxBy(file => (KindOf(file), CountBytes(Path.Combine(folder, file))))!;
 
     private bool IsDerived(string file)
     {
@@ -77,24 +85,19 @@ internal sealed class SmallPictures
             .Where(claim => claim.IsPlain && claim.Patient != file)
             .Select(claim => claim.Patient)
             .ToList();
-        var isAmongSlides = kind == FileKind.Picture && isOfScanner;
-        if ((named.Count == 0 && !isAmongSlides) || ReadHeader(file) is not { StatesResolution: false } own)
+        if (named.Count == 0 || ReadHeader(folder, file) is not { StatesResolution: false } own)
             return false;
-
-        var isSmall = Math.Max(own.Width, own.Height) <= MaxSide;
-        if (isAmongSlides && isSmall)
+        if (named.Exists(original => KindOf(original) > kind) && (own.IsSmall || kind == FileKind.Picture))
             return true;
-        if (named.Exists(original => KindOf(original) > kind) && (isSmall || kind == FileKind.Picture))
-            return true;
-        return named.Exists(original => KindOf(original) == kind && IsReduced(own, ReadHeader(original)));
+        return named.Exists(original => KindOf(original) == kind && IsReduced(own, ReadHeader(folder, original)));
     }
 
     /// <returns>Null if the header is unreadable. The extraction then says why.</returns>
-    private Header? ReadHeader(string file)
+    private static Header? ReadHeader(string folder, string file)
     {
         const double MicronsPerMillimetre = 1000;
         var path = Path.Combine(folder, file);
-        if (CountBytes(file) == 0)
+        if (CountBytes(path) == 0)
             return null;
 
         try
@@ -112,5 +115,8 @@ internal sealed class SmallPictures
         }
     }
 
-    private sealed record Header(int Width, int Height, bool StatesResolution);
+    private sealed record Header(int Width, int Height, bool StatesResolution)
+    {
+        public bool IsSmall => Math.Max(Width, Height) <= MaxSide;
+    }
 }

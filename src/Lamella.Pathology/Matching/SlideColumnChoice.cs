@@ -3,6 +3,12 @@ namespace Lamella.Pathology;
 /// <summary>Tries each way in which tables can name the files of a folder, and takes the one that fits most patients.</summary>
 internal static class SlideColumnChoice
 {
+    /// <summary>A column that nobody has named must fit one in so many of its cells, or of the files.</summary>
+    private const int MinFitting = 4;
+
+    /// <summary>What may stand around a small number, and does not make it distinctive.</summary>
+    private static readonly char[] Signs = [' ', '%', '<', '>', '=', '+', '-', '#', '.', '(', ')'];
+
     /// <param name="sheets">The tables, of which one names the slides.</param>
     /// <param name="stored">The patients that a store has, by the full paths of its slides. The way that keeps most of them wins.</param>
     public static SlidePatients ForSlides(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files,
@@ -69,9 +75,14 @@ internal static class SlideColumnChoice
         foreach (var column in ListPossible(links).Where(column => column != links.PatientColumn && column != links.SlideColumn))
         {
             var cells = links.Table.DistinctCells(column);
-            var isDistinctive = 2 * cells.Count(NameSearch.IsDistinctive) > cells.Length;
-            if ((isDistinctive || acceptsSmallNumbers) && !HoldsFractions(cells))
-                yield return links.With(column, files);
+            var isDistinctive = 2 * cells.Count(cell => NameSearch.IsDistinctive(cell.Trim(Signs))) > cells.Length;
+            if ((!isDistinctive && !acceptsSmallNumbers) || HoldsFractions(cells))
+                continue;
+
+            // A few cells of any column may be in some names by chance.
+            var way = links.With(column, files);
+            if (MinFitting * files.Count(file => way.Match(file) is not { Link: null, Claims: [] }) >= Math.Min(cells.Length, files.Count))
+                yield return way;
         }
     }
 

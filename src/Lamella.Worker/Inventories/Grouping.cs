@@ -12,7 +12,7 @@ internal enum GroupingKind
     /// <summary>A part of the ids, or of the files' paths.</summary>
     Name,
 
-    /// <summary>Whole numbers, which may be a measurement.</summary>
+    /// <summary>Whole numbers that are long, or given in a row, as assigned ones are.</summary>
     Number,
 
     Date,
@@ -65,6 +65,17 @@ internal sealed class Grouping
     public bool HasSmallGroups { get; }
 
     public bool IsOrdered => Kind is GroupingKind.Number or GroupingKind.Date;
+
+    /// <summary>Gets whether most groups stand together, in the table or in the order of the ids.</summary>
+    public bool IsInRuns(IReadOnlyList<CheckedPatient> patients)
+    {
+        var byId = Enumerable.Range(0, patients.Count)
+            .OrderBy(i => patients[i].Id.Length).ThenBy(i => patients[i].Id, StringComparer.Ordinal);
+        var ranks = byId.Index().ToDictionary(place => place.Item, place => place.Index);
+        return CountRuns(i => i) >= MinAgreeing * Groups.Count || CountRuns(i => ranks[i]) >= MinAgreeing * Groups.Count;
+
+        int CountRuns(Func<int, int> place) => Groups.Count(group => group.Max(place) - group.Min(place) < group.Count);
+    }
 
     public int CountValues() => Values.OfType<string>().Distinct().Count();
 

@@ -18,12 +18,25 @@ internal static class Groupings
         static string? KeyOf(string cell) => cell.Length == 0 || MissingValue.IsUsualMark(cell, []) ? null : CodeNormaliser.KeyOf(cell);
     }
 
-    /// <returns>Null for a column of fractions, which names nobody.</returns>
+    /// <returns>Null for a column of measurements, which names nobody.</returns>
     public static Grouping? OfColumn(IReadOnlyList<CheckedPatient> patients, string column, string?[] values)
     {
-        if (FindKind(column, [.. values.OfType<string>().Distinct()]) is not { } kind)
+        var distinct = values.OfType<string>().Distinct().ToList();
+        var numbers = distinct.Where(value => !DraftGuess.HasLeadingZero(value)).Select(value => NumberCell.Parse(value, '.'))
+            .Where(double.IsFinite).ToList();
+        if (PatientColumnName.IsUsual(column) || PatientColumnName.IsOfParticipant(column))
+            return new Grouping(column, GroupingKind.Named, patients, values);
+        if (2 * distinct.Count(DateCell.IsWritten) > distinct.Count)
+            return new Grouping(column, GroupingKind.Date, patients, values);
+        if (DraftGuess.IsMeasurement(column))
             return null;
-        return new Grouping(column, kind, patients, values);
+        if (2 * numbers.Count <= distinct.Count)
+            return new Grouping(column, GroupingKind.Code, patients, values);
+        if (!numbers.TrueForAll(double.IsInteger))
+            return null;
+
+        var grouping = new Grouping(column, GroupingKind.Number, patients, values);
+        return grouping.HasSmallGroups && (SeemAssigned(numbers) || grouping.IsInRuns(patients)) ? grouping : null;
     }
 
     public static IEnumerable<Grouping> OfNamesAndIds(IReadOnlyList<CheckedPatient> patients)
@@ -50,18 +63,13 @@ internal static class Groupings
         yield return new Grouping(OfFolders, GroupingKind.Name, patients, [.. patients.Select(own => Path.GetDirectoryName(own.File))]);
     }
 
-    private static GroupingKind? FindKind(string column, List<string> values)
+    /// <summary>Gets whether different numbers are too long for a measurement, or count on from 1 or 1001 without gaps.</summary>
+    private static bool SeemAssigned(List<double> numbers)
     {
-        if (PatientColumnName.IsUsual(column) || PatientColumnName.IsOfParticipant(column))
-            return GroupingKind.Named;
-        if (2 * values.Count(DateCell.IsWritten) > values.Count)
-            return GroupingKind.Date;
-
-        var numbers = values.Where(value => !DraftGuess.HasLeadingZero(value)).Select(value => NumberCell.Parse(value, '.'))
-            .Where(double.IsFinite).ToList();
-        if (2 * numbers.Count <= values.Count)
-            return GroupingKind.Code;
-        return numbers.TrueForAll(double.IsInteger) ? GroupingKind.Number : null;
+        const int MinLongNumber = 10_000, MinCounted = 20, RoundStart = 100;
+        var first = numbers.Min();
+        var hasNoGaps = numbers.Count >= MinCounted && numbers.Max() - first + 1 == numbers.Count;
+        return first >= MinLongNumber || (hasNoGaps && first % RoundStart == 1);
     }
 
     /// <summary>

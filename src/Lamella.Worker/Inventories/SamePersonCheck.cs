@@ -54,7 +54,7 @@ internal sealed class SamePersonCheck
         var check = new SamePersonCheck(patients, columns);
         var judged = check.groupings.Select(grouping => (Grouping: grouping, Sign: check.Judge(grouping)));
 
-        // Two people can share a date of birth, so of equal signs the most likely kind and then the finest grouping is named.
+        // Of equal signs, the most likely kind is named, and then the one with most groups.
         var (best, sign) = judged.OrderByDescending(found => found.Sign).ThenBy(found => found.Grouping.Kind)
             .ThenByDescending(found => found.Grouping.Groups.Count).FirstOrDefault();
         return sign == Sign.None ? null : check.Describe(idColumn, best, isStop: sign == Sign.Clear);
@@ -79,7 +79,12 @@ internal sealed class SamePersonCheck
         var tries = Math.Log(groupings.Count);
         if (!agrees || evidence < Good)
             return Sign.None;
-        if (evidence + MeasureTraits(grouping) - tries >= Strong)
+
+        // People who share a date and an outcome are only suspected if something else agrees too.
+        var support = MeasureTraits(grouping);
+        if (grouping.Kind == GroupingKind.Date)
+            return support >= Strong ? Sign.Weak : Sign.None;
+        if (evidence + support - tries >= Strong)
             return Sign.Clear;
         return evidence - tries >= Good ? Sign.Weak : Sign.None;
     }

@@ -116,7 +116,8 @@ internal sealed class StudyInventory
     private IEnumerable<CheckedPatient> ListChecked(InventoriedSite site)
     {
         var files = site.Files.Where(file => file.IsUsedSlide).ToLookup(file => file.Patient, file => file.Path);
-        foreach (var patient in site.Places.Patients)
+        var table = site.Tables.Tables[0];
+        foreach (var patient in site.Places.Patients.OrderBy(patient => site.Tables.AllRowsOf(table, patient.Id)[0].Line))
         {
             var id = patient.Id;
             var outcome = CohortInventory.NameOutcome(protocol.Task, patient.OutcomeValue);

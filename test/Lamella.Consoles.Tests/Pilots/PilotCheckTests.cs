@@ -37,7 +37,7 @@ public sealed class PilotCheckTests : PilotTests
         WriteTable(80);
 
         var first = await RunAsync("99\nresult\n2\nWeight\nki67\n\n");
-        Assert.Contains("Excluded without a slide: 50 patients", first.Output);
+        Assert.Contains("Left out: 50 patients (no usable slide)", first.Output);
         Assert.Contains("Positive: poor (15)", first.Output);
         Assert.Equal<string>(["Ki67"], ReadProtocol().Inputs.Clinical);
 

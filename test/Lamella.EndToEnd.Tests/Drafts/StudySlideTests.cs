@@ -13,7 +13,7 @@ public sealed class StudySlideTests : TableDraftTests
     {
         var table = WritePatients("p", copied: 0);
         DraftFrom(table, $"--bags {PathOf("bags")} --head linear --outcome outcome --include specimen=biopsy");
-        Assert.Contains("The study uses 80 slides of 80 patients.", Drafted.Check().Output);
+        Assert.Contains("Used: 80 slides of 80 patients", Drafted.Check().Output);
 
         var results = await SimulateAsync(Drafted, NoBaselines);
 

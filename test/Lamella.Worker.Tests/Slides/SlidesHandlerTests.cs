@@ -16,6 +16,7 @@ public sealed class SlidesHandlerTests : FolderTests
             Encoders = PathOf("encoders"),
             Store = hasStore ? PathOf("store") : null,
             Table = PathOf("clinical.csv"),
+            SlideColumn = "",
         };
 
         var fault = Assert.ThrowsCode(ErrorCodes.SlideTableInvalid, () => SlidesHandler.Run("id", job, _ => { }, CancellationToken.None));

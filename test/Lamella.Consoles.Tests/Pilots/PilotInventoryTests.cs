@@ -1,0 +1,186 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>The inventory and its three checks, as the commands show them for a folder of features.</summary>
+public sealed class PilotInventoryTests : FolderTests
+{
+    private const int Patients = 48, Tiles = 6, Dimension = 12;
+
+    private string Features => PathOf("features");
+
+    private string Table => PathOf("table.csv");
+
+    private string Output => PathOf("pilot");
+
+    private DraftedStudy Study => new(Cli.Commands.All, PathOf("study.yaml"), Folder);
+
+    [Fact]
+    public async Task Cases_of_one_person_stop_a_script_and_a_person_is_asked()
+    {
+        WriteTable("case_no,Kranker,response", i => $"E-{700 + i},M{i / 2:000},{Answer(i / 2)}");
+        WriteBags(i => $"E-{700 + i}");
+
+        var script = await CheckAsync(typed: null);
+        var asked = await CheckAsync(typed: "\n");
+
+        Assert.Matches("(?s)LML2009.*--id Kranker.*--confirm patient-ids", script);
+        Assert.Contains("Used: 48 slides of 24 patients in 48 rows, matched by column 'case_no'", asked);
+        Assert.DoesNotContain("LML", asked);
+    }
+
+    [Fact]
+    public async Task Living_patients_without_a_time_stop_a_script_and_a_person_is_asked_for_the_last_contact()
+    {
+        static string Date(int days) => $"{new DateOnly(2019, 1, 1).AddDays(days):yyyy-MM-dd}";
+        WriteTable("patient,surgery,obito,consulta,status",
+            i => $"K-{i:000},{Date(i)},{(i % 3 == 0 ? $"{Date(200 + (i * 17))},,dead" : $",{Date(900 + (i * 13))},alive")}");
+        WriteBags(i => $"K-{i:000}");
+        var survival = TableOptions.None with { Time = "obito", Event = "status=dead" };
+
+        var script = await CheckAsync(typed: null, survival);
+        var asked = await CheckAsync(typed: "\n", survival);
+
+        Assert.Matches("(?s)32 of 32 censored patients have no time, against 0 of 16.*--time obito consulta", script);
+        Assert.Contains("Outcomes: event (16), censored (32).", asked);
+    }
+
+    [Fact]
+    public async Task A_table_that_marks_only_the_events_is_stopped()
+    {
+        WriteTable("patient,months,relapse", i => $"K-{i:000},{5 + i},{(i % 2 == 0 ? "1" : "")}");
+        WriteBags(i => $"K-{i:000}");
+
+        var said = await CheckAsync(typed: null, TableOptions.None with { Time = "months", Event = "relapse" });
+
+        Assert.Contains("nobody is censored, and 24 patients have no value of 'relapse'", said);
+    }
+
+    [Fact]
+    public async Task A_file_of_two_patients_stops_a_script_and_a_person_is_asked()
+    {
+        WriteResponses();
+        WriteBags(i => i == 7 ? "k-007 or k-009" : $"k-{i:000}_HE");
+
+        var script = await CheckAsync(typed: null);
+        var asked = await CheckAsync(typed: "K-007\n");
+
+        Assert.Contains("--owner 'k-007 or k-009.npy=none'", script);
+        Assert.Contains("Used: 48 slides of 48 patients", asked);
+        Assert.Contains("file,k-007 or k-009.npy,,,K-007,,,yes,", await File.ReadAllLinesAsync(Path.Combine(Output, "inventory.csv")));
+    }
+
+    [Theory]
+    [InlineData(0, 6, "LML2009.*6 of 48 bags are constant.*K-000.npy, K-001.npy, K-002.npy, K-003.npy, K-004.npy, K-005.npy")]
+    [InlineData(0, 1, "Warning: 1 of 48 bags are constant")]
+    [InlineData(0.1f, 24, "LML2009.*24 of 48 bags are on another scale")]
+    [InlineData(20, 9, "LML2009.*9 of 48 bags are on another scale.*times larger")]
+    [InlineData(float.NaN, 3, "LML3003.*K-000.npy.*2 more bags cannot be used either: K-001.npy, K-002.npy")]
+    public async Task Odd_bags_are_all_named_at_once(float factor, int count, string pattern)
+    {
+        WriteResponses();
+        WriteBags(i => $"K-{i:000}", i => i < count ? factor : 1);
+
+        Assert.Matches(pattern, await CheckAsync(typed: null));
+    }
+
+    [Fact]
+    public async Task A_confirmed_loss_reaches_the_report_whose_flow_chart_agrees_with_the_list()
+    {
+        WriteTable("patient,response", i => $"K-{i:000},{(i is 1 or 3 ? "" : Answer(i))}");
+        WriteBags(i => i % 2 == 0 && i > 14 ? $"X-{i:000}" : $"k-{i:000}_A1");
+        string[] draft = ["--table", Table, "--bags", Features, "--encoder", "made-up", "--head", "linear"];
+
+        var stop = Assert.ThrowsCode(ErrorCodes.InventoryDoubtful, () => Study.Draft(draft), "16 of 24 positive patients have no usable slide");
+        Assert.False(File.Exists(Study.File));
+        Assert.EndsWith("--confirm exclusions", stop.Remedy);
+        Assert.Contains("requireSlides: true", Study.Draft([.. draft, "--confirm", "exclusions"]));
+        await File.AppendAllTextAsync(Study.File, "requireSlides: true\n");
+        var outcome = await Simulation.Simulation.RunAsync(Simulation.Study.Load(Study.File, Folder), new() { Output = PathOf("results") });
+
+        var report = Regex.Replace(await File.ReadAllTextAsync(Path.Combine(outcome.Folder, "report.html")), @"<[^>]+>|\s+", " ");
+        var rows = (await File.ReadAllLinesAsync(Path.Combine(outcome.Folder, "inventory.csv"))).Where(line => line.StartsWith("row,"));
+        var reasons = rows.CountBy(line => line.Split(',')[^1]).ToDictionary();
+        Assert.Equal(new Dictionary<string, int> { [""] = 30, ["no outcome"] = 2, ["no usable slide"] = 16 }, reasons);
+        Assert.Matches(@"(?i)no usable slide\W+16\b", report);
+        Assert.Matches(@"(?i)no outcome\W+2\b", report);
+        Assert.Matches(@"Analysed:\W+30\b", report);
+        Assert.Contains("Far more positive patients than others are left out", report);
+    }
+
+    [Fact]
+    public async Task A_hospitals_own_map_is_checked_too_and_keeps_its_exact_names()
+    {
+        WriteTable("case_no,patient_id,response", i => $"E-{700 + i},M{i / 2:000},{Answer(i / 2)}");
+        WriteBags(i => $"E-{700 + i}");
+        Study.Draft("--table", Table, "--bags", Features, "--encoder", "made-up", "--head", "linear", "--confirm", "patient-ids");
+        var map = Directory.GetFiles(PathOf("study"), "*.map.yaml").Single();
+        await File.WriteAllTextAsync(map, (await File.ReadAllTextAsync(map)).Replace("confirmed:", "# confirmed:"));
+        File.Copy(Path.Combine(Features, "E-700.npy"), Path.Combine(Features, "e-700_b.npy"));
+
+        var check = Study.Check();
+
+        Assert.Equal(1, check.Exit);
+        Assert.Matches(@"(?s)Left out: 1 file \(in no row of the table\).*matchNames: true.*LML2009.*confirmed: \[patient-ids\]", check.Output);
+        await Assert.ThrowsCodeAsync(ErrorCodes.InventoryDoubtful,
+            () => Simulation.Simulation.RunAsync(Simulation.Study.Load(Study.File, Folder), new() { Output = PathOf("results") }));
+    }
+
+    [Fact]
+    public async Task A_table_in_place_of_the_folder_leads_to_its_import()
+    {
+        WriteResponses();
+        await File.WriteAllTextAsync(PathOf("means.csv"), "id,f1,f2\nK-000,0.5,1.5\n");
+        using var output = new StringWriter();
+        await CommandRunner.RunAsync([PilotVerb.Create()], ["pilot", PathOf("means.csv"), Table], output, output, CancellationToken.None);
+
+        var remedy = Regex.Match(output.ToString(), "bags import .* --out ").Value;
+
+        Assert.Equal(0, Study.Run([.. remedy.Split(' ', StringSplitOptions.RemoveEmptyEntries), Features]).Exit);
+        Assert.Single(SlideStoreFolder.ListBags(SlideStoreFolder.BagsIn(Features)));
+    }
+
+    private static string Answer(int person) => person % 2 == 0 ? "yes" : "no";
+
+    private void WriteResponses() => WriteTable("patient,response", i => $"K-{i:000},{Answer(i)}");
+
+    private void WriteTable(string header, Func<int, string> row) =>
+        File.WriteAllLines(Table, Enumerable.Range(0, Patients).Select(row).Prepend(header));
+
+    /// <param name="factor">Multiplies a patient's features.</param>
+    private void WriteBags(Func<int, string> name, Func<int, float>? factor = null)
+    {
+        Directory.CreateDirectory(Features);
+        var header = $"{{'descr': '<f4', 'fortran_order': False, 'shape': ({Tiles}, {Dimension}), }}".PadRight(117) + "\n";
+        for (var i = 0; i < Patients; i++)
+        {
+            var random = new RandomStream(1, "", "features", (ulong)i);
+            using var file = new BinaryWriter(File.Create(Path.Combine(Features, $"{name(i)}.npy")));
+            file.Write([0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0, .. Encoding.ASCII.GetBytes(header)]);
+            for (var value = 0; value < Tiles * Dimension; value++)
+                file.Write((factor?.Invoke(i) ?? 1) * (float)(3 + random.NextGaussian()));
+        }
+    }
+
+    /// <summary>Takes a new pilot's first step.</summary>
+    /// <param name="typed">The answers of a person, one on each line; null for a script.</param>
+    /// <returns>What it printed, and its error.</returns>
+    private async Task<string> CheckAsync(string? typed, StudyDraftRequest? options = null)
+    {
+        using var output = new StringWriter();
+        using var person = typed is null ? null : new StringReader(typed);
+        using var folder = new PilotFolder(Output);
+        var draft = (options ?? TableOptions.None with { Outcome = "response" }) with { Tables = [Table] };
+        var request = new PilotRequest(draft, new SlidesJob { Slides = Features, Encoders = Folder }, job => job, null, IsUnconfined: true);
+        try
+        {
+            await new PilotRun(request, folder, new PilotTerminal(person, output, default), default).CheckAsync();
+        }
+        catch (LamellaException fault)
+        {
+            await output.WriteAsync(fault.Message);
+        }
+
+        return output.ToString();
+    }
+}

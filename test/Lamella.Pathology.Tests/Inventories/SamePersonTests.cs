@@ -1,0 +1,100 @@
+namespace Lamella.Pathology.Tests;
+
+public sealed class SamePersonTests
+{
+    private const int People = 40;
+
+    [Theory]
+    [InlineData("patient_id", "M{0:000}")]
+    [InlineData("\u60a3\u8005\u30b3\u30fc\u30c9", "M{0:000}")]
+    [InlineData("Utente", "{0}")]
+    public void A_column_of_people_is_named_whatever_it_is_called(string column, string format)
+    {
+        var patients = Repeat((person, visit) => new($"C{(person * 3) + visit + 500}", "", OutcomeOf(person), File: null,
+            _ => string.Format(null, format, person + 1)));
+
+        var doubt = SamePersonCheck.Find("case", patients, [column]);
+
+        Assert.True(doubt?.IsStop);
+        Assert.Equal(column, doubt!.PatientColumn);
+        Assert.Contains("joins 120 of them in 40 groups, within which the outcome agrees", doubt.Words);
+    }
+
+    [Theory]
+    [InlineData("M{0:000}-{1}", null, "the start of the ids")]
+    [InlineData("M{0:000}{2}", null, "the start of the ids")]
+    [InlineData("C{3}", "C{3} M{0:000} HE.svs", "a part of the files' names")]
+    [InlineData("C{3}", "M{0:000}_{1}.svs", "a part of the files' names")]
+    [InlineData("C{3}", "M{0:000}/C{3}.svs", "the files' folder")]
+    public void The_names_of_ids_and_files_can_show_the_person_too(string id, string? file, string source)
+    {
+        var patients = Repeat((person, visit) =>
+        {
+            object[] parts = [person, visit, (char)('A' + visit), (person * 3) + visit + 500];
+            return new(string.Format(null, id, parts), "", OutcomeOf(person), file is null ? null : string.Format(null, file, parts), _ => "");
+        });
+
+        var doubt = SamePersonCheck.Find("case", patients, []);
+
+        Assert.True(doubt?.IsStop);
+        Assert.Contains(source, doubt!.Words);
+    }
+
+    [Fact]
+    public void A_few_repeated_people_are_found_by_a_usual_name_and_their_age()
+    {
+        var patients = Enumerable.Range(0, 100).Select(row => (Row: row, Person: row % 96)).Select(own => new CheckedPatient(
+            $"C{own.Row}", "", OutcomeOf(own.Person), File: null, column => column == "age" ? $"{30 + (own.Person % 47)}" : $"M{own.Person}"));
+
+        Assert.Equal("MRN", SamePersonCheck.Find("case", [.. patients], ["MRN", "age"])?.PatientColumn);
+    }
+
+    [Fact]
+    public void A_measurement_that_repeats_with_the_outcome_names_nobody()
+    {
+        var patients = Enumerable.Range(0, 120).Select(i => new CheckedPatient($"C{i}", "", $"{i % 2}", File: null, _ => $"{40 + (i % 30)}"));
+
+        Assert.Null(SamePersonCheck.Find("patient", [.. patients], ["idade"]));
+    }
+
+    /// <summary>Ages, dates, a score that decides the outcome, and hospitals that have one outcome all join different people.</summary>
+    [Fact]
+    public void Honest_tables_are_never_stopped_and_rarely_warned()
+    {
+        string[] columns = ["age", "born", "surgery", "score", "plate", "surgeon", "ID"];
+        var doubts = new List<InventoryDoubt>();
+        for (var seed = 0UL; seed < 200; seed++)
+        {
+            var random = new RandomStream(seed, "", "people", 0);
+            var cut = 50 + random.NextInt(45);
+            var patients = new List<CheckedPatient>();
+            for (var i = 60 + random.NextInt(240); i > 0; i--)
+            {
+                var age = 35 + random.NextInt(50);
+                var score = random.NextInt(100);
+                var day = new DateOnly(2020, 1, 1).AddDays(random.NextInt(400));
+                string[] cells = [$"{age}", $"{2020 - age}", $"{day:yyyy-MM-dd}", $"{score}", $"T{i / 4}", $"Dr {random.NextInt(30)}", $"{i % 50}"];
+                var id = $"TCGA-{(score > cut ? 'K' : 'B')}{random.NextInt(12)}-{1000 + i}";
+                patients.Add(new(id, "", score > cut ? "yes" : "no", $"{id}-01Z-00-DX1.svs", name => cells[Array.IndexOf(columns, name)]));
+            }
+
+            if (SamePersonCheck.Find("patient", patients, columns) is { } doubt)
+                doubts.Add(doubt);
+        }
+
+        Assert.DoesNotContain(doubts, doubt => doubt.IsStop);
+        Assert.InRange(doubts.Count, 0, 10);
+    }
+
+    [Theory]
+    [InlineData(20, 7, 12, 6, 0.1056)]
+    [InlineData(8, 4, 4, 4, 1.0 / 70)]
+    [InlineData(8, 4, 4, 0, 1)]
+    public void Fishers_test_has_the_hypergeometric_tail(int patients, int marked, int drawn, int markedDrawn, double expected) =>
+        Assert.Equal(expected, Hypergeometric.UpperTail(patients, marked, drawn, markedDrawn), 0.002);
+
+    private static string OutcomeOf(int person) => person * 7 % 5 < 2 ? "yes" : "no";
+
+    private static List<CheckedPatient> Repeat(Func<int, int, CheckedPatient> describe) =>
+        [.. Enumerable.Range(0, 3 * People).Select(row => describe(row / 3, row % 3))];
+}
