@@ -12,6 +12,9 @@ public sealed class ReleasedSettingsTests
 
     private static readonly DraftOptions Binary = new() { Study = "trial", Site = "hospital", Outcome = "response" };
 
+    /// <summary>A draft has the extraction of its store, and a store keeps the contract of the release that created it.</summary>
+    private static readonly StudyExtraction Stored = StudyExtraction.BuiltIn with { Tissue = "structure" };
+
     private static readonly Dictionary<string, DraftOptions> Drafts = new()
     {
         ["survival"] = Binary with { Outcome = "", Time = "days", Event = "death" },
@@ -19,9 +22,9 @@ public sealed class ReleasedSettingsTests
         ["slides"] = Binary with
         {
             HasTiles = true,
-            BagDimension = StudyExtraction.BuiltIn.Dimension,
-            BagContract = StudyExtraction.BuiltIn.ContractSha256,
-            Extraction = StudyExtraction.BuiltIn,
+            BagDimension = Stored.Dimension,
+            BagContract = Stored.ContractSha256,
+            Extraction = Stored,
         },
     };
 

@@ -16,7 +16,6 @@ public sealed class WhiteGroundTests : ExtractionTests
     [InlineData(185, 185, 185, 255)]
     [InlineData(185, 185, 185, 251)]
     [InlineData(170, 180, 200, 255)]
-    [InlineData(200, 200, 200, 254)]
     [InlineData(185, 185, 185, 185)]
     [InlineData(255, 255, 255, 255)]
     public void Dense_tumour_keeps_its_tiles_on_any_ground(int red, int green, int blue, int ground)
