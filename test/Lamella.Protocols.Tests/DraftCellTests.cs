@@ -25,7 +25,7 @@ public sealed class DraftCellTests
         ErrorCodes.UsageWrong, () => Draft(new(), Id, Age, Months, ("censored", i => i % 3 == 0 ? "no" : "yes"))).Remedy);
 
     [Theory]
-    [InlineData("WAHR FALSCH VRAI FAUX 1 0", "[1, VRAI, WAHR]")]
+    [InlineData("WAHR FALSCH VRAI FAUX 1 0", "VRAI")]
     [InlineData("O N Y N", "[O, Y]")]
     [InlineData("\u3042\u308a \u306a\u3057", "\"\u3042\u308a\"")]
     [InlineData("A O", "\"the code")]

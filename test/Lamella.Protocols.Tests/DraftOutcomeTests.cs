@@ -54,15 +54,37 @@ public sealed class DraftOutcomeTests
         Assert.Equal("relapse", new StudyWords(Read(Draft("alive,relapse,dead", options))).LabelOf("main_finding"));
     }
 
-    [Fact]
-    public void A_time_beside_an_outcome_is_said_to_be_ignored()
+    [Theory]
+    [InlineData("0,1", "main_finding", "")]
+    [InlineData("no,yes,y", "main_finding", "")]
+    [InlineData("alive,dead,NA", "main_finding", "")]
+    [InlineData("1,2", "main_finding=2", "")]
+    [InlineData("stable,worse", "main_finding", "worse")]
+    public void An_outcome_beside_a_time_is_its_event(string cells, string outcome, string positive)
     {
-        const string Warning = "ignores the time";
-        var survival = new DraftOptions { Time = "DSS.time", Event = "main_finding" };
+        var options = new DraftOptions { Outcome = outcome, Time = "DSS.time", Positive = positive == "" ? [] : [positive] };
 
-        Assert.Contains(Draft("0,1", Classes with { Time = "DSS.time" }).ColumnNotes, note => note.Contains(Warning));
-        Assert.DoesNotContain(Draft("0,1", Classes).ColumnNotes, note => note.Contains(Warning));
-        Assert.DoesNotContain(Draft("0,1", survival).ColumnNotes, note => note.Contains(Warning));
+        var draft = Draft(cells, options);
+
+        var task = Assert.IsType<SurvivalTask>(Read(draft).Task);
+        Assert.Equal(("DSS.time", "main_finding"), (task.Time, task.Event));
+        Assert.Contains(draft.ColumnNotes, note => note.Contains("is read as the event of a survival study"));
+    }
+
+    [Theory]
+    [InlineData("1,2")]
+    [InlineData("CMS1,CMS2,CMS3")]
+    [InlineData("0.5,1.5,2,3,7,11,12")]
+    public void An_outcome_that_cannot_be_an_event_stops_the_draft_beside_a_time(string cells) =>
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => Draft(cells, Classes with { Time = "DSS.time" }), "which of its values");
+
+    [Fact]
+    public void An_outcome_beside_a_time_and_another_event_is_said_to_ignore_the_time()
+    {
+        var all = Classes with { Time = "DSS.time", Event = "age" };
+
+        Assert.Contains(Draft("0,1", all).ColumnNotes, note => note.Contains("ignores the time"));
+        Assert.IsType<SurvivalTask>(Read(Draft("0,1", all with { Event = "main_finding" })).Task);
     }
 
     [Fact]

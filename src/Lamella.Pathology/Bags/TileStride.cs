@@ -1,3 +1,5 @@
+using System.Numerics;
+
 namespace Lamella.Pathology;
 
 /// <summary>Finds the distance between neighbouring tiles from their positions, which is all that CLAM's bags state.</summary>
@@ -6,15 +8,37 @@ internal static class TileStride
     /// <summary>Each piece of tissue has its own grid, so a rarer gap may lie between two pieces.</summary>
     private const double MinShare = 0.2;
 
+    /// <summary>Fewer gaps may be equal by chance.</summary>
+    private const int MinDenseGaps = 8;
+
     /// <param name="places">The x and y of each tile.</param>
-    /// <returns>Null if the tiles are not on a grid.</returns>
+    /// <returns>Null if the tiles are not on a grid, or too sparse to show it.</returns>
     public static long? Find(int[] places)
     {
         List<long> gaps = [.. ListGaps(places, axis: 0), .. ListGaps(places, axis: 1)];
         if (2 * gaps.Count < places.Length / 2)
             return null;
         var frequent = gaps.CountBy(gap => gap).Where(same => same.Value > 1 && same.Value >= MinShare * gaps.Count);
-        return frequent.Min(same => (long?)same.Key);
+        if (frequent.Min(same => (long?)same.Key) is not { } smallest)
+            return null;
+
+        // Rounded positions move a gap by one pixel.
+        var neighbours = gaps.Count(gap => Math.Abs(gap - smallest) <= 1);
+        if (gaps.Count >= MinDenseGaps && 2 * neighbours > gaps.Count)
+            return smallest;
+
+        // Among sampled tiles a frequent gap may span several steps, but all tiles still lie on the grid.
+        var step = FindCommonStep(places);
+        return gaps.Contains(step) ? step : null;
+    }
+
+    /// <summary>Gets the greatest common divisor of all distances from the first tile, along both axes.</summary>
+    private static long FindCommonStep(int[] places)
+    {
+        var step = BigInteger.Zero;
+        for (var i = 2; i < places.Length; i++)
+            step = BigInteger.GreatestCommonDivisor(step, (long)places[i] - places[i % 2]);
+        return (long)step;
     }
 
     private static List<long> ListGaps(int[] places, int axis)

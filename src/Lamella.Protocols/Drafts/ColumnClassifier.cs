@@ -33,7 +33,7 @@ internal sealed partial class ColumnClassifier
             .Select(r => (r.Index, r.Item.Hospital, (float)outcomes[r.Index], (float)times[r.Index]))];
     }
 
-    /// <summary>Judges columns. If nothing else is left to predict from, doubtful ones stay predictors, and the report warns.</summary>
+    /// <summary>Judges columns. If nothing else is left to predict from, doubtful ones stay predictors, unless they are remarks.</summary>
     public Dictionary<DraftColumn, ColumnUse> Judge(IReadOnlyList<DraftColumn> columns, bool hasBags)
     {
         var judged = columns.Where(c => !plan.IsOutcome(c) && DraftGuess.TypeOf(c).Type != "text").ToList();
@@ -42,8 +42,12 @@ internal sealed partial class ColumnClassifier
         var uses = columns.ToDictionary(c => c, c => Judge(c, leaks.GetValueOrDefault(c)) is var use && use.Role == ColumnRole.LeftOut
             && plan.Criteria.Reads(c)
             ? new(ColumnRole.Criterion, "it only selects the patients") : use);
-        return hasBags || uses.Values.Any(u => u.Role == ColumnRole.Predictor) ? uses
-            : uses.ToDictionary(u => u.Key, u => u.Value.IsDoubtful ? u.Value with { Role = ColumnRole.Predictor } : u.Value);
+        if (hasBags || uses.Values.Any(use => use.Role == ColumnRole.Predictor))
+            return uses;
+
+        foreach (var column in columns.Where(column => uses[column] is { IsDoubtful: true, Role: not ColumnRole.Remarks }))
+            uses[column] = uses[column] with { Role = ColumnRole.Predictor };
+        return uses;
     }
 
     private static Variable VariableOf(DraftColumn column) => new()
@@ -84,6 +88,8 @@ internal sealed partial class ColumnClassifier
         if (isOfForms && plan.Tables[0].Columns.Any(c => RedcapNames.IsOfExport(c.Name)))
             return new(ColumnRole.LeftOut, "it describes REDCap's forms");
 
+        if (!plan.KeepsAllColumns && RemarksGuess.HasRemarks(column, plan.Codes.Count(column)))
+            return new(ColumnRole.Remarks, "it seems to contain remarks", IsDoubtful: true);
         if (leak is { IsLikely: true })
             return new(ColumnRole.Later, leak.Reason, IsDoubtful: true);
 
@@ -94,8 +100,6 @@ internal sealed partial class ColumnClassifier
         var tellsHospital = type == "code" ? AvoidedErrors(known.ConvertAll(p => (p.Value, p.Hospital))) : 0;
         if (GetExclusionReason(words, known, tellsHospital) is { } reason)
             return new(ColumnRole.LeftOut, reason);
-        if (!plan.KeepsAllColumns && RemarksGuess.HasRemarks(column.Name, plan.Codes.Count(column)))
-            return new(ColumnRole.Remarks, "it seems to contain remarks on single patients", IsDoubtful: true);
 
         var doubt = leak?.Reason ?? GetDoubt(words, known.Count, tellsHospital);
         return doubt is null ? new(ColumnRole.Predictor) : new(ColumnRole.Predictor, doubt, IsDoubtful: true);

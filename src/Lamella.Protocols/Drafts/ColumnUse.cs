@@ -13,7 +13,7 @@ internal enum ColumnRole
     /// <summary>Free text, which never predicts.</summary>
     Text,
 
-    /// <summary>Remarks on single patients, which predict only if the author chooses them.</summary>
+    /// <summary>Remarks, which predict only if the author chooses them.</summary>
     Remarks,
 
     /// <summary>Only read by an inclusion criterion.</summary>

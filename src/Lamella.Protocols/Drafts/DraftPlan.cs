@@ -79,7 +79,7 @@ internal sealed class DraftPlan
 
     public DraftColumn? Time => outcomes.Time;
 
-    /// <summary>Gets a time that the author has named beside an outcome, which goes before it; null for none.</summary>
+    /// <summary>Gets a time that the author has named beside an outcome and another event; null for none.</summary>
     public DraftColumn? UnusedTime { get; }
 
     public DraftColumn? Event => outcomes.Event;
@@ -129,6 +129,15 @@ internal sealed class DraftPlan
         }
 
         return columns;
+    }
+
+    /// <summary>Gets whether a column assigns patients to the training set and the test set.</summary>
+    public static bool IsSplit(DraftColumn column)
+    {
+        if (column.Name.ToUpperInvariant() is not ("SPLIT" or "FOLD" or "SET"))
+            return false;
+        var marks = DraftGuess.Spellings(column);
+        return marks.ContainsKey("train") && marks.ContainsKey("test");
     }
 
     /// <summary>The column with the patient's id.</summary>
@@ -197,14 +206,6 @@ internal sealed class DraftPlan
             + $"order. {CommonColumns.Describe(table)}");
 
     private static bool IsEmpty(DraftColumn column) => column.Cells.All(cell => cell.Length == 0);
-
-    private static bool IsSplit(DraftColumn column)
-    {
-        if (column.Name.ToUpperInvariant() is not ("SPLIT" or "FOLD" or "SET"))
-            return false;
-        var marks = DraftGuess.Spellings(column);
-        return marks.ContainsKey("train") && marks.ContainsKey("test");
-    }
 
     private bool IsPatientId(string name) => patients.Values.Any(column => column.Name == name);
 

@@ -12,9 +12,13 @@ public static class DraftWriter
     /// </exception>
     public static ProtocolDraft Write(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
+        var written = options;
+        options = OutcomeBesideTime.Apply(options, tables[0]);
         options = SurvivalColumns.WithGdcColumns(tables[0], options);
         tables = TableCleaner.Clean(tables, options);
+        options = CodeSpellings.Respell(options, tables);
         var plan = new DraftPlan(tables, options);
+        var eventNotes = OutcomeBesideTime.Confirm(written, plan);
         plan.Codes.ReadOthersAsMissing();
         var basis = options.IsPilot ? TableBasis.ReadForPilot(plan) : TableBasis.Read(plan);
         var sizes = new DraftSizes(basis, options);
@@ -27,7 +31,8 @@ public static class DraftWriter
                 .Select(t => $"By column '{OneLine(t.Ids.Name)}', the {t.Ids.Cells.Length} rows of {OneLine(t.Table.File)} are of only "
                     + $"{t.Ids.Cells.Distinct().Count()} patients.")])
         {
-            ColumnNotes = [.. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)), .. SlideNotes.Of(plan)],
+            ColumnNotes =
+                [.. eventNotes, .. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)), .. SlideNotes.Of(plan)],
             SiteNotes = [.. sizes.Notes],
             CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,

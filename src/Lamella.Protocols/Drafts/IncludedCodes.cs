@@ -66,14 +66,18 @@ internal sealed class IncludedCodes
     {
         foreach (var column in plan.Variables.Where(column => column != plan.Time && column != plan.Event))
         {
-            var others = DraftGuess.TypeOf(column).Codes.Except(List(column)).Select(CodeNormaliser.KeyOf).ToHashSet();
+            // A code may also be only in rows that the study does not select, and a map must not translate into it.
+            var codes = DraftGuess.TypeOf(column).Codes;
+            var merged = plan.Tables.SelectMany(table => table.Decisions.ListMergedCodes(CommonColumns.OwnName(table, column))).ToList();
+            var all = codes.Length == 0 ? codes : codes.Union(merged);
+            var others = all.Except(List(column)).Select(CodeNormaliser.KeyOf).ToHashSet();
             if (others.Count == 0)
                 continue;
 
             foreach (var table in plan.Tables)
             {
                 var own = CommonColumns.Named(table, column.Name)!;
-                var cells = own.Cells.Distinct().Where(cell => others.Contains(CodeNormaliser.KeyOf(cell))).ToList();
+                var cells = own.Cells.Union(merged).Where(cell => others.Contains(CodeNormaliser.KeyOf(cell))).ToList();
                 table.Decisions.ReadAsMissing(own.Name, cells);
                 table.Decisions.OmittedCodes.UnionWith(cells);
             }

@@ -21,8 +21,7 @@ internal static class OutcomeNotes
             yield return "  To choose the codes that count, add this with your own list: "
                 + $"--include {YamlText.Of(plan.Outcome!.Name)}={string.Join(',', plan.Task.Codes.Select(YamlText.Of))} --force";
         if (plan.UnusedTime is { } time)
-            yield return $"  The outcome ignores the time {YamlText.Of(time.Name)}. For survival, replace --outcome by --event, "
-                + "and add --force.";
+            yield return $"  The outcome ignores the time {YamlText.Of(time.Name)}. For survival, leave out --outcome, and add --force.";
         foreach (var table in plan.Tables.Where(table => table.Decisions.FormWarning is not null))
             yield return $"  {table.File}: {table.Decisions.FormWarning}";
     }

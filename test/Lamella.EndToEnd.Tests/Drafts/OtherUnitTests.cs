@@ -56,6 +56,18 @@ public sealed class OtherUnitTests : TableDraftTests
     }
 
     [Fact]
+    public void A_hospital_on_one_side_of_a_centred_number_gets_no_factor()
+    {
+        var jitter = Draw(u => 0.4 * u);
+        double[] levels = [-9, 4, 8];
+
+        var printed = DraftFrom(Write(("component", i => levels[i % 3] + jitter[i]), ("outcome", Outcome)));
+
+        Assert.Equal(1, Protocol.Dictionary.Single(v => v.Name == "component").Typical);
+        Assert.DoesNotContain("times too", printed + Drafted.Check().Output);
+    }
+
+    [Fact]
     public void A_criterion_that_excludes_everybody_names_the_unit()
     {
         DraftFrom(Write(("outcome", Outcome)), "--include age=18..75");

@@ -57,6 +57,25 @@ public sealed class ForeignComparisonTests : FolderTests
         Assert.StartsWith("Not compared", Assert.Single(Compare(alike)));
     }
 
+    [Theory]
+    [InlineData(8, 6)]
+    [InlineData(25, 16)]
+    [InlineData(120, 70)]
+    public void Sampled_tiles_show_the_step_of_their_grid_or_none(int tiles, int side)
+    {
+        var random = new RandomStream(1, "tiles", Purposes.Synthetic, 0);
+        var cells = Enumerable.Range(0, side * side).ToArray();
+        var strides = new List<long?>();
+        for (var bag = 0; bag < 50; bag++)
+        {
+            random.Shuffle<int>(cells);
+            var places = cells.Take(tiles).SelectMany(cell => new[] { 17 + (224 * (cell / side)), 224 * (cell % side) });
+            strides.Add(TileStride.Find([.. places]));
+        }
+
+        Assert.All(strides.OfType<long>(), stride => Assert.Equal(224, stride));
+    }
+
     [Fact]
     public void AnnData_gets_advice_to_convert()
     {

@@ -23,6 +23,15 @@ internal static partial class UnitComparison
     /// <summary>The upper end of a cohort, as a share of its patients and in standard deviations of a normal distribution.</summary>
     private const double UpperShare = 0.9, UpperScore = 1.28;
 
+    /// <summary>Fewer values say nothing about their variation.</summary>
+    private const int MinForVariation = 3;
+
+    /// <summary>The coefficient of variation of a normal distribution of which a tenth is negative: 1 / 1.28.</summary>
+    private const double MaxOneSidedVariation = 1 / UpperScore;
+
+    /// <summary>A small sample of a skewed variable lacks its extremes, but keeps this share of its coefficient of variation.</summary>
+    private const double MinShareOfVariation = 0.4;
+
     private static readonly double[] TimeFactors = [12, UnitCell.DaysPerMonth, UnitCell.DaysPerYear];
 
     /// <summary>Factors between usual units that are no power of ten, by a word of the variable's name.</summary>
@@ -48,12 +57,28 @@ internal static partial class UnitComparison
         // A log-normal distribution with this mean and deviation describes skewed and symmetric measurements alike.
         var sigma = Math.Sqrt(Math.Log(1 + (variation * variation)));
         var median = typical * Math.Exp(-sigma * sigma / 2);
-        var hasRatio = typical > 0 && positive.Length > 0 && 10 * known.Count(v => v < 0) <= known.Length;
+        var hasRatio = typical > 0 && positive.Length > 0 && 10 * known.Count(v => v < 0) <= known.Length
+            && (isTime || !IsSideOfCentred(known, variation));
         var isOff = hasRatio && HasFactor(positive, median, sigma, hasZeros: positive.Length < known.Length, isTime);
         var limit = (MaxDistance + (6.0 / known.Length)) * Math.Clamp(variation, 1, 10 / MaxDistance) * spread;
         if (!isOff && (isTime || At([.. known.Select(v => Math.Abs(v - typical)).Order()], 0.5) <= limit))
             return null;
         return Describe(variable, hasRatio ? Round(variable, At(positive, 0.5) / median, sigma, isTime) : null);
+    }
+
+    /// <summary>
+    /// Gets whether a cohort lies on one side of a variable with both signs. A spread above the typical value means either such a
+    /// variable, or a skewed one. Another unit keeps the coefficient of variation, so a skewed cohort still varies widely.
+    /// </summary>
+    /// <param name="variation">The study's spread divided by its typical value.</param>
+    private static bool IsSideOfCentred(double[] known, double variation)
+    {
+        if (variation <= 1 || known.Length < MinForVariation)
+            return false;
+
+        var mean = known.Average();
+        var deviation = Math.Sqrt(known.Sum(value => (value - mean) * (value - mean)) / (known.Length - 1));
+        return deviation < mean * Math.Min(MaxOneSidedVariation, MinShareOfVariation * variation);
     }
 
     private static bool HasFactor(double[] positive, double median, double sigma, bool hasZeros, bool isTime)

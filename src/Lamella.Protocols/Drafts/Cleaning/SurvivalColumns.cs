@@ -109,7 +109,11 @@ internal static partial class SurvivalColumns
         if (!table.Decisions.Codes.TryGetValue(CommonColumns.OwnName(table, events), out var translated))
             return false;
 
-        var statuses = translated.Where(cell => cell.Value == "0").Select(cell => CodeNormaliser.KeyOf(cell.Key)).Distinct().ToList();
+        var statuses = translated.Where(cell => cell.Value == "0")
+            .Select(cell => table.Decisions.FindMergedCode(CommonColumns.OwnName(table, events), cell.Key) ?? cell.Key)
+            .Select(CodeNormaliser.KeyOf)
+            .Distinct()
+            .ToList();
         if (statuses.Exists(Happened().IsMatch))
             return true;
         return statuses.Count > 1 && !statuses.TrueForAll(IsPlain);

@@ -15,6 +15,10 @@ internal static class TableCleaner
             return table with { Columns = table.Columns.Replace(own, change(table, own)) };
         });
 
+        if (!options.KeepsAllColumns)
+            plain = CodeSpellings.Merge(plain, patients, options);
+        options = CodeSpellings.Respell(options, plain);
+
         var written = new CommonColumns(plain);
         foreach (var column in written.All.Where(c => !patients.Contains(c.Name) && c != written.Named(options.Site)))
         {
