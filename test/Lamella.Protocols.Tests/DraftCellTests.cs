@@ -66,6 +66,17 @@ public sealed class DraftCellTests
     }
 
     [Fact]
+    public void The_start_of_a_survival_time_does_not_predict_as_a_serial_number()
+    {
+        var options = new DraftOptions { Start = "begin", Time = "end", Event = "status" };
+
+        var draft = Draft(options, Id, Age, ("begin", i => 42_000 + (i * 37 % 900)), ("end", i => 43_000 + (i * 53 % 700)),
+            ("status", i => i % 3 == 0 ? 1 : 0));
+
+        Assert.Contains("  begin: it holds the dates from which the time counts", draft.ColumnNotes);
+    }
+
+    [Fact]
     public void An_export_of_GDC_needs_no_options_and_an_empty_column_is_named()
     {
         var draft = Draft(new(), ("cases.submitter_id", Id.Item2), Age, ("demographic.vital_status", i => i % 3 == 0 ? "Dead" : "Alive"),

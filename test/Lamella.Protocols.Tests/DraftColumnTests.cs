@@ -64,6 +64,9 @@ public sealed class DraftColumnTests
     [InlineData("Trial.ID", "pCR.RD", "pCR", "RD")]
     [InlineData("Patient.ID", "pcr", "1", "0")]
     [InlineData("USUBJID", "disease", "present", "absent")]
+    [InlineData("ID paciente", "pcr", "1", "0")]
+    [InlineData("N\u00b0 patient", "pcr", "1", "0")]
+    [InlineData("Pati\u00ebntnummer", "pcr", "1", "0")]
     [InlineData("bcr_patient_barcode", "Responder", "TRUE", "FALSE")]
     public void Usual_names_of_id_and_outcome_need_no_option(string id, string outcome, string yes, string no)
     {

@@ -9,7 +9,7 @@ public sealed class DraftSpellingTests
     [Theory]
     [InlineData("neg,negative,Negativ,-,pos,positive,+", "negative,positive")]
     [InlineData("n\u00e9gatif,n\u00e9gatif,neg,positivo,POS.", "n\u00e9gatif,positivo")]
-    [InlineData("y,yes,yes,ja,n,no,no,nein", "no,yes")]
+    [InlineData("y,yes,yes,ja,n,no,no,no.,nein", "no,yes")]
     [InlineData("1,0,yes,no", "no,yes")]
     [InlineData("yes,no,positive,negative,positive,negative", "negative,positive")]
     [InlineData("f,female,female,w,weiblich,M,male,diverse", "diverse,female,male")]
@@ -61,6 +61,12 @@ public sealed class DraftSpellingTests
         Assert.Equal(new BinaryTask("msi", "positive"), study.Task);
         Assert.Equal(["positive"], study.Include!.Value.Single().Codes!.Value);
     }
+
+    [Theory]
+    [InlineData("negativ,positiv", "positiv")]
+    [InlineData("positivo,negativo,neg", "positivo")]
+    public void The_positive_class_is_known_in_other_languages(string cells, string positive) =>
+        Assert.Equal(new BinaryTask("response", positive), Read(Draft(Response, Column("response", cells))).Task);
 
     [Fact]
     public void All_spellings_of_the_named_event_are_events()

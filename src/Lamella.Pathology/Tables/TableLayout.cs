@@ -82,8 +82,12 @@ internal sealed class TableLayout
         return new($"these lines may be patients or remarks: {LinesOf(guessed)}", "Delete the lines that are no patients.");
     }
 
-    private bool IsComment(TableRow row) => row.Cells[0].StartsWith('#') && Columns.Length > 1
-        && (Filled(row) == 1 || row.Cells.Count != Columns.Length);
+    private bool IsComment(TableRow row)
+    {
+        // A table that was copied from a chat or a README ends with Markdown's fence.
+        var isMarked = row.Cells[0].StartsWith('#') || row.Cells[0] == "```";
+        return isMarked && Columns.Length > 1 && (Filled(row) == 1 || row.Cells.Count != Columns.Length);
+    }
 
     /// <summary>Gets whether a row has words of its own in the columns that otherwise hold numbers, and no number anywhere.</summary>
     private bool IsDescription(TableRow row, int index)

@@ -57,6 +57,10 @@ internal sealed partial class ColumnClassifier
         KnownAt = KnownAt.Diagnosis,
     };
 
+    /// <summary>A spreadsheet's serial numbers look like a measurement.</summary>
+    private static bool IsStartOfTime(DraftTable table, DraftColumn column) =>
+        table.Decisions.Times.Values.Any(time => time.From == CommonColumns.OwnName(table, column));
+
     /// <summary>Says why a column is neither a number nor a code.</summary>
     private static string DescribeText(DraftColumn column) => DraftGuess.HoldsDates(column) ? "it holds dates"
         : column.Unit.Length > 0 && column.Cells.Select(UnitCell.Split).FirstOrDefault(cell => cell is not null) is var (_, other)
@@ -82,6 +86,8 @@ internal sealed partial class ColumnClassifier
             return new(ColumnRole.Later, named.Reason);
         if (type == "text")
             return new(ColumnRole.Text, DescribeText(column));
+        if (!plan.KeepsAllColumns && plan.Tables.Any(table => IsStartOfTime(table, column)))
+            return new(ColumnRole.LeftOut, "it holds the dates from which the time counts");
         if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
             return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
         var isOfForms = RedcapNames.IsOwn(column.Name) || RedcapNames.IsStatus(column.Name);

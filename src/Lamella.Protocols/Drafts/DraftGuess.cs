@@ -100,15 +100,21 @@ internal static partial class DraftGuess
     /// </summary>
     public static string[] Positives(string[] codes)
     {
-        string[] positive = codes.Contains("2") ? [] : [.. codes.Where(c => YesNo.Of(c, codes) ?? PositiveName().IsMatch(c))];
+        string[] positive = codes.Contains("2") ? [] : [.. codes.Where(c => YesNo.Of(c, codes) ?? IsPositiveName(c))];
         return codes.Length == 2 ? positive.Length == 1 ? positive : []
-            : positive.Length < codes.Length && codes.Except(positive).All(c => !YesNo.Of(c, codes) ?? NegativeName().IsMatch(c))
+            : positive.Length < codes.Length && codes.Except(positive).All(c => !YesNo.Of(c, codes) ?? IsNegativeName(c))
                 ? positive : [];
     }
 
     /// <summary>Gets whether a code is a usual word for the positive or the negative class.</summary>
     public static bool IsNamedLikeClass(string code, IEnumerable<string> column) =>
-        YesNo.Of(code, column) is not null || PositiveName().IsMatch(code) || NegativeName().IsMatch(code);
+        YesNo.Of(code, column) is not null || IsPositiveName(code) || IsNegativeName(code);
+
+    private static bool IsPositiveName(string code) =>
+        PositiveName().IsMatch(code) || CodeWords.MeaningOf(CodeNormaliser.KeyOf(code)) == CodeWords.Positive;
+
+    private static bool IsNegativeName(string code) =>
+        NegativeName().IsMatch(code) || CodeWords.MeaningOf(CodeNormaliser.KeyOf(code)) == CodeWords.Negative;
 
     private static (string, string[]) Judge(DraftColumn column)
     {

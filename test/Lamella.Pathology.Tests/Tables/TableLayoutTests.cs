@@ -16,6 +16,7 @@ public sealed class TableLayoutTests : FolderTests
     [InlineData("Export;2024-01-31;User;\n" + Names + Rows, "id age size side", 1)]
     [InlineData(Names + Rows + "Moyenne;57;3;\n\u00c9cart-type;12;1;\n", "id age size side", 1)]
     [InlineData("id;done;done\na;1;1\nb;1;0\nc;0;1\nd;1;1\n", "id", 1)]
+    [InlineData("```csv\n" + Names + Rows + "```\n", "id age size side", 2)]
     [InlineData(Names + "# checked\n" + Rows + Names, "id age size side", 2)]
     [InlineData("id;age;size;side;;\na;50;1,5;left;;\nb;61;2,5;right;;\nc;72;3,5;left;;\nd;45;4,5;left;;\n", "id age size side", 0)]
     public void What_people_write_around_a_table_is_no_patient_and_is_named(string text, string columns, int notes)

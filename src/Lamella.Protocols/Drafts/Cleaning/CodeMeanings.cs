@@ -26,7 +26,7 @@ internal sealed partial class CodeMeanings
         foreach (var key in cells.Select(CodeNormaliser.KeyOf))
         {
             meanings[key] = Join(key);
-            if (CodeWords.MeaningOf(meanings[key]) is { } meaning)
+            if (CodeWords.MeaningOf(meanings[key].TrimEnd('.')) is { } meaning)
                 Set(key, meaning);
         }
 

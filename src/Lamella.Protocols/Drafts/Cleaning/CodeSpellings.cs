@@ -76,8 +76,8 @@ internal static class CodeSpellings
 
     private static bool IsWholeWord(string key, List<string> spellings)
     {
-        var isShortened = spellings.Exists(other => other != key && other.StartsWith(key, StringComparison.Ordinal));
-        return key.Length >= MinWordLength && char.IsLetter(key[0]) && !isShortened;
+        var isShortened = spellings.Exists(other => other.TrimEnd('.') != key && other.StartsWith(key, StringComparison.Ordinal));
+        return key.Length >= MinWordLength && char.IsLetter(key[0]) && !key.EndsWith('.') && !isShortened;
     }
 
     private static DraftTable Rewrite(DraftTable table, DraftColumn own, Dictionary<string, string> codes)
