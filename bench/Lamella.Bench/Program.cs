@@ -5,6 +5,8 @@ if (args is [StudiesCommand.Name, .. var rest])
     return await StudiesCommand.RunAsync(rest);
 if (args is [ShapesCommand.Name or ShapesCommand.Alias, ..])
     return await BenchCommand.RunAsync(stop => ShapesCommand.RunAsync(args[1..], stop));
+if (args is [UntidyCommand.Name, ..])
+    return await BenchCommand.RunAsync(stop => UntidyCommand.RunAsync(args[1..], stop));
 if (args is [ResultsCommand.Name, ..])
     return ResultsCommand.Run(args[1..]);
 
@@ -26,6 +28,7 @@ if (options.ListOnly)
         Console.WriteLine($"{benchmark.Name,-12} {benchmark.Summary}");
     Console.WriteLine($"{StudiesCommand.Name,-12} {StudiesCommand.Summary}");
     Console.WriteLine($"{ShapesCommand.Name,-12} {ShapesCommand.Summary}");
+    Console.WriteLine($"{UntidyCommand.Name,-12} {UntidyCommand.Summary}");
     Console.WriteLine($"{ResultsCommand.Name,-12} {ResultsCommand.Summary}");
     return 0;
 }

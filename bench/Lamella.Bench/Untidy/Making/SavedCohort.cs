@@ -1,0 +1,56 @@
+namespace Lamella.Bench;
+
+/// <summary>A file in a cohort's folder.</summary>
+/// <param name="Path">Its path from that folder, with slashes.</param>
+/// <param name="Owner">Null for a file that is nobody's slide, such as a thumbnail.</param>
+internal sealed record SavedFile(string Path, TruePatient? Owner);
+
+/// <summary>A row of a cohort's table.</summary>
+/// <param name="Owner">Null for a row that is nobody's, such as a title.</param>
+internal sealed record SavedRow(List<string> Cells, TruePatient? Owner = null)
+{
+    /// <summary>Gets or sets the line on which the row begins, counted from 1.</summary>
+    public int Line { get; set; }
+}
+
+/// <summary>A cohort on the disk, with the truth about each of its rows and files.</summary>
+internal sealed record SavedCohort
+{
+    public required UntidyPlan Plan { get; init; }
+
+    /// <summary>Gets the folder of the slides or features.</summary>
+    public required string Folder { get; init; }
+
+    public required string Table { get; init; }
+
+    public required UntidyHeader Header { get; init; }
+
+    public required IReadOnlyList<SavedRow> Rows { get; init; }
+
+    public required IReadOnlyList<SavedFile> Files { get; init; }
+
+    /// <summary>Gets the spellings of the positive class in the table.</summary>
+    public required IReadOnlyList<string> PositiveWords { get; init; }
+
+    /// <summary>Makes up the cohort of a plan, and saves it in the plan's ways.</summary>
+    public static SavedCohort Write(UntidyPlan plan, string folder)
+    {
+        var patients = new TruePatients(plan).Make();
+        var slides = Path.Combine(folder, "slides");
+        var files = new UntidyFolder(plan, slides).Write(patients);
+
+        var header = new UntidyHeader(plan);
+        var cells = new UntidyCells(plan);
+        var rows = new UntidyRows(plan, header, cells).Arrange(patients);
+        return new SavedCohort
+        {
+            Plan = plan,
+            Folder = slides,
+            Table = new UntidyTableFile(plan, header).Write(rows, folder),
+            Header = header,
+            Rows = rows,
+            Files = files,
+            PositiveWords = cells.Words.Positive,
+        };
+    }
+}

@@ -1,0 +1,100 @@
+using static Lamella.Bench.UntidyWay;
+
+namespace Lamella.Bench;
+
+/// <summary>Arranges the rows of a made-up table, with what people write above, between and below them.</summary>
+internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCells cells)
+{
+    private const int FirstCaseNumber = 930_001, RepeatedRowCount = 3, EmptyRowCount = 4;
+
+    private readonly UntidyChance chance = new(plan.Seed, "rows");
+
+    public List<SavedRow> Arrange(List<TruePatient> patients)
+    {
+        var listed = patients.FindAll(patient => patient.Loss != FilesInNoRow);
+        var rows = ListData(listed).ConvertAll(row => ToRow(row.Cells, row.Owner));
+        if (plan.Has(RepeatedHeader))
+            rows.Insert(rows.Count / 2, WriteNames());
+        for (var i = 0; plan.Has(EmptyRows) && i < EmptyRowCount; i++)
+            rows.Insert(chance.Between(1, rows.Count), chance.Pick(new SavedRow([""]), new SavedRow(["  "]), ToRow([])));
+
+        return [.. ListAbove(), .. rows, .. ListBelow(listed)];
+    }
+
+    private List<(Dictionary<TableField, string> Cells, TruePatient Owner)> ListData(List<TruePatient> patients)
+    {
+        var namesWithEnding = chance.OneIn(2);
+        var rows = new List<(Dictionary<TableField, string> Cells, TruePatient Owner)>();
+        foreach (var patient in patients)
+        {
+            var shared = cells.Write(patient);
+            foreach (var file in plan.HasRowForEachSlide ? patient.Files : patient.Files[..1])
+            {
+                var own = new Dictionary<TableField, string>(shared)
+                {
+                    [TableField.SlideFile] = namesWithEnding ? Path.GetFileName(file) : Path.GetFileNameWithoutExtension(file),
+                    [TableField.CaseNumber] = $"{FirstCaseNumber + rows.Count}",
+                };
+                rows.Add((own, patient));
+            }
+        }
+
+        if (plan.Has(RepeatedRows))
+            rows.AddRange(chance.Shuffle(rows).Take(RepeatedRowCount).Select(row => (row.Cells.ToDictionary(), row.Owner)));
+        if (plan.Has(RowOrder))
+            rows = chance.Shuffle(rows);
+        foreach (var (index, row) in rows.Index())
+            row.Cells[TableField.RowNumber] = $"{index + 1}";
+        return rows;
+    }
+
+    private List<SavedRow> ListAbove()
+    {
+        var rows = new List<SavedRow>();
+        if (plan.Has(TitleRows))
+        {
+            rows.Add(Pad("Patients of the pilot study"));
+            if (chance.OneIn(2))
+                rows.Add(Pad("Exported on", "2024-05-06"));
+            rows.Add(Pad());
+        }
+
+        if (plan.Has(GroupHeader))
+            rows.Add(ToRow(new() { [header.Fields[0]] = "Clinical data", [header.Fields[^2]] = "Course" }));
+        rows.Add(WriteNames());
+        if (plan.Has(UnitsRow))
+            rows.Add(ToRow(new() { [TableField.Age] = "years", [TableField.Size] = "mm" }));
+        return rows;
+    }
+
+    private List<SavedRow> ListBelow(List<TruePatient> patients)
+    {
+        var rows = new List<SavedRow>();
+        if (plan.Has(TotalRow))
+        {
+            var positives = $"{patients.Count(patient => patient.IsPositive)}";
+            var total = new Dictionary<TableField, string> { [TableField.Response] = positives, [TableField.Status] = positives };
+            total[TableField.PatientId] = chance.Pick("Total", "Summe", "TOTAL:");
+            rows.Add(ToRow(total));
+        }
+
+        if (plan.Has(Footnote))
+            rows.Add(Pad("* Sizes were measured on the fresh specimen"));
+        return rows;
+    }
+
+    private SavedRow WriteNames() => ToRow(header.Fields.ToDictionary(field => field, header.NameOf));
+
+    private SavedRow ToRow(Dictionary<TableField, string> row, TruePatient? owner = null) =>
+        new(header.Fields.ConvertAll(field => Surround(row.GetValueOrDefault(field, ""))), owner);
+
+    private string Surround(string cell) =>
+        plan.Has(SpacesAroundCells) && chance.OneIn(5) ? chance.Pick($" {cell}", $"{cell} ", $"{cell}\u00a0") : cell;
+
+    /// <summary>Makes a row of remarks. A spreadsheet fills it with empty cells, and an editor does not.</summary>
+    private SavedRow Pad(params string[] texts)
+    {
+        var width = chance.OneIn(2) ? header.Fields.Count : 1;
+        return new SavedRow([.. texts, .. Enumerable.Repeat("", Math.Max(0, width - texts.Length))]);
+    }
+}
