@@ -44,7 +44,7 @@ internal static class PilotCheck
         {
             Start = header.NameOf(TableField.Surgery),
             Time = header.NameOf(TableField.Death),
-            FurtherTimes = [header.NameOf(TableField.LastContact)],
+            FurtherTimes = [header.NameOf(TableField.Contact)],
         };
     }
 }

@@ -137,8 +137,11 @@ internal sealed class UntidyJudge(SavedCohort cohort, PilotCheckResult result)
         var printed = result.Summary.Split('\n');
         foreach (var lost in result.Inventory.Where(line => !line.IsUsed).GroupBy(line => (line.IsRow, line.Reason)))
         {
+            // Rows may be counted as the patients whom they describe.
+            var people = lost.DistinctBy(line => line.Patient).Count();
+            var count = lost.Key.IsRow ? $@"\b({lost.Count()} rows?|{people} patients?)\b" : $@"\b{lost.Count()} files?\b";
             var mentions = printed.Where(text => text.Contains(lost.Key.Reason, StringComparison.OrdinalIgnoreCase));
-            if (!mentions.Any(text => Matches(text, $@"\b{lost.Count()}\b")))
+            if (!mentions.Any(text => Matches(text, count)))
                 findings.Add(new(UnnamedLoss, $"The summary does not count {lost.Count()} like {lost.First()}: {lost.Key.Reason}"));
         }
     }

@@ -64,7 +64,7 @@ internal sealed class UntidyCells
         cells[TableField.Time] = plan.Has(ThousandsMarks) ? WriteThousands(time) : WriteNumber(time);
         cells[TableField.Surgery] = WriteDate(patient.Surgery);
         cells[TableField.Death] = patient.IsPositive ? end : "";
-        cells[TableField.LastContact] = hasContact ? end : "";
+        cells[TableField.Contact] = hasContact ? end : "";
     }
 
     private string WriteOutcome(TruePatient patient)

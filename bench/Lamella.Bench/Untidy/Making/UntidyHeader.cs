@@ -14,7 +14,7 @@ internal enum TableField
     Status,
     Surgery,
     Death,
-    LastContact,
+    Contact,
     SlideFile,
     Hospital,
     Remark,
@@ -82,7 +82,7 @@ internal sealed class UntidyHeader
         {
             CohortTask.Binary => [Response],
             CohortTask.SurvivalNumbers => [Time, Status],
-            _ => [Surgery, Death, LastContact, Status],
+            _ => [Surgery, Death, Contact, Status],
         });
         if (plan.Has(UntidyWay.Remarks) || plan.Has(UntidyWay.RemarksInOtherScripts))
             fields.Add(Remark);
