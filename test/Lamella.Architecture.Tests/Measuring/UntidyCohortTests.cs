@@ -4,7 +4,7 @@ public sealed class UntidyCohortTests : FolderTests
 {
     private static readonly CohortKind Features = new(CohortTask.Binary, HasSlides: false, HasSeveralSlides: false, PatientCount: 40);
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 12)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 8)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -35,7 +35,7 @@ internal sealed class UntidyJudge(SavedCohort cohort, PilotCheckResult result)
         UntidyWay.RowsWithoutId => isRow ? @"\bid\b" : @"\bid\b|no row",
         UntidyWay.FilesInNoRow => "no row",
         UntidyWay.PatientsWithoutFile => "slide|file|features",
-        UntidyWay.UnreadableFormat => isRow ? "slide|file|features" : "format",
+        UntidyWay.UnreadableFormat => isRow ? "slide|file|features" : @"\.(kfb|mat)\b",
         _ => "outcome|time",
     };
 

@@ -9,6 +9,9 @@ internal sealed record SavedFile(string Path, TruePatient? Owner);
 /// <param name="Owner">Null for a row that is nobody's, such as a title.</param>
 internal sealed record SavedRow(List<string> Cells, TruePatient? Owner = null)
 {
+    /// <summary>Gets whether its one cell is written without quotes and separators.</summary>
+    public bool IsBare { get; init; }
+
     /// <summary>Gets or sets the line on which the row begins, counted from 1.</summary>
     public int Line { get; set; }
 }

@@ -51,6 +51,8 @@ internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCel
     private List<SavedRow> ListAbove()
     {
         var rows = new List<SavedRow>();
+        if (plan.Has(CodeFence))
+            rows.Add(new SavedRow(["```csv"]) { IsBare = true });
         if (plan.Has(TitleRows))
         {
             rows.Add(Pad("Patients of the pilot study"));
@@ -80,6 +82,8 @@ internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCel
 
         if (plan.Has(Footnote))
             rows.Add(Pad("* Sizes were measured on the fresh specimen"));
+        if (plan.Has(CodeFence))
+            rows.Add(new SavedRow(["```"]) { IsBare = true });
         return rows;
     }
 

@@ -61,19 +61,15 @@ internal sealed class UntidyTableFile(UntidyPlan plan, UntidyHeader header)
         var lines = new List<string>();
         if (plan.Has(SeparatorLine))
             lines.Add($"sep={separator}");
-        if (plan.Has(CodeFence))
-            lines.Add("```csv");
 
         var lineCount = lines.Count;
         foreach (var row in rows)
         {
             row.Line = lineCount + 1;
-            lines.Add(ToLine(row, separator));
+            lines.Add(row.IsBare ? row.Cells[0] : ToLine(row, separator));
             lineCount += 1 + lines[^1].Count('\n');
         }
 
-        if (plan.Has(CodeFence))
-            lines.Add("```");
         var text = string.Concat(lines.Select(line => line + ChooseLineEnd()));
         return plan.Has(NoFinalLineEnd) ? text.TrimEnd('\r', '\n') : text;
     }
