@@ -1,5 +1,3 @@
-using Lamella.Cli;
-
 namespace Lamella.Bench;
 
 /// <summary>Runs a pilot's first step on a saved cohort, with only the options that name the outcome.</summary>
