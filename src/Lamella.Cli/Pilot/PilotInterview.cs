@@ -22,8 +22,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
     /// <exception cref="LamellaException">Nobody can say which column has the patient's id.</exception>
     public async Task<StudyDraftRequest> CompleteAsync(StudyDraftRequest request)
     {
-        // Beside a time, the outcome can only mean its event.
-        if (request is { Outcome: not "", Time: not "", Event: "", Censored: "" })
+        if (OutcomeBesideTime.IsEvent(request.Outcome, request.Time, request.Event + request.Censored))
             request = request with { Outcome = "", Event = request.Outcome };
 
         request = Recall(request);

@@ -103,20 +103,24 @@ internal sealed class FileMatcher
     private SlideMatch LinkByName(NameClaim claim, NamedFile file) =>
         new(claim.Patient, file.Stem.Text, Depth: 0) { Cell = cells is null ? "" : claim.Name };
 
-    /// <summary>Lists the patients after whom the nearest such folder is named. A short id there may be the number of a batch.</summary>
+    /// <summary>A short number may be that of a batch.</summary>
+    private static bool CanNameFolder(NameClaim claim) =>
+        claim.IsPlain && (NameSearch.IsDistinctive(claim.Name) || (claim.IsWhole && NameSearch.IsLabel(claim.Name)));
+
+    /// <summary>Lists the patients after whom the folders above a file are named.</summary>
     private List<SlideMatch> ListFolderOwners(NamedFile file, bool mustBeWhole)
     {
+        var owners = new List<SlideMatch>();
         foreach (var folder in file.Folders)
         {
-            var claims = Search.Find(folder).FindAll(claim => claim.IsPlain && NameSearch.IsDistinctive(claim.Name));
+            var claims = Search.Find(folder).FindAll(CanNameFolder);
 
             // A cell that names a file is not also a folder.
             claims.RemoveAll(claim => (mustBeWhole && !claim.IsWhole) || (cells is not null && bestFits.ContainsKey(claim.Name)));
-            if (claims.Count > 0)
-                return NameSearch.Choose(claims).ConvertAll(claim => LinkByName(claim, file) with { Name = null });
+            owners.AddRange(NameSearch.Choose(claims).Select(claim => LinkByName(claim, file) with { Name = null }));
         }
 
-        return [];
+        return owners;
     }
 
     /// <summary>Lists the patient whose id is in the name of a file that the column of slides gives to another.</summary>

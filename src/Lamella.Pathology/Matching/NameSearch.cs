@@ -34,6 +34,9 @@ internal sealed class NameSearch
     /// <summary>Gets whether an id is too long to be in a name by chance.</summary>
     public static bool IsDistinctive(string id) => id.Length >= (id.All(char.IsDigit) ? MinNumberLength : MinIdLength);
 
+    /// <summary>Gets whether an id has both a letter and a digit, as P1 has. That is no part of a date, but may be a block.</summary>
+    public static bool IsLabel(string id) => id.Any(char.IsLetter) && id.Any(char.IsDigit);
+
     /// <summary>Chooses among the claims to one name. Several patients remain if the name fits each of them.</summary>
     public static List<NameClaim> Choose(List<NameClaim> claims)
     {
@@ -66,7 +69,7 @@ internal sealed class NameSearch
 
         // In 17_2, either number may be the patient's.
         var isAtIdPlace = brief.Exists(claim => IsPlaceOfId(name, claim));
-        return isAtIdPlace ? brief.FindAll(claim => claim.First == 0 || name.IsNumber(claim.First)) : [];
+        return isAtIdPlace ? brief.FindAll(claim => claim.First == 0 || name.IsNumber(claim.First) || IsPlaceOfId(name, claim)) : [];
     }
 
     /// <summary>Finds the claims to a name that would count if their row were the only one.</summary>
@@ -78,13 +81,17 @@ internal sealed class NameSearch
     /// <summary>Gets whether a short id starts a name that is no date, or is the name's only number.</summary>
     private static bool IsPlaceOfId(NameParts name, NameClaim claim)
     {
+        var id = name.GetText(claim.First, claim.End);
+        if (IsLabel(id))
+            return claim.First == 0 || name.Text.Count(char.IsDigit) == id.Count(char.IsDigit);
+
         var otherNumbers = Enumerable.Range(0, name.Count)
             .Where(part => (part < claim.First || part >= claim.End) && name.IsNumber(part))
             .Select(part => name.GetText(part, part + 1))
             .ToList();
         if (claim.First == 0)
             return otherNumbers is [] or [{ Length: 1 }];
-        return otherNumbers.Count == 0 && name.GetText(claim.First, claim.End).Length >= MinLoneNumberLength;
+        return otherNumbers.Count == 0 && id.Length >= MinLoneNumberLength;
     }
 
     private IEnumerable<NameClaim> FindAnywhere(NameParts name)

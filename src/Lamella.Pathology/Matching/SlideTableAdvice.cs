@@ -9,14 +9,19 @@ internal static class SlideTableAdvice
     /// <summary>Creates the error for a table that lists none of the slides, with the column that lists most of them.</summary>
     public static LamellaException CreateMismatchException(SlidePatients table, IReadOnlyList<NamedFile> slides)
     {
+        var from = table.SlideColumn is null ? $"ids of column '{table.PatientColumn}' in file names" : $"column '{table.SlideColumn}'";
+        var fault = $"'{table.Table.Map.File}' lists none of the slides, by {from}. Nothing was changed.";
+        return new LamellaException(ErrorCodes.SlideTableInvalid, fault, SuggestOtherWay(table, slides) ?? AskForLink(table.Table));
+    }
+
+    /// <summary>Names the option with which a table lists most of some files; null if it lists none in any way.</summary>
+    public static NextStep? SuggestOtherWay(SlidePatients table, IReadOnlyList<NamedFile> slides)
+    {
         var best = ListOtherWays(table)
             .Select(way => (way.Option, way.Column, Slides: slides.Count(slide => way.Table.Match(slide).Link is not null)))
             .OrderByDescending(way => way.Slides)
             .FirstOrDefault();
-        var from = table.SlideColumn is null ? $"ids of column '{table.PatientColumn}' in file names" : $"column '{table.SlideColumn}'";
-        var fault = $"'{table.Table.Map.File}' lists none of the slides, by {from}. Nothing was changed.";
-        var step = best.Slides > 0 ? Suggest(table, best.Option, best.Column, best.Slides, slides.Count) : AskForLink(table.Table);
-        return new LamellaException(ErrorCodes.SlideTableInvalid, fault, step);
+        return best.Slides > 0 ? Suggest(table, best.Option, best.Column, best.Slides, slides.Count) : null;
     }
 
     public static NextStep AskForColumn(string option, string label, DelimitedTable table)

@@ -62,8 +62,10 @@ internal sealed class LinkedBags
     {
         if (bags.Exists(bag => bag.IsUsed || !bag.Rivals.IsEmpty))
             return;
+
+        var step = SlideTableAdvice.SuggestOtherWay(Links, folder.Bags)
+            ?? new NextStep($"Add a column with the files' names, such as {PrintableText.Of(bags[0].Slide!)}.");
         throw new LamellaException(ErrorCodes.SlideTableInvalid,
-            $"No row of '{Links.Table.Map.File}' names a file of features in '{Folder}'.",
-            $"Add a column with the files' names, such as {PrintableText.Of(bags[0].Slide!)}.");
+            $"No row of '{Links.Table.Map.File}' names a file of features in '{Folder}'.", step);
     }
 }

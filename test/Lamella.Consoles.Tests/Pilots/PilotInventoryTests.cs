@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Lamella.Worker;
 
 namespace Lamella.Consoles.Tests;
 
@@ -27,6 +28,15 @@ public sealed class PilotInventoryTests : FolderTests
         Assert.Matches("(?s)LML2009.*--id Kranker.*--confirm patient-ids", script);
         Assert.Contains("Used: 48 slides of 24 patients in 48 rows, matched by column 'case_no'", asked);
         Assert.DoesNotContain("LML", asked);
+    }
+
+    [Fact]
+    public async Task Features_that_are_named_after_another_column_of_ids_bring_its_option()
+    {
+        WriteTable("case_no,Kranker,response", i => $"E-{700 + i},M{i / 2:000},{Answer(i / 2)}");
+        WriteBags(i => $"M{i / 2:000}_{i % 2}");
+
+        Assert.Contains("Column 'Kranker' fits 48 of 48 slides: add --id \"Kranker\"", await CheckAsync(typed: null));
     }
 
     [Fact]
@@ -91,7 +101,8 @@ public sealed class PilotInventoryTests : FolderTests
         WriteBags(i => i % 2 == 0 && i > 14 ? $"X-{i:000}" : $"k-{i:000}_A1");
         string[] draft = ["--table", Table, "--bags", Features, "--encoder", "made-up", "--head", "linear"];
 
-        var stop = Assert.ThrowsCode(ErrorCodes.InventoryDoubtful, () => Study.Draft(draft), "16 of 24 positive patients have no usable slide");
+        var stop = Assert.ThrowsCode(ErrorCodes.InventoryDoubtful, () => Study.Draft(draft),
+            "16 of 24 positive patients have no usable slide");
         Assert.False(File.Exists(Study.File));
         Assert.EndsWith("--confirm exclusions", stop.Remedy);
         Assert.Contains("requireSlides: true", Study.Draft([.. draft, "--confirm", "exclusions"]));
@@ -121,7 +132,8 @@ public sealed class PilotInventoryTests : FolderTests
         var check = Study.Check();
 
         Assert.Equal(1, check.Exit);
-        Assert.Matches(@"(?s)Left out: 1 file \(in no row of the table\).*matchNames: true.*LML2009.*confirmed: \[patient-ids\]", check.Output);
+        Assert.Matches(@"(?s)Left out: 1 file \(in no row of the table\).*matchNames: true.*LML2009.*confirmed: \[patient-ids\]",
+            check.Output);
         await Assert.ThrowsCodeAsync(ErrorCodes.InventoryDoubtful,
             () => Simulation.Simulation.RunAsync(Simulation.Study.Load(Study.File, Folder), new() { Output = PathOf("results") }));
     }

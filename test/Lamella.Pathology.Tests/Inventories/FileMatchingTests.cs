@@ -15,6 +15,9 @@ public sealed class FileMatchingTests : FolderTests
     [InlineData("Jo\u00e3o-17", "JOA\u0303O-17_b.pt")]
     [InlineData("417", "Patient 417 HE.svs")]
     [InlineData("17", "17_HE.npy")]
+    [InlineData("K4", "K4 - 2021-03-04 10.15.22.ndpi")]
+    [InlineData("K4", "HE_K4.tif")]
+    [InlineData("K4", "K4/HE.tif")]
     public void An_id_is_found_in_any_spelling_and_with_text_around_it(string id, string file) =>
         Assert.Equal([id], Match($"patient\n{id}\nLU-99999", file));
 
@@ -25,6 +28,7 @@ public sealed class FileMatchingTests : FolderTests
     [InlineData("17", "17-03-2024 scan.svs")]
     [InlineData("17", "Silva_17.svs")]
     [InlineData("17", "17/HE.svs")]
+    [InlineData("A1", "H24-977_A1_HE.svs")]
     public void An_id_inside_another_word_a_date_or_the_number_of_a_batch_does_not_count(string id, string file) =>
         Assert.Equal([InventoryReasons.NoRow], Match($"patient\n{id}\nLU-99999", file));
 
@@ -34,6 +38,8 @@ public sealed class FileMatchingTests : FolderTests
     [InlineData("K-100 K-100-2", "K-100_2.svs")]
     [InlineData("Ab-100 aB-100", "AB-100.svs")]
     [InlineData("17 2", "17_2.svs")]
+    [InlineData("A1 A5", "A5/HE_A1.svs")]
+    [InlineData("A1 A5", "A5/A1/HE.svs")]
     public void A_file_that_fits_two_patients_gets_neither(string ids, string file) =>
         Assert.Equal([InventoryReasons.TwoOwners], Match($"patient\n{ids.Replace(' ', '\n')}", file));
 
@@ -101,7 +107,8 @@ public sealed class FileMatchingTests : FolderTests
                 continue;
 
             accepted++;
-            Assert.Equal(whole.Select(match => match.Link?.Patient == ids[0] ? null : match.Link?.Patient), fewer.Select(m => m.Link?.Patient));
+            var expected = whole.Select(match => match.Link?.Patient == ids[0] ? null : match.Link?.Patient);
+            Assert.Equal(expected, fewer.Select(match => match.Link?.Patient));
         }
 
         Assert.InRange(accepted, 100, 290);

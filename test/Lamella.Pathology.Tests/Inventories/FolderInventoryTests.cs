@@ -1,3 +1,4 @@
+using Lamella.Worker;
 using NetVips;
 using static Lamella.Testing.TiffWriter;
 
@@ -82,7 +83,8 @@ public sealed class FolderInventoryTests : ExtractionTests
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux allows such names.");
         Touch("K-100.svs");
-        using var shell = System.Diagnostics.Process.Start("sh", ["-c", "cd \"$0\" && echo x > \"$(printf 'K-200_c\\364lon.svs')\"", Slides]);
+        using var shell = System.Diagnostics.Process.Start("sh",
+            ["-c", "cd \"$0\" && echo x > \"$(printf 'K-200_c\\364lon.svs')\"", Slides]);
         shell.WaitForExit();
         try
         {

@@ -1,3 +1,5 @@
+using Lamella.Worker;
+
 namespace Lamella.Pathology.Tests;
 
 public sealed class SamePersonTests
@@ -31,7 +33,8 @@ public sealed class SamePersonTests
         var patients = Repeat((person, visit) =>
         {
             object[] parts = [person, visit, (char)('A' + visit), (person * 3) + visit + 500];
-            return new(string.Format(null, id, parts), "", OutcomeOf(person), file is null ? null : string.Format(null, file, parts), _ => "");
+            var name = file is null ? null : string.Format(null, file, parts);
+            return new(string.Format(null, id, parts), "", OutcomeOf(person), name, _ => "");
         });
 
         var doubt = SamePersonCheck.Find("case", patients, []);
@@ -44,7 +47,8 @@ public sealed class SamePersonTests
     public void A_few_repeated_people_are_found_by_a_usual_name_and_their_age()
     {
         var patients = Enumerable.Range(0, 100).Select(row => (Row: row, Person: row % 96)).Select(own => new CheckedPatient(
-            $"C{own.Row}", "", OutcomeOf(own.Person), File: null, column => column == "age" ? $"{30 + (own.Person % 47)}" : $"M{own.Person}"));
+            $"C{own.Row}", "", OutcomeOf(own.Person), File: null,
+            column => column == "age" ? $"{30 + (own.Person % 47)}" : $"M{own.Person}"));
 
         Assert.Equal("MRN", SamePersonCheck.Find("case", [.. patients], ["MRN", "age"])?.PatientColumn);
     }
@@ -52,7 +56,8 @@ public sealed class SamePersonTests
     [Fact]
     public void A_measurement_that_repeats_with_the_outcome_names_nobody()
     {
-        var patients = Enumerable.Range(0, 120).Select(i => new CheckedPatient($"C{i}", "", $"{i % 2}", File: null, _ => $"{40 + (i % 30)}"));
+        var patients = Enumerable.Range(0, 120)
+            .Select(i => new CheckedPatient($"C{i}", "", $"{i % 2}", File: null, _ => $"{40 + (i % 30)}"));
 
         Assert.Null(SamePersonCheck.Find("patient", [.. patients], ["idade"]));
     }
@@ -73,7 +78,8 @@ public sealed class SamePersonTests
                 var age = 35 + random.NextInt(50);
                 var score = random.NextInt(100);
                 var day = new DateOnly(2020, 1, 1).AddDays(random.NextInt(400));
-                string[] cells = [$"{age}", $"{2020 - age}", $"{day:yyyy-MM-dd}", $"{score}", $"T{i / 4}", $"Dr {random.NextInt(30)}", $"{i % 50}"];
+                string[] cells =
+                    [$"{age}", $"{2020 - age}", $"{day:yyyy-MM-dd}", $"{score}", $"T{i / 4}", $"Dr {random.NextInt(30)}", $"{i % 50}"];
                 var id = $"TCGA-{(score > cut ? 'K' : 'B')}{random.NextInt(12)}-{1000 + i}";
                 patients.Add(new(id, "", score > cut ? "yes" : "no", $"{id}-01Z-00-DX1.svs", name => cells[Array.IndexOf(columns, name)]));
             }
