@@ -76,6 +76,8 @@ internal sealed class CohortInventory
             return file with { Reason = InventoryReasons.NoRow };
 
         file = file with { Patient = patient };
+        if (withdrawn.Contains(patient))
+            return file with { Reason = InventoryReasons.Withdrawn };
         if (slide is { IsUsed: false, Use: not SlideUse.PatientExcluded })
             return file with { Reason = slide.Reason };
 
@@ -101,8 +103,6 @@ internal sealed class CohortInventory
 
     private FoundRow Complete(FoundRow row)
     {
-        if (row.Reason == InventoryReasons.Withdrawn)
-            return row with { Patient = $"withdrawn in line {row.Line}" };
         if (selected.Contains(row.Patient))
             row = row with { Hospital = cohort.Site.Value };
         if (!row.IsUsed)

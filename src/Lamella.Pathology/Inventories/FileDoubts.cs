@@ -15,7 +15,7 @@ internal static class FileDoubts
         var shown = disputed.Take(MaxShown).ToList();
         var list = string.Join("; ", shown.Select(file => $"{file.Path} ({string.Join(" or ", file.Rivals)}{DescribeKept(file)})"));
         var rest = disputed.Count > MaxShown ? $", and {disputed.Count - MaxShown:N0} more" : "";
-        var options = shown.Select(file => $"--owner {ShellWord.Quote($"{file.Path}={Propose(file)}")}");
+        var options = shown.Select(file => WriteOption($"{file.Path}={Propose(file)}"));
         var pairs = shown.Select(file => $"{DataDoubt.Quote(file.Path)}: {DataDoubt.Quote(Propose(file))}");
         const string Advice = $"Write the patient's id in place of {SlidePatients.Nobody}, which leaves a file out.";
         var words = $"Two patients could own {Readable.Counted(disputed.Count, "file")}: {list}{rest}.";
@@ -24,6 +24,9 @@ internal static class FileDoubts
             ByOption = $"{Advice} Add: {string.Join(' ', options)}",
             ByMap = $"{Advice} Add to the site's map: owners: {{{string.Join(", ", pairs)}}}",
         };
+
+        // A word of its own that starts with @ would name a file of further options.
+        static string WriteOption(string owner) => $"--owner{(owner.StartsWith('@') ? '=' : ' ')}{ShellWord.Quote(owner)}";
 
         static string DescribeKept(FoundFile file) => file.Patient.Length > 0 ? $"; the store has it for {file.Patient}" : "";
 

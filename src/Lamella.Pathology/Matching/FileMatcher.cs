@@ -17,7 +17,7 @@ internal sealed class FileMatcher
     /// <summary>For each id or cell, how well the best file of the folder fits it.</summary>
     private readonly Dictionary<string, Fit> bestFits = [];
 
-    /// <summary>Whether the files' names repeat the ids that the column of slides gives them, so that an exception is a mistake.</summary>
+    /// <summary>Whether many files' names repeat the ids that the column of slides gives them, so that an exception is a mistake.</summary>
     private readonly bool namesRepeatIds;
 
     /// <param name="patientsByCell">The cells of the column of slides, with forward slashes; null without such a column.</param>
@@ -147,6 +147,6 @@ internal sealed class FileMatcher
                 agreeing++;
         }
 
-        return 3 * agreeing > 2 * listed;
+        return 4 * agreeing > listed;
     }
 }

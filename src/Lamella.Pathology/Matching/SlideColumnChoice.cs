@@ -11,10 +11,13 @@ internal static class SlideColumnChoice
 
     /// <param name="sheets">The tables, of which one names the slides.</param>
     /// <param name="stored">The patients that a store has, by the full paths of its slides. The way that keeps most of them wins.</param>
+    /// <exception cref="LamellaException">The ids and a column fit equally well, and give the files to different patients.</exception>
     public static SlidePatients ForSlides(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files,
         IReadOnlyDictionary<string, string> stored)
     {
         var ways = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: false));
+        if (stored.Count == 0)
+            ways = ways.Where(way => !IsOverruledByIds(way, sheets, files));
         return ways.MaxBy(way => (CountKept(way), Rate(way, files)))!;
 
         int CountKept(SlidePatients way) =>
@@ -22,9 +25,11 @@ internal static class SlideColumnChoice
     }
 
     /// <summary>Chooses for bags. A column that only repeats the ids is not taken, so that the map needs no table of slides.</summary>
+    /// <inheritdoc cref="ForSlides" path="/exception"/>
     public static SlidePatients ForBags(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files)
     {
-        var best = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: true)).MaxBy(way => Rate(way, files))!;
+        var ways = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: true));
+        var best = ways.Where(way => !IsOverruledByIds(way, sheets, files)).MaxBy(way => Rate(way, files))!;
         if (!sheets[0].IsSlideColumnOpen)
             return best;
 
@@ -84,6 +89,39 @@ internal static class SlideColumnChoice
             if (MinFitting * files.Count(file => way.Match(file) is not { Link: null, Claims: [] }) >= Math.Min(cells.Length, files.Count))
                 yield return way;
         }
+    }
+
+    /// <summary>Gets whether a column that nothing marks as one of slides only has numbers from the range of the ids.</summary>
+    /// <inheritdoc cref="ForSlides" path="/exception"/>
+    private static bool IsOverruledByIds(SlidePatients way, IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files)
+    {
+        if (way.SlideColumn is not { } column || sheets.Any(sheet => sheet.SlideColumn == column))
+            return false;
+
+        var byIds = way.With(slideColumn: null, files);
+        var owners = files.Select(file => (OfColumn: way.Match(file).Link?.Patient, OfIds: byIds.Match(file).Link?.Patient)).ToList();
+        var named = owners.Count(owner => owner.OfColumn is not null);
+        var withId = owners.Count(owner => owner.OfIds is not null);
+        var disputed = owners.Count(owner => owner is (not null, not null) && owner.OfColumn != owner.OfIds);
+        if (2 * disputed <= named || named > withId)
+            return false;
+        if (named < withId || CountsRows(way.Table, column) || sheets.Any(sheet => sheet.SlideColumn is not null))
+            return true;
+
+        string WriteOption(string name) => $"{SlideTableAdvice.SlideOption} {ShellWord.Quote(name)}";
+        var step = new NextStep($"If '{column}' names the files, add: {WriteOption(column)}\n"
+            + $"If the ids do, add: {WriteOption(way.PatientColumn)}")
+        {
+            OnPage = $"Choose the column that names the files under “{FieldLabels.SlideColumn}”.",
+        };
+        throw new LamellaException(ErrorCodes.InventoryDoubtful,
+            $"The files' names fit both the ids of '{way.PatientColumn}' and column '{column}', which gives them other patients.", step);
+    }
+
+    private static bool CountsRows(DelimitedTable table, string column)
+    {
+        var numbers = table.Rows.Select(row => int.TryParse(table.Cell(row, column), out var number) ? number : -1).ToList();
+        return numbers[0] is 0 or 1 && numbers.SequenceEqual(Enumerable.Range(numbers[0], numbers.Count));
     }
 
     /// <summary>A table may have thousands of measurements, which need not be tried. 12345.1 may be the first slide of a case.</summary>

@@ -137,7 +137,7 @@ public sealed class SlidePatients
         var match = matcher.Match(file);
         if (match.Link is not { Cell.Length: > 0 } link)
             return match;
-        return Confirm(link with { Cell = spellings[link.Cell] }, file.Ids);
+        return Confirm(Respell(link), file.Ids);
     }
 
     /// <summary>Matches a file as differential privacy needs: no row overrules another, so all that fit the file are rivals.</summary>
@@ -146,8 +146,7 @@ public sealed class SlidePatients
         if (FindOwner(file) is { } owner)
             return MatchOwner(owner, file);
 
-        var all = FileMatch.Of(matcher.ListClaims(file));
-        return all.Claims.IsEmpty ? Match(file) : all;
+        return FileMatch.Of(matcher.ListClaims(file).Select(Respell));
     }
 
     /// <summary>Gets whether the column of slides has a file's whole name, or a number of a DICOM slide.</summary>
@@ -203,6 +202,9 @@ public sealed class SlidePatients
         throw new LamellaException(ErrorCodes.SlideTableInvalid,
             $"'{Table.Map.File}' line {row.Line}: this slide is also listed for another patient.", SlideOwnerTable.OnePatientRemedy);
     }
+
+    /// <summary>Gives a link its cell as the table has it.</summary>
+    private SlideMatch Respell(SlideMatch link) => link.Cell.Length > 0 ? link with { Cell = spellings[link.Cell] } : link;
 
     /// <summary>A path overrules a name, which files in several folders may have.</summary>
     private string? FindOwner(NamedFile file) =>

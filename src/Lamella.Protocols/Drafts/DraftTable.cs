@@ -42,6 +42,9 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
     /// <inheritdoc cref="SiteMap.Owners"/>
     internal ImmutableDictionary<string, string> Owners { get; init; } = [];
 
+    /// <summary>Gets the column that names the bags; empty if the ids do, and null to tell by <see cref="BagNames"/>.</summary>
+    internal string? BagColumn { get; init; }
+
     /// <summary>Gets the names of the bags without their ending, or as the table spells them.</summary>
     public IReadOnlySet<string> BagNames { get; init; } = FrozenSet<string>.Empty;
 

@@ -10,6 +10,12 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
 {
     public const string FileName = "inventory.csv";
 
+    /// <summary>Gets the rows. A patient who has withdrawn consent is not named.</summary>
+    public ImmutableArray<FoundRow> Rows { get; } = [.. Rows.Select(Conceal)];
+
+    /// <summary>Gets the files. Those of such a patient are only numbered, because their names may have her id.</summary>
+    public ImmutableArray<FoundFile> Files { get; init; } = [.. Files.Select(Conceal)];
+
     /// <summary>Gets the columns with the patients' ids, one for each name that the tables use.</summary>
     public ImmutableArray<string> IdColumns { get; init; } = [];
 
@@ -69,4 +75,10 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
 
         static string YesOrNo(bool isUsed) => isUsed ? "yes" : "no";
     }
+
+    private static FoundRow Conceal(FoundRow row) =>
+        row.Reason == InventoryReasons.Withdrawn ? row with { Patient = $"withdrawn in line {row.Line}" } : row;
+
+    private static FoundFile Conceal(FoundFile file, int place) =>
+        file.Reason == InventoryReasons.Withdrawn ? new FoundFile($"withdrawn file {place + 1}") { Reason = file.Reason } : file;
 }

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Says in about a dozen lines what an inventory has understood.</summary>
-/// <param name="withNames">Whether examples may name patients and files. A site's service must not learn them.</param>
+/// <param name="withNames">Whether examples name patients and files. Otherwise they give lines.</param>
 internal sealed class InventorySummary(Inventory inventory, bool withNames = true)
 {
     private const int MaxReasons = 8, MaxFolders = 4;

@@ -4,8 +4,9 @@ namespace Lamella.Worker;
 internal static class DraftInventory
 {
     /// <param name="data">The folder at which the maps' paths start.</param>
+    /// <param name="onNote">Learns why the data cannot be read.</param>
     /// <returns>Null if the draft cannot be read yet. Its check then lists the errors.</returns>
-    public static Inventory? TryTake(ProtocolDraft draft, string data)
+    public static Inventory? TryTake(ProtocolDraft draft, string data, Action<string> onNote)
     {
         if (draft.Checked is not { } protocol)
             return null;
@@ -18,8 +19,9 @@ internal static class DraftInventory
             var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data));
             return new StudyInventory(protocol, cohorts).Take(readsBags: false);
         }
-        catch (LamellaException)
+        catch (LamellaException fault)
         {
+            onNote($"The patients cannot be counted yet, and 'study check' will say how to go on. {fault.Fault.Split('\n')[0]}");
             return null;
         }
     }

@@ -6,6 +6,9 @@ internal sealed class LinkedBags
     private readonly FolderOfBags folder;
     private readonly List<FoundFile> bags;
 
+    /// <summary>The bags that fit a patient here, but are another hospital's.</summary>
+    private readonly List<string> foreign = [];
+
     /// <param name="sheets">The table and its further sheets, with paths in full.</param>
     /// <param name="slideColumn">The column that names the bags; null for the one that fits most of them.</param>
     /// <param name="owners">The patients whom a person has given to bags; null for none.</param>
@@ -34,11 +37,35 @@ internal sealed class LinkedBags
     public ImmutableDictionary<string, string> Owners { get; }
 
     /// <summary>Gets the ids, or the cells of the column of slides, that have a bag.</summary>
-    public HashSet<string> Names => bags.Where(bag => bag.IsUsed)
-        .Select(bag => bag.Cell.Length > 0 ? SlideOwnerTable.NameIn(bag.Cell) : bag.Patient).ToHashSet(ComposedText.Comparer);
+    public HashSet<string> Names => bags.Where(bag => bag.IsUsed).Select(NameOf).ToHashSet(ComposedText.Comparer);
 
     /// <summary>Gets the map's table of slides; null if the ids are in the bags' names.</summary>
     public SlideTableMap? Slides => Links.SlideColumn is { } column ? new SlideTableMap(Sheet.File, column, Sheet.Patient) : null;
+
+    /// <summary>Gets the owners that a map needs: the given ones, and nobody for the bags of other hospitals.</summary>
+    public ImmutableDictionary<string, string> MapOwners =>
+        NeedsMatching() ? Owners.SetItems(foreign.Select(bag => KeyValuePair.Create(bag, SlidePatients.Nobody))) : Owners;
+
+    /// <summary>Gives up the bags that a person, or a longer id, gives to another hospital with the same folder.</summary>
+    public void LeaveTo(LinkedBags other)
+    {
+        if (other == this || Path.GetRelativePath(Folder, other.Folder) != ".")
+            return;
+
+        foreign.AddRange(other.Owners.Keys.Where(file => !Owners.ContainsKey(file)));
+        foreach (var (place, theirs) in other.bags.Index())
+        {
+            var own = bags[place];
+            if (!own.IsUsed || !theirs.IsUsed || Owners.ContainsKey(own.Path) || !IsPartOf(NameOf(own), NameOf(theirs)))
+                continue;
+
+            bags[place] = FileMatch.None.Describe(own.Path) with { Slide = own.Slide };
+            foreign.Add(own.Path);
+        }
+
+        static bool IsPartOf(string part, string name) =>
+            part.Length < name.Length && name.Contains(part, StringComparison.OrdinalIgnoreCase);
+    }
 
     /// <summary>Gets whether a map needs <see cref="SiteMap.MatchNames"/>, because exact names would give other slides.</summary>
     public bool NeedsMatching()
@@ -68,4 +95,6 @@ internal sealed class LinkedBags
         throw new LamellaException(ErrorCodes.SlideTableInvalid,
             $"No row of '{Links.Table.Map.File}' names a file of features in '{Folder}'.", step);
     }
+
+    private static string NameOf(FoundFile bag) => bag.Cell.Length > 0 ? SlideOwnerTable.NameIn(bag.Cell) : bag.Patient;
 }

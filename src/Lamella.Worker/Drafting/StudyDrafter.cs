@@ -21,8 +21,8 @@ public static class StudyDrafter
         // Every folder must have a bag, and the first one describes them all.
         var existing = request.Planned is null ? request.Bags : [];
         var bag = existing.Select(folder => FirstOf(SlideStoreFolder.BagsIn(folder))).ToList().FirstOrDefault();
-        var tables = new DraftTables(request, data, onNote).Read().Select((table, i) => WithBags(table, i, data, request)).ToList();
-        RequireKnownOwners(request, tables);
+        var read = new DraftTables(request, data, onNote).Read();
+        var tables = WithFeatures([.. read.Select((table, i) => WithBags(table, i, data, request))], data, request);
 
         // Behind an = stand the values that mean the event, unless it is part of a column's name.
         var seen = request.Event.Contains('=') && !tables[0].Columns.Any(c => c.Name == request.Event) ? request.Event.Split('=', 2)
@@ -60,7 +60,7 @@ public static class StudyDrafter
 
         var draft = DraftWriter.Write(tables, options);
         // A pilot takes the inventory of its files as they are on the disk, where a person may have edited them.
-        var inventory = request.IsPilot ? null : DraftInventory.TryTake(draft, data);
+        var inventory = request.IsPilot ? null : DraftInventory.TryTake(draft, data, onNote);
         if (inventory?.FindStop(hasMap: false) is { } stop)
         {
             new InventorySummary(inventory).ListLines(file: null).ForEach(onNote);
@@ -73,13 +73,47 @@ public static class StudyDrafter
         return new StudyDraftResult(draft, data, maps, tables.Exists(t => t.Declared is { NamesEncoder: false })) { Inventory = inventory };
     }
 
-    /// <summary>Checks that each owner applies to some hospital's folder of features. Those of slides are the extraction's.</summary>
-    private static void RequireKnownOwners(StudyDraftRequest request, List<DraftTable> tables)
+    /// <summary>Matches the features that are in no store with their tables.</summary>
+    private static List<DraftTable> WithFeatures(List<DraftTable> tables, string data, StudyDraftRequest request)
     {
-        if (request.Owners is null || (request.IsPilot && tables[0].Store is not null))
+        var linked = new Dictionary<int, LinkedBags>();
+        foreach (var (place, table) in tables.Index())
+        {
+            if (table.Store is not null || FolderOf(request, place) is not { } folder)
+                continue;
+
+            var patient = DraftPlan.FindPatients([table], new DraftOptions { Patients = [DraftTables.PatientOf(request, place)] })[0];
+            var sheets = DraftTables.ToMaps(table, patient.Name, data);
+            linked[place] = new LinkedBags(SlideStoreFolder.BagsIn(folder), sheets, request.SlideColumn, request.Owners);
+        }
+
+        // The owners of a pilot's slides are the extraction's.
+        if (!request.IsPilot || tables[0].Store is null)
+            RequireKnownOwners(request, linked.Values);
+        foreach (var own in linked.Values)
+        {
+            foreach (var other in linked.Values)
+                own.LeaveTo(other);
+        }
+
+        return [.. tables.Select((table, place) => linked.TryGetValue(place, out var bags) ? WithLinks(table, bags) : table)];
+    }
+
+    private static DraftTable WithLinks(DraftTable table, LinkedBags bags) => table with
+    {
+        BagColumn = bags.Links.SlideColumn ?? "",
+        BagNames = bags.Names,
+        MatchesNames = bags.NeedsMatching(),
+        Owners = bags.MapOwners,
+    };
+
+    /// <summary>Checks that each owner applies to some hospital's folder of features.</summary>
+    private static void RequireKnownOwners(StudyDraftRequest request, IEnumerable<LinkedBags> folders)
+    {
+        if (request.Owners is null)
             return;
 
-        foreach (var owner in request.Owners.Where(owner => !tables.Exists(table => table.Owners.ContainsKey(owner.Key))))
+        foreach (var owner in request.Owners.Where(owner => !folders.Any(bags => bags.Owners.ContainsKey(owner.Key))))
             throw SlidePatients.CreateOwnerException(owner);
     }
 
@@ -98,12 +132,7 @@ public static class StudyDrafter
 
         var bags = SlideStoreFolder.BagsIn(folder);
         table = table with { Bags = DraftTables.Relative(data, bags), Declared = ForeignFeatures.Propose(bags, request.Encoder) };
-        if (SlideStoreFolder.IsStore(folder))
-            return WithStore(table, folder, data, ReadSlides(folder));
-
-        var patient = DraftPlan.FindPatients([table], new DraftOptions { Patients = [DraftTables.PatientOf(request, place)] })[0];
-        var linked = new LinkedBags(bags, DraftTables.ToMaps(table, patient.Name, data), request.SlideColumn, request.Owners);
-        return table with { BagNames = linked.Names, MatchesNames = linked.NeedsMatching(), Owners = linked.Owners };
+        return SlideStoreFolder.IsStore(folder) ? WithStore(table, folder, data, ReadSlides(folder)) : table;
     }
 
     private static DraftTable WithStore(DraftTable table, string store, string data, DraftTable slides) => table with

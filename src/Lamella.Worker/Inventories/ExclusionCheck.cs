@@ -144,8 +144,13 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
             .Select(name => new DraftColumn(name, [.. patients.Select(id => site.ReadCell(id, name))])).ToList();
         var time = columns.Find(column => column.Name.Equals(ends[0], StringComparison.OrdinalIgnoreCase));
         var found = time is null ? null : LastContact.Find(time, columns.Where(column => !ends.Contains(column.Name)));
-        string[] all = [.. ends, found?.Name ?? "COLUMN"];
-        var advice = found is null ? "Add their last contact to the table" : $"If '{found.Name}' has their last contact";
+        var further = found?.Name ?? "COLUMN";
+
+        // The first known column counts, so that of the event must come before that of the last contact.
+        var hadEvent = lost[0].Outcome == 1;
+        string[] all = hadEvent ? [further, .. ends] : [.. ends, further];
+        var missing = hadEvent ? "the time of their event" : "their last contact";
+        var advice = found is null ? $"Add {missing} to the table" : $"If '{found.Name}' has {missing}";
         if (!hasMap)
             return $"{advice}, {(found is null ? "and " : "")}use: --time {string.Join(' ', all.Select(ShellWord.Quote))}";
 

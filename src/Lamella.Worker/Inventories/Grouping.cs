@@ -16,6 +16,9 @@ internal enum GroupingKind
     Number,
 
     Date,
+
+    /// <summary>The digits of ids whose letters differ. Hospitals that each count from 1 share them too.</summary>
+    Digits,
 }
 
 /// <summary>One way to join patients in groups: those with the same value of a column, or with the same part of a name.</summary>

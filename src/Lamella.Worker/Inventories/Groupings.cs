@@ -8,6 +8,8 @@ internal static class Groupings
 
     private const string OfIds = "the start of the ids", OfNames = "a part of the files' names", OfFolders = "the files' folder";
 
+    private const string OfSpelling = "ignoring letter case, signs and leading zeros", OfDigits = "the number in the ids";
+
     /// <summary>Reads a column, with null for a missing value.</summary>
     public static string?[] Read(IReadOnlyList<CheckedPatient> patients, string column)
     {
@@ -42,6 +44,9 @@ internal static class Groupings
     public static IEnumerable<Grouping> OfNamesAndIds(IReadOnlyList<CheckedPatient> patients)
     {
         var ids = patients.Select(patient => new NameParts(patient.Id).Key.Split('-')).ToList();
+        yield return new Grouping(OfSpelling, GroupingKind.Name, patients, [.. ids.Select(parts => Join(parts, 0, parts.Length))]);
+        yield return new Grouping(OfIds, GroupingKind.Name, patients, JoinWithBareIds(ids));
+        yield return new Grouping(OfDigits, GroupingKind.Digits, patients, [.. ids.Select(JoinNumbers)]);
         for (var cut = 1; cut <= MaxParts; cut++)
         {
             if (JoinStarts(ids, parts => parts.Length - cut) is { } starts)
@@ -83,6 +88,17 @@ internal static class Groupings
             return null;
         return [.. names.Select(parts => Join(parts, 0, countKept(parts)))];
     }
+
+    /// <summary>Gives each id the shortest id that it starts with, as P7_2 and P7b start with P7.</summary>
+    private static string?[] JoinWithBareIds(List<string[]> ids)
+    {
+        var known = ids.Select(parts => Join(parts, 0, parts.Length)).ToHashSet();
+        return [.. ids.Select(parts => ListStarts(parts).FirstOrDefault(known.Contains))];
+
+        static IEnumerable<string?> ListStarts(string[] parts) => Enumerable.Range(1, parts.Length).Select(kept => Join(parts, 0, kept));
+    }
+
+    private static string? JoinNumbers(string[] parts) => Join([.. parts.Where(part => part.All(char.IsDigit))], 0, parts.Length);
 
     private static string? Join(string[]? parts, int first, int count)
     {

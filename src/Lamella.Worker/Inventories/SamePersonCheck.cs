@@ -84,6 +84,10 @@ internal sealed class SamePersonCheck
         var support = MeasureTraits(grouping);
         if (grouping.Kind == GroupingKind.Date)
             return support >= Strong ? Sign.Weak : Sign.None;
+
+        // Hospitals that sort their lists alike have the same outcomes under the same numbers, but not the same ages.
+        if (grouping.Kind == GroupingKind.Digits && support < Good)
+            return evidence - tries >= Strong && !ListTraits(grouping).Any() ? Sign.Weak : Sign.None;
         if (evidence + support - tries >= Strong)
             return Sign.Clear;
         return evidence - tries >= Good ? Sign.Weak : Sign.None;
@@ -92,7 +96,7 @@ internal sealed class SamePersonCheck
     /// <summary>Other columns, such as the age, stand in for the outcome. Slides of one day share much, so a date tells nothing.</summary>
     private Sign JudgeWithoutOutcome(Grouping grouping)
     {
-        if (grouping.Groups.Count < MinGroups || grouping.Kind == GroupingKind.Date)
+        if (grouping.Groups.Count < MinGroups || grouping.Kind is GroupingKind.Date or GroupingKind.Digits)
             return Sign.None;
 
         var evidence = MeasureTraits(grouping);
@@ -123,7 +127,7 @@ internal sealed class SamePersonCheck
 
     private InventoryDoubt Describe(string idColumn, Grouping grouping, bool isStop)
     {
-        var column = grouping.Kind == GroupingKind.Name ? null : grouping.Source;
+        var column = grouping.Kind is GroupingKind.Name or GroupingKind.Digits ? null : grouping.Source;
         var source = column is null ? grouping.Source : $"column '{column}'";
         var ids = grouping.Groups.Sum(group => group.Count);
         var agrees = outcomes is not null && grouping.MeasureAgreement(outcomes)?.Share >= Grouping.MinAgreeing;

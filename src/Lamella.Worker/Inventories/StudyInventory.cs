@@ -56,6 +56,16 @@ internal sealed class StudyInventory
         _ => 1,
     };
 
+    /// <summary>Merges what the hospitals that share a folder say about one file.</summary>
+    private static FoundFile Merge(IEnumerable<FoundFile> views)
+    {
+        var best = views.MinBy(file => Rank(file.Reason))!;
+        ImmutableArray<string> owners = [.. views.Select(file => file.Patient).Where(patient => patient.Length > 0).Distinct()];
+        if (!best.IsUsed || owners.Length < 2)
+            return best;
+        return best with { Patient = "", Reason = InventoryReasons.TwoOwners, Rivals = owners };
+    }
+
     private ImmutableArray<FoundRow> ListRows()
     {
         var rows = new OrderedDictionary<(string File, string Sheet, int Line), FoundRow>();
@@ -82,8 +92,7 @@ internal sealed class StudyInventory
         var files = new List<FoundFile>();
         foreach (var shared in folders)
         {
-            var best = shared.SelectMany(site => site.Files).GroupBy(file => file.Path)
-                .Select(same => same.MinBy(file => Rank(file.Reason))!);
+            var best = shared.SelectMany(site => site.Files).GroupBy(file => file.Path).Select(Merge);
             var needsFolder = folders.Count > 1 && !shared.First().Tables.IsStore;
             var folder = Path.GetRelativePath(Environment.CurrentDirectory, shared.Key).Replace('\\', '/');
             files.AddRange(needsFolder ? best.Select(file => file with { Path = $"{folder}/{file.Path}" }) : best);

@@ -40,6 +40,43 @@ public sealed class PilotInventoryTests : FolderTests
     }
 
     [Fact]
+    public async Task A_column_with_numbers_from_the_range_of_the_ids_is_neither_taken_nor_ignored_without_asking()
+    {
+        WriteTable("patient,lame,response", i => $"{52_000 + i},{52_000 + ((i + 5) % Patients)},{Answer(i)}");
+        WriteBags(i => $"{52_000 + i}");
+        var options = TableOptions.None with { Outcome = "response" };
+
+        Assert.Matches("(?s)LML2009.*--slide-column lame.*--slide-column patient", await CheckAsync(typed: null));
+        await CheckAsync(typed: null, options with { SlideColumn = "lame" });
+        Assert.Contains("file,52005.npy,,,52000,,,yes,", await File.ReadAllLinesAsync(Path.Combine(Output, "inventory.csv")));
+        Directory.Delete(Output, recursive: true);
+        await CheckAsync(typed: null, options with { SlideColumn = "patient" });
+        Assert.Contains("file,52005.npy,,,52005,,,yes,", await File.ReadAllLinesAsync(Path.Combine(Output, "inventory.csv")));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("_HE")]
+    public void Hospitals_that_share_a_folder_do_not_take_each_others_files(string tail)
+    {
+        const int Half = Patients / 2;
+        static string NameOf(int i) => i < Half ? $"{52_000 + i}" : $"N-{52_000 + i - 4}";
+        string[] tables = [PathOf("south.csv"), PathOf("north.csv")];
+        foreach (var (place, table) in tables.Index())
+        {
+            var rows = Enumerable.Range(place * Half, Half).Select(i => $"{NameOf(i)},{Answer(i)}");
+            File.WriteAllLines(table, rows.Prepend("patient,response"));
+        }
+
+        WriteBags(i => NameOf(i) + tail);
+
+        Study.Draft(["--table", .. tables, "--bags", Features, "--encoder", "made-up", "--head", "linear"]);
+
+        var files = File.ReadAllLines(PathOf("study/inventory.csv")).Where(line => line.StartsWith("file,"));
+        Assert.Equal(Enumerable.Range(0, Patients).Select(i => $"file,{NameOf(i)}{tail}.npy,,,{NameOf(i)},,,yes,"), files);
+    }
+
+    [Fact]
     public async Task Living_patients_without_a_time_stop_a_script_and_a_person_is_asked_for_the_last_contact()
     {
         static string Date(int days) => $"{new DateOnly(2019, 1, 1).AddDays(days):yyyy-MM-dd}";
@@ -49,9 +86,11 @@ public sealed class PilotInventoryTests : FolderTests
         var survival = TableOptions.None with { Time = "obito", Event = "status=dead" };
 
         var script = await CheckAsync(typed: null, survival);
+        var reversed = await CheckAsync(typed: null, survival with { Time = "consulta" });
         var asked = await CheckAsync(typed: "\n", survival);
 
         Assert.Matches("(?s)32 of 32 censored patients have no time, against 0 of 16.*--time obito consulta", script);
+        Assert.Contains("If 'obito' has the time of their event, use: --time obito consulta", reversed);
         Assert.Contains("Outcomes: event (16), censored (32).", asked);
     }
 
@@ -113,8 +152,7 @@ public sealed class PilotInventoryTests : FolderTests
         var rows = (await File.ReadAllLinesAsync(Path.Combine(outcome.Folder, "inventory.csv"))).Where(line => line.StartsWith("row,"));
         var reasons = rows.CountBy(line => line.Split(',')[^1]).ToDictionary();
         Assert.Equal(new Dictionary<string, int> { [""] = 30, ["no outcome"] = 2, ["no usable slide"] = 16 }, reasons);
-        Assert.Matches(@"(?i)no usable slide\W+16\b", report);
-        Assert.Matches(@"(?i)no outcome\W+2\b", report);
+        Assert.Matches(@"Excluded: 16\W+no usable slide", report);
         Assert.Matches(@"Analysed:\W+30\b", report);
         Assert.Contains("Far more positive patients than others are left out", report);
     }

@@ -13,7 +13,7 @@ public sealed class ResultFileTests : DraftTests
     [InlineData("binary", "--outcome response")]
     [InlineData("multiclass", "--outcome subtype")]
     [InlineData("regression", "--outcome size")]
-    [InlineData("survival", "--outcome death --time months")]
+    [InlineData("survival", "--event death --time months")]
     public void A_fresh_draft_keeps_its_files_and_the_place_of_each_column(string record, string options)
     {
         Simulate(DraftTable(options));

@@ -114,6 +114,16 @@ public sealed class FileMatchingTests : FolderTests
         Assert.InRange(accepted, 100, 290);
     }
 
+    [Fact]
+    public void In_isolation_a_row_that_gets_no_file_takes_none_from_a_short_id()
+    {
+        string[] names = ["K4.h5", "K4_LU020.h5", "LU-020.h5"];
+
+        var found = MatchInIsolation(["K4", "LU-020"], [.. names.Select(NamedFile.OfBag)]);
+
+        Assert.Equal(["K4", "K4", "LU-020"], found.Select(match => match.Link?.Patient));
+    }
+
     private List<FileMatch> MatchInIsolation(List<string> ids, List<NamedFile> files)
     {
         var table = SlidePatients.Read(Write($"patient\n{string.Join('\n', ids)}")).With(slideColumn: null, files);

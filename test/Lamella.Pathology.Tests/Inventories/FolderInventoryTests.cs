@@ -147,7 +147,9 @@ public sealed class FolderInventoryTests : ExtractionTests
             Touch($"{row[..5]}.svs");
         var table = $"case_id,doente,idade\n{string.Join('\n', rows)}";
 
-        Assert.ThrowsCode(ErrorCodes.InventoryDoubtful, () => ExtractionInventory.RequirePeople(Take(table)), "--id doente");
+        var stop = Assert.ThrowsCode(ErrorCodes.InventoryDoubtful, () => ExtractionInventory.RequirePeople(Take(table)));
+
+        Assert.Contains("--id doente", stop.Remedy);
         Assert.False(Assert.Single(Take(table, id: "case_id").Doubts).IsStop);
         Assert.Equal(15, Take(table, id: "doente").Patients.Count());
     }

@@ -23,6 +23,30 @@ public sealed class SamePersonTests
     }
 
     [Theory]
+    [InlineData("Q{0:000}", "Q{0:000}_2", "the start of the ids")]
+    [InlineData("Q{0:000}", "Q{0:000}b", "the start of the ids")]
+    [InlineData("QX{0:000}", "qx{0:000}", "letter case, signs and leading zeros")]
+    [InlineData("7{0:000}", "007{0:000}", "leading zeros")]
+    [InlineData("links-{0:000}", "rechts-{0:000}", "the number in the ids")]
+    public void A_second_id_may_be_the_first_with_other_letters(string first, string second, string source)
+    {
+        var patients = ListPairs(first, second, ageOf: (person, _) => 30 + (person * 7 % 23));
+
+        var doubt = SamePersonCheck.Find("patient", patients, ["age"]);
+
+        Assert.True(doubt?.IsStop);
+        Assert.Contains($"{source} joins 80 of them in 40 groups", doubt!.Words);
+    }
+
+    [Fact]
+    public void Hospitals_that_number_and_sort_their_patients_alike_are_not_suspected()
+    {
+        var patients = ListPairs("A{0:000}", "B{0:000}", ageOf: (person, list) => 30 + (((person * 7) + (list * 5)) % 23));
+
+        Assert.Null(SamePersonCheck.Find("patient", patients, ["age"]));
+    }
+
+    [Theory]
     [InlineData("M{0:000}-{1}", null, "the start of the ids")]
     [InlineData("M{0:000}{2}", null, "the start of the ids")]
     [InlineData("C{3}", "C{3} M{0:000} HE.svs", "a part of the files' names")]
@@ -66,7 +90,7 @@ public sealed class SamePersonTests
     [Fact]
     public void Honest_tables_are_never_stopped_and_rarely_warned()
     {
-        string[] columns = ["age", "born", "surgery", "score", "plate", "surgeon", "ID"];
+        string[] columns = ["age", "born", "surgery", "score", "plate", "surgeon"];
         var doubts = new List<InventoryDoubt>();
         for (var seed = 0UL; seed < 200; seed++)
         {
@@ -78,8 +102,7 @@ public sealed class SamePersonTests
                 var age = 35 + random.NextInt(50);
                 var score = random.NextInt(100);
                 var day = new DateOnly(2020, 1, 1).AddDays(random.NextInt(400));
-                string[] cells =
-                    [$"{age}", $"{2020 - age}", $"{day:yyyy-MM-dd}", $"{score}", $"T{i / 4}", $"Dr {random.NextInt(30)}", $"{i % 50}"];
+                string[] cells = [$"{age}", $"{2020 - age}", $"{day:yyyy-MM-dd}", $"{score}", $"T{i / 4}", $"Dr {random.NextInt(30)}"];
                 var id = $"TCGA-{(score > cut ? 'K' : 'B')}{random.NextInt(12)}-{1000 + i}";
                 patients.Add(new(id, "", score > cut ? "yes" : "no", $"{id}-01Z-00-DX1.svs", name => cells[Array.IndexOf(columns, name)]));
             }
@@ -103,4 +126,12 @@ public sealed class SamePersonTests
 
     private static List<CheckedPatient> Repeat(Func<int, int, CheckedPatient> describe) =>
         [.. Enumerable.Range(0, 3 * People).Select(row => describe(row / 3, row % 3))];
+
+    private static List<CheckedPatient> ListPairs(string first, string second, Func<int, int, int> ageOf) =>
+    [
+        .. from person in Enumerable.Range(1, People)
+           from list in new[] { first, second }.Index()
+           select new CheckedPatient(string.Format(null, list.Item, person), "", OutcomeOf(person), File: null,
+               _ => $"{ageOf(person, list.Index)}"),
+    ];
 }

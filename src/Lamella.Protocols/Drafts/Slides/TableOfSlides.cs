@@ -52,9 +52,13 @@ internal sealed class TableOfSlides
     /// <summary>Gets each row's stain; empty if nothing states it.</summary>
     public List<string> StatedStains { get; }
 
-    /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
+    /// <summary>Gets the column that names the bags; null if the patients' own does.</summary>
     public static DraftColumn? FindBagColumn(DraftTable table, DraftColumn patients)
     {
+        if (table.BagColumn is { } chosen)
+            return chosen.Length == 0 || chosen == patients.Name ? null : CommonColumns.Find(table, chosen);
+
+        // A program that builds its own table gives only the bags' names.
         int Named(DraftColumn column) => column.Cells.Distinct().Count(cell => NamesBag(table, cell));
         return table.BagNames.Count > 0 && table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
     }
