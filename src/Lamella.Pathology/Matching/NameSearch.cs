@@ -51,7 +51,7 @@ internal sealed class NameSearch
         return [.. literal.Concat(chosen).DistinctBy(claim => claim.Patient)];
     }
 
-    /// <summary>Finds the claims to a name. Short ids count only if no distinctive one is there.</summary>
+    /// <summary>Finds the claims to a name. Short numbers count only if no distinctive id is there.</summary>
     public List<NameClaim> Find(NameParts name)
     {
         var distinctive = new List<NameClaim>();
@@ -65,7 +65,7 @@ internal sealed class NameSearch
         }
 
         if (distinctive.Count > 0)
-            return distinctive;
+            return [.. distinctive, .. brief.Where(claim => IsRival(claim, distinctive[0], name))];
 
         // In 17_2, either number may be the patient's.
         var isAtIdPlace = brief.Exists(claim => IsPlaceOfId(name, claim));
@@ -78,12 +78,24 @@ internal sealed class NameSearch
 
     private static List<NameClaim> KeepOutermost(List<NameClaim> claims) => claims.FindAll(claim => !claims.Exists(claim.IsInside));
 
-    /// <summary>Gets whether a short id starts a name that is no date, or is the name's only number.</summary>
+    /// <summary>In P14_P9 and in A1_P14, the short id may be a patient's too. In P14_A1, it is a block.</summary>
+    private static bool IsRival(NameClaim brief, NameClaim distinctive, NameParts name)
+    {
+        if (!IsLabel(brief.Name))
+            return false;
+
+        var startsAlike = name.GetKey(brief.First, brief.First + 1).SequenceEqual(name.GetKey(distinctive.First, distinctive.First + 1));
+        return startsAlike || IsPlaceOfId(name, brief);
+    }
+
+    /// <summary>
+    /// Gets whether a short id with a letter has a name's first digit. A number must start a name that is no date, or be its only one.
+    /// </summary>
     private static bool IsPlaceOfId(NameParts name, NameClaim claim)
     {
         var id = name.GetText(claim.First, claim.End);
         if (IsLabel(id))
-            return claim.First == 0 || name.Text.Count(char.IsDigit) == id.Count(char.IsDigit);
+            return claim.First == 0 || !name.GetText(0, claim.First).Any(char.IsDigit);
 
         var otherNumbers = Enumerable.Range(0, name.Count)
             .Where(part => (part < claim.First || part >= claim.End) && name.IsNumber(part))

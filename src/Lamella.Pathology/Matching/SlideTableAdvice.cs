@@ -17,7 +17,7 @@ internal static class SlideTableAdvice
     /// <summary>Names the option with which a table lists most of some files; null if it lists none in any way.</summary>
     public static NextStep? SuggestOtherWay(SlidePatients table, IReadOnlyList<NamedFile> slides)
     {
-        var best = ListOtherWays(table)
+        var best = ListOtherWays(table, slides)
             .Select(way => (way.Option, way.Column, Slides: slides.Count(slide => way.Table.Match(slide).Link is not null)))
             .OrderByDescending(way => way.Slides)
             .FirstOrDefault();
@@ -31,16 +31,17 @@ internal static class SlideTableAdvice
     }
 
     /// <summary>Lists the other ways to link slides with a table, and the option for each.</summary>
-    private static IEnumerable<(string Option, string Column, SlidePatients Table)> ListOtherWays(SlidePatients links)
+    private static IEnumerable<(string Option, string Column, SlidePatients Table)> ListOtherWays(SlidePatients links,
+        IReadOnlyList<NamedFile> files)
     {
         var table = links.Table;
         foreach (var column in PatientColumnName.IsUsual(links.PatientColumn) ? SlideColumnChoice.ListPossible(links) : [])
-            yield return (SlideOption, column, links.With(column, files: []));
+            yield return (SlideOption, column, links.With(column, files));
 
         // Without a usual column of slides, ids are found in file names. Few different values are no patients.
         foreach (var column in SlidePatients.FindUsualColumn(table) is null ? table.Columns : [])
         {
-            var byIds = new SlidePatients(table, column, slideColumn: null, files: []);
+            var byIds = new SlidePatients(table, column, slideColumn: null, files);
             if (byIds.Patients.Count * 3 >= table.Rows.Count)
                 yield return (IdOption, column, byIds);
         }

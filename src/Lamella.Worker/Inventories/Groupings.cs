@@ -46,7 +46,8 @@ internal static class Groupings
         var ids = patients.Select(patient => new NameParts(patient.Id).Key.Split('-')).ToList();
         yield return new Grouping(OfSpelling, GroupingKind.Name, patients, [.. ids.Select(parts => Join(parts, 0, parts.Length))]);
         yield return new Grouping(OfIds, GroupingKind.Name, patients, JoinWithBareIds(ids));
-        yield return new Grouping(OfDigits, GroupingKind.Digits, patients, [.. ids.Select(JoinNumbers)]);
+        if (ListSharedNumbers(ids) is { } numbers)
+            yield return new Grouping(OfDigits, GroupingKind.Digits, patients, numbers);
         for (var cut = 1; cut <= MaxParts; cut++)
         {
             if (JoinStarts(ids, parts => parts.Length - cut) is { } starts)
@@ -98,7 +99,17 @@ internal static class Groupings
         static IEnumerable<string?> ListStarts(string[] parts) => Enumerable.Range(1, parts.Length).Select(kept => Join(parts, 0, kept));
     }
 
-    private static string? JoinNumbers(string[] parts) => Join([.. parts.Where(part => part.All(char.IsDigit))], 0, parts.Length);
+    /// <summary>Gets the numbers of ids that have only a few words around them, such as left and right; null for other ids.</summary>
+    private static string?[]? ListSharedNumbers(List<string[]> ids)
+    {
+        const int MaxWords = 6;
+        var words = ids.Select(parts => string.Join('-', parts.Where(part => !IsNumber(part))));
+        if (words.Distinct().Count() > MaxWords)
+            return null;
+        return [.. ids.Select(parts => Join([.. parts.Where(IsNumber)], 0, parts.Length))];
+
+        static bool IsNumber(string part) => part.All(char.IsDigit);
+    }
 
     private static string? Join(string[]? parts, int first, int count)
     {

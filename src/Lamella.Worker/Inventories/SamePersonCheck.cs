@@ -31,7 +31,9 @@ internal sealed class SamePersonCheck
             if (distinct < 2 || distinct == values.Count(value => value is not null))
                 continue;
 
-            if (traits.Count < MaxTraits)
+            // Groups never span hospitals, so a hospital's name agrees within each of them.
+            var ofHospitals = values.Index().GroupBy(cell => patients[cell.Index].Hospital, cell => cell.Item);
+            if (traits.Count < MaxTraits && ofHospitals.Any(own => own.Distinct().Count() > 1))
                 traits.Add((column, values, distinct));
             if (Groupings.OfColumn(patients, column, values) is { HasSmallGroups: true } grouping)
                 groupings.Add(grouping);

@@ -16,7 +16,7 @@ public sealed class FileMatchingTests : FolderTests
     [InlineData("417", "Patient 417 HE.svs")]
     [InlineData("17", "17_HE.npy")]
     [InlineData("K4", "K4 - 2021-03-04 10.15.22.ndpi")]
-    [InlineData("K4", "HE_K4.tif")]
+    [InlineData("K4", "HE K4_B2.tif")]
     [InlineData("K4", "K4/HE.tif")]
     public void An_id_is_found_in_any_spelling_and_with_text_around_it(string id, string file) =>
         Assert.Equal([id], Match($"patient\n{id}\nLU-99999", file));
@@ -38,6 +38,8 @@ public sealed class FileMatchingTests : FolderTests
     [InlineData("K-100 K-100-2", "K-100_2.svs")]
     [InlineData("Ab-100 aB-100", "AB-100.svs")]
     [InlineData("17 2", "17_2.svs")]
+    [InlineData("K4 K17", "K4_K17.svs")]
+    [InlineData("K4 K17", "K17_K4.svs")]
     [InlineData("A1 A5", "A5/HE_A1.svs")]
     [InlineData("A1 A5", "A5/A1/HE.svs")]
     public void A_file_that_fits_two_patients_gets_neither(string ids, string file) =>

@@ -39,6 +39,15 @@ public sealed class SamePersonTests
     }
 
     [Fact]
+    public void Codes_of_letters_and_digits_that_start_with_their_project_are_not_suspected()
+    {
+        static string NameOf(int i) => $"S-A{i % 4}-A{i / 4 % 6}{(char)('A' + (i / 24))}{(char)('A' + (i % 26))}";
+        var patients = Enumerable.Range(0, 120).Select(i => new CheckedPatient(NameOf(i), "", $"{i % 2}", File: null, _ => $"{i % 4}"));
+
+        Assert.Null(SamePersonCheck.Find("patient", [.. patients], ["project"]));
+    }
+
+    [Fact]
     public void Hospitals_that_number_and_sort_their_patients_alike_are_not_suspected()
     {
         var patients = ListPairs("A{0:000}", "B{0:000}", ageOf: (person, list) => 30 + (((person * 7) + (list * 5)) % 23));
