@@ -116,8 +116,9 @@ internal sealed class NameSearch
                 var end = first + length;
 
                 // Letters may touch an id on one side, as in P001HE. In the middle of a word, such as a checksum, it is chance.
-                var breaks = (name.HasBreakAt(first) ? 1 : 0) + (name.HasBreakAt(end) ? 1 : 0);
-                if (breaks == 0 || !lookup.TryGetValue(name.GetKey(first, end), out var entries))
+                var startsWord = name.HasBreakAt(first);
+                var endsWord = name.HasBreakAt(end);
+                if ((!startsWord && !endsWord) || !lookup.TryGetValue(name.GetKey(first, end), out var entries))
                     continue;
 
                 var text = name.GetText(first, end);
@@ -126,8 +127,8 @@ internal sealed class NameSearch
                     yield return new NameClaim(entry.Patient, entry.Name, first, end)
                     {
                         IsWhole = length == name.Count,
-                        IsPlain = breaks == 2 && text.Equals(entry.Text, StringComparison.OrdinalIgnoreCase),
-                        IsLiteral = breaks == 2 && text == entry.Text,
+                        IsPlain = startsWord && endsWord && text.Equals(entry.Text, StringComparison.OrdinalIgnoreCase),
+                        IsLiteral = startsWord && endsWord && text == entry.Text,
                     };
                 }
             }

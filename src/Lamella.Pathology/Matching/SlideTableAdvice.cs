@@ -36,7 +36,7 @@ internal static class SlideTableAdvice
     {
         var table = links.Table;
         foreach (var column in PatientColumnName.IsUsual(links.PatientColumn) ? SlideColumnChoice.ListPossible(links) : [])
-            yield return (SlideOption, column, links.With(column, files));
+            yield return (SlideOption, column, links.With(column, files: []));
 
         // Without a usual column of slides, ids are found in file names. Few different values are no patients.
         foreach (var column in SlidePatients.FindUsualColumn(table) is null ? table.Columns : [])

@@ -126,6 +126,8 @@ internal sealed class Grouping
     private double MeasureNeighbours(string?[] other)
     {
         var firsts = members.Select(group => other[group[0]]).OfType<string>().ToList();
-        return firsts.Count < 2 ? 0 : firsts.Zip(firsts.Skip(1)).Average(pair => pair.First == pair.Second ? 1 : 0);
+        if (firsts.Count < 2)
+            return 0;
+        return firsts.Zip(firsts.Skip(1)).Average(pair => pair.First == pair.Second ? 1 : 0);
     }
 }

@@ -221,7 +221,8 @@ public sealed class PilotInventoryTests : FolderTests
         using var person = typed is null ? null : new StringReader(typed);
         using var folder = new PilotFolder(Output);
         var draft = (options ?? TableOptions.None with { Outcome = "response" }) with { Tables = [Table] };
-        var request = new PilotRequest(draft, new SlidesJob { Slides = Features, Encoders = Folder }, job => job, null, IsUnconfined: true);
+        var slides = new SlidesJob { Slides = Features, Encoders = Folder, SlideColumn = draft.SlideColumn };
+        var request = new PilotRequest(draft, slides, job => job, null, IsUnconfined: true);
         try
         {
             await new PilotRun(request, folder, new PilotTerminal(person, output, default), default).CheckAsync();
