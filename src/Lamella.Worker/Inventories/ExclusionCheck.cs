@@ -15,8 +15,8 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
     /// <summary>Fewer patients with a time, but without an event, may be mere gaps.</summary>
     private const int MinUnmarked = 3;
 
-    /// <summary>A hospital with fewer events may well have nothing but these and gaps.</summary>
-    private const int MinEvents = 5;
+    /// <summary>With fewer such patients, or below a quarter of all, a hospital may well have nothing but events and gaps.</summary>
+    private const int ManyUnmarked = 10;
 
     private const string NoSlide = "no usable slide", NoTime = "no time";
 
@@ -36,7 +36,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
                 yield return worst;
         }
 
-        if (scopes.Select(FindUnmarked).FirstOrDefault(doubt => doubt is not null) is { } unmarked)
+        if (scopes.Select(FindUnmarked).OfType<InventoryDoubt>().MaxBy(doubt => doubt.IsStop) is { } unmarked)
             yield return unmarked;
     }
 
@@ -105,7 +105,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
         var words = $"Leaving out depends on the outcome{NameHospital(scope)}: nobody is censored, and {unmarked:N0} patients have no "
             + $"value of '{task.Event}'. If they had no event, the study would contain only those who had one.";
 
-        return new InventoryDoubt(words, IsStop: scope == candidates || events >= MinEvents)
+        return new InventoryDoubt(words, IsStop: unmarked >= ManyUnmarked && 4 * unmarked >= scope.Count)
         {
             Check = DataChecks.Exclusions,
             ForReport = "Patients without a known event are left out, and nobody among the others is censored. The risks and curves may "

@@ -17,8 +17,8 @@ internal enum GroupingKind
 
     Date,
 
-    /// <summary>The digits of ids whose letters differ. Hospitals that each count from 1 share them too.</summary>
-    Digits,
+    /// <summary>A part of the ids that different people often share: their number at two hospitals, or a project's code.</summary>
+    Common,
 }
 
 /// <summary>One way to join patients in groups: those with the same value of a column, or with the same part of a name.</summary>

@@ -47,11 +47,15 @@ internal static class Groupings
         yield return new Grouping(OfSpelling, GroupingKind.Name, patients, [.. ids.Select(parts => Join(parts, 0, parts.Length))]);
         yield return new Grouping(OfIds, GroupingKind.Name, patients, JoinWithBareIds(ids));
         if (ListSharedNumbers(ids) is { } numbers)
-            yield return new Grouping(OfDigits, GroupingKind.Digits, patients, numbers);
+            yield return new Grouping(OfDigits, GroupingKind.Common, patients, numbers);
         for (var cut = 1; cut <= MaxParts; cut++)
         {
-            if (JoinStarts(ids, parts => parts.Length - cut) is { } starts)
-                yield return new Grouping(OfIds, GroupingKind.Name, patients, starts);
+            if (JoinStarts(ids, parts => parts.Length - cut) is not { } starts)
+                continue;
+
+            // The numbers of blocks and visits repeat. Before an end that is new for most ids, a project's code may stand as well.
+            var ends = ids.Select(parts => Join(parts, parts.Length - cut, cut)).Distinct().Count();
+            yield return new Grouping(OfIds, 2 * ends > ids.Count ? GroupingKind.Common : GroupingKind.Name, patients, starts);
         }
 
         var rests = patients.Select(patient => patient.File is null ? null : RemoveId(patient.File, patient.Id)).ToList();

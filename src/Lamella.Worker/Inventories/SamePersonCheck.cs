@@ -12,6 +12,9 @@ internal sealed class SamePersonCheck
     /// <summary>Without an outcome, fewer groups tell too little.</summary>
     private const int MinGroups = 3;
 
+    /// <summary>Where only a common part joins more ids than this on average, they are a project's and not a person's.</summary>
+    private const int MaxMeanIds = 4;
+
     /// <summary>The evidence of chances of 1 in 20, 1 in 100 and 1 in 10,000 (<see cref="Grouping.MeasureAgreement"/>).</summary>
     private static readonly double Some = Math.Log(20), Good = Math.Log(100), Strong = Math.Log(10_000);
 
@@ -87,8 +90,10 @@ internal sealed class SamePersonCheck
         if (grouping.Kind == GroupingKind.Date)
             return support >= Strong ? Sign.Weak : Sign.None;
 
-        // Hospitals that sort their lists alike have the same outcomes under the same numbers, but not the same ages.
-        if (grouping.Kind == GroupingKind.Digits && support < Good)
+        // The patients of one project, or those with one number in two sorted lists, share their outcome but not their age.
+        if (grouping.Kind == GroupingKind.Common && grouping.Groups.Average(group => group.Count) > MaxMeanIds)
+            return Sign.None;
+        if (grouping.Kind == GroupingKind.Common && support < Good)
             return evidence - tries >= Strong && !ListTraits(grouping).Any() ? Sign.Weak : Sign.None;
         if (evidence + support - tries >= Strong)
             return Sign.Clear;
@@ -98,7 +103,7 @@ internal sealed class SamePersonCheck
     /// <summary>Other columns, such as the age, stand in for the outcome. Slides of one day share much, so a date tells nothing.</summary>
     private Sign JudgeWithoutOutcome(Grouping grouping)
     {
-        if (grouping.Groups.Count < MinGroups || grouping.Kind is GroupingKind.Date or GroupingKind.Digits)
+        if (grouping.Groups.Count < MinGroups || grouping.Kind is GroupingKind.Date or GroupingKind.Common)
             return Sign.None;
 
         var evidence = MeasureTraits(grouping);
@@ -129,7 +134,7 @@ internal sealed class SamePersonCheck
 
     private InventoryDoubt Describe(string idColumn, Grouping grouping, bool isStop)
     {
-        var column = grouping.Kind is GroupingKind.Name or GroupingKind.Digits ? null : grouping.Source;
+        var column = grouping.Kind is GroupingKind.Name or GroupingKind.Common ? null : grouping.Source;
         var source = column is null ? grouping.Source : $"column '{column}'";
         var ids = grouping.Groups.Sum(group => group.Count);
         var agrees = outcomes is not null && grouping.MeasureAgreement(outcomes)?.Share >= Grouping.MinAgreeing;

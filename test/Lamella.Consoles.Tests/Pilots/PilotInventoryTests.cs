@@ -106,6 +106,18 @@ public sealed class PilotInventoryTests : FolderTests
     }
 
     [Fact]
+    public async Task A_few_gaps_among_nothing_but_events_are_only_a_warning()
+    {
+        WriteTable("patient,months,relapse", i => $"K-{i:000},{5 + i},{(i % 8 == 0 ? "" : "1")}");
+        WriteBags(i => $"K-{i:000}");
+
+        var said = await CheckAsync(typed: null, TableOptions.None with { Time = "months", Event = "relapse" });
+
+        Assert.Contains("nobody is censored, and 6 patients have no value of 'relapse'", said);
+        Assert.DoesNotContain(ErrorCodes.InventoryDoubtful, said);
+    }
+
+    [Fact]
     public async Task A_file_of_two_patients_stops_a_script_and_a_person_is_asked()
     {
         WriteResponses();

@@ -48,6 +48,16 @@ public sealed class SamePersonTests
     }
 
     [Fact]
+    public void Small_projects_with_one_outcome_each_are_not_people()
+    {
+        static string NameOf(int i) => $"S-{(char)('A' + (i / 6))}Q-{3000 + (i * 7)}";
+        var patients = Enumerable.Range(0, 144)
+            .Select(i => new CheckedPatient(NameOf(i), "", $"{i / 6 % 3}", File: null, _ => $"{i / 12}"));
+
+        Assert.Null(SamePersonCheck.Find("patient", [.. patients], ["region"]));
+    }
+
+    [Fact]
     public void Hospitals_that_number_and_sort_their_patients_alike_are_not_suspected()
     {
         var patients = ListPairs("A{0:000}", "B{0:000}", ageOf: (person, list) => 30 + (((person * 7) + (list * 5)) % 23));
