@@ -109,7 +109,10 @@ public sealed class WrittenCellTests : TableDraftTests
         var check = study.Check();
 
         AssertPasses(check);
-        Assert.InRange(check.Output.Count(c => c == '\n'), 10, 30);
+        string[] ofInventory = ["Patients are named", "Used:", "Outcomes:", "Left out:", "Nothing is left out", "Every row and file"];
+        var lines = check.Output.TrimEnd().Split('\n').ToLookup(line => ofInventory.Any(line.StartsWith));
+        Assert.InRange(lines[true].Count(), 1, 12);
+        Assert.InRange(lines[false].Count(), 10, 30);
         Assert.DoesNotMatch("(?i)warning|one vector", check.Output);
         Assert.Contains("tileSize: 0, preprocessing: unknown", File.ReadAllText(MapOf("mayo-clinic")));
     }
