@@ -39,7 +39,8 @@ internal sealed partial class BagFolder(string folder)
 
         return $"Bags there are named like '{Path.GetFileName(example)}'. If they differ from the table in letter case, or in text around "
             + "the id, add to the map: matchNames: true. If these are names of slides, add: slides: {file: TABLE, slide: COLUMN OF SLIDES, "
-            + "patient: COLUMN OF PATIENTS}. Else extract the missing slides, or remove the rows from the table.";
+            + "patient: COLUMN OF PATIENTS}. Else extract the missing slides. To leave out the patients without one, add to the "
+            + "protocol: requireSlides: true";
     }
 
     private string PathOf(string name) => Path.Combine(folder, name + Ending) is var path && !Ascii.IsValid(name) && !File.Exists(path)

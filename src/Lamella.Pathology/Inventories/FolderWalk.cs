@@ -143,6 +143,17 @@ internal sealed class FolderWalk
         return slides;
     }
 
+    /// <param name="slide">The file that stands for the series; null if the series is no slide.</param>
+    private void AddDicom(string file, string? slide)
+    {
+        if (slide is null)
+            Add(file, InventoryReasons.NoSlide);
+        else if (slide == file)
+            Add(file, reason: "");
+        else
+            Add(file, reason: "", partOf: slide);
+    }
+
     private void AddFiles(string[] files, bool isOfMirax)
     {
         var seriesOf = DicomSeries.FindIn(files.Where(file => FindSkipReason(file) is null));
@@ -151,7 +162,7 @@ internal sealed class FolderWalk
             if (FindSkipReason(file) is { } reason)
                 Add(file, reason);
             else if (seriesOf.TryGetValue(file, out var slide))
-                Add(file, slide is null ? InventoryReasons.NoSlide : "", partOf: slide == file ? null : slide);
+                AddDicom(file, slide);
             else if (SlideEndings.All.Contains(Path.GetExtension(file)) || UnsupportedFormats.Contains(file) || MayLinkToSlides(file))
                 Add(file, reason: "");
             else

@@ -8,6 +8,9 @@ internal sealed class NameParts
 {
     private const char Separator = '-';
 
+    /// <summary>Lower case outside Turkey turns the capital I with a dot into an i and this mark.</summary>
+    private const char DotAbove = '\u0307';
+
     /// <summary>Where each part starts and ends, in the text and in the key.</summary>
     private readonly List<(int Start, int End, int KeyStart, int KeyEnd)> parts = [];
 
@@ -78,6 +81,11 @@ internal sealed class NameParts
     private static char Fold(char character)
     {
         const int WideOffset = 0xFEE0;
+
+        // Turkish has an i with a dot and one without, whose cases a computer in another language mixes up.
+        if (character is '\u0130' or '\u0131')
+            return 'I';
+
         var narrow = character is >= '\uFF01' and <= '\uFF5E' ? (char)(character - WideOffset) : character;
         return char.ToUpperInvariant(narrow);
     }
@@ -91,7 +99,14 @@ internal sealed class NameParts
         while (first < end - 1 && Fold(Text[first]) == '0')
             first++;
         foreach (var character in Text.AsSpan(first..end))
-            key.Append(Fold(character));
+        {
+            // The capital of the German sharp s is written SS.
+            if (character is '\u00DF' or '\u1E9E')
+                key.Append("SS");
+            else if (character != DotAbove)
+                key.Append(Fold(character));
+        }
+
         parts.Add((start, end, keyStart, key.Length));
     }
 }

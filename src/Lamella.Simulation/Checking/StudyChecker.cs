@@ -73,7 +73,7 @@ public static class StudyChecker
     }
 
     /// <summary>Replaces the list that a draft has left beside its maps. A check creates no file.</summary>
-    /// <returns>Its path; null if there is none.</returns>
+    /// <returns>The path of the list; null if the draft has left none.</returns>
     private static string? RenewInventory(string file, StudyProtocol protocol, Inventory inventory)
     {
         var path = Path.Combine(Path.GetDirectoryName(file) ?? "", protocol.Study, Inventory.FileName);

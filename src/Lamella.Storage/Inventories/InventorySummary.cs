@@ -30,11 +30,11 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
     /// <summary>Counts what is left out for each reason, with an example.</summary>
     public IEnumerable<string> ListLosses()
     {
-        List<string> losses = [.. ListLeftOutRows(), .. ListLeftOutFiles()];
+        List<Loss> losses = [.. ListLeftOutRows(), .. ListLeftOutFiles()];
         foreach (var loss in losses.Take(MaxReasons))
-            yield return PrintableText.Of($"Left out: {loss}.");
+            yield return PrintableText.Of($"Left out: {loss.WithExample}.");
         if (losses.Count > MaxReasons)
-            yield return $"Further rows or files are left out for {Readable.Counted(losses.Count - MaxReasons, "other reason")}.";
+            yield return PrintableText.Of($"Left out too: {string.Join(", ", losses.Skip(MaxReasons).Select(loss => loss.Counted))}.");
     }
 
     private string CountUsed()
@@ -85,7 +85,7 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
     }
 
     /// <summary>Counts whole patients as a report's flow chart does, and then the further rows.</summary>
-    private IEnumerable<string> ListLeftOutRows()
+    private IEnumerable<Loss> ListLeftOutRows()
     {
         var used = patients.Select(patient => (patient.Hospital, patient.Patient)).ToHashSet();
         var unused = inventory.Rows.Where(row => !row.IsUsed).ToList();
@@ -94,26 +94,33 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
         {
             var first = same.First();
             var example = withNames ? $"{first.Patient} in line {first.Line}" : $"line {first.Line}";
-            yield return Describe(same.Count(), "patient", same.Key, example);
+            yield return new Loss(same.Count(), "patient", same.Key, example);
         }
 
         foreach (var same in unused.Except(ofPatients).GroupBy(row => row.Reason))
-            yield return Describe(same.Count(), "row", same.Key, $"line {same.First().Line}");
+            yield return new Loss(same.Count(), "row", same.Key, $"line {same.First().Line}");
     }
 
     /// <summary>Files that name a patient come first, because she may have no other slide.</summary>
-    private IEnumerable<string> ListLeftOutFiles()
+    private IEnumerable<Loss> ListLeftOutFiles()
     {
         var unused = inventory.Files.Where(file => !file.IsUsed && file.PartOf is null);
         foreach (var same in unused.OrderBy(file => file.Patient.Length == 0).GroupBy(file => file.Reason))
-            yield return Describe(same.Count(), "file", same.Key, withNames ? same.First().Path : null);
+            yield return new Loss(same.Count(), "file", same.Key, withNames ? same.First().Path : null);
     }
 
-    private static string Describe(int count, string what, string reason, string? example)
+    private sealed record Loss(int Count, string What, string Reason, string? Example)
     {
-        var loss = $"{Readable.Counted(count, what)} ({reason})";
-        if (example is null)
-            return loss;
-        return count == 1 ? $"{loss}: {example}" : $"{loss}, for example {example}";
+        public string Counted => $"{Readable.Counted(Count, What)} ({Reason})";
+
+        public string WithExample
+        {
+            get
+            {
+                if (Example is null)
+                    return Counted;
+                return Count == 1 ? $"{Counted}: {Example}" : $"{Counted}, for example {Example}";
+            }
+        }
     }
 }
