@@ -40,13 +40,15 @@ internal sealed class InventoryBenchmark : IBenchmark
         Xunit.Assert.Contains($"Used: {count:N0} slides of {count:N0} patients", new InventorySummary(inventory).ListLines(file: null)[1]);
     }
 
-    private static double Measure(Action work)
+    /// <summary>Gets the mean seconds of a run. A short one is repeated, because it would end before its garbage is collected.</summary>
+    private static double Measure(Action work, int runs)
     {
         GC.Collect();
         using var process = Process.GetCurrentProcess();
         var start = process.TotalProcessorTime;
-        work();
-        return (process.TotalProcessorTime - start).TotalSeconds;
+        for (var run = 0; run < runs; run++)
+            work();
+        return (process.TotalProcessorTime - start).TotalSeconds / runs;
     }
 
     private static string WriteData(string folder, int count)
@@ -74,7 +76,7 @@ internal sealed class InventoryBenchmark : IBenchmark
     private IEnumerable<BenchmarkRow> Compare(string what, Action few, Action many)
     {
         many();
-        var times = Enumerable.Range(0, Repeats).Select(_ => (Few: Measure(few), Many: Measure(many))).ToList();
+        var times = Enumerable.Range(0, Repeats).Select(_ => (Few: Measure(few, Many / Few), Many: Measure(many, runs: 1))).ToList();
         var ofFew = times.Select(time => time.Few).Order().ElementAt(Repeats / 2);
         var ofMany = times.Select(time => time.Many).Order().ElementAt(Repeats / 2);
         yield return BenchmarkRow.Plain($"{Name}/{what}/2,000", ofFew, "s");

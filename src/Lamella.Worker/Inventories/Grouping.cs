@@ -34,7 +34,7 @@ internal sealed class Grouping
     private const int SmallSize = 10;
 
     /// <summary>The patients of each value, in the order of the values where they have one.</summary>
-    private readonly List<List<int>> members;
+    private readonly List<List<int>> members = [];
 
     /// <param name="values">Each patient's value; null if she has none.</param>
     public Grouping(string source, GroupingKind kind, IReadOnlyList<CheckedPatient> patients, string?[] values)
@@ -43,6 +43,12 @@ internal sealed class Grouping
         Kind = kind;
         Values = values;
         var known = Enumerable.Range(0, values.Length).Where(i => values[i] is not null).ToList();
+        var distinct = CountValues();
+
+        // Most parts of a name are the same for all patients, or new for each.
+        if (distinct < MinValues || distinct == known.Count)
+            return;
+
         if (IsOrdered)
             known = [.. known.OrderBy(i => PlaceOf(values[i]!))];
         members = [.. known.GroupBy(i => (patients[i].Hospital, values[i])).Select(same => same.ToList())];
@@ -51,7 +57,7 @@ internal sealed class Grouping
         var maxSize = Math.Max(SmallSize, known.Count / 10);
         Groups = members.FindAll(group => group.Count > 1 && group.Count <= maxSize);
         var inLarge = members.Where(group => group.Count > maxSize).Sum(group => group.Count);
-        HasSmallGroups = Groups.Count > 0 && CountValues() >= MinValues && 4 * inLarge <= known.Count;
+        HasSmallGroups = Groups.Count > 0 && 4 * inLarge <= known.Count;
     }
 
     /// <summary>Gets the column's name; for a part of a name, the words that describe it.</summary>
@@ -62,7 +68,7 @@ internal sealed class Grouping
     public string?[] Values { get; }
 
     /// <summary>Gets the small groups with several patients.</summary>
-    public List<List<int>> Groups { get; }
+    public List<List<int>> Groups { get; } = [];
 
     /// <summary>Gets whether it joins the patients as an id of people would.</summary>
     public bool HasSmallGroups { get; }

@@ -59,8 +59,8 @@ internal static class Groupings
         }
 
         var rests = patients.Select(patient => patient.File is null ? null : RemoveId(patient.File, patient.Id)).ToList();
-        var names = patients.Select(patient => new NameParts(SlidePaths.StemOf(patient.File ?? "")).Key.Split('-')).ToList();
         var hasIds = 2 * rests.Count(rest => rest is not null) > patients.Count;
+        var names = hasIds ? [] : patients.Select(own => new NameParts(SlidePaths.StemOf(own.File ?? "")).Key.Split('-')).ToList();
         for (var count = 1; count <= MaxParts; count++)
         {
             var starts = hasIds ? [.. rests.Select(rest => Join(rest, 0, count))] : JoinStarts(names, _ => count);
