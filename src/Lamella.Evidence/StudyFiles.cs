@@ -22,7 +22,7 @@ public static class StudyFiles
     {
         var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
         var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
-        model = model with { Comparisons = model.Comparisons with { Warning = warning } };
+        model = model with { Figures = model.Figures with { LeakWarning = warning } };
         EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model));
         return new StudyOutcome(folder, model.Results, model.Comparisons);
     }
@@ -60,8 +60,8 @@ public static class StudyFiles
             WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(contents));
         var figures = Path.Combine(folder, FigureFiles.FolderName);
         FigureFiles.Write(figures, page);
-        if (model.IsLocal)
-            FigureFiles.WriteAs(figures, "forest", ModelsPlot.Build(view));
+        foreach (var (name, figure) in view.Setting.ListFurtherFigures(view))
+            FigureFiles.WriteAs(figures, name, figure);
         if (LearningSection.BuildAbsentValidation(model.Protocol) is { } notice)
             FigureFiles.Write(figures, notice);
         WriteMembersReport(folder, model, page);
@@ -90,7 +90,7 @@ public static class StudyFiles
     public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models)
     {
         var primary = models.Single(model => model.IsPrimary);
-        if (primary.Report.Comparisons.Model is null)
+        if (primary.Report.Figures.Model is null)
             return Write(folder, primary.Report, primary.Runs);
 
         string FolderOf(ModelReport model) => Path.Combine(folder, ByModelName, model.Name);

@@ -12,7 +12,7 @@ internal sealed record ComparedStudy(string Name, StudyProtocol Protocol, string
     {
         var primary = ReportFindings.Read(folder, protocol);
         var others = (protocol.Models ?? [])
-            .Where(model => model.Name != primary.Comparisons.Model)
+            .Where(model => model.Name != primary.AllFigures.Model)
             .Select(model => Path.Combine(folder, StudyFiles.ByModelName, model.Name))
             .Where(Directory.Exists)
             .Select(own => ReportFindings.Read(own, protocol));
@@ -37,7 +37,7 @@ internal sealed record ComparedModel(string? Name, string Kind, ImmutableArray<R
 
     public static ComparedModel Of(StudyProtocol study, ReportFindings findings)
     {
-        var name = findings.Comparisons.Model;
+        var name = findings.AllFigures.Model;
         var model = name is null ? study : study.ForModel(name);
         var family = model.Model.Blocks.IsEmpty ? "regression" : "network";
         var kind = model.Inputs.Bags is null ? $"clinical {family}" : $"{family} on slides";

@@ -85,7 +85,7 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
     }
 
     private static bool HasNoisyCount(StudyProtocol study) =>
-        study.Plan.HasTotals && !study.IsEvaluation && study.Split is not CrossValidation;
+        study.Plan.HasTotals && !study.Setting.TestsEveryPatient(study);
 
     private static string DescribePatients(ComparedFigure row)
     {

@@ -47,21 +47,25 @@ internal sealed class DeployedResults
     /// <summary>Gets the content of results.json.</summary>
     public StudyResults Results() => new(protocol.Study, history.Study.Study, [.. FederatedRuns(), .. OwnMeans(), .. Own()]);
 
-    /// <summary>Gets the content of comparisons.json.</summary>
-    /// <param name="hasMaskedTotals">Whether the differences from own models are left out, because the totals give them.</param>
-    public StudyComparisons Comparisons(bool hasMaskedTotals)
+    /// <summary>Gets the figures that follow from the signed scores.</summary>
+    /// <param name="comparesOwnModels">Whether the differences from own models are wanted. Otherwise the totals give them.</param>
+    public StudyFigures Measure(bool comparesOwnModels)
     {
-        IEnumerable<ArmSummary> summaries =
+        IEnumerable<ArmFigure> figures =
         [
             .. from strategy in strategies
                from arm in runArms
-               from summary in Summaries(arm, strategy.Strategy, site => [.. strategy.Runs.Select(r => r.FindScore(site, arm))])
-               select summary,
-            .. Summaries(ArmNames.OwnModels, null, site => [.. Seeds.Select(seed => history.Own(site, seed))]),
+               let id = RowNames.ReadArm(arm, strategy.Strategy)
+               from figure in Summaries(id, site => [.. strategy.Runs.Select(r => r.FindScore(site, arm))])
+               select figure,
+            .. Summaries(new ArmId(ArmKind.OwnModels), site => [.. Seeds.Select(seed => history.Own(site, seed))]),
         ];
-        var compared = hasMaskedTotals ? [] : strategies.Where(s => s.Runs.All(run => run.State.Samples.Count > 1));
-        var differences = compared.SelectMany(s => Differences(s.Strategy, s.Runs));
-        return new(protocol.Study, history.Study.Study, Primary, EvaluationMean.AddInterval(protocol, [.. summaries]), [.. differences]);
+        var compared = comparesOwnModels ? strategies.Where(s => s.Runs.All(run => run.State.Samples.Count > 1)) : [];
+        return new StudyFigures(protocol.Study, history.Study.Study, Primary)
+        {
+            Arms = protocol.Setting.AddIntervalOfMean([.. figures]),
+            Differences = [.. compared.SelectMany(s => Differences(s.Strategy, s.Runs))],
+        };
     }
 
     private IEnumerable<RunResult> FederatedRuns() =>
@@ -131,40 +135,38 @@ internal sealed class DeployedResults
         }
     }
 
-    private IEnumerable<ArmSummary> Summaries(string arm, string? strategy, Func<SiteId, ModelScored?[]> seedsOf)
+    private IEnumerable<ArmFigure> Summaries(ArmId arm, Func<SiteId, ModelScored?[]> seedsOf)
     {
         var counted = Counted.Select(seedsOf).ToList();
         if (counted.Count > 0)
         {
             var means = Enumerable.Range(0, counted[0].Length).Select(i => Mean(counted.Select(c => c[i]))).ToList();
             var spread = Spread.Of(means);
+            var mean = new ArmFigure(arm, PatientScope.MeanOfHospitals) { Patients = counted.Sum(Patients), Hospitals = counted.Count };
             if (spread.Count > 0)
-                yield return new ArmSummary(arm, strategy, ScopeNames.MeanOfSites, spread.Mean, spread.Deviation, null, null, spread.Count,
-                    counted.Sum(Patients), Sites: counted.Count);
+                yield return mean.OverSeeds(spread);
         }
 
         foreach (var site in Sites)
         {
             var signed = seedsOf(site).OfType<ModelScored>().ToList();
             if (signed.Count > 0)
-                yield return Summary(arm == ArmNames.OwnModels ? ArmNames.Local(site) : arm, strategy, site, signed);
+                yield return Summary(arm.Kind == ArmKind.OwnModels ? ArmId.OwnModel(site) : arm, site, signed);
         }
     }
 
-    private ArmSummary Summary(string arm, string? strategy, SiteId site, List<ModelScored> signed)
+    private ArmFigure Summary(ArmId arm, SiteId site, List<ModelScored> signed)
     {
-        var scope = ScopeNames.Site(site);
-        var patients = Patients(signed);
+        var figure = new ArmFigure(arm, PatientScope.At(site)) { Patients = Patients(signed) };
         if (signed.FirstOrDefault(s => s.Withheld.Length > 0) is { } withheld)
-            return new ArmSummary(arm, strategy, scope, null, null, null, null, 0, patients, withheld.Withheld);
-        var spread = Spread.Of(signed.Select(s => Value(s)));
+            return figure with { Withheld = withheld.Withheld };
 
         // A mean over seeds has no interval: that would need the patients.
         var only = signed.Count == 1 ? signed[0].Metrics[0] : null;
-        return new ArmSummary(arm, strategy, scope, spread.Mean, spread.Deviation, only?.Low, only?.High, spread.Count, patients);
+        return figure.OverSeeds(Spread.Of(signed.Select(s => Value(s)))) with { Low = only?.Low, High = only?.High };
     }
 
-    private IEnumerable<ArmComparison> Differences(string strategy, DeployedRun[] runs) => OwnModelComparer.Compare(
+    private IEnumerable<ArmDifference> Differences(string strategy, DeployedRun[] runs) => OwnModelComparer.Measure(
         protocol, strategy, [.. history.Study.TrainingSites.Select(site => new OwnModelDifference(
             site, Patients(runs.Select(r => r.FindScore(site))),
             [.. runs.Select(run => new SeedDifference(run.Seed, Value(run.FindScore(site)) - Value(history.Own(site, run.Seed))))],

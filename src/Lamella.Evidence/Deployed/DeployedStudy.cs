@@ -94,12 +94,12 @@ public static class DeployedStudy
         var figures = new DeployedResults(history);
         var results = figures.Results();
         var tally = history.Runs.IsEmpty ? null : StudyTally.Read(history.Study, history.Runs[0].State);
-        var comparisons = ChanceCheck.Apply(history.Study.Protocol, results, figures.Comparisons(ReportModel.HasMaskedTotals(tally)));
+        var signed = figures.Measure(comparesOwnModels: !ReportModel.HasJointTotals(tally));
         return new ReportModel
         {
             Protocol = history.Study.Protocol,
             Results = results,
-            Comparisons = comparisons,
+            Figures = ChanceCheck.Mark(history.Study.Protocol, results, signed),
             Predictions = [],
             Sites = [.. history.Study.Protocol.Sites.OrderBy(s => s.Id).Select(s => Site(history, s))],
             Curves = [.. history.Runs.SelectMany(r => r.Rounds.Where(o => o.Round > 0)
@@ -111,7 +111,7 @@ public static class DeployedStudy
             Attempts = history.Study.Attempt?.Number ?? 0,
             Failures = history.Study.Failures,
             Tally = tally,
-            Deployment = Deployment(history, figures, provesIdentity),
+            Deployment = DescribeLedger(history, figures, provesIdentity),
             Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",
         };
     }
@@ -124,10 +124,10 @@ public static class DeployedStudy
         return new SiteSummary(site.Id, (int)trained, (int)tested, []);
     }
 
-    private static Deployment Deployment(DeployedHistory history, DeployedResults figures, bool proves)
+    private static Deployment DescribeLedger(DeployedHistory history, DeployedResults figures, bool proves)
     {
         var sites = history.Study.Protocol.Sites.Select(s => s.Id).Order().ToList();
-        return new Deployment
+        return new()
         {
             Federation = history.State.Federation,
             Head = history.State.Head,

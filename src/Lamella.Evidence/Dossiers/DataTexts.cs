@@ -26,7 +26,7 @@ internal static class DataTexts
         if (protocol.Inputs.Bags?.Extraction is { } extraction)
             data.Add(new DossierData("encoder", extraction.Describe(), "computes these features", DescribeOrigin(extraction)));
 
-        var onlyTests = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject);
+        var onlyTests = HeldOutTexts.OnlyTests(subject);
         var useOfIds = onlyTests ? "link tables and slides" : "link tables and slides, and assign patients to training and test sets";
         var results = onlyTests ? "test results" : "model weights and metrics";
         data.Add(new DossierData("patient ids", "ids or pseudonyms from the hospital's own tables", useOfIds, Home));

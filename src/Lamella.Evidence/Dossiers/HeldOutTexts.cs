@@ -11,6 +11,9 @@ internal static class HeldOutTexts
         return !protocol.Plan.Groups.HeldOut.IsEmpty && (protocol.IsEvaluation || isExternal);
     }
 
+    /// <summary>Gets whether the dossier's hospitals train nothing, with totals or without.</summary>
+    public static bool OnlyTests(DossierSubject subject) => subject.Protocol.IsEvaluation || OnlyTallies(subject);
+
     /// <summary>Says who can read the totals of each held-out group that the dossier's hospitals are in; empty without any.</summary>
     public static string DescribeMasks(DossierSubject subject)
     {

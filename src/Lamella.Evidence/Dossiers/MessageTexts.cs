@@ -32,7 +32,7 @@ internal static class MessageTexts
     {
         var all = ListReleases(subject.Protocol.Plan);
         if (!HeldOutTexts.OnlyTallies(subject))
-            return subject.Protocol.IsEvaluation ? [] : all;
+            return HeldOutTexts.OnlyTests(subject) ? [] : all;
         var tallies = all.Where(release => release.Round == NameOf(RoundKind.Tally));
         return tallies.Select(release => release with { Masked = !HeldOutTexts.IsAlone(subject) });
     }

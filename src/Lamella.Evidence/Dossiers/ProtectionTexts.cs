@@ -9,7 +9,7 @@ internal static class ProtectionTexts
     public static IReadOnlyList<DossierProtection> Of(DossierSubject subject)
     {
         var protocol = subject.Protocol;
-        var work = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? "Testing" : "Training";
+        var work = HeldOutTexts.OnlyTests(subject) ? "Testing" : "Training";
         return
         [
             new("Data stay at the hospital", On, "The program reads slides, tables, labels and ids at the hospital. "
@@ -43,7 +43,7 @@ internal static class ProtectionTexts
         var protocol = subject.Protocol;
         if (HeldOutTexts.OnlyTallies(subject))
             return [new("Secure aggregation", HeldOutTexts.IsAlone(subject) ? Off : On, HeldOutTexts.DescribeMasks(subject))];
-        if (protocol.IsEvaluation)
+        if (HeldOutTexts.OnlyTests(subject))
             return [];
         var ofTraining = OfTraining(subject, protocol);
         return protocol.Plan.Sum.HidesHospitals ? ofTraining.Append(ConfirmedKeys(subject.Hospital?.History)) : ofTraining;

@@ -29,10 +29,10 @@ internal static class RecipientTexts
             new("Only the hospital", "The slides, the tables and the patients' ids. Others may still compute outcomes: see the risks."),
             new("The coordinator", CoordinatorSees(subject)),
         ];
-        if (!protocol.IsEvaluation && !HeldOutTexts.OnlyTallies(subject))
+        if (!HeldOutTexts.OnlyTests(subject))
             lines.Add(new("The other hospitals", protocol.Texts.DescribePartners()));
         lines.Add(new("All members", string.Join(' ', exposures.Prepend(AuditTexts.DescribeUnmasked(protocol)))));
-        if (!protocol.IsEvaluation)
+        if (protocol.Texts.Trains(site: null))
             lines.Add(new("Whoever gets the model", DescribeModelAndReport(protocol)));
         return lines;
     }

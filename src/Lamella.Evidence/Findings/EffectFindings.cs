@@ -54,6 +54,10 @@ internal sealed record EffectFindings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasExactCurves { get; init; }
 
+    /// <summary>Gets whether they have a step at each event, so that they are known between their points too.</summary>
+    [JsonIgnore]
+    public bool HasEveryEvent { get; init; }
+
     /// <summary>Gets the predicted beside the observed survival of the risk groups; null without exact curves.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SurvivalCalibration? Calibration { get; init; }

@@ -11,23 +11,26 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
     /// <summary>Gets the held-out groups, the strictest test first.</summary>
     public static IReadOnlyList<GroupWords> HeldOut { get; } =
     [
-        new(PatientGroup.External, FigureKind.External, ScopeNames.External, "external hospitals"),
-        new(PatientGroup.TestSet, FigureKind.TestSet, ScopeNames.TestSet, "test set"),
+        new(PatientGroup.External, FigureKind.External, RowNames.Of(PatientScope.External), "external hospitals"),
+        new(PatientGroup.TestSet, FigureKind.TestSet, RowNames.Of(PatientScope.TestSet), "test set"),
     ];
 
     public static GroupWords Development { get; } = new(PatientGroup.Development, FigureKind.Overall, "training", "training patients");
 
+    public PatientScope Scope => new(Kind);
+
     public static GroupWords Of(PatientGroup group) => HeldOut.FirstOrDefault(words => words.Group == group) ?? Development;
 
     /// <summary>Lists the scopes of a study with totals with their names, in the order of every table.</summary>
-    public static List<(string Scope, string Name)> ListScopes(StudyProtocol protocol)
+    public static List<(PatientScope Scope, string Name)> ListScopes(StudyProtocol protocol)
     {
         var main = NameMain(protocol);
         var within = main == Everybody ? "within hospitals" : "same, within hospitals";
-        return [.. HeldOut.Select(words => (words.Key, words.Name)), (ScopeNames.Pooled, main), (ScopeNames.WithinSites, within)];
+        var heldOut = HeldOut.Select(words => (words.Scope, words.Name));
+        return [.. heldOut, (PatientScope.Overall, main), (PatientScope.WithinHospitals, within)];
     }
 
-    /// <summary>Names the patients behind the scope <see cref="ScopeNames.Pooled"/> of a study with totals.</summary>
+    /// <summary>Names the patients behind the scope <see cref="PatientScope.Overall"/> of a study with totals.</summary>
     public static string NameMain(StudyProtocol protocol)
     {
         var hasHeldOut = !protocol.Plan.Groups.Further.IsEmpty || protocol.MainSites.Length < protocol.Sites.Length;

@@ -7,7 +7,7 @@ internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadO
     public static ReportAnswers Read(ReadOnlySpan<byte> json)
     {
         var findings = ResultsFile.Parse<ReportFindings>(ReportFindings.FileName, json);
-        var together = findings.IsLocal ? null : findings.Together;
+        var together = findings.ShownTogether;
         ReportAnswer?[] answers =
             [findings.Update?.Answer, findings.Accuracy, together, findings.Slides, findings.Tissue?.Answer, findings.SampleSize?.Answer];
         return new ReportAnswers([.. answers.OfType<ReportAnswer>()], [.. findings.Warnings.Select(warning => warning.ToString())]);

@@ -6,20 +6,20 @@ namespace Lamella.Evidence;
 /// What a study found about one model. The report, the terminal, the consoles, the passport and the page of cases read this record, and
 /// <c>findings.json</c> has it as it is (docs/reference/results-format.md). <see cref="FindingsReader"/> makes it.
 /// </summary>
-internal sealed record ReportFindings
+internal sealed partial record ReportFindings
 {
     public const string FileName = ResultModels.FindingsName;
 
-    public string Study => Comparisons.Study;
+    public string Study => AllFigures.Study;
 
     /// <summary>Gets the model or strategy that figures and answers are about.</summary>
     public required string? Model { get; init; }
 
-    public string Metric => Comparisons.Metric;
+    public string Metric => AllFigures.Metric;
 
     public required FigureSource Source { get; init; }
 
-    /// <inheritdoc cref="ReportModel.IsLocal"/>
+    /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLocal { get; init; }
 
@@ -69,8 +69,13 @@ internal sealed record ReportFindings
     /// <summary>Gets the ratios of the main group, and then those of each held-out one; empty without totals.</summary>
     public ImmutableArray<EffectFindings> Effects { get; init; } = [];
 
-    /// <summary>Gets every arm and model, as in <c>comparisons.json</c> but for what the report withholds.</summary>
-    public required StudyComparisons Comparisons { get; init; }
+    /// <summary>Gets the figures of every arm and model, but for what the report withholds.</summary>
+    internal StudyFigures AllFigures { get; init; } = StudyFigures.None;
+
+    /// <summary>Gets <see cref="Together"/> where pages show it; null in a local study.</summary>
+    internal ReportAnswer? ShownTogether => IsLocal ? null : Together;
+
+    internal StudySetting GetSetting(StudyProtocol protocol) => IsLocal ? StudySetting.OneComputer : protocol.Setting;
 
     /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
     public static ReportFindings Read(string folder, StudyProtocol protocol)
@@ -78,7 +83,7 @@ internal sealed record ReportFindings
         var path = Path.Combine(folder, FileName);
         if (File.Exists(path))
             return ResultsFile.Read<ReportFindings>(path);
-        return FindingsReader.ReadMain(protocol, ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+        return FindingsReader.ReadMain(protocol, ComparisonsImport.ReadFolder(folder));
     }
 
     public EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);

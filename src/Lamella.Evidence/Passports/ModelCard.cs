@@ -6,7 +6,7 @@ internal static class ModelCard
     public static XElement Of(ModelPassport passport, StudyProtocol protocol)
     {
         var names = passport.Hospitals.ToDictionary(h => ScopeNames.Site(new SiteId(h.Site)), h => h.Name.Length > 0 ? h.Name : h.Site);
-        var everybody = protocol.Setting.IsSingle ? "the study" : "all hospitals";
+        var everybody = protocol.Setting.Everybody;
         names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? everybody : "the cross-validation";
         foreach (var group in GroupWords.HeldOut)
             names[group.Key] = $"the {group.Name} (released model)";

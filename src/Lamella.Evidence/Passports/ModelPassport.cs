@@ -138,8 +138,8 @@ public sealed record ModelPassport
             Written = model.Written,
             Features = protocol.Inputs.Bags is null ? null : model.Features,
         };
-        passport = ReportBasis.Of(model).AddOrigin(passport);
-        if (FileAudiences.WarnOfModel(protocol, passport.IsSimulated) is { } ofModel)
+        passport = model.Basis.AddOrigin(passport);
+        if (model.Basis.WarnOfModel(protocol) is { } ofModel)
             passport = passport with { Privacy = passport.Privacy.Add(ofModel) };
         var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin).Select(warning => warning.Text);
         if (MethodsSection.DescribeDropped(model) is { } rare)
@@ -172,11 +172,10 @@ public sealed record ModelPassport
 
     private static string AnswerOf(ReportFindings findings)
     {
-        if (findings.IsLocal)
+        if (findings.ShownTogether is not { } together)
             return findings.Accuracy!.Headline;
 
-        return string.Join(' ', [findings.Accuracy?.Headline, findings.Together.Headline, .. findings.Together.Sentences.Take(1)])
-            .TrimStart();
+        return string.Join(' ', [findings.Accuracy?.Headline, together.Headline, .. together.Sentences.Take(1)]).TrimStart();
     }
 }
 

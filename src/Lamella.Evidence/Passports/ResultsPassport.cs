@@ -18,9 +18,9 @@ public static class ResultsPassport
         : Path.Combine(folder, FolderName);
 
     /// <summary>Says where the model of a simulated study is, or why it is missing.</summary>
-    public static string Describe(string results) => Describe(results, new SettingWords(IsSingle: false));
+    public static string Describe(string results) => Describe(results, StudySetting.Consortium);
 
-    internal static string Describe(string results, SettingWords setting) => GetMissingReason(results) is { } reason
+    internal static string Describe(string results, StudySetting setting) => GetMissingReason(results) is { } reason
         ? $"No model for other patients. {reason}"
         : $"Model: {Path.Combine(results, FolderName)}{setting.IfSeveral(" (simulated, signed by no federation)")}";
 

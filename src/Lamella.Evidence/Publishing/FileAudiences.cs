@@ -31,16 +31,14 @@ internal static class FileAudiences
     public static Audience Of(string name, ReportModel report)
     {
         if (OfReport.Contains(name))
-            return report.IsLocal || IsPublic(report) ? Audience.Public : Audience.Members;
-
-        // A simulation also has each hospital's own model, which never leaves a real one.
+            return report.Setting.GetAudience(report);
         if (name == "models")
-            return report.Deployment is null ? Audience.Home : Audience.Members;
+            return report.Basis.AudienceOfModels;
         return OfMembers.Contains(name) ? Audience.Members : Audience.Home;
     }
 
-    /// <summary>Gets whether a report between hospitals is cleared of small groups. A researcher clears her own study herself.</summary>
-    public static bool IsPublic(ReportModel report) => !report.IsLocal && FindObstacle(report) is null;
+    /// <inheritdoc cref="StudySetting.IsCleared"/>
+    public static bool IsPublic(ReportModel report) => report.Setting.IsCleared(report);
 
     /// <summary>Says why a report between hospitals cannot be cleared; null if it can.</summary>
     public static string? FindObstacle(ReportModel report)
@@ -50,13 +48,7 @@ internal static class FileAudiences
             return "its protocol sets no smallest cell";
         if (report.Source != FigureSource.Totals)
             return "it has no masked totals over all hospitals";
-        if (protocol.IsEvaluation)
-            return null;
-        if (protocol.Split is not CrossValidation)
-            return "it counts the training and test patients of each hospital apart";
-        if (protocol.Updates is not null && report.Deployment is null)
-            return "a simulation cannot compare it with the study that it retrains";
-        return null;
+        return report.Setting.FindObstacleOfDesign(report);
     }
 
     /// <summary>Says who may have a model; null if differential privacy protects it. Anybody can repeat a simulation's noise.</summary>

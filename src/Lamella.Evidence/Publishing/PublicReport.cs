@@ -8,6 +8,9 @@ internal sealed class PublicReport(ReportModel report)
 
     private readonly Withholding withheld = report.ToWithhold;
 
+    /// <summary>Gets whether the mean of the hospitals that have a figure would give a withheld one away.</summary>
+    private bool HidesMean => withheld.Figures.Overlaps(report.Protocol.MainSites);
+
     /// <summary>Gets the results as <c>report.html</c> shows them. A report that is not public stays whole.</summary>
     public static ReportModel Of(ReportModel report) => FileAudiences.IsPublic(report) ? new PublicReport(report).Create() : report;
 
@@ -16,96 +19,94 @@ internal sealed class PublicReport(ReportModel report)
 
     public MetricResult Hide(MetricResult result)
     {
-        if (IsMeanOfShown(result.Scope))
+        if (result.Scope == ScopeNames.MeanOfSites && HidesMean)
             return result with { Low = null, High = null, N = withheld.Sizes.IsEmpty ? result.N : 0 };
-        var counted = result with { N = Count(result.Scope, result.N) };
-        if (!IsIn(withheld.Figures, result.Scope))
+        if (!result.IsOfHospital)
+            return result;
+
+        var scope = RowNames.ReadScope(result.Scope);
+        var counted = result with { N = Count(scope, result.N) };
+        if (!IsIn(withheld.Figures, scope))
             return counted;
         return counted with { Value = null, Low = null, High = null, Withheld = Withholding.Reason };
     }
 
     public long HideSize(SiteId site, long patients) => withheld.Sizes.Contains(site) ? 0 : patients;
 
-    private static bool IsIn(ImmutableHashSet<SiteId> sites, string? scope) =>
-        scope is not null && ScopeNames.SiteOf(scope) is { } site && sites.Contains(new SiteId(site));
+    private static bool IsIn(ImmutableHashSet<SiteId> sites, PatientScope scope) => scope.Site is { } site && sites.Contains(site);
 
-    private static ArmSummary Blank(ArmSummary summary) =>
-        summary with { Mean = null, Sd = null, Low = null, High = null, Level = null, Seeds = 0, Withheld = Withholding.Reason };
+    private static ArmFigure Blank(ArmFigure figure) =>
+        new(figure.Arm, figure.Scope) { Patients = figure.Patients, Hospitals = figure.Hospitals, Withheld = Withholding.Reason };
 
     private ReportModel Create()
     {
-        var comparisons = report.Comparisons with
+        var figures = report.Figures with
         {
-            Summaries = [.. ListSummaries()],
-            Comparisons = [.. report.Comparisons.Comparisons.Select(Hide)],
-            Shortcuts = report.Comparisons.Shortcuts?.Select(HideShortcut).ToImmutableArray(),
-            Models = report.Comparisons.Models?.Select(Hide).ToImmutableArray(),
+            Arms = [.. ListArms()],
+            Differences = [.. report.Figures.Differences.Select(Hide)],
+            Shortcuts = report.Figures.Shortcuts?.Select(HideShortcut).ToImmutableArray(),
+            Models = [.. report.Figures.Models.Select(Hide)],
         };
-        var ledger = report.Deployment;
-        var runs = report.Results.Runs.Where(run => !IsWithheldOwnModel(run.Arm));
-        return report with
+        var runs = report.Results.Runs.Where(run => !IsWithheldOwnModel(run.ArmId));
+        return report.Basis.HideStatuses(report, Hide) with
         {
             Withheld = withheld,
-            Comparisons = comparisons,
+            Figures = figures,
             Results = report.Results with { Runs = [.. runs.Select(run => run with { Metrics = [.. run.Metrics.Select(Hide)] })] },
-            Curves = report.Curves.RemoveAll(point => IsWithheldOwnModel(point.Arm)),
+            Curves = report.Curves.RemoveAll(point => IsWithheldOwnModel(point.ArmId)),
             Sites = [.. report.Sites.Select(Hide)],
             SummedPatients = new PublicFindings(report.Protocol, withheld, report.Protocol.Plan.Groups.Main).Hide(report.SummedPatients),
-            Deployment = ledger is null ? null : ledger with { ScoringStatuses = [.. ledger.ScoringStatuses.Select(Hide)] },
         };
     }
 
-    private IEnumerable<ArmSummary> ListSummaries()
+    private IEnumerable<ArmFigure> ListArms()
     {
-        var all = report.Comparisons.Summaries;
-        foreach (var summary in all.Where(summary => !IsWithheldOwnModel(summary.Arm)))
-            yield return Hide(summary);
-        if (!all.Any(summary => ArmNames.SiteOf(summary.Arm) is not null))
+        var all = report.Figures.Arms;
+        foreach (var figure in all.Where(figure => !IsWithheldOwnModel(figure.Arm)))
+            yield return Hide(figure);
+        if (!all.Any(figure => figure.Arm.Kind == ArmKind.OwnModel))
             yield break;
 
         // A hospital has a model of its own only if its outcomes differ, so each withheld one gets the same empty row.
         foreach (var site in report.Protocol.MainSites.Where(withheld.Figures.Contains))
         {
-            if (all.FirstOrDefault(summary => summary.Scope == ScopeNames.Site(site)) is { } any)
-                yield return Hide(any) with { Arm = ArmNames.Local(site), Strategy = null };
+            if (all.FirstOrDefault(figure => figure.Scope.Site == site) is { } any)
+                yield return Hide(any) with { Arm = ArmId.OwnModel(site) };
         }
     }
 
-    private bool IsWithheldOwnModel(string arm) => ArmNames.SiteOf(arm) is { } site && withheld.Figures.Contains(new SiteId(site));
+    private bool IsWithheldOwnModel(ArmId arm) => arm.Site is { } site && withheld.Figures.Contains(site);
 
-    /// <summary>A mean covers the hospitals that have a figure, so it would give a withheld one away.</summary>
-    private bool IsMeanOfShown(string scope) => scope == ScopeNames.MeanOfSites && withheld.Figures.Overlaps(report.Protocol.MainSites);
+    private int Count(PatientScope scope, int patients) => IsIn(withheld.Sizes, scope) ? 0 : patients;
 
-    private int Count(string? scope, int patients) => IsIn(withheld.Sizes, scope) ? 0 : patients;
-
-    private ArmSummary Hide(ArmSummary summary)
+    private ArmFigure Hide(ArmFigure figure)
     {
-        if (IsMeanOfShown(summary.Scope))
-            return Blank(summary) with { N = 0, Sites = null };
-        var counted = summary with { N = Count(summary.Scope, summary.N) };
-        return IsIn(withheld.Figures, summary.Scope) ? Blank(counted) : counted;
+        if (figure.Scope == PatientScope.MeanOfHospitals && HidesMean)
+            return Blank(figure) with { Patients = 0, Hospitals = null };
+        var counted = figure with { Patients = Count(figure.Scope, figure.Patients) };
+        return IsIn(withheld.Figures, figure.Scope) ? Blank(counted) : counted;
     }
 
     /// <summary>The figure of the hospital alone follows from the hospitals' counts of outcomes. Its warning stays.</summary>
-    private ArmSummary HideShortcut(ArmSummary shortcut)
+    private ArmFigure HideShortcut(ArmFigure shortcut)
     {
         var hidden = report.Protocol.MainSites.Count(withheld.Outcomes.Contains);
-        if (shortcut.Arm == ShortcutNames.Hospital && hidden is > 0 and < MinCover)
-            return Blank(shortcut) with { BeatsChance = shortcut.Low > ReportFormat.Chance(report.Comparisons.Metric) };
-        return shortcut.Arm == ShortcutNames.Signature && !withheld.Sizes.IsEmpty ? shortcut with { N = 0 } : shortcut;
+        if (shortcut.Arm.Kind == ArmKind.HospitalShortcut && hidden is > 0 and < MinCover)
+            return Blank(shortcut) with { BeatsChance = shortcut.Low > ReportFormat.Chance(report.Figures.Metric) };
+        return shortcut.Arm.Kind == ArmKind.Signature && !withheld.Sizes.IsEmpty ? shortcut with { Patients = 0 } : shortcut;
     }
 
-    private ModelResult Hide(ModelResult model) => model.OverOwn is null ? model : model with { OverOwn = Hide(model.OverOwn) };
+    private ModelOverview Hide(ModelOverview model) => model.OverOwn is null ? model : model with { OverOwn = Hide(model.OverOwn) };
 
     /// <summary>The patients of the comparison with own models would show which hospital has too few of an outcome for one.</summary>
-    private ArmComparison Hide(ArmComparison difference)
+    private ArmDifference Hide(ArmDifference difference)
     {
-        if (difference.Against != StudyComparisons.OwnModel)
+        if (!difference.IsFromOwnModel)
             return difference;
         var training = report.Sites.Where(site => report.Protocol.MainSites.Contains(site.Site)).ToList();
-        var leftOut = training.Count - difference.Sites;
+        var leftOut = training.Count - difference.Hospitals;
         var visiblySmall = training.Count(site => site.TrainPatients < TallyRules.MinOwnPatients && !withheld.Sizes.Contains(site.Site));
-        return leftOut > visiblySmall && leftOut < MinCover ? difference with { N = 0 } : difference;
+        return leftOut > visiblySmall && leftOut < MinCover ? difference with { Patients = 0 } : difference;
     }
 
     /// <summary>Notes count patients in words, and one of them says that all share an outcome.</summary>

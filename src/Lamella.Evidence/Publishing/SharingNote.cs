@@ -5,11 +5,13 @@ internal static class SharingNote
 {
     public const string FileName = "SHARING.md";
 
-    /// <summary>Says in one paragraph who may have a report.</summary>
-    public static string DescribeReport(ReportModel report)
+    /// <summary>Says who may have a report, and which of its parts describe single patients.</summary>
+    public static string DescribeReport(ReportView view) =>
+        string.Join(' ', view.Setting.ListSinglePatients(view).Prepend(view.Setting.DescribeSharing(view.Model)));
+
+    /// <summary>Says whether Lamella has cleared a report between hospitals of small groups.</summary>
+    public static string DescribeClearing(ReportModel report)
     {
-        if (report.IsLocal)
-            return "This report has your exact figures, and some of them describe single patients.";
         if (FileAudiences.FindObstacle(report) is { } obstacle)
             return $"This report is for members of the consortium. Lamella has not cleared it of small groups, because {obstacle}.";
         if (report.Withheld is null)
@@ -38,7 +40,7 @@ internal static class SharingNote
         var byAudience = listed.Order(StringComparer.Ordinal).ToLookup(name => FileAudiences.Of(name, view.Model));
 
         List<string> paragraphs = ["# Who may have these files"];
-        if (view.Findings.Comparisons.Models is not null)
+        if (!view.Figures.Models.IsEmpty)
             paragraphs.Add($"The same rules hold for each model's folder in `{StudyFiles.ByModelName}`.");
         foreach (var audience in Enum.GetValues<Audience>())
         {
@@ -63,19 +65,16 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return view.Model.IsLocal ? "## For the public, after your own check" : "## For the public";
-        yield return string.Join(' ', SinglePatients.List(view).Prepend(DescribeReport(view.Model)));
+        yield return $"## {view.Setting.PublicHeading}";
+        yield return DescribeReport(view);
         if (FileAudiences.IsPublic(view.Model))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";
     }
 
-    private static IEnumerable<string> IntroduceMembers(ReportModel report)
-    {
-        yield return report.IsLocal ? "## For members of your project" : "## For members of the consortium";
-        yield return "Counts of a few patients can be read or calculated from these files. Do not publish them.";
-        if (report.Protocol.IsEvaluation)
-            yield break;
-        yield return FileAudiences.WarnOfModel(report.Protocol, isSimulated: report.Deployment is null)
-            ?? "Differential privacy protects the model. The consortium decides who gets its passport.";
-    }
+    private static IEnumerable<string> IntroduceMembers(ReportModel report) =>
+    [
+        $"## {report.Setting.MembersHeading}",
+        "Counts of a few patients can be read or calculated from these files. Do not publish them.",
+        .. report.Setting.DescribeModelSharing(report),
+    ];
 }

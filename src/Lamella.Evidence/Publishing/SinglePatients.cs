@@ -10,11 +10,9 @@ internal static class SinglePatients
 
     public static bool IsFew(double? patients) => ShownCount.IsSmall(patients ?? 0, MinPatients);
 
-    /// <summary>Lists a sentence for each such part; nothing for a report between hospitals.</summary>
+    /// <summary>Lists a sentence for each such part.</summary>
     public static IEnumerable<string> List(ReportView view)
     {
-        if (!view.Findings.IsLocal)
-            yield break;
         var parts = view.Findings.Groups.SelectMany(ListCounts).Concat(ListSubgroups(view.Findings)).Distinct().ToList();
         if (view.Model.Sites.SelectMany(site => site.Notes).Any(note => ParticipationSection.CountsFew(note, MinPatients)))
             parts.Add("the notes on the data");

@@ -12,7 +12,7 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
     public StudyCounts Read()
     {
         var counts = new StudyCounts(smallestCell, FiguresShowOutcomes: protocol.Task is BinaryTask or MulticlassTask, Groups: []);
-        var signsOnlyNoise = !IsSimulated && protocol.Texts.Findings.FindOmission(FigureKind.Hospital) is not null;
+        var signsOnlyNoise = first.Basis.FindOmissionOfHospitals(protocol) is not null;
         if (smallestCell <= 1 || signsOnlyNoise)
             return counts;
 
@@ -85,7 +85,7 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
         }
 
         var runs = models.SelectMany(model => model.Results.Runs).Where(run => run.Arm == ArmNames.Federated);
-        var signed = runs.Select(run => run.FindMetric(ScopeNames.Site(site.Site), first.Comparisons.Metric)).OfType<MetricResult>();
+        var signed = runs.Select(run => run.FindMetric(ScopeNames.Site(site.Site), first.Figures.Metric)).OfType<MetricResult>();
         var figures = signed.Where(figure => figure.Value is not null).ToList();
         if (figures.Count == 0)
             return new HospitalCounts(site.Site, patients, HasFigure: false, Outcomes: []) { IsSmall = signed.Any() };

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says in words what an epsilon bounds, and on what it depends.</summary>
-internal sealed class EpsilonWords(TrainingPlan plan)
+internal class EpsilonWords(TrainingPlan plan)
 {
     private readonly PrivacySpec guarantee = plan.Guarantee!;
 
@@ -54,26 +54,18 @@ internal sealed class EpsilonWords(TrainingPlan plan)
         }
     }
 
-    public string DescribeTraining(ReportModel report)
+    public virtual string DescribeTraining(ReportModel report)
     {
-        if (report.Deployment is null)
-            return $"Training imitated differential privacy with epsilon {guarantee.Epsilon}, with public noise and so without a "
-                + "guarantee.";
-
         var promise = $"Training had differential privacy with epsilon {guarantee.Epsilon}.";
         return string.Join(' ', DescribeAttempts(report.Attempts).Prepend(promise));
     }
 
     /// <summary>Lists why results have less than the protocol's guarantee.</summary>
-    public IEnumerable<string> ListLimits(ReportModel report) =>
-        report.Deployment is null ? [Simulated] : DescribeAttempts(report.Attempts);
+    public virtual IEnumerable<string> ListLimits(ReportModel report) => DescribeAttempts(report.Attempts);
 
     /// <summary>Describes the guarantee of a released model.</summary>
-    public string DescribeModel(ReportModel report)
+    public virtual string DescribeModel(ReportModel report)
     {
-        if (report.Deployment is null)
-            return $"Differential privacy: none. {Simulated} The model may reveal information about single patients.";
-
         var promise = $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {plan.Recipe.DescribeGuarantee()}";
         return string.Join(' ', [promise, Disclosure.DescribeCounts(plan.Study), .. DescribeAttempts(report.Attempts)]);
     }

@@ -225,7 +225,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     }
 
     public override string DescribeExchange(ReportModel report) =>
-        $"{new DesignText(Protocol).DescribeExchange(hasMasks: true)} {Words.DescribeTraining(report)}";
+        $"{Protocol.Setting.DescribeExchange(hasMasks: true)} {report.Basis.GetEpsilonWords(Plan).DescribeTraining(report)}";
 
     public override string DescribeScopes() => "over all hospitals";
 
@@ -294,13 +294,13 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         if (Protocol.MainSites.Length > 1)
             yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
 
-        foreach (var limit in Words.ListLimits(report))
+        foreach (var limit in report.Basis.GetEpsilonWords(Plan).ListLimits(report))
             yield return limit;
     }
 
     public override IEnumerable<string> ListPassportTerms(ReportModel report)
     {
-        yield return Words.DescribeModel(report);
+        yield return report.Basis.GetEpsilonWords(Plan).DescribeModel(report);
         yield return "Figures that would be mostly noise were withheld.";
     }
 }

@@ -6,7 +6,7 @@ internal partial class MaskedTexts
 
     public override string DescribeSplit() => new DesignText(Protocol).DescribeSplit();
 
-    public override string DescribeExchange(ReportModel report) => new DesignText(Protocol).DescribeExchange(hasMasks: true);
+    public override string DescribeExchange(ReportModel report) => Protocol.Setting.DescribeExchange(hasMasks: true);
 
     public override string DescribeScopes() => "over all hospitals and within hospitals";
 
@@ -17,33 +17,15 @@ internal partial class MaskedTexts
         return findings.Effects[0].VarianceFactor > 1 ? $"{counts} Variances that depend on cross-validated scores were doubled." : counts;
     }
 
-    public override string DescribeMissingValues()
-    {
-        if (Protocol.IsEvaluation)
-            return DescribeFixedReplacement();
+    public override string DescribeMissingValues() => Protocol.Setting.DescribeMissingValues(Protocol);
 
-        var absent = Protocol.Inputs.Standardise == Standardisation.None ? "0" : "0 after scaling";
-        return "A missing number was replaced by the median, and a missing code by the most frequent code, of "
-            + $"{PredictorText.OwnPatients(Protocol)}. If a hospital had no value of a variable at all, its number was set to {absent} "
-            + "and its codes to none.";
-    }
-
-    protected string DescribeFixedReplacement()
-    {
-        var number = Protocol.Inputs.Standardise == Standardisation.None ? "0" : "the average";
-        return $"A missing number counted as {number}, and a missing code as none of the codes.";
-    }
-
-    public override IEnumerable<string> DescribeTraining(ReportView view) => TrainingText.Describe(view);
+    public override IEnumerable<string> DescribeTraining(ReportView view) => view.Setting.DescribeTraining(view);
 
     public override IEnumerable<string> DescribeBaselines(BaselineSpec trained)
     {
-        if (Protocol.IsEvaluation)
-            return [];
-
         var penalty = Plan.Methods is [{ ChoosesRidge: true }, ..] ? "choice of penalties" : "penalty";
         var baselines = new BaselineTrainingText(Protocol, trained, $"the same regression with the same {penalty}");
-        return [.. baselines.Describe(), baselines.DescribeChance()];
+        return Protocol.Setting.DescribeBaselines(baselines);
     }
 
     public override IEnumerable<string> DescribePrivacy(ReportModel report)
@@ -82,42 +64,11 @@ internal partial class MaskedTexts
     }
 
     public override IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures) =>
-        [DescribeComparisons(metric), DescribeFigures(figures)];
-
-    private string DescribeComparisons(string metric)
-    {
-        if (Protocol.IsEvaluation)
-        {
-            return $"The main result is the {metric} over all patients. The figure within hospitals is a mean over hospitals, each "
-                + $"weighted by {FigureNotes.DescribeWeight(Protocol.Task)}.";
-        }
-
-        var main = TallyText.DescribeMainResult(Protocol, metric);
-        if (!Plan.Groups.Further.IsEmpty)
-            main += ". Verdicts rest on the training patients";
-
-        var seed = Protocol.Seeds.Length > 1 ? $", under seed {Protocol.Seeds.Min()}" : "";
-        if (Protocol.Setting.IsSingle)
-            return $"{main}{seed}. A model is called better or worse than another if the interval of their paired difference excludes 0.";
-
-        var text = $"{main}{seed}. Figures within hospitals, and differences between models, are means over hospitals, each weighted by "
-            + $"{FigureNotes.DescribeWeight(Protocol.Task)}.{FigureNotes.DescribeCentring(Protocol.Task)}";
-        if (Protocol.Baselines.Local)
-        {
-            var isByFold = Protocol is { Split: CrossValidation, Task: not RegressionTask };
-            var pairs = isByFold ? "; this comparison uses pairs of the same fold" : "";
-            text += $" Every hospital with {FigureNotes.DescribeOwnModel(Protocol)} also trained a model of its own{pairs}.";
-        }
-
-        var margin = Protocol.Reporting.Verdict?.Margin;
-        var nonInferiority = margin is null ? "" : $", and not inferior to own models if it lies above \u2212{margin}";
-        return $"{text} By a rule fixed beforehand, a model is called better or worse if the interval of the difference excludes "
-            + $"0{nonInferiority}.";
-    }
+        [Protocol.Setting.DescribeComparisons(Protocol, metric), DescribeFigures(figures)];
 
     private string DescribeFigures(TalliedFigures figures)
     {
-        var text = $"{TallyText.DescribeSource(Protocol)}, to which the hospital{Protocol.Setting.IfSeveral("s")} added Gaussian noise of "
+        var text = $"{Protocol.Setting.SourceOfFigures}, to which the hospital{Protocol.Setting.IfSeveral("s")} added Gaussian noise of "
             + $"standard deviation {figures.Totals.CountNoise:0.0} on counts and {figures.Totals.SumNoise:0.00} on other sums. ";
         if (figures.Totals.IsExact)
             text = ExactText.DescribeTotals(Protocol, figures.Totals);

@@ -38,7 +38,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) =>
         AuditTexts.DescribeTrial(Protocol, risk, isOneHospital);
 
-    public override string? WarnOfModel() => Protocol.IsEvaluation ? null : ModelRiskTexts.Warn(Protocol);
+    public override string? WarnOfModel() => Protocol.Setting.WarnOfModel(Protocol);
 
     // 2. The approval
 
@@ -116,7 +116,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             yield return $"The difference from another study's sums describes this hospital's patients{(isAlone ? " alone" : "")}.";
         }
 
-        if (Protocol.Updates is not null && !Protocol.IsEvaluation)
+        if (Protocol.Setting.FindRetrainedStudy(Protocol) is not null)
         {
             var published = WithholdsSmallGroups ? "; the public report withholds such counts" : "";
             yield return "Members can subtract the earlier study's totals, which can reveal a few new patients' outcomes and values"
@@ -405,7 +405,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         const string Trained = "at the hospital; no message lists it, but a model update may reveal it: see the remaining risks";
         if (HeldOutTexts.OnlyTallies(subject))
             return DataTexts.DescribeSummed(Protocol);
-        if (Protocol.IsEvaluation)
+        if (HeldOutTexts.OnlyTests(subject))
             return DataTexts.Home;
 
         var scalesBySums = Protocol.NeedsSums && Protocol.Inputs.Standardise == Standardisation.Federated;
@@ -452,7 +452,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         var protections = ListOfMasks(subject).ToList();
         if (HeldOutTexts.OnlyTallies(subject))
             protections.AddRange(ProtectTotals(subject));
-        else if (!Protocol.IsEvaluation)
+        else if (!HeldOutTexts.OnlyTests(subject))
             protections.AddRange(ProtectTraining(subject));
         protections.Add(DescribeDifferentialPrivacy());
         return protections;
@@ -514,7 +514,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     public override List<DossierLine> ListRisks(DossierSubject subject)
     {
-        var onlyTests = Protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject);
+        var onlyTests = HeldOutTexts.OnlyTests(subject);
         var risks = onlyTests ? ListRisksOfTesting(subject) : ListRisksOfTraining(subject);
         risks.AddRange(RiskTexts.OfEveryStudy(Protocol));
         risks.Add(new("A withheld result may be calculated from others",

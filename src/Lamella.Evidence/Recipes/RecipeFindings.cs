@@ -27,7 +27,7 @@ internal class RecipeFindings(StudyProtocol protocol)
         if (protocol.Split is CrossValidation { TestSet: true })
             return $"{patients:#,0} training patients{whose}";
 
-        var isExact = protocol.Split is CrossValidation || protocol.IsEvaluation;
+        var isExact = protocol.Setting.TestsEveryPatient(protocol);
         var counted = isExact ? CountPatients(patients) : $"test patients (about {patients:#,0})";
         var role = FigureList.ListExternalSites(protocol).Count > 0 ? " that trained" : "";
         return $"{counted}{whose}{role}";
@@ -97,8 +97,7 @@ internal class RecipeFindings(StudyProtocol protocol)
     public virtual IEnumerable<GroupFindings> SelectDetailed(ImmutableArray<GroupFindings> groups) => groups.Skip(1);
 
     /// <summary>Explains the marks in the plot of single hospitals.</summary>
-    public virtual string ExplainHospitalsPlot(ReportView view) =>
-        protocol.IsEvaluation ? " Line: 95 % interval." : view.Layout.SitesLegend;
+    public virtual string ExplainHospitalsPlot(ReportView view) => view.Setting.ExplainHospitalsPlot(view);
 
     /// <summary>Says how a released model relates to the study's answer; null if the answer is about that model.</summary>
     public virtual string? DescribeReleasedSeed(ulong seed) => null;
@@ -108,7 +107,7 @@ internal class RecipeFindings(StudyProtocol protocol)
     /// <inheritdoc cref="ClinicalBaseline.Share"/>
     public virtual IReadOnlyList<ModelReport> ShareBaseline(IReadOnlyList<ModelReport> models) => ClinicalBaseline.Share(protocol, models);
 
-    public virtual ArmComparison? CompareWithClinical(ModelReport model, ModelReport clinical)
+    public virtual ArmDifference? CompareWithClinical(ModelReport model, ModelReport clinical)
     {
         var totals = model.Report.ReadTotals();
         return totals is null ? null : new TalliedComparer(protocol, model, totals).CompareWithClinical(clinical);
@@ -119,7 +118,7 @@ internal class RecipeFindings(StudyProtocol protocol)
 
     /// <summary>Gives the evidence for that answer in one sentence; null if it is the difference of two models.</summary>
     public virtual string? SummariseSlides(ReportFindings findings) =>
-        new SlidesAnswer(protocol, findings.Comparisons, findings.Figures).DescribeEffect();
+        new SlidesAnswer(protocol, findings.AllFigures, findings.Figures).DescribeEffect();
 
     /// <summary>Completes "it is", for a primary model that the results have chosen.</summary>
     public virtual string DescribeChoice(string metric) =>
@@ -128,7 +127,7 @@ internal class RecipeFindings(StudyProtocol protocol)
     public virtual string DescribeVerdictRule() => "By the protocol\u2019s rule the interval must not include 0.";
 
     /// <summary>Says why a mean over hospitals has no verdict to rely on; null if the usual reasons apply.</summary>
-    public virtual string? FindVerdictObstacle(ResultIndex results, ArmComparison mean) =>
+    public virtual string? FindVerdictObstacle(ResultIndex results, ArmDifference mean) =>
         mean.Verdict is null ? "An interval needs the totals." : null;
 
     // What is absent
@@ -150,8 +149,7 @@ internal class RecipeFindings(StudyProtocol protocol)
         }
 
         var needed = ReportFormat.Count(TallyRules.GetMinContributors(protocol), "hospital");
-        var lacksTestSet = protocol.Plan.Groups.Further.Contains(PatientGroup.TestSet) && report.Deployment is not null;
-        var loss = lacksTestSet ? " So the test set has no figure, and the hospitals that trained show their cross-validation." : "";
+        var loss = protocol.Plan.Groups.Further.Contains(PatientGroup.TestSet) ? report.Basis.Words.LostTestSet : "";
         return $"This report has no totals over all hospitals, because they need the consent of {needed}.{loss}";
     }
 

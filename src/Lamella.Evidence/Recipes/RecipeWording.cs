@@ -5,7 +5,8 @@ internal static class RecipeWording
 {
     extension(StudyProtocol protocol)
     {
-        public SettingWords Setting => new(IsSingle: protocol.Sites.Length == 1 && !protocol.IsEvaluation);
+        /// <inheritdoc cref="StudySetting.Of"/>
+        public StudySetting Setting => StudySetting.Of(protocol);
 
         /// <summary>Gets what hospitals and readers are told. There is no default, which could promise what a recipe lacks.</summary>
         public RecipeTexts Texts => protocol.Plan.Recipe switch

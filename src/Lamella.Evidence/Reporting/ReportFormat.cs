@@ -42,11 +42,11 @@ internal static class ReportFormat
         return $"{Value(figure.Value)} ({Level(figure.Level)} interval {Range(figure.Low, figure.High)})";
     }
 
-    public static string DifferenceWithInterval(ArmComparison difference)
+    public static string DifferenceWithInterval(ArmDifference difference)
     {
         if (difference.Low is null)
-            return Difference(difference.Mean);
-        return $"{Difference(difference.Mean)} ({Level(difference.Level)} interval {Range(difference.Low, difference.High, signed: true)})";
+            return Difference(difference.Value);
+        return $"{Difference(difference.Value)} ({Level(difference.Level)} interval {Range(difference.Low, difference.High, signed: true)})";
     }
 
     /// <summary>Formats an interval for a table that has several levels.</summary>

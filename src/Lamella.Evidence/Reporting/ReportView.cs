@@ -7,9 +7,6 @@ internal sealed class ReportView(ReportModel model) : ResultIndex(model)
 
     public ReportLayout Layout => ReportLayout.Of(Findings.Source);
 
-    /// <summary>Gets what stands in place of a ratio that the report does not have.</summary>
-    public string NoFigure => Model.IsLocal ? "not estimable" : "withheld";
-
     /// <summary>Gets the range of the primary metric.</summary>
     public (double Floor, double Ceiling) MetricRange => Metric == MetricNames.R2 ? (-1, 1) : (0, 1);
 
@@ -17,32 +14,33 @@ internal sealed class ReportView(ReportModel model) : ResultIndex(model)
     public string GetIdPrefix(PatientGroup group) => group == Protocol.Plan.Groups.Main ? "" : $"{GroupWords.Of(group).Key}-";
 
     /// <summary>Gets the style class of an arm.</summary>
-    public static string Kind(string arm) => arm switch
+    public static string Kind(ArmId arm) => arm.Kind switch
     {
-        ArmNames.Federated or ArmNames.Ensemble or ArmNames.Pooled => arm,
-        ArmNames.LeftOut or ArmNames.FineTuned => ArmNames.Federated,
+        ArmKind.Federated or ArmKind.LeftOut or ArmKind.FineTuned => "federated",
+        ArmKind.Ensemble => "ensemble",
+        ArmKind.Pooled => "pooled",
         _ => "local",
     };
 
-    public string ArmName(string arm, string? strategy) => arm switch
+    public string ArmName(ArmId arm) => arm.Kind switch
     {
-        ArmNames.Federated when Protocol.IsEvaluation => "Finished model",
-        ArmNames.Federated => Protocol.Strategies.Length > 1 ? $"{Protocol.Setting.Label} ({strategy})" : Protocol.Setting.Label,
-        ArmNames.Ensemble => "Ensemble of local models",
-        ArmNames.Pooled => "All data pooled",
-        ArmNames.LeftOut => "Federated, tested at a hospital that was left out",
-        ArmNames.FineTuned => $"{ArmName(ArmNames.Federated, strategy)}, adapted at each hospital",
-        ArmNames.OwnModels => "Each hospital's own model",
-        _ => ArmNames.SiteOf(arm) is { } site ? $"{SiteName(site)} alone" : arm,
+        ArmKind.Federated => Setting.NameStrategy(Protocol, arm.Strategy),
+        ArmKind.Ensemble => "Ensemble of local models",
+        ArmKind.Pooled => "All data pooled",
+        ArmKind.LeftOut => "Federated, tested at a hospital that was left out",
+        ArmKind.FineTuned => $"{ArmName(ArmId.Federated(arm.Strategy))}, adapted at each hospital",
+        ArmKind.OwnModels => "Each hospital's own model",
+        ArmKind.OwnModel => $"{JoinNames([arm.Site!.Value])} alone",
+        _ => RowNames.Of(arm),
     };
 
     /// <summary>Gets the report's scopes with their names: the main scope, then the sites.</summary>
-    public IEnumerable<(string Scope, string Name)> Scopes()
+    public IEnumerable<(PatientScope Scope, string Name)> Scopes()
     {
         // The figure from the totals can have another level than those of the hospitals, and is on the first page.
         if (Findings.Source != FigureSource.Totals)
-            yield return (MainScope, MainScope == ScopeNames.Pooled ? "All test patients" : "Mean of the hospitals");
+            yield return (MainScope, MainScope == PatientScope.Overall ? "All test patients" : "Mean of the hospitals");
         foreach (var site in Protocol.Sites.OrderBy(site => site.Id))
-            yield return (ScopeNames.Site(site.Id), NameWithRole(site));
+            yield return (PatientScope.At(site.Id), NameWithRole(site));
     }
 }

@@ -56,24 +56,16 @@ public static class ReportWriter
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
         foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
             yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
-        if (!findings.IsLocal)
-            yield return ("By hospital", SitesSection.Build(view));
-        if (!findings.IsLocal && !view.Protocol.IsEvaluation)
-            yield return ("Disease or hospital?", view.Layout.BuildShortcuts(view));
+        foreach (var section in view.Setting.ListHospitalSections(view))
+            yield return section;
         yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));
     }
 
     private static IEnumerable<(string Title, XElement? Section)> ListSupplement(ReportView view)
     {
         yield return ("Supplement", SupplementSection.Build(view));
-        var isLocal = view.Findings.IsLocal;
-        if (!view.Protocol.IsEvaluation && !isLocal)
-            yield return ("Rounds", ParticipationSection.BuildRoundsSection(view));
-        if (!view.Protocol.IsEvaluation && (!isLocal || !view.Model.Curves.IsEmpty))
-            yield return ("Learning", LearningSection.Build(view));
-        if (!isLocal)
-            yield return ("Network", TrafficSection.Build(view));
-
+        foreach (var section in view.Setting.ListRunSections(view))
+            yield return section;
         yield return ("Sharing", BuildSharing(view));
         yield return ("Terms", GlossarySection.Build(view));
         yield return (view.Basis.Words.OriginTitle, ProvenanceSection.Build(view));
@@ -90,7 +82,7 @@ public static class ReportWriter
     private static XElement BuildSharing(ReportView view) => Section(
         "sharing",
         "Who may have this report",
-        El("p", string.Join(' ', SinglePatients.List(view).Prepend(SharingNote.DescribeReport(view.Model)))),
+        El("p", SharingNote.DescribeReport(view)),
         El("p", $"{SharingNote.FileName}, beside this report, says who may have the model and each other file."));
 
     private static XElement BuildHeader(ReportView view) => El(
@@ -102,27 +94,19 @@ public static class ReportWriter
         view.Findings.Warnings.Where(warning => warning.Kind == WarningKind.Origin).Select(WarningsSection.BuildNotice),
         ModelsSection.BuildSubject(view));
 
-    private static string GetQuestion(StudyProtocol protocol)
-    {
-        if (protocol.Question.Length > 0)
-            return protocol.Question;
-        if (protocol.IsEvaluation)
-            return "How well does a finished model work for the patients of these hospitals?";
-        if (protocol.Setting.IsSingle)
-            return $"How well does a model for \u201C{protocol.Title}\u201D predict?";
-        return $"Does a model for \u201C{protocol.Title}\u201D improve when hospitals train it together instead of alone?";
-    }
+    private static string GetQuestion(StudyProtocol protocol) =>
+        protocol.Question.Length > 0 ? protocol.Question : protocol.Setting.Ask(protocol.Title);
 
     private static IEnumerable<string> ListByline(ReportView view)
     {
-        if (!view.Findings.IsLocal)
-            yield return ReportFormat.Count(view.Protocol.Sites.Length, "hospital");
+        if (view.Setting.CountHospitals(view.Protocol) is { } hospitals)
+            yield return hospitals;
         yield return view.Basis.DescribeSize(view);
         if (view.Protocol.Seeds.Length > 1)
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
         if (view.Model.Written.Length > 0)
             yield return view.Model.Written;
-        if (view.Model is { IsLocal: false, Withheld: null })
-            yield return "for members only, not for publication";
+        foreach (var restriction in view.Setting.ListRestrictions(view.Model))
+            yield return restriction;
     }
 }

@@ -23,7 +23,7 @@ public sealed class ArmComparer
     }
 
     /// <summary>Gets the scopes whose figure is left out, because the study's totals give it.</summary>
-    internal ImmutableArray<string> TalliedScopes { get; init; } = [];
+    internal ImmutableArray<PatientScope> TalliedScopes { get; init; } = [];
 
     /// <summary>
     /// Compares the arms. Where several hospitals train, values are means over them, so that a model gains nothing by recognising the
@@ -31,34 +31,44 @@ public sealed class ArmComparer
     /// </summary>
     /// <param name="sites">The sites' numbers of patients.</param>
     /// <param name="unfinished">Arms (and strategies) whose training had not come to its end under a seed.</param>
-    public StudyComparisons Compute(IReadOnlyList<SiteSummary> sites, IReadOnlySet<(string Arm, string? Strategy)> unfinished)
+    public StudyComparisons Compute(IReadOnlyList<SiteSummary> sites, IReadOnlySet<(string Arm, string? Strategy)> unfinished) =>
+        ComparisonsExport.ToFile(Measure(sites, unfinished.Select(arm => RowNames.ReadArm(arm.Arm, arm.Strategy)).ToHashSet()));
+
+    /// <summary>Summarises the arms over their seeds, on the test patients of all sites together.</summary>
+    public ImmutableArray<ArmSummary> Summarise() => [.. MeasureOverall().Select(figure => ComparisonsExport.ToRow(figure))];
+
+    /// <inheritdoc cref="Compute"/>
+    internal StudyFigures Measure(IReadOnlyList<SiteSummary> sites, IReadOnlySet<ArmId> unfinished)
     {
-        var summaries = arms.SelectMany(arm => ListScopes(arm[0]).Select(scope => Summarise(arm, scope))).ToList();
-        var federatedArms = Array.FindAll(arms, arm => arm[0].Arm == ArmNames.Federated);
-        var comparisons = new List<ArmComparison>();
-        var mainScope = ScopeNames.Pooled;
+        var figures = arms.SelectMany(arm => ListScopes(arm[0]).Select(scope => Summarise(arm, scope))).ToList();
+        var federatedArms = Array.FindAll(arms, arm => arm[0].ArmId.Kind == ArmKind.Federated);
+        var differences = new List<ArmDifference>();
+        var mainScope = PatientScope.Overall;
 
         // Where the hospitals' policies withhold the totals, a simulation still has the predictions of the held-out patients.
-        summaries.AddRange(federatedArms.SelectMany(SummariseHeldOut));
+        figures.AddRange(federatedArms.SelectMany(SummariseHeldOut));
 
         // A study with totals has the comparisons with own models, and the external hospitals, from these.
         if (!protocol.Plan.HasTotals)
         {
             mainScope = RunScorer.MainScope(protocol);
-            if (mainScope == ScopeNames.MeanOfSites && OwnModels() is { Length: > 0 } own)
-                summaries.Add(Summarise(own, mainScope));
+            if (mainScope == PatientScope.MeanOfHospitals && OwnModels() is { Length: > 0 } own)
+                figures.Add(Summarise(own, mainScope));
             if (protocol.Sites.Length - protocol.MainSites.Length > 1)
-                summaries.AddRange(federatedArms.Select(SummariseExternal));
-            comparisons.AddRange(federatedArms.SelectMany(arm => AgainstOwnModels(arm, sites, unfinished)));
+                figures.AddRange(federatedArms.Select(SummariseExternal));
+            differences.AddRange(federatedArms.SelectMany(arm => AgainstOwnModels(arm, sites, unfinished)));
         }
 
-        comparisons.AddRange(federatedArms.SelectMany(arm => AgainstBaselines(arm, mainScope, unfinished)));
-        var withInterval = EvaluationMean.AddInterval(protocol, [.. summaries]);
-        return new StudyComparisons(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name, withInterval, [.. comparisons]);
+        differences.AddRange(federatedArms.SelectMany(arm => AgainstBaselines(arm, mainScope, unfinished)));
+        return new StudyFigures(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name)
+        {
+            Arms = protocol.Setting.AddIntervalOfMean([.. figures]),
+            Differences = [.. differences],
+        };
     }
 
-    /// <summary>Summarises the arms over their seeds, on the test patients of all sites together.</summary>
-    public ImmutableArray<ArmSummary> Summarise() => [.. arms.Select(arm => Summarise(arm, ScopeNames.Pooled))];
+    /// <inheritdoc cref="Summarise()"/>
+    internal ImmutableArray<ArmFigure> MeasureOverall() => [.. arms.Select(arm => Summarise(arm, PatientScope.Overall))];
 
     /// <summary>Averages the primary metric over seeds, with a 95 % interval.</summary>
     internal static SeedMean Mean(StudyProtocol protocol, IReadOnlyList<SeedScores> seeds)
@@ -69,24 +79,23 @@ public sealed class ArmComparer
         return SeedBootstrap.Mean(protocol.Task, metric, seeds, protocol.Seeds[0], Math.Max(1, protocol.Reporting.Bootstrap));
     }
 
-    private IEnumerable<string> ListScopes(PredictionTable arm)
+    private IEnumerable<PatientScope> ListScopes(PredictionTable arm)
     {
-        var scopes = RunScorer.Scopes(protocol, arm.Arm);
-        var isTallied = arm.Arm == ArmNames.Federated && arm.Strategy == protocol.Strategies[0].Name;
+        var scopes = RunScorer.Scopes(protocol, arm.Arm).Select(RowNames.ReadScope);
+        var isTallied = arm.ArmId == ArmId.Federated(protocol.Strategies[0].Name);
         return isTallied ? scopes.Except(TalliedScopes) : scopes;
     }
 
-    private IEnumerable<ArmComparison> AgainstBaselines(PredictionTable[] federated, string scope,
-        IReadOnlySet<(string Arm, string? Strategy)> unfinished)
+    private IEnumerable<ArmDifference> AgainstBaselines(PredictionTable[] federated, PatientScope scope, IReadOnlySet<ArmId> unfinished)
     {
-        foreach (var name in new[] { ArmNames.Ensemble, ArmNames.Pooled })
+        foreach (var kind in new[] { ArmKind.Ensemble, ArmKind.Pooled })
         {
-            var baseline = Array.Find(arms, arm => arm[0].Arm == name);
+            var baseline = Array.Find(arms, arm => arm[0].ArmId.Kind == kind);
             if (baseline is null)
                 continue;
 
-            var isUnfinished = unfinished.Contains((ArmNames.Federated, federated[0].Strategy)) || unfinished.Contains((name, null));
-            yield return Compare(federated, baseline, scope) with { IsUnfinished = isUnfinished ? true : null };
+            var isUnfinished = unfinished.Contains(federated[0].ArmId) || unfinished.Contains(baseline[0].ArmId);
+            yield return Compare(federated, baseline, scope) with { IsUnfinished = isUnfinished };
         }
     }
 
@@ -99,8 +108,8 @@ public sealed class ArmComparer
                 [.. seed.SelectMany(t => t.Rows.Where(r => r.Site.Value == ArmNames.SiteOf(t.Arm)))]))];
     }
 
-    private IEnumerable<ArmComparison> AgainstOwnModels(PredictionTable[] federated, IReadOnlyList<SiteSummary> sites,
-        IReadOnlySet<(string Arm, string? Strategy)> unfinished)
+    private IEnumerable<ArmDifference> AgainstOwnModels(PredictionTable[] federated, IReadOnlyList<SiteSummary> sites,
+        IReadOnlySet<ArmId> unfinished)
     {
         var hospitals = new List<OwnModelDifference>();
         foreach (var site in sites)
@@ -108,19 +117,18 @@ public sealed class ArmComparer
             if (arms.FirstOrDefault(a => a[0].Arm == ArmNames.Local(site.Site)) is not { } own)
                 continue;
             if (CompareAt(site, federated, own, SiteDifference.Of) is { } found)
-                hospitals.Add(found.Difference is null || !unfinished.Contains((own[0].Arm, null)) ? found
+                hospitals.Add(found.Difference is null || !unfinished.Contains(own[0].ArmId) ? found
                     : found with { Difference = found.Difference with { OwnIsUnfinished = true } });
         }
 
-        return OwnModelComparer.Compare(protocol, federated[0].Strategy ?? "", hospitals, counted,
-            unfinished.Contains((federated[0].Arm, federated[0].Strategy)));
+        return OwnModelComparer.Measure(protocol, federated[0].Strategy ?? "", hospitals, counted, unfinished.Contains(federated[0].ArmId));
     }
 
     /// <summary>Compares two models on a hospital's test patients; null if its results are withheld.</summary>
     internal OwnModelDifference? CompareAt(SiteSummary site, PredictionTable[] first, PredictionTable[] second,
         SiteDifference.Comparison compare)
     {
-        var tests = first.Join(second, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, ScopeNames.Site(site.Site))))
+        var tests = first.Join(second, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, PatientScope.At(site.Site))))
             .ToDictionary(t => t.Seed, t => t.Scores);
         if (tests.Count == 0
             || tests.Values.Any(t => MinimumCell.GetSuppressionReason(protocol.Task, t.First, protocol.Reporting.MinimumCell) is not null))
@@ -130,40 +138,49 @@ public sealed class ArmComparer
             compare(protocol, tests, site.TestShare));
     }
 
-    private IEnumerable<ArmSummary> SummariseHeldOut(PredictionTable[] arm)
+    private IEnumerable<ArmFigure> SummariseHeldOut(PredictionTable[] arm)
     {
-        foreach (var group in protocol.Plan.Groups.Further.ExceptBy(TalliedScopes, ScopeNames.Of))
+        foreach (var group in protocol.Plan.Groups.Further.ExceptBy(TalliedScopes, PatientScope.Of))
         {
             var sites = protocol.Plan.Groups.ListSites(group);
             bool IsMember(PredictionRow row) => row.Split == PredictionTable.Test && sites.Contains(row.Site);
             var members = Array.ConvertAll(arm, table => table with { Rows = [.. table.Rows.Where(IsMember)] });
             var hospitals = members[0].Rows.DistinctBy(row => row.Site).Count();
             if (hospitals > 0)
-                yield return Summarise(members, ScopeNames.Of(group)) with { Sites = hospitals };
+                yield return Summarise(members, PatientScope.Of(group)) with { Hospitals = hospitals };
         }
     }
 
-    private ArmSummary SummariseExternal(PredictionTable[] arm)
+    private ArmFigure SummariseExternal(PredictionTable[] arm)
     {
         var external = Array.ConvertAll(arm, t => t with { Rows = t.Rows.RemoveAll(row => protocol.MainSites.Contains(row.Site)) });
-        return Summarise(external, ScopeNames.Pooled) with { Scope = ScopeNames.External };
+        return Summarise(external, PatientScope.Overall) with { Scope = PatientScope.External };
     }
 
-    private ArmSummary Summarise(PredictionTable[] arm, string scope)
+    private ArmFigure Summarise(PredictionTable[] arm, PatientScope scope)
     {
-        var seeds = arm.Select(table => Scores(RunScorer.Rows(protocol, table, scope, counted))).ToArray();
-        var patients = seeds.SelectMany(s => s.Patients).Distinct().Count();
+        var seeds = arm.Select(table => Scores(ListRows(table, scope))).ToArray();
+        var figure = new ArmFigure(arm[0].ArmId, scope) { Patients = seeds.SelectMany(s => s.Patients).Distinct().Count() };
         if (seeds.Select(s => MinimumCell.GetSuppressionReason(protocol.Task, s.Scored, protocol.Reporting.MinimumCell))
             .FirstOrDefault(r => r is not null) is { } reason)
-            return new ArmSummary(arm[0].Arm, arm[0].Strategy, scope, null, null, null, null, 0, patients, reason);
+            return figure with { Withheld = reason };
+
         var mean = Mean(protocol, seeds);
         var spread = Spread.Of(mean.PerSeed);
         var interval = spread.Count == 0 ? null : mean.Interval;
-        return new ArmSummary(arm[0].Arm, arm[0].Strategy, scope, mean.Mean, spread.Deviation, interval?.Low, interval?.High,
-            spread.Count, patients, Sites: RunScorer.SitesIn(scope, counted));
+        return figure.OverSeeds(spread) with
+        {
+            Value = mean.Mean,
+            Low = interval?.Low,
+            High = interval?.High,
+            Hospitals = RunScorer.SitesIn(RowNames.Of(scope), counted),
+        };
     }
 
-    private ArmComparison Compare(PredictionTable[] federated, PredictionTable[] other, string scope)
+    private ImmutableArray<PredictionRow> ListRows(PredictionTable table, PatientScope scope) =>
+        RunScorer.Rows(protocol, table, RowNames.Of(scope), counted);
+
+    private ArmDifference Compare(PredictionTable[] federated, PredictionTable[] other, PatientScope scope)
     {
         var pairs = federated.Join(other, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, scope))).ToArray();
         var withheld = pairs.Any(
@@ -173,27 +190,23 @@ public sealed class ArmComparer
             : SeedBootstrap.Difference(protocol.Task, metric, [.. pairs.Select(p => p.Scores)], protocol.Seeds[0],
                 Math.Max(1, protocol.Reporting.Bootstrap));
         var interval = result.Mean is null ? null : result.Interval;
-        return new ArmComparison
+        return new ArmDifference(federated[0].Strategy ?? "", other[0].ArmId, scope)
         {
-            Strategy = federated[0].Strategy ?? "",
-            Against = other[0].Arm,
-            Arm = other[0].Arm,
-            Scope = scope == ScopeNames.Pooled ? null : scope,
-            Mean = result.Mean,
-            Sd = Spread.Of(result.PerSeed).Deviation,
+            Value = result.Mean,
+            SeedDeviation = Spread.Of(result.PerSeed).Deviation,
             Low = interval?.Low,
             High = interval?.High,
-            N = result.Patients,
+            Patients = result.Patients,
             PerSeed = [.. pairs.Zip(result.PerSeed, (p, d) => new SeedDifference(p.Seed, d))],
         };
     }
 
     private static SeedScores Scores(ImmutableArray<PredictionRow> rows) => new([.. rows.Select(r => r.Key)], PredictionTable.Score(rows));
 
-    private PairedScores Pair(PredictionTable first, PredictionTable second, string scope)
+    private PairedScores Pair(PredictionTable first, PredictionTable second, PatientScope scope)
     {
-        var pairs = (from a in RunScorer.Rows(protocol, first, scope, counted)
-                     join b in RunScorer.Rows(protocol, second, scope, counted) on a.Key equals b.Key
+        var pairs = (from a in ListRows(first, scope)
+                     join b in ListRows(second, scope) on a.Key equals b.Key
                      select (a, b)).ToArray();
         return new PairedScores([.. pairs.Select(p => p.a.Key)], PredictionTable.Score([.. pairs.Select(p => p.a)]),
             PredictionTable.Score([.. pairs.Select(p => p.b)]));

@@ -31,7 +31,4 @@ public sealed record ArmSummary(
     /// <summary>Gets the level of the interval; null (and not written) where it is .95.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? Level { get; init; }
-
-    /// <summary>Gets whether the interval of a withheld figure lies above chance.</summary>
-    internal bool BeatsChance { get; init; }
 }

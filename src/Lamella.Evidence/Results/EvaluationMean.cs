@@ -5,20 +5,16 @@ internal static class EvaluationMean
 {
     /// <summary>
     /// Gives the mean an interval that follows from those of the hospitals, so that it is the same where patients stay at the hospitals.
-    /// Changes no other study.
     /// </summary>
-    /// <param name="summaries">The model at each hospital, and its mean.</param>
-    public static ImmutableArray<ArmSummary> AddInterval(StudyProtocol protocol, ImmutableArray<ArmSummary> summaries)
+    /// <param name="figures">The model at each hospital, and its mean.</param>
+    public static ImmutableArray<ArmFigure> AddInterval(ImmutableArray<ArmFigure> figures)
     {
-        if (!protocol.IsEvaluation)
-            return summaries;
+        var sites = figures.Where(figure => figure is { Scope.Site: not null, Value: not null, Low: not null }).ToList();
+        var below = MeanInterval.CombineMargins([.. sites.Select(site => (site.Value - site.Low)!.Value)]);
+        var above = MeanInterval.CombineMargins([.. sites.Select(site => (site.High - site.Value)!.Value)]);
 
-        var sites = summaries.Where(s => ScopeNames.SiteOf(s.Scope) is not null && s is { Mean: not null, Low: not null }).ToList();
-        var below = MeanInterval.CombineMargins([.. sites.Select(site => (site.Mean - site.Low)!.Value)]);
-        var above = MeanInterval.CombineMargins([.. sites.Select(site => (site.High - site.Mean)!.Value)]);
+        bool IsTheirMean(ArmFigure figure) => figure.Scope == PatientScope.MeanOfHospitals && figure.Hospitals == sites.Count;
 
-        bool IsTheirMean(ArmSummary summary) => summary.Scope == ScopeNames.MeanOfSites && summary.Sites == sites.Count;
-
-        return [.. summaries.Select(s => IsTheirMean(s) ? s with { Low = s.Mean - below, High = s.Mean + above } : s)];
+        return [.. figures.Select(one => IsTheirMean(one) ? one with { Low = one.Value - below, High = one.Value + above } : one)];
     }
 }

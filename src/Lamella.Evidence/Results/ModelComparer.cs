@@ -23,7 +23,7 @@ public static class ModelComparer
         var byName = completed.ToDictionary(model => model.Name);
         var chosen = completed.Find(model => model.Report.Tally is { IsChosen: true });
         var primary = chosen?.Name ?? study.ChoosePrimary(name => GetLoss(study, byName[name]));
-        ImmutableArray<ModelResult> overview = [.. completed.Select(model => Summarise(study, model, model.Name == primary, byName))];
+        ImmutableArray<ModelOverview> overview = [.. completed.Select(model => Summarise(study, model, model.Name == primary, byName))];
         return completed.ConvertAll(model => AddOverview(study, model, overview));
     }
 
@@ -35,101 +35,61 @@ public static class ModelComparer
         return model with { Report = RunSummaries.Add(MarkOverfitted(report), model.Runs) };
     }
 
-    /// <summary>The other results have no row for what the totals give (<see cref="FigureSource.Totals"/>).</summary>
+    /// <summary>The other figures lack what the totals give (<see cref="FigureSource.Totals"/>).</summary>
     private static ReportModel AddTotals(ReportModel report, TalliedFigures totals, TalliedComparer comparer)
     {
-        var summaries = comparer.Summarise().ToList();
-        if (report.IsLocal && summaries is [{ Scope: ScopeNames.Pooled } overall, ..])
-            report = RepeatOverall(report, overall, totals.Overall!.GetMetricInterval());
-
-        var differences = report.Comparisons.Comparisons;
+        var tallied = comparer.Summarise().ToList();
+        var differences = report.Figures.Differences;
         if (comparer.CompareWithOwnModels() is { } overOwn)
             differences = differences.Insert(0, overOwn);
 
-        return report with
+        var figures = report.Figures with
         {
-            Results = AddOverallMetric(report, summaries.Find(summary => summary.Scope == ScopeNames.Pooled)),
-            Comparisons = report.Comparisons with
-            {
-                Summaries = [.. summaries, .. report.Comparisons.Summaries],
-                Comparisons = differences,
-                SlideEffect = comparer.ReadSlideEffect(),
-                SlideSlope = comparer.ReadSlideSlope(),
-            },
-            SummedPatients = totals.ReadCharacteristics(),
+            Arms = [.. tallied, .. report.Figures.Arms],
+            Differences = differences,
+            SlideEffect = comparer.ReadSlideEffect(),
+            SlideSlope = comparer.ReadSlideSlope(),
         };
-    }
-
-    /// <summary>All arms and scopes of a local study are one model on the same patients, so the files give them one interval.</summary>
-    private static ReportModel RepeatOverall(ReportModel report, ArmSummary overall, Interval usual)
-    {
-        var summaries = report.Comparisons.Summaries
-            .Select(summary => overall with { Arm = summary.Arm, Strategy = summary.Strategy, Scope = summary.Scope });
-        return report with
-        {
-            Comparisons = report.Comparisons with { Summaries = [.. summaries] },
-            Results = report.Results with { Runs = [.. report.Results.Runs.Select(InRun)] },
-        };
-
-        RunResult InRun(RunResult run) =>
-            run.Seed == report.Protocol.Seeds.Min() ? run with { Metrics = [.. run.Metrics.Select(InMetric)] } : run;
-
-        MetricResult InMetric(MetricResult metric) =>
-            metric.Name == report.Comparisons.Metric ? metric with { Low = usual.Low, High = usual.High } : metric;
-    }
-
-    /// <summary>Gives a deployed study's first run its metric over all patients. A simulated run has the exact one.</summary>
-    private static StudyResults AddOverallMetric(ReportModel report, ArmSummary? overall)
-    {
-        if (report.Deployment is null || overall is null)
-            return report.Results;
-
-        var metric = new MetricResult(overall.Scope, report.Comparisons.Metric, overall.Mean, overall.Low, overall.High, overall.N);
-        var runs = report.Results.Runs;
-        var first = runs[0] with { Metrics = runs[0].Metrics.Insert(0, metric) };
-        return report.Results with { Runs = runs.SetItem(0, first) };
+        report = report with { Figures = figures, SummedPatients = totals.ReadCharacteristics() };
+        var overall = tallied.Find(figure => figure.Scope == PatientScope.Overall);
+        return overall is null ? report : report.Basis.AddOverall(report, overall);
     }
 
     /// <summary>Marks the comparisons of overfitted models, for which more rounds are no remedy.</summary>
     private static ReportModel MarkOverfitted(ReportModel report)
     {
         var overfitted = report.Protocol.Strategies.Select(s => s.Name).Where(name => TrainingAdvice.IsOverfitted(report, name)).ToList();
-        var marked = report.Comparisons.Comparisons.Select(c => overfitted.Contains(c.Strategy) ? c with { IsOverfitted = true } : c);
-        return report with { Comparisons = report.Comparisons with { Comparisons = [.. marked] } };
+        var marked = report.Figures.Differences.Select(one => overfitted.Contains(one.Strategy) ? one with { IsOverfitted = true } : one);
+        return report with { Figures = report.Figures with { Differences = [.. marked] } };
     }
 
     /// <summary>Gets the number by which the primary model is chosen; lower is better.</summary>
     private static double? GetLoss(StudyProtocol study, ModelReport model) =>
         study.Primary == StudyModels.ByResult ? -model.Report.ReadTotals()?.Overall?.Value : model.ValidationLoss;
 
-    private static ModelResult Summarise(StudyProtocol study, ModelReport model, bool isPrimary, Dictionary<string, ModelReport> models)
+    private static ModelOverview Summarise(StudyProtocol study, ModelReport model, bool isPrimary, Dictionary<string, ModelReport> models)
     {
         var results = new ResultIndex(model.Report);
+        var arm = ArmId.Federated(model.Name);
         var clinical = study.ClinicalBaselineOf(model.Name);
-        var heldOut = GroupWords.HeldOut.Select(group => results.Summary(ArmNames.Federated, model.Name, group.Key)).OfType<ArmSummary>();
-        return new ModelResult(
-            model.Name,
-            ModelWords.Describe(results.Protocol),
-            isPrimary,
-            model.ValidationLoss,
-            Federated: results.Summary(ArmNames.Federated, model.Name, results.MainScope),
-            OverOwn: model.Report.Comparisons.FindOverOwn(),
-            OverClinical: clinical is null ? null : study.Texts.Findings.CompareWithClinical(model, models[clinical]))
+        var figures = GroupWords.ListScopes(results.Protocol).Select(named => results.Figures.Find(arm, named.Scope));
+        return new ModelOverview(model.Name, ModelWords.Describe(results.Protocol), isPrimary, model.ValidationLoss)
         {
-            Overall = results.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
-            Within = results.Summary(ArmNames.Federated, model.Name, ScopeNames.WithinSites),
-            HeldOut = heldOut.Any() ? [.. heldOut] : null,
+            Main = results.Figures.Find(arm, results.MainScope),
+            Figures = [.. figures.OfType<ArmFigure>()],
+            OverOwn = results.Figures.OverOwn,
+            OverClinical = clinical is null ? null : study.Texts.Findings.CompareWithClinical(model, models[clinical]),
         };
     }
 
-    private static ModelReport AddOverview(StudyProtocol study, ModelReport model, ImmutableArray<ModelResult> overview)
+    private static ModelReport AddOverview(StudyProtocol study, ModelReport model, ImmutableArray<ModelOverview> overview)
     {
         var hash = ProtocolEncoding.Hash(study);
         var report = model.Report with
         {
             DeclaredProtocol = study,
             Results = model.Report.Results with { ProtocolSha256 = hash },
-            Comparisons = model.Report.Comparisons with { ProtocolSha256 = hash, Model = model.Name, Models = overview },
+            Figures = model.Report.Figures with { ProtocolSha256 = hash, Model = model.Name, Models = overview },
         };
         return model with { Report = report };
     }

@@ -9,7 +9,7 @@ public sealed record ModelReport(ReportModel Report, IReadOnlyCollection<Federat
     public string Name => Report.Protocol.Strategies[0].Name;
 
     /// <summary>Gets whether it answers the study.</summary>
-    public bool IsPrimary => Report.Comparisons.Models?.Single(m => m.IsPrimary).Name is not { } primary || primary == Name;
+    public bool IsPrimary => Report.Figures.Models.All(model => !model.IsPrimary || model.Name == Name);
 
     /// <summary>Gets the differences from the model on clinical variables that hospitals signed; empty in a simulation.</summary>
     internal IReadOnlyList<(int Patients, SiteDifference Difference)> SignedOverClinical { get; init; } = [];

@@ -24,10 +24,4 @@ public sealed record ModelResult(string Name, string Description, bool IsPrimary
     /// <summary>Gets the first metric at the external hospitals and on the test set; null (and not written) without either.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ArmSummary>? HeldOut { get; init; }
-
-    internal ArmSummary? FindSummary(string scope)
-    {
-        ArmSummary?[] summaries = [Overall, Within, .. HeldOut ?? []];
-        return Array.Find(summaries, summary => summary?.Scope == scope);
-    }
 }

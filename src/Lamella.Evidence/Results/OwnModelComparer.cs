@@ -17,6 +17,11 @@ public static class OwnModelComparer
     /// <param name="counted">Those in the mean.</param>
     /// <param name="isUnfinished">Whether the training of a federated model had not come to its end.</param>
     public static IEnumerable<ArmComparison> Compare(StudyProtocol protocol, string strategy,
+        IReadOnlyList<OwnModelDifference> hospitals, IReadOnlyCollection<SiteId> counted, bool isUnfinished) =>
+        Measure(protocol, strategy, hospitals, counted, isUnfinished).Select(difference => ComparisonsExport.ToRow(difference));
+
+    /// <inheritdoc cref="Compare"/>
+    internal static IEnumerable<ArmDifference> Measure(StudyProtocol protocol, string strategy,
         IReadOnlyList<OwnModelDifference> hospitals, IReadOnlyCollection<SiteId> counted, bool isUnfinished)
     {
         if (GetBlockingReason(protocol) is not null)
@@ -24,7 +29,7 @@ public static class OwnModelComparer
 
         var comparison = new Comparison(protocol, strategy, isUnfinished);
         var inMean = hospitals.Where(hospital => counted.Contains(hospital.Site)).ToList();
-        var differences = new List<ArmComparison>();
+        var differences = new List<ArmDifference>();
         if (inMean.Count > 0)
             differences.Add(comparison.OverHospitals(inMean));
 
@@ -46,7 +51,7 @@ public static class OwnModelComparer
 
     private sealed class Comparison(StudyProtocol protocol, string strategy, bool isFederatedUnfinished)
     {
-        public ArmComparison OverHospitals(List<OwnModelDifference> hospitals)
+        public ArmDifference OverHospitals(List<OwnModelDifference> hospitals)
         {
             var perSeed = new List<SeedDifference>();
             foreach (var (i, first) in hospitals[0].PerSeed.Index())
@@ -55,11 +60,10 @@ public static class OwnModelComparer
             var hasInterval = hospitals.TrueForAll(hospital => hospital.Difference is not null);
             var mean = hasInterval ? MeanDifference.Of([.. hospitals.Select(hospital => hospital.Difference!)]) : null;
             var verdict = mean?.Decide(protocol.Reporting.Verdict?.Margin);
-            var difference = Describe(ArmNames.OwnModels, [.. perSeed], mean, verdict, hospitals);
-            return difference with { Scope = ScopeNames.MeanOfSites, Sites = hospitals.Count };
+            return Describe(new ArmId(ArmKind.OwnModels), [.. perSeed], mean, verdict, hospitals) with { Hospitals = hospitals.Count };
         }
 
-        public IEnumerable<ArmComparison> AtEachHospital(IReadOnlyList<OwnModelDifference> hospitals, bool meanHasInterval)
+        public IEnumerable<ArmDifference> AtEachHospital(IReadOnlyList<OwnModelDifference> hospitals, bool meanHasInterval)
         {
             var means = hospitals.Select(h => h.Difference is { IsTiny: null } own ? MeanDifference.Of([own]) : null).ToList();
             var verdicts = new Queue<VerdictKind>(MeanDifference.DecideEach([.. means.OfType<MeanDifference>()]));
@@ -67,29 +71,27 @@ public static class OwnModelComparer
             {
                 VerdictKind? verdict = mean is null ? null : verdicts.Dequeue();
                 var isOutOfMean = hospital.Difference is null && meanHasInterval;
-                var difference = Describe(ArmNames.Local(hospital.Site), hospital.PerSeed, mean, verdict, [hospital]);
-                yield return difference with { Scope = ScopeNames.Site(hospital.Site), IsOutOfMean = isOutOfMean ? true : null };
+                var difference = Describe(ArmId.OwnModel(hospital.Site), hospital.PerSeed, mean, verdict, [hospital]);
+                yield return difference with { IsOutOfMean = isOutOfMean };
             }
         }
 
-        private ArmComparison Describe(string arm, ImmutableArray<SeedDifference> perSeed, MeanDifference? mean, VerdictKind? verdict,
+        private ArmDifference Describe(ArmId rival, ImmutableArray<SeedDifference> perSeed, MeanDifference? mean, VerdictKind? verdict,
             List<OwnModelDifference> hospitals)
         {
             var overSeeds = Spread.Of(perSeed.Select(seed => seed.Difference));
             var interval = mean?.IntervalFor(protocol.Task);
-            var difference = new ArmComparison
+            var scope = rival.Site is { } site ? PatientScope.At(site) : PatientScope.MeanOfHospitals;
+            var difference = new ArmDifference(strategy, rival, scope)
             {
-                Strategy = strategy,
-                Against = StudyComparisons.OwnModel,
-                Arm = arm,
-                Mean = mean?.Mean ?? overSeeds.Mean,
-                Sd = overSeeds.Deviation,
+                Value = mean?.Mean ?? overSeeds.Mean,
+                SeedDeviation = overSeeds.Deviation,
                 Low = interval?.Low,
                 High = interval?.High,
                 Level = mean?.UnusualLevel,
                 Verdict = verdict,
                 Detectable = mean?.Detectable,
-                N = hospitals.Sum(hospital => hospital.Patients),
+                Patients = hospitals.Sum(hospital => hospital.Patients),
                 PerSeed = perSeed,
             };
             var isUnfinished = isFederatedUnfinished || hospitals.Exists(hospital => hospital.Difference?.OwnIsUnfinished is true);

@@ -8,36 +8,43 @@ internal class ResultIndex
     public ResultIndex(ReportModel model)
     {
         Model = model;
-        Basis = ReportBasis.Of(model);
+        Basis = model.Basis;
         siteNames = Protocol.Sites.ToDictionary(site => site.Id.Value, site => site.Name.Length > 0 ? site.Name : site.Id.Value);
         MainScope = model.Source switch
         {
-            FigureSource.Totals => ScopeNames.Pooled,
-            FigureSource.SignedScores => ScopeNames.MeanOfSites,
+            FigureSource.Totals => PatientScope.Overall,
+            FigureSource.SignedScores => PatientScope.MeanOfHospitals,
             FigureSource.Predictions => RunScorer.MainScope(Protocol),
             _ => throw new ArgumentOutOfRangeException(nameof(model)),
         };
-        Arms = [.. model.Comparisons.Summaries.Where(s => s.Scope == MainScope).OrderBy(s => ArmNames.OrderOf(s.Arm))];
-        Main = model.Comparisons.FindMainStrategy(Protocol, model.Source);
+        Arms = [.. Figures.Arms.Where(figure => figure.Scope == MainScope).OrderBy(figure => figure.Arm.Order)];
+        Main = Figures.FindMainStrategy(Protocol, model.Source);
     }
 
     public ReportModel Model { get; }
+
+    public StudySetting Setting => Model.Setting;
 
     public ReportBasis Basis { get; }
 
     public StudyProtocol Protocol => Model.Protocol;
 
+    public StudyFigures Figures => Model.Figures;
+
     /// <summary>Gets the scope on which arms are compared.</summary>
-    public string MainScope { get; }
+    public PatientScope MainScope { get; }
 
     /// <summary>Gets each arm on the main scope, federated first.</summary>
-    public IReadOnlyList<ArmSummary> Arms { get; }
+    public IReadOnlyList<ArmFigure> Arms { get; }
 
-    /// <inheritdoc cref="StudyComparisons.FindMainStrategy"/>
+    /// <inheritdoc cref="StudyFigures.FindMainStrategy"/>
     public string? Main { get; }
 
+    /// <summary>Gets the federated model of that strategy.</summary>
+    public ArmId MainArm => ArmId.Federated(Main);
+
     /// <summary>Gets the key of the primary metric.</summary>
-    public string Metric => Model.Comparisons.Metric;
+    public string Metric => Figures.Metric;
 
     /// <summary>Gets the name of the primary metric.</summary>
     public string MetricName => ReportFormat.Metric(Metric);
@@ -47,7 +54,7 @@ internal class ResultIndex
     {
         get
         {
-            var hashes = ListRuns(ArmNames.Federated, Main).Select(run => run.ModelSha256).ToList();
+            var hashes = ListRuns(MainArm).Select(run => run.ModelSha256).ToList();
             if (Protocol.Split is CrossValidation || hashes.Count < 2)
                 return false;
             return hashes.TrueForAll(hash => hash is not null && hash == hashes[0]);
@@ -55,8 +62,7 @@ internal class ResultIndex
     }
 
     /// <summary>Gets the main strategy minus the hospitals' own models: their mean, then each hospital.</summary>
-    public IReadOnlyList<ArmComparison> OwnModels =>
-        [.. Model.Comparisons.Comparisons.Where(c => c.Against == StudyComparisons.OwnModel && c.Strategy == Main)];
+    public IReadOnlyList<ArmDifference> OwnModels => [.. Figures.Differences.Where(one => one.IsFromOwnModel && one.Strategy == Main)];
 
     /// <summary>Gets the calibration at each hospital: of the plotted predictions, or as the hospital signed it.</summary>
     public IReadOnlyList<(string Name, SiteCalibration Calibration)> Calibrations =>
@@ -67,28 +73,30 @@ internal class ResultIndex
            select (NameWithRole(site), calibration),
     ];
 
-    public ArmSummary? Summary(string arm, string? strategy, string scope) => Model.Comparisons.FindSummary(arm, strategy, scope);
+    /// <summary>Finds a figure of the main strategy's model, or of one that derives from it.</summary>
+    public ArmFigure? FindMain(PatientScope scope, ArmKind kind = ArmKind.Federated) => Figures.Find(MainArm with { Kind = kind }, scope);
 
-    public ArmComparison? Comparison(string against, string? strategy = null) =>
-        Model.Comparisons.Comparisons.FirstOrDefault(c => c.Against == against && c.Strategy == (strategy ?? Main));
+    public ArmDifference? FindDifference(ArmKind rival, string? strategy) =>
+        Figures.Differences.FirstOrDefault(difference => difference.Rival.Kind == rival && difference.Strategy == strategy);
 
     /// <summary>Lists the runs of an arm, one for each seed.</summary>
-    public IEnumerable<RunResult> ListRuns(string arm, string? strategy) =>
-        Model.Results.Runs.Where(run => run.Arm == arm && run.Strategy == strategy);
+    public IEnumerable<RunResult> ListRuns(ArmId arm) => Model.Results.Runs.Where(run => run.ArmId == arm);
+
+    /// <summary>Lists the federated runs of all strategies.</summary>
+    public IEnumerable<RunResult> ListFederatedRuns() => Model.Results.Runs.Where(run => run.ArmId.Kind == ArmKind.Federated);
 
     /// <summary>Gets the arms that plots show together: main strategy, ensemble, pooled, own models, if they ran.</summary>
-    public IEnumerable<(string Arm, string? Strategy)> MainArms()
+    public IEnumerable<ArmId> MainArms()
     {
-        (string Arm, string? Strategy)[] wanted =
-            [(ArmNames.Federated, Main), (ArmNames.Ensemble, null), (ArmNames.Pooled, null), (ArmNames.OwnModels, null)];
-        return wanted.Where(arm => Summary(arm.Arm, arm.Strategy, MainScope) is not null);
+        ArmId[] wanted = [MainArm, new(ArmKind.Ensemble), new(ArmKind.Pooled), new(ArmKind.OwnModels)];
+        return wanted.Where(arm => Figures.Find(arm, MainScope) is not null);
     }
 
     /// <summary>Gets the predictions that plots of single patients use: those of the first main arm under its first seed.</summary>
-    public PredictionTable? MainPredictions() => Tables(MainArms().FirstOrDefault()).FirstOrDefault();
+    public PredictionTable? MainPredictions() => MainArms().Take(1).SelectMany(Tables).FirstOrDefault();
 
-    public IEnumerable<PredictionTable> Tables((string Arm, string? Strategy) arm) =>
-        Model.Predictions.Where(table => table.Arm == arm.Arm && table.Strategy == arm.Strategy).OrderBy(table => table.Seed);
+    public IEnumerable<PredictionTable> Tables(ArmId arm) =>
+        Model.Predictions.Where(table => table.ArmId == arm).OrderBy(table => table.Seed);
 
     /// <summary>Gets whether any round counted an update of a hospital; before the first round, whether it is to train.</summary>
     public bool HasTrained(SiteSpec site)
@@ -105,6 +113,6 @@ internal class ResultIndex
     protected string NameWithRole(SiteSpec site)
     {
         var name = SiteName(site.Id.Value);
-        return site.Role == SiteRole.External && !Protocol.IsEvaluation ? $"{name} (external)" : name;
+        return site.Role == SiteRole.External ? name + Setting.ExternalMark : name;
     }
 }

@@ -9,32 +9,31 @@ internal sealed class ResultTables(TerminalTable terminal)
     /// <summary>Writes each model's figures from the totals.</summary>
     public void WriteTotals(StudyProtocol protocol, ReportFindings findings)
     {
-        var study = findings.Comparisons;
-        ArmSummary? Find(string scope) => study.FindSummary(ArmNames.Federated, findings.Model, scope);
-        bool IsShown(string scope) => scope == ScopeNames.Pooled || Find(scope) is not null;
+        var study = findings.AllFigures;
+        ArmFigure? Find(PatientScope scope) => study.Find(ArmId.Federated(findings.Model), scope);
+        bool IsShown(PatientScope scope) => scope == PatientScope.Overall || Find(scope) is not null;
 
         var columns = GroupWords.ListScopes(protocol).Where(column => IsShown(column.Scope)).Take(TerminalTable.MaxCells).ToList();
         terminal.WriteRow(NameMetric(study), columns.Select(column => column.Name));
-        var onlyModel = protocol.IsEvaluation ? "finished model" : protocol.Setting.Label.ToLowerInvariant();
-        if (study.Models is null)
-            terminal.WriteRow(onlyModel, columns.Select(column => Show(Find(column.Scope))));
-        foreach (var model in study.Models ?? [])
-            terminal.WriteRow(NameModel(model), columns.Select(column => Show(model.FindSummary(column.Scope))));
+        if (study.Models.IsEmpty)
+            terminal.WriteRow(protocol.Setting.ModelName.ToLowerInvariant(), columns.Select(column => Show(Find(column.Scope))));
+        foreach (var model in study.Models)
+            terminal.WriteRow(NameModel(model), columns.Select(column => Show(model.Find(column.Scope))));
         terminal.WriteRow("level of the intervals", columns.Select(column => ListLevels(column.Scope)));
 
         // Where the models differ in level, each has its own, in the order of the rows.
-        string ListLevels(string scope)
+        string ListLevels(PatientScope scope)
         {
-            var summaries = study.Models?.Select(model => model.FindSummary(scope)) ?? [Find(scope)];
+            var summaries = study.Models.IsEmpty ? [Find(scope)] : study.Models.Select(model => model.Find(scope));
             var levels = summaries.Select(summary => ReportFormat.Level(summary?.Level)).ToList();
             return levels.Distinct().Count() == 1 ? levels[0] : string.Join(", ", levels);
         }
     }
 
     /// <summary>Writes the models of a study without totals, and then the arms of the primary one.</summary>
-    public void WriteModels(StudyProtocol protocol, StudyComparisons study)
+    public void WriteModels(StudyProtocol protocol, StudyFigures study)
     {
-        if (study.Models is { } models)
+        if (study.Models is { IsEmpty: false } models)
         {
             // Of four columns, the line has no room for the mean over hospitals; the primary model's follows in the next table.
             var columns = ModelColumn.List(models, protocol);
@@ -45,7 +44,7 @@ internal sealed class ResultTables(TerminalTable terminal)
             foreach (var model in models)
                 terminal.WriteRow(NameModel(model), columns.Select(column => TerminalTable.Format(column.Of(model))));
             terminal.WriteLine();
-            terminal.WriteLine($"The {study.FindShownModel()!.Description}:");
+            terminal.WriteLine($"The {study.ShownModel!.Description}:");
         }
 
         WriteArms([("mean (interval)", study)], protocol.MainSites.Length);
@@ -53,52 +52,52 @@ internal sealed class ResultTables(TerminalTable terminal)
 
     /// <summary>Writes a row for each arm, and a column for each study.</summary>
     /// <param name="hospitals">The hospitals that could be in a mean; 0 if unknown.</param>
-    public void WriteArms((string Name, StudyComparisons Study)[] studies, int hospitals = 0)
+    public void WriteArms((string Name, StudyFigures Study)[] studies, int hospitals = 0)
     {
         var columns = studies.Select(column => ListArms(column.Study)).ToList();
         terminal.WriteRow(NameMetric(studies[0].Study), studies.Select(column => column.Name));
 
         var all = columns.SelectMany(arms => arms).ToList();
-        var listed = all.Where(arm => hospitals <= MaxListed || ArmNames.SiteOf(arm.Arm) is null);
-        foreach (var row in listed.DistinctBy(arm => (arm.Arm, arm.Strategy)).OrderBy(arm => ArmNames.OrderOf(arm.Arm)))
+        var listed = all.Where(arm => hospitals <= MaxListed || arm.Arm.Site is null);
+        foreach (var row in listed.DistinctBy(arm => arm.Arm).OrderBy(arm => arm.Arm.Order))
         {
-            var cells = columns.Select(arms => arms.Find(arm => arm.Arm == row.Arm && arm.Strategy == row.Strategy));
-            terminal.WriteRow(NameArm(row), cells.Select(Show));
+            var cells = columns.Select(arms => arms.Find(arm => arm.Arm == row.Arm));
+            terminal.WriteRow(NameArm(row.Arm), cells.Select(Show));
         }
 
         terminal.WriteRow("seeds", columns.Select(arms => $"{arms.Select(arm => arm.Seeds).DefaultIfEmpty().Max()}"));
-        if (all.Exists(arm => arm.Sites is not null))
+        if (all.Exists(arm => arm.Hospitals is not null))
         {
-            var counts = columns.Select(arms => arms.Max(arm => arm.Sites));
+            var counts = columns.Select(arms => arms.Max(arm => arm.Hospitals));
             terminal.WriteRow("hospitals in the mean", counts.Select(count => count < hospitals ? $"{count} of {hospitals}" : $"{count}"));
         }
 
-        terminal.WriteRow("test patients", columns.Select(arms => $"{arms.Select(arm => arm.N).DefaultIfEmpty().Max()}"));
-        var differences = studies.Select(column => column.Study.FindOverOwn()).ToList();
+        terminal.WriteRow("test patients", columns.Select(arms => $"{arms.Select(arm => arm.Patients).DefaultIfEmpty().Max()}"));
+        var differences = studies.Select(column => column.Study.OverOwn).ToList();
         if (differences.Exists(difference => difference is not null))
             terminal.WriteRow("federated - own models", differences.Select(ModelColumn.Show).Select(TerminalTable.Format));
     }
 
     /// <summary>Gets the arms as means over hospitals; with totals, or where only one trains, on all test patients.</summary>
-    private static List<ArmSummary> ListArms(StudyComparisons study)
+    private static List<ArmFigure> ListArms(StudyFigures study)
     {
-        var hasMeans = study.FindSource() != FigureSource.Totals && study.Summaries.Any(arm => arm.Scope == ScopeNames.MeanOfSites);
-        var scope = hasMeans ? ScopeNames.MeanOfSites : ScopeNames.Pooled;
-        return [.. study.Summaries.Where(arm => arm.Scope == scope)];
+        var hasMeans = study.InferSource() != FigureSource.Totals && study.Arms.Any(arm => arm.Scope == PatientScope.MeanOfHospitals);
+        var scope = hasMeans ? PatientScope.MeanOfHospitals : PatientScope.Overall;
+        return [.. study.Arms.Where(arm => arm.Scope == scope)];
     }
 
-    private static string NameMetric(StudyComparisons study) => ReportFormat.Metric(study.Metric).Replace("\u00B2", "2");
+    private static string NameMetric(StudyFigures study) => ReportFormat.Metric(study.Metric).Replace("\u00B2", "2");
 
-    private static string NameModel(ModelResult model) => model.IsPrimary ? $"{model.Name} (primary)" : model.Name;
+    private static string NameModel(ModelOverview model) => model.IsPrimary ? $"{model.Name} (primary)" : model.Name;
 
-    private static string NameArm(ArmSummary arm)
+    private static string NameArm(ArmId arm)
     {
         if (arm.Strategy is not null)
-            return $"{arm.Arm} ({arm.Strategy})";
-        if (arm.Arm == ArmNames.OwnModels)
+            return $"{RowNames.Of(arm)} ({arm.Strategy})";
+        if (arm.Kind == ArmKind.OwnModels)
             return "own models";
-        return ArmNames.SiteOf(arm.Arm) is { } site ? $"{site} alone" : arm.Arm;
+        return arm.Site is { } site ? $"{site} alone" : RowNames.Of(arm);
     }
 
-    private static string Show(ArmSummary? arm) => TerminalTable.Format(ModelColumn.Show(arm));
+    private static string Show(ArmFigure? arm) => TerminalTable.Format(ModelColumn.Show(arm));
 }

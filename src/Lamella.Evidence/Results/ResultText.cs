@@ -5,29 +5,32 @@ public static class ResultText
 {
     /// <summary>Writes the result of each arm, then the answer of a study that trains models.</summary>
     public static void Write(TextWriter output, StudyProtocol protocol, StudyComparisons study) =>
-        Write(output, protocol, FindingsReader.ReadMain(protocol, study));
+        Write(output, protocol, FindingsReader.ReadMain(protocol, ComparisonsImport.Read(study)));
 
     /// <summary>Writes studies side by side, three at a time.</summary>
     /// <param name="studies">Names, as short as possible, and results.</param>
-    public static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies) =>
-        Write(output, studies, study => VerdictText.GetKind(study.FindOverOwn()));
+    public static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies)
+    {
+        var columns = studies.Select(column => (column.Name, ComparisonsImport.Read(column.Study)));
+        Write(output, [.. columns], study => VerdictText.GetKind(study.OverOwn));
+    }
 
     /// <summary>Writes studies side by side, each with the answer of its report.</summary>
     internal static void Write(TextWriter output, IReadOnlyList<ReportFindings> studies)
     {
-        var columns = studies.Select((findings, i) => ($"[{i + 1}]", findings.Comparisons));
-        Write(output, [.. columns], study => studies.First(findings => findings.Comparisons == study).Together.Verdict);
+        var columns = studies.Select((findings, i) => ($"[{i + 1}]", findings.AllFigures));
+        Write(output, [.. columns], study => studies.First(findings => findings.AllFigures == study).Together.Verdict);
     }
 
-    private static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies,
-        Func<StudyComparisons, VerdictKind?> getVerdict)
+    private static void Write(TextWriter output, IReadOnlyList<(string Name, StudyFigures Study)> studies,
+        Func<StudyFigures, VerdictKind?> getVerdict)
     {
         var terminal = new TerminalTable(output);
         foreach (var columns in studies.Chunk(TerminalTable.MaxCells))
         {
             new ResultTables(terminal).WriteArms(columns);
-            foreach (var (name, study) in columns.Where(column => column.Study.Warning is not null))
-                terminal.WriteParagraph(columns.Length > 1 ? $"{name} {study.Warning}" : study.Warning!);
+            foreach (var (name, study) in columns.Where(column => column.Study.LeakWarning is not null))
+                terminal.WriteParagraph(columns.Length > 1 ? $"{name} {study.LeakWarning}" : study.LeakWarning!);
             terminal.WriteRow("verdict", columns.Select(column => NameVerdict(getVerdict(column.Study))));
             terminal.WriteLine();
         }
@@ -46,15 +49,15 @@ public static class ResultText
         if (findings.Source == FigureSource.Totals)
             new ResultTables(terminal).WriteTotals(protocol, findings);
         else
-            new ResultTables(terminal).WriteModels(protocol, findings.Comparisons);
+            new ResultTables(terminal).WriteModels(protocol, findings.AllFigures);
 
-        if (!protocol.IsEvaluation)
-        {
+        var comparisons = findings.GetSetting(protocol).Comparisons;
+        if (!comparisons.IsEmpty)
             terminal.WriteLine();
-            if (!findings.IsLocal)
-                WriteTogether(terminal, protocol, findings);
+        if (comparisons.Contains(Comparison.OwnModels))
+            WriteTogether(terminal, protocol, findings);
+        if (comparisons.Contains(Comparison.ClinicalData))
             WriteSlides(terminal, protocol, findings);
-        }
 
         if (findings.Tissue is { Effects.IsEmpty: false } tissue)
             terminal.WriteParagraph(string.Join(' ', tissue.Answer.Sentences.Prepend(tissue.Answer.Headline)));
@@ -69,7 +72,7 @@ public static class ResultText
     private static void WriteTogether(TerminalTable terminal, StudyProtocol protocol, ReportFindings findings)
     {
         var text = findings.Together.Headline + DescribeDifference(protocol, findings, FigureKind.MinusOwnModels);
-        var difference = findings.Comparisons.FindOverOwn();
+        var difference = findings.AllFigures.OverOwn;
         if (difference is not null && VerdictText.FindObstacle(protocol, difference) is { } obstacle)
             text += $" {obstacle}";
 

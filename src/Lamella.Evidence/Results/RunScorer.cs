@@ -51,15 +51,15 @@ public static class RunScorer
     }
 
     /// <summary>Gets the scope on which arms are compared: the mean over hospitals, unless only one trains.</summary>
-    internal static string MainScope(StudyProtocol protocol) =>
-        protocol.MainSites.Length > 1 ? ScopeNames.MeanOfSites : ScopeNames.Pooled;
+    internal static PatientScope MainScope(StudyProtocol protocol) =>
+        protocol.MainSites.Length > 1 ? PatientScope.MeanOfHospitals : PatientScope.Overall;
 
     /// <summary>
     /// Gets the scopes of an arm: all patients, unless each hospital has a model of its own; the mean over hospitals; each site.
     /// </summary>
     internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm) =>
         protocol.Texts.Findings.FindOnlyScope(arm) is { } own ? [own]
-            : new[] { ScopeNames.Pooled, MainScope(protocol) }
+            : new[] { ScopeNames.Pooled, RowNames.Of(MainScope(protocol)) }
         .Distinct().Where(scope => scope != ScopeNames.Pooled || arm is not (ArmNames.LeftOut or ArmNames.FineTuned))
         .Concat(protocol.Sites.Select(s => s.Id).Order().Select(ScopeNames.Site));
 

@@ -25,25 +25,21 @@ internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figure
     }
 
     /// <summary>Reads the change of a numeric outcome, in its unit; null for other tasks, or if it would be mostly noise.</summary>
-    public ArmComparison? ReadSlope()
+    public ArmDifference? ReadSlope()
     {
         if (model.Task is not RegressionTask || FindClearest() is not { } clearest)
             return null;
         var interval = GetInterval(clearest.Coefficient);
         var spread = TallyPlan.ScaleOf(model).Spread!.Value;
-        return new ArmComparison
+        return new ArmDifference(model.Strategies[0].Name, new ArmId(ArmKind.ClinicalModel), PatientScope.Overall)
         {
-            Strategy = model.Strategies[0].Name,
-            Against = StudyComparisons.ClinicalModel,
-            Arm = ArmNames.Federated,
-            Sites = figures.Hospitals,
-            Mean = spread * clearest.Coefficient.Value,
+            Hospitals = figures.Hospitals,
+            Value = spread * clearest.Coefficient.Value,
             Low = spread * interval.Low,
             High = spread * interval.High,
             Level = Level,
             Verdict = Decide(interval),
-            N = figures.Patients,
-            PerSeed = [],
+            Patients = figures.Patients,
         };
     }
 

@@ -48,35 +48,4 @@ public sealed record StudyComparisons(
 
     /// <summary>Compares with sites' own models, each on its own test patients.</summary>
     public const string OwnModel = "own-model";
-
-    internal ArmSummary? FindSummary(string arm, string? strategy, string scope) =>
-        Summaries.FirstOrDefault(summary => summary.Arm == arm && summary.Strategy == strategy && summary.Scope == scope);
-
-    /// <summary>Finds the comparison that answers the study: the first strategy minus the hospitals' own models.</summary>
-    internal ArmComparison? FindOverOwn() => Comparisons.FirstOrDefault(c => c.Against == OwnModel && c.Scope == ScopeNames.MeanOfSites);
-
-    /// <summary>Finds <see cref="Model"/> among all models; null in a study with one.</summary>
-    internal ModelResult? FindShownModel() => Models?.Single(model => model.Name == Model);
-
-    /// <summary>
-    /// Finds the strategy that the answers are about: the first in the protocol that has a result, or null if none has. Choosing the best
-    /// one after seeing the results would overstate its performance.
-    /// </summary>
-    internal string? FindMainStrategy(StudyProtocol protocol, FigureSource source)
-    {
-        // The totals are about the first strategy, even if its figure is withheld.
-        if (source == FigureSource.Totals)
-            return Model ?? protocol.Strategies[0].Name;
-
-        var tested = Summaries.Where(summary => summary.Arm == ArmNames.Federated).Select(summary => summary.Strategy);
-        return protocol.Strategies.Select(strategy => strategy.Name).FirstOrDefault(tested.Contains);
-    }
-
-    /// <summary>Infers the source of stored figures. Only totals count the hospitals behind the figures of all patients.</summary>
-    internal FigureSource FindSource()
-    {
-        if (Summaries.Any(summary => summary.Scope is ScopeNames.Pooled or ScopeNames.WithinSites && summary.Sites is not null))
-            return FigureSource.Totals;
-        return Summaries.Any(summary => summary.Scope == ScopeNames.Pooled) ? FigureSource.Predictions : FigureSource.SignedScores;
-    }
 }

@@ -16,14 +16,14 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private double Z => isChosen ? Interval.Z975 : Interval.Z95;
 
-    private string Metric => model.Report.Comparisons.Metric;
+    private string Metric => model.Report.Figures.Metric;
 
     private SlideGainReader? GainReader => figures.Plan.SlideGain is null ? null : new(protocol, figures, Level ?? ReportFormat.UsualLevel);
 
     /// <summary>Gets whether a model's interval over all patients reaches chance; without that figure, the one within hospitals.</summary>
-    public static bool IsAtChance(IEnumerable<ArmSummary> summaries, string metric)
+    public static bool IsAtChance(IEnumerable<ArmFigure> summaries, string metric)
     {
-        var first = summaries.FirstOrDefault(summary => summary.Scope is ScopeNames.Pooled or ScopeNames.WithinSites);
+        var first = summaries.FirstOrDefault(summary => summary.Scope.Kind is FigureKind.Overall or FigureKind.WithinHospitals);
         return first?.Low <= ReportFormat.Chance(metric);
     }
 
@@ -31,41 +31,41 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     public static bool ChoosesByResult(StudyProtocol study) => study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
 
     /// <summary>Lists the figures over all patients, within hospitals and of held-out groups, as far as the totals have them.</summary>
-    public IEnumerable<ArmSummary> Summarise()
+    public IEnumerable<ArmFigure> Summarise()
     {
-        if (SummariseGroup(ScopeNames.Pooled, figures) is { } overall)
+        if (SummariseGroup(PatientScope.Overall, figures) is { } overall)
             yield return overall;
         if (figures.Within is not null && figures.Hospitals > 1)
-            yield return Summarise(ScopeNames.WithinSites, figures.Within, Level);
+            yield return Summarise(PatientScope.WithinHospitals, figures.Within, Level);
         foreach (var group in figures.Tally.ListFurtherFigures(protocol))
         {
-            if (SummariseGroup(ScopeNames.Of(group.Group), group) is { } heldOut)
+            if (SummariseGroup(PatientScope.Of(group.Group), group) is { } heldOut)
                 yield return heldOut;
         }
 
         // In the first version of the tally, each external hospital has signed its totals alone.
-        if (FindExactFigure(ScopeNames.External, figures.Tally.External) is { } exact)
+        if (FindExactFigure(PatientScope.External, figures.Tally.External) is { } exact)
             yield return exact;
         else if (figures.External is not null)
-            yield return Summarise(ScopeNames.External, figures.External, Level);
+            yield return Summarise(PatientScope.External, figures.External, Level);
     }
 
-    public ArmComparison? CompareWithOwnModels()
+    public ArmDifference? CompareWithOwnModels()
     {
         if (figures.OverOwn is null || OwnModelComparer.GetBlockingReason(protocol) is not null)
             return null;
 
-        var difference = Compare(figures.OverOwn, StudyComparisons.OwnModel, ArmNames.OwnModels, protocol.Reporting.Verdict?.Margin);
+        var difference = Compare(figures.OverOwn, ArmKind.OwnModels, protocol.Reporting.Verdict?.Margin);
         return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance(Summarise(), Metric));
     }
 
-    public ArmComparison? CompareWithClinical(ModelReport clinical)
+    public ArmDifference? CompareWithClinical(ModelReport clinical)
     {
         if (figures.OverClinical is null)
             return null;
 
         // More training could only help the model that is behind.
-        var difference = Compare(figures.OverClinical, StudyComparisons.ClinicalModel, ArmNames.Federated, margin: null);
+        var difference = Compare(figures.OverClinical, ArmKind.ClinicalModel, margin: null);
         var behind = difference.Verdict == VerdictKind.Better ? clinical : model;
         // A model that only recognises the hospital can still lead a clinical model that is worse than chance.
         var beatsChanceWithin = figures.Within?.Figure.GetInterval(Z).Low > ReportFormat.Chance(Metric);
@@ -90,27 +90,26 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             Level ?? ReportFormat.UsualLevel, slides.Size.Patients, verdict);
     }
 
-    public ArmComparison? ReadSlideSlope() => GainReader?.ReadSlope();
+    public ArmDifference? ReadSlideSlope() => GainReader?.ReadSlope();
 
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
-    private static bool IsUnfinished(ModelReport trained) =>
-        trained.Report is { IsLocal: false, Protocol.Plan.HasRegression: true } && !trained.HasConverged;
+    private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
-    private ArmSummary? FindExactFigure(string scope, ImmutableArray<TalliedHospital> hospitals)
+    private ArmFigure? FindExactFigure(PatientScope scope, ImmutableArray<TalliedHospital> hospitals)
     {
         if (protocol.Plan.Recipe.WithholdsScores(trains: false))
             return null;
-        if (!figures.IsMasked || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
+        if (!figures.IsJoint || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;
         if (model.Report.ToWithhold.Figures.Contains(only.Site))
             return null;
 
-        var signed = model.Report.Comparisons.FindSummary(ArmNames.Federated, model.Name, ScopeNames.Site(only.Site));
-        return signed is { Seeds: 1, Low: not null } ? signed with { Scope = scope, Sites = 1 } : null;
+        var signed = model.Report.Figures.Find(ArmId.Federated(model.Name), PatientScope.At(only.Site));
+        return signed is { Seeds: 1, Low: not null } ? signed with { Scope = scope, Hospitals = 1 } : null;
     }
 
-    private ArmSummary? SummariseGroup(string scope, TalliedFigures group)
+    private ArmFigure? SummariseGroup(PatientScope scope, TalliedFigures group)
     {
         if (FindExactFigure(scope, group.Tally.Hospitals) is { } exact)
             return exact;
@@ -122,27 +121,28 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     }
 
     /// <param name="level">The level at which the figure is judged against chance; null for the usual one.</param>
-    private ArmSummary Summarise(string scope, PartEstimate part, double? level)
+    private ArmFigure Summarise(PatientScope scope, PartEstimate part, double? level)
     {
         var shown = ShownInterval.Choose(part.Figure, ReportFormat.Chance(Metric), level ?? ReportFormat.UsualLevel);
-        var summary = new ArmSummary(ArmNames.Federated, model.Name, scope, part.Figure.Value, Sd: null,
-            shown.Interval.Low, shown.Interval.High, Seeds: 1, part.Patients);
-        return summary with { Sites = part.Hospitals, Level = shown.Level is ReportFormat.UsualLevel ? null : shown.Level };
+        return new ArmFigure(ArmId.Federated(model.Name), scope)
+        {
+            Value = part.Figure.Value,
+            Low = shown.Interval.Low,
+            High = shown.Interval.High,
+            Level = shown.Level is ReportFormat.UsualLevel ? null : shown.Level,
+            Seeds = 1,
+            Patients = part.Patients,
+            Hospitals = part.Hospitals,
+        };
     }
 
-    private ArmComparison Compare(PartEstimate difference, string against, string arm, double? margin)
+    private ArmDifference Compare(PartEstimate difference, ArmKind rival, double? margin)
     {
         var interval = difference.Figure.GetInterval(Z);
-        return new ArmComparison
+        return new ArmDifference(model.Name, new ArmId(rival), PatientScope.WithinHospitals)
         {
-            Strategy = model.Name,
-            Against = against,
-            Arm = arm,
-
-            // The mean is weighted, but programs find the study's answer in comparisons.json by this scope.
-            Scope = ScopeNames.MeanOfSites,
-            Sites = difference.Hospitals,
-            Mean = difference.Figure.Value,
+            Hospitals = difference.Hospitals,
+            Value = difference.Figure.Value,
             Low = interval.Low,
             High = interval.High,
             Level = Level,
@@ -150,7 +150,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
             // The minimum detectable effect of a two-sided z-test.
             Detectable = (Z + PowerQuantile) * difference.Figure.StandardError,
-            N = difference.Patients,
+            Patients = difference.Patients,
             PerSeed = [new SeedDifference(protocol.Seeds.Min(), difference.Figure.Value)],
         };
     }

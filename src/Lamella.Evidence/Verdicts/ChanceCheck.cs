@@ -9,29 +9,30 @@ public static class ChanceCheck
     /// <summary>
     /// Marks the comparisons with hospitals' own models where the federated model may be at chance, and withdraws verdicts in its favour.
     /// </summary>
-    public static StudyComparisons Apply(StudyProtocol protocol, StudyResults results, StudyComparisons comparisons)
+    public static StudyComparisons Apply(StudyProtocol protocol, StudyResults results, StudyComparisons comparisons) =>
+        ComparisonsExport.ToFile(Mark(protocol, results, ComparisonsImport.Read(comparisons)));
+
+    /// <inheritdoc cref="Apply"/>
+    internal static StudyFigures Mark(StudyProtocol protocol, StudyResults results, StudyFigures figures)
     {
-        var atChance = protocol.Strategies.Select(s => s.Name).Where(s => IsAtChance(protocol, results, comparisons, s)).ToHashSet();
-        return comparisons with
-        {
-            Comparisons = [.. comparisons.Comparisons.Select(
-                c => c.Against == StudyComparisons.OwnModel && atChance.Contains(c.Strategy) ? Mark(c) : c)],
-        };
+        var atChance = protocol.Strategies.Select(s => s.Name).Where(s => IsAtChance(protocol, results, figures, s)).ToHashSet();
+        var marked = figures.Differences.Select(one => one.IsFromOwnModel && atChance.Contains(one.Strategy) ? Mark(one) : one);
+        return figures with { Differences = [.. marked] };
     }
 
     /// <summary>
     /// Gets whether the 95 % interval of a strategy's first metric, as a mean over hospitals, reaches down to chance. The interval
     /// follows from those of the hospitals (Zou and Donner 2008).
     /// </summary>
-    internal static bool IsAtChance(StudyProtocol protocol, StudyResults results, StudyComparisons comparisons, string strategy)
+    internal static bool IsAtChance(StudyProtocol protocol, StudyResults results, StudyFigures figures, string strategy)
     {
-        var runs = results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == strategy).ToList();
-        var outOfMean = comparisons.Comparisons.Where(c => c.IsOutOfMean is true).Select(c => c.Scope).ToHashSet();
+        var runs = results.Runs.Where(r => r.ArmId == ArmId.Federated(strategy)).ToList();
+        var outOfMean = figures.Differences.Where(c => c.IsOutOfMean).Select(c => c.Scope).ToHashSet();
         var values = new List<double>();
         var lowerMargins = new List<double>();
-        foreach (var scope in protocol.MainSites.Select(ScopeNames.Site).Where(scope => !outOfMean.Contains(scope)))
+        foreach (var scope in protocol.MainSites.Select(PatientScope.At).Where(scope => !outOfMean.Contains(scope)))
         {
-            var seeds = runs.ConvertAll(run => run.FindMetric(scope, comparisons.Metric));
+            var seeds = runs.ConvertAll(run => run.FindMetric(scope, figures.Metric));
             if (seeds.Count == 0 || seeds.Exists(seed => seed is not { Value: not null, Low: not null }))
                 continue;
 
@@ -44,14 +45,14 @@ public static class ChanceCheck
             return false;
 
         var low = values.Average() - MeanInterval.CombineMargins([.. lowerMargins]);
-        return low <= ReportFormat.Chance(comparisons.Metric);
+        return low <= ReportFormat.Chance(figures.Metric);
     }
 
     /// <summary>Hospitals sign four decimals.</summary>
     private static double AsSigned(double? value) => Math.Round(value!.Value, 4);
 
-    private static ArmComparison Mark(ArmComparison comparison) =>
-        VerdictRule.ApplyExceptions(comparison, comparison.IsUnfinished is true, isAtChance: true);
+    private static ArmDifference Mark(ArmDifference difference) =>
+        VerdictRule.ApplyExceptions(difference, difference.IsUnfinished, isAtChance: true);
 
     /// <summary>Gets the variance of a mean over runs, as a share of that of one run: they test some of the same patients.</summary>
     private static double VarianceShare(StudyProtocol protocol, int runs) => protocol.Split switch

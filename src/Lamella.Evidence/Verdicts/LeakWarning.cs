@@ -39,8 +39,8 @@ public static class LeakWarning
     internal static string? OfFigure(string folder, ReportModel model)
     {
         var results = new ResultIndex(model);
-        var summary = results.Summary(ArmNames.Federated, results.Main, ScopeNames.Pooled);
-        var figure = summary?.Mean ?? results.Summary(ArmNames.Federated, results.Main, results.MainScope)?.Mean;
+        var summary = results.FindMain(PatientScope.Overall);
+        var figure = summary?.Value ?? results.FindMain(results.MainScope)?.Value;
 
         var judged = model.Protocol.Texts.Findings.SelectSuspicious(figure, summary?.Low);
         var tooGood = results.Metric switch

@@ -13,48 +13,45 @@ internal static class ShortcutWarning
     private const double MinGain = 0.02;
 
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
-    public static string? Of(StudyComparisons comparisons, InputSpec inputs, bool judgesTiles = true)
+    public static string? Of(StudyFigures figures, InputSpec inputs, bool judgesTiles = true)
     {
-        var signature = Find(comparisons, ShortcutNames.Signature);
-        var hospital = Find(comparisons, ShortcutNames.Hospital);
-        var chance = ReportFormat.Chance(comparisons.Metric);
-        var tiles = Find(comparisons, ShortcutNames.TileCount);
-        var metric = ReportFormat.Metric(comparisons.Metric);
+        var signature = figures.FindShortcut(ArmKind.Signature);
+        var hospital = figures.FindShortcut(ArmKind.HospitalShortcut);
+        var chance = ReportFormat.Chance(figures.Metric);
+        var tiles = figures.FindShortcut(ArmKind.TileShortcut);
+        var metric = ReportFormat.Metric(figures.Metric);
         var hospitalPredicts = hospital?.Low > chance || hospital is { BeatsChance: true };
         if (judgesTiles && tiles?.Low > chance && !hospitalPredicts)
         {
-            return $"The number of tiles alone predicts the outcome ({metric} {ReportFormat.Value(tiles.Mean)}). The model may see how "
+            return $"The number of tiles alone predicts the outcome ({metric} {ReportFormat.Value(tiles.Value)}). The model may see how "
                 + "large the tissue is, and not what is in it.";
         }
 
         var inputsRevealHospital = signature?.Low > Unknown;
         if (!inputsRevealHospital || !hospitalPredicts)
             return null;
-        var figure = hospital!.Mean is null ? "" : $" ({metric} {ReportFormat.Value(hospital.Mean)})";
+        var figure = hospital!.Value is null ? "" : $" ({metric} {ReportFormat.Value(hospital.Value)})";
         return "The model may recognise hospitals instead of disease. Its inputs reveal the hospital (AUC "
-            + $"{ReportFormat.Value(signature!.Mean)}), and the hospital alone predicts the outcome{figure}. "
+            + $"{ReportFormat.Value(signature!.Value)}), and the hospital alone predicts the outcome{figure}. "
             + "Look at the results within hospitals and at a hospital that did not train "
-            + $"(role: external).{Advice(comparisons, inputs)}";
+            + $"(role: external).{Advice(figures, inputs)}";
     }
 
     /// <summary>Gets whether a simulation has tested a model on the number of tiles.</summary>
-    public static bool HasTriedTiles(StudyComparisons comparisons) => Find(comparisons, ShortcutNames.TileCount)?.Low is not null;
+    public static bool HasTriedTiles(StudyFigures figures) => figures.FindShortcut(ArmKind.TileShortcut)?.Low is not null;
 
     /// <summary>
     /// Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too. Nor is leaving out predictors
     /// from a model that does as well within hospitals.
     /// </summary>
-    private static string Advice(StudyComparisons comparisons, InputSpec inputs)
+    private static string Advice(StudyFigures figures, InputSpec inputs)
     {
-        var gain = FindFederated(comparisons, ScopeNames.Pooled) - FindFederated(comparisons, ScopeNames.WithinSites);
+        var gain = FindFederated(figures, PatientScope.Overall) - FindFederated(figures, PatientScope.WithinHospitals);
         if (inputs.Bags is not null || gain < MinGain)
             return "";
         return " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.";
     }
 
-    private static double? FindFederated(StudyComparisons comparisons, string scope) =>
-        comparisons.Summaries.FirstOrDefault(s => s.Arm == ArmNames.Federated && s.Scope == scope)?.Mean;
-
-    /// <summary>Gets a shortcut's result; null if it was not measured.</summary>
-    public static ArmSummary? Find(StudyComparisons comparisons, string name) => comparisons.Shortcuts?.FirstOrDefault(s => s.Arm == name);
+    private static double? FindFederated(StudyFigures figures, PatientScope scope) =>
+        figures.Arms.FirstOrDefault(figure => figure.Arm.Kind == ArmKind.Federated && figure.Scope == scope)?.Value;
 }

@@ -16,13 +16,13 @@ internal static class VerdictRule
     }
 
     /// <summary>Allows no verdict on an unfinished training, and none in favour of a model that may be no better than chance.</summary>
-    public static ArmComparison ApplyExceptions(ArmComparison difference, bool isUnfinished, bool isAtChance)
+    public static ArmDifference ApplyExceptions(ArmDifference difference, bool isUnfinished, bool isAtChance)
     {
         var verdict = difference.Verdict;
         if (isUnfinished && verdict is not null)
             verdict = VerdictKind.NotShown;
         if (isAtChance && verdict is VerdictKind.Better or VerdictKind.NotInferior)
             verdict = VerdictKind.NotShown;
-        return difference with { Verdict = verdict, IsUnfinished = isUnfinished ? true : null, IsAtChance = isAtChance ? true : null };
+        return difference with { Verdict = verdict, IsUnfinished = isUnfinished, IsAtChance = isAtChance };
     }
 }

@@ -33,8 +33,7 @@ internal sealed class MaskedTallyPlan : TallyPlan
         return Model.Reporting.MinimumCell + (int)(Math.Sqrt(2) * NoiseMargin);
     }
 
-    public override TalliedFigures ReadFigures(StudyTally tally, PatientGroup group) =>
-        tally.Local is null ? new TalliedFigures(Model, tally, group).Read() : new LocalFigures(Model, tally, group).Read();
+    public override TalliedFigures ReadFigures(StudyTally tally, PatientGroup group) => new TalliedFigures(Model, tally, group).Read();
 
     protected override IEnumerable<Tally> Declare()
     {

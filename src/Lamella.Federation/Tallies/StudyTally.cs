@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// <param name="Hospitals">Those whose patients are in the totals, each with the training patients that it signed; without masks, with its
 /// test patients and its own totals.</param>
 /// <param name="External">The totals that each hospital which only tests has signed alone, with its test patients.</param>
-internal sealed record StudyTally(
+internal record StudyTally(
     ImmutableArray<TallyTotal> Totals, int Summed, ImmutableArray<TalliedHospital> Hospitals, ImmutableArray<TalliedHospital> External)
 {
     /// <summary>Gets the held-out groups beside the main one, whose sums are among the <see cref="Totals"/>.</summary>
@@ -28,9 +28,9 @@ internal sealed record StudyTally(
     [JsonIgnore]
     public bool IsChosen { get; init; }
 
-    /// <summary>Gets the totals of each group of a local study, with their patients; null in any other.</summary>
+    /// <summary>Gets whether all patients are in one sum. Otherwise each hospital has scaled and binned its own scores.</summary>
     [JsonIgnore]
-    public ImmutableDictionary<PatientGroup, TallyTotals>? Local { get; init; }
+    public virtual bool IsJoint => Summed > 0;
 
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
@@ -56,23 +56,25 @@ internal sealed record StudyTally(
     }
 
     /// <summary>Gets the figures of the main group.</summary>
-    public TalliedFigures GetFigures(StudyProtocol model) => model.Plan.Methods[0].Tally!.ReadFigures(this, model.Plan.Groups.Main);
+    public TalliedFigures GetFigures(StudyProtocol model) => ReadFigures(model, model.Plan.Groups.Main);
 
     /// <summary>Gets the figures of each further group.</summary>
     public IEnumerable<TalliedFigures> ListFurtherFigures(StudyProtocol model)
     {
-        var plan = model.Plan.Methods[0].Tally!;
         foreach (var (group, summed, hospitals) in Further)
-            yield return plan.ReadFigures(this with { Summed = summed, Hospitals = hospitals, Further = [] }, group);
+            yield return (this with { Summed = summed, Hospitals = hospitals, Further = [] }).ReadFigures(model, group);
     }
 
     /// <summary>Leaves out the training hospitals that have signed only noise.</summary>
     public StudyTally WithoutSilentHospitals()
     {
-        if (Summed > 0)
+        if (IsJoint)
             return this;
         return this with { Hospitals = Hospitals.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients)) };
     }
+
+    protected virtual TalliedFigures ReadFigures(StudyProtocol model, PatientGroup group) =>
+        model.Plan.Methods[0].Tally!.ReadFigures(this, group);
 
     private static GroupMembers ReadMembers(StudyState study, RunState run, PatientGroup group)
     {

@@ -16,8 +16,8 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     public TallyTotals Totals => field ??= ReadTotals();
 
-    /// <summary>Gets whether the totals come from one masked sum. Otherwise each hospital has scaled and binned its own scores.</summary>
-    public bool IsMasked => Tally.Summed > 0;
+    /// <inheritdoc cref="StudyTally.IsJoint"/>
+    public bool IsJoint => Tally.IsJoint;
 
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
     public double VarianceFactor => model.Split is CrossValidation && !IsHeldOut ? 2 : 1;

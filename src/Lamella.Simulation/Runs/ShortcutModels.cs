@@ -9,7 +9,7 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
     private const double Ridge = 1;
 
     /// <summary>Summarises each of them over the seeds.</summary>
-    public ImmutableArray<ArmSummary> Summarise()
+    public ImmutableArray<ArmFigure> Summarise()
     {
         var hospitals = data.Values.First().Training.Select(s => s.Site.Id).ToList();
 
@@ -27,7 +27,7 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
                 tables.Add(Fit(ShortcutNames.Clinical, seed, sites, (_, e) => e.Covariates.ToArray()));
         }
 
-        var summaries = new ArmComparer(protocol, PredictionTable.JoinFolds(protocol.Split, tables)).Summarise();
+        var summaries = new ArmComparer(protocol, PredictionTable.JoinFolds(protocol.Split, tables)).MeasureOverall();
 
         // Every fold needs some patients of a hospital to know it by.
         if (protocol.Split is CrossValidation)
@@ -37,7 +37,7 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
             return summaries;
         var task = new MulticlassTask("hospital", [.. hospitals.Select(h => h.Value)]);
         return [.. summaries, .. new ArmComparer(protocol with { Task = task }, PredictionTable.JoinFolds(protocol.Split,
-            data.Select(d => d.Value.PredictByFold(fold => HospitalSignature.Predict(d.Key, fold, hospitals))))).Summarise()];
+            data.Select(d => d.Value.PredictByFold(fold => HospitalSignature.Predict(d.Key, fold, hospitals))))).MeasureOverall()];
     }
 
     /// <summary>Fits a regression on a few columns, scaled over all training patients, and scores the test patients.</summary>

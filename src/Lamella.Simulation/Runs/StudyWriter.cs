@@ -57,11 +57,11 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol, s))];
         var unfinished = records.Where(r => !folder.IsLocal && !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
-            .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
+            .Select(r => RowNames.ReadArm(r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var tally = ReadTally(protocol, readClinical);
-        ImmutableArray<string> scopes = [ScopeNames.Pooled, .. protocol.Plan.Groups.Further.Select(ScopeNames.Of)];
-        var comparer = new ArmComparer(protocol, predictions) { TalliedScopes = ReportModel.HasMaskedTotals(tally) ? scopes : [] };
-        var comparisons = ChanceCheck.Apply(protocol, results, comparer.Compute(sites, unfinished)) with
+        ImmutableArray<PatientScope> scopes = [PatientScope.Overall, .. protocol.Plan.Groups.Further.Select(PatientScope.Of)];
+        var comparer = new ArmComparer(protocol, predictions) { TalliedScopes = ReportModel.HasJointTotals(tally) ? scopes : [] };
+        var figures = ChanceCheck.Mark(protocol, results, comparer.Measure(sites, unfinished)) with
         {
             ProtocolSha256 = study.ProtocolSha256,
             Shortcuts = new ShortcutModels(protocol, data).Summarise(),
@@ -73,7 +73,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Protocol = protocol,
             DeclaredProtocol = study.Protocol,
             Results = results,
-            Comparisons = comparisons,
+            Figures = figures,
             Predictions = predictions,
             Sites = sites,
             Doubts = [.. SiteDoubts.ListForReport(cohorts)],

@@ -8,6 +8,9 @@ public sealed partial class RecipeTests
     /// <summary>The lines that still ask what kind of study they serve. Lower it when you move some into the recipes.</summary>
     private const int MaxKindTests = 79;
 
+    /// <summary>The lines of Evidence that still ask where a study takes place.</summary>
+    private const int MaxSettingTests = 27;
+
     /// <summary>Where each project chooses its part of a recipe: the rules, the texts, a file's settings, and the worker's sums.</summary>
     private static readonly string[] Choosers =
         ["StudyRecipes.cs", "RecipeWording.cs", "RecipeSettings.cs", "TrainingWork.cs", "RidgeChoice.cs"];
@@ -37,20 +40,50 @@ public sealed partial class RecipeTests
             + "recipe supply what differs:\n" + string.Join('\n', found.Select(line => $"{line.File}: {line.Text.Trim()}")));
     }
 
+    [Fact]
+    public void Reports_ask_their_setting_and_do_not_test_it()
+    {
+        var found = Lines.FindAll(line => line.Folders[1] == "Lamella.Evidence" && SettingTest().IsMatch(line.Text));
+
+        Assert.NotEmpty(found);
+        Assert.True(found.Count <= MaxSettingTests, $"{found.Count} lines test the setting, and at most {MaxSettingTests} may. Let "
+            + "StudySetting supply what differs:\n" + string.Join('\n', found.Select(line => $"{line.File}: {line.Text.Trim()}")));
+    }
+
+    [Fact]
+    public void Findings_and_reports_name_no_row_of_a_result_file()
+    {
+        var ofReports = Lines.FindAll(line => line.Folders is [_, "Lamella.Evidence", "Findings" or "Reporting" or "Settings", ..]);
+
+        Assert.NotEmpty(ofReports);
+        Assert.Empty(ofReports.Where(line => RowType().IsMatch(line.Text)).Select(line => $"{line.File}: {line.Text.Trim()}"));
+    }
+
     private static List<SourceLine> ReadSource() =>
     [
         .. from file in Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, "src"), "*.*", SearchOption.AllDirectories)
            let folders = Path.GetRelativePath(SharedData.RepositoryRoot, file).Split(Path.DirectorySeparatorChar)
            where Path.GetExtension(file) is ".cs" or ".razor" && !folders.Contains("obj")
            from text in File.ReadLines(file)
-           select new SourceLine(folders[^1], folders.Contains("Legacy"), text),
+           select new SourceLine(folders, text),
     ];
 
     [GeneratedRegex(@"^(internal|public) [a-z ]*(class|record|struct|enum|interface) (?<name>\w+)")]
     private static partial Regex Declaration();
 
-    [GeneratedRegex(@"HasTotals|HasMaskedTotals|IsMasked|\.IsFull:|\.Recipe is |(Guarantee|Analyses|Tariff)( is|:) (not )?(null|\{ )")]
+    [GeneratedRegex(@"HasTotals|HasJointTotals|IsMasked|\.IsFull:|\.Recipe is |(Guarantee|Analyses|Tariff)( is|:) (not )?(null|\{ )")]
     private static partial Regex KindTest();
 
-    private sealed record SourceLine(string File, bool IsLegacy, string Text);
+    [GeneratedRegex(@"\b(IsLocal|IsSingle|IsEvaluation|Deployment)\b")]
+    private static partial Regex SettingTest();
+
+    [GeneratedRegex(@"\b(StudyComparisons|ArmSummary|ArmComparison|ModelResult|ScopeNames|ArmNames)\b")]
+    private static partial Regex RowType();
+
+    private sealed record SourceLine(string[] Folders, string Text)
+    {
+        public string File => Folders[^1];
+
+        public bool IsLegacy => Folders.Contains("Legacy");
+    }
 }

@@ -135,7 +135,7 @@ public sealed class AnalysedDraftTests : DraftTests
     {
         var outcome = await SimulateAsync(DraftTable([400, 1, 200], isSurvival: true, "--external", "h2"), "privacy={epsilon: 5}");
 
-        var all = outcome.Comparisons.FindSummary(ArmNames.Federated, "regression", ScopeNames.Pooled)!;
+        var all = outcome.Comparisons.Summaries.Single(s => s is { Strategy: "regression", Scope: ScopeNames.Pooled });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model reached", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(["outcomes", "centre", "rough", "influence"],

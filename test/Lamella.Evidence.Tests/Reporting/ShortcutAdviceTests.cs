@@ -15,6 +15,6 @@ public sealed class ShortcutAdviceTests
             Shortcuts = [Figure(ShortcutNames.Signature, 0.9), Figure(ShortcutNames.Hospital, 0.6)],
         };
 
-        Assert.Equal(isAdvised, ShortcutWarning.Of(found, new InputSpec())!.Contains("Repeat the study"));
+        Assert.Equal(isAdvised, ShortcutWarning.Of(ComparisonsImport.Read(found), new InputSpec())!.Contains("Repeat the study"));
     }
 }

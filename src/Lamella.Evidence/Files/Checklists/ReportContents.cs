@@ -15,7 +15,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
         get
         {
             if (view.Model.SummedPatients.IsEmpty)
-                return HasPatientTable && view.Protocol.Split is not CrossValidation && !view.Protocol.IsEvaluation;
+                return HasPatientTable && !view.Setting.TestsEveryPatient(view.Protocol);
             return Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
         }
     }
@@ -28,7 +28,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
 
     public bool HasSubgroups => HasFigure("subgroups") || HasFigure("subgroup-effects");
 
-    public bool HasDetectable => view.Findings.Comparisons.Comparisons.Any(difference => difference.Detectable is not null);
+    public bool HasDetectable => view.Figures.Differences.Any(difference => difference.Detectable is not null);
 
     private ImmutableArray<GroupFindings> Groups => view.Findings.Groups;
 

@@ -77,8 +77,9 @@ internal static class TripodChecklist
             .Cite(report.HasPatientTable, PatientTable.FileName)
             .LeaveOpen(report.FindTableGap());
         yield return CompareGroups(report, "16", "training against test data");
+        var approvals = report.View.Basis.Words.Approvals;
         yield return new ChecklistItem("17", "ethics", "", "ethics committees, and consent or its waiver")
-            .Cite(report.View.Model.Deployment is not null, "Report, \"Origin\" (approval by each hospital)");
+            .Cite(approvals.Length > 0, approvals);
         yield return new ChecklistItem("20a", "flow of participants", People, report.FindFlowGap());
         yield return new ChecklistItem("20b", "characteristics of participants", "", report.FindTableGap())
             .Cite(report.HasPatientTable, PatientTable.FileName);
@@ -100,25 +101,23 @@ internal static class TripodChecklist
         var view = report.View;
         var figures = view.Findings.Figures;
         var hasHospitals = figures.Find(FigureKind.Hospital) is not null;
-        var isLocal = view.Findings.IsLocal;
-        var ofOneSource = isLocal ? "Not applicable: all patients come from one source" : "";
-        var lacksHospital = !isLocal && view.Protocol.Sites.Any(site => figures.Find(site.Id) is null);
+        var lacksHospital = view.Protocol.Sites.Any(site => figures.Find(site.Id) is null);
         var ofGroups = figures.Where(figure => figure.Kind is FigureKind.Overall or FigureKind.External or FigureKind.TestSet).ToList();
         var lacksInterval = ofGroups.Exists(figure => figure.Low is null);
 
-        yield return new ChecklistItem("12d", "differences between hospitals", ofOneSource)
-            .Cite(hasHospitals, Hospitals, isLocal ? "" : "how the hospitals differ");
+        yield return view.Setting.Apply(new ChecklistItem("12d", "differences between hospitals", "")
+            .Cite(hasHospitals, Hospitals, "how the hospitals differ"));
         yield return new ChecklistItem("12e", "measures of performance", $"{Methods} (statistical analysis): {ListMeasures(view)}")
             .Cite(report.HasCalibration, "calibration", "calibration, which the report does not plot");
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
             .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}")
             .Cite(report.HasPart("groups"), $"{Hospitals} (groups of patients)");
         yield return new ChecklistItem("23a", "performance with intervals", "")
-            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{ArmsSection.GetHeading(view)}\"; summary.csv")
+            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{view.Setting.ResultsHeading}\"; summary.csv")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
-        yield return new ChecklistItem("23b", "performance by hospital", ofOneSource)
+        yield return view.Setting.Apply(new ChecklistItem("23b", "performance by hospital", "")
             .Cite(hasHospitals, $"{Hospitals}; figures/forest.svg")
-            .LeaveOpen(lacksHospital ? "the hospitals whose results are withheld or missing" : "");
+            .LeaveOpen(lacksHospital ? "the hospitals whose results are withheld or missing" : ""));
     }
 
     private static IEnumerable<ChecklistItem> ListModel(ReportView view)

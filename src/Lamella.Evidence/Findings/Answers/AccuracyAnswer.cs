@@ -22,16 +22,13 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
         return [$"What the figure means{where}: {pair} in about {Math.Round(100 * value):0} of 100 pairs. Tossing a coin gives 50."];
     }
 
-    /// <summary>Finds the figure from predictions. The test of a finished model at one hospital would only repeat it.</summary>
-    public ReportedFigure? FindOverall() => protocol.IsEvaluation && protocol.Sites.Length == 1 ? null : figures.Find(FigureKind.Overall);
-
     /// <summary>Gets the answer; null if neither totals nor predictions give such a figure.</summary>
     public ReportAnswer? Read(FigureSource source, ImmutableArray<GroupFindings> groups)
     {
         var hasGroups = source == FigureSource.Predictions && !protocol.Plan.Groups.Further.IsEmpty;
         if (source == FigureSource.Totals || hasGroups)
             return new TalliedAccuracy(protocol, figures, groups).Read();
-        if (FindOverall() is not { } overall)
+        if (protocol.Setting.SelectOverall(protocol, figures) is not { } overall)
             return null;
 
         string[] meaning = [.. OutcomeText.Describe(protocol, group: null), .. Explain(protocol, overall.Value!.Value)];

@@ -5,30 +5,30 @@ internal static class BaselineText
 {
     public static IEnumerable<string> DescribeLeftOut(ResultIndex results)
     {
-        var leftOut = results.Summary(ArmNames.LeftOut, results.Main, ScopeNames.MeanOfSites);
-        if (leftOut?.Mean is null || results.Metric == MetricNames.R2)
+        var leftOut = results.FindMain(PatientScope.MeanOfHospitals, ArmKind.LeftOut);
+        if (leftOut?.Value is null || results.Metric == MetricNames.R2)
             yield break;
 
         yield return $"At hospitals that were left out of training, each in turn, the federated model reached {results.MetricName} "
-            + $"{ReportFormat.Value(leftOut.Mean)} (95 % interval {ReportFormat.Range(leftOut.Low, leftOut.High)}), averaged over "
-            + $"{new HospitalShare(leftOut.Sites, results.Protocol)}.";
+            + $"{ReportFormat.Value(leftOut.Value)} (95 % interval {ReportFormat.Range(leftOut.Low, leftOut.High)}), averaged over "
+            + $"{new HospitalShare(leftOut.Hospitals, results.Protocol)}.";
     }
 
     /// <param name="ensemble">The subject of the sentence about the ensemble.</param>
     public static IEnumerable<string> DescribeEnsembleAndPooled(ResultIndex results, string ensemble)
     {
-        if (results.Comparison(ArmNames.Ensemble) is { Mean: not null } fromEnsemble)
+        if (results.FindDifference(ArmKind.Ensemble, results.Main) is { Value: not null } fromEnsemble)
             yield return $"{ensemble} {Compare(results, fromEnsemble)}";
-        if (results.Comparison(ArmNames.Pooled) is { Mean: not null } fromPooled)
+        if (results.FindDifference(ArmKind.Pooled, results.Main) is { Value: not null } fromPooled)
             yield return $"Pooling all data in one place, which only a simulation can do, {Compare(results, fromPooled)}";
     }
 
-    private static string Compare(ResultIndex results, ArmComparison difference)
+    private static string Compare(ResultIndex results, ArmDifference difference)
     {
-        var reached = $"reached {ReportFormat.Value(results.Summary(difference.Arm, null, results.MainScope)?.Mean)}";
-        if (difference.IsUnfinished is true)
+        var reached = $"reached {ReportFormat.Value(results.Figures.Find(difference.Rival, results.MainScope)?.Value)}";
+        if (difference.IsUnfinished)
         {
-            var reason = difference.IsOverfitted is true ? "the model overfits" : "training had not come to its end";
+            var reason = difference.IsOverfitted ? "the model overfits" : "training had not come to its end";
             return $"{reached}; {reason}, so the difference says nothing.";
         }
 

@@ -1,21 +1,19 @@
 namespace Lamella.Evidence;
 
 /// <summary>Answers a study without masked totals, from each hospital's own figures and their mean.</summary>
-internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<ReportedFigure> figures)
+internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<ReportedFigure> figures) : IHospitalAnswers
 {
     private readonly StudyProtocol protocol = results.Protocol;
 
     /// <summary>The federated model minus the own model, at each hospital.</summary>
-    private readonly List<ArmComparison> hospitals = [.. results.OwnModels.Where(difference => difference.Scope != ScopeNames.MeanOfSites)];
+    private readonly List<ArmDifference> hospitals = [.. results.OwnModels.Where(difference => difference.Rival.Site is not null)];
 
-    public ReportAnswer Read()
+    public ReportAnswer CompareWithOwnModels()
     {
-        if (protocol.IsEvaluation)
-            return AnswerEvaluation();
         if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
             return AnswerUnknown(absence);
 
-        var mean = results.Model.Comparisons.FindOverOwn()!;
+        var mean = results.Figures.OverOwn!;
         List<string> sentences = [DescribeDifference(mean), Explain(mean)];
         sentences.AddRange(NameClearlyServed(VerdictKind.Better, "better"));
         sentences.AddRange(NameClearlyServed(VerdictKind.Worse, "worse"));
@@ -28,7 +26,7 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
 
     private ReportAnswer AnswerUnknown(string absence)
     {
-        var hasRun = results.Model.Results.Runs.Any(run => run.Arm == ArmNames.Federated);
+        var hasRun = results.ListFederatedRuns().Any();
         var endings = results.Model.Endings;
         string[] stopped = [StatusText.ToCode(RunStatus.Failed), StatusText.ToCode(RunStatus.Cancelled)];
         if (!hasRun && !endings.IsEmpty && endings.All(run => stopped.Contains(run.Status)))
@@ -53,8 +51,7 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
             + $"{ReportFormat.Count(mean.Patients, "test patient")}.";
     }
 
-    /// <summary>Says how well a finished model does on average, and at each hospital.</summary>
-    private ReportAnswer AnswerEvaluation()
+    public ReportAnswer DescribeEachHospital()
     {
         var tested = protocol.MainSites.Select(FindFigure).OfType<ReportedFigure>().ToList();
         var mean = figures.Find(protocol.MainSites.Length > 1 ? FigureKind.MeanOfHospitals : FigureKind.Hospital);
@@ -67,21 +64,22 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
 
         var sentences = tested.Select(figure =>
             $"{NameOf(figure)}: {ReportFormat.ValueWithInterval(figure)}, {ReportFormat.Count(figure.Patients, "patient")}.");
-        return new ReportAnswer("How well does the model work here?", headline, [.. sentences, .. ListRemarks()], VerdictKind.Unknown);
+        var remarks = ListRemarks(ofExternal: []);
+        return new ReportAnswer("How well does the model work here?", headline, [.. sentences, .. remarks], VerdictKind.Unknown);
     }
 
-    private string DescribeDifference(ArmComparison mean)
+    private string DescribeDifference(ArmDifference mean)
     {
-        var inMean = hospitals.FindAll(hospital => hospital.IsOutOfMean is null);
-        var federated = OwnModelComparer.Mean(inMean.Select(h => results.Summary(ArmNames.Federated, results.Main, h.Scope!)?.Mean));
-        var own = OwnModelComparer.Mean(inMean.Select(h => results.Summary(h.Arm, null, h.Scope!)?.Mean));
+        var inMean = hospitals.FindAll(hospital => !hospital.IsOutOfMean);
+        var federated = OwnModelComparer.Mean(inMean.Select(h => results.FindMain(h.Scope)?.Value));
+        var own = OwnModelComparer.Mean(inMean.Select(h => results.Figures.Find(h.Rival, h.Scope)?.Value));
         return $"On each hospital\u2019s own test patients the federated model ({results.Main}) reached {results.MetricName} "
             + $"{ReportFormat.Value(federated)} and the hospital\u2019s own model {ReportFormat.Value(own)}, averaged over "
-            + $"{new HospitalShare(mean.Sites, protocol)} with {ReportFormat.Count(mean.N, "test patient")}, and "
+            + $"{new HospitalShare(mean.Hospitals, protocol)} with {ReportFormat.Count(mean.Patients, "test patient")}, and "
             + $"{ReportFormat.Count(mean.PerSeed.Length, "seed")}. The difference is {ReportFormat.DifferenceWithInterval(mean)}.";
     }
 
-    private string Explain(ArmComparison mean)
+    private string Explain(ArmDifference mean)
     {
         if (protocol.Texts.Findings.FindVerdictObstacle(results, mean) is { } reason)
             return reason;
@@ -90,7 +88,7 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
 
     private IEnumerable<string> NameClearlyServed(VerdictKind verdict, string comparative)
     {
-        var names = JoinNames(hospitals.Where(hospital => hospital.Verdict == verdict).Select(hospital => hospital.Scope!));
+        var names = JoinNames(hospitals.Where(hospital => hospital.Verdict == verdict).Select(hospital => hospital.Scope));
         if (names.Length == 0)
             yield break;
         yield return $"Clearly {comparative} served than by their own model, also after correction for the number of hospitals: {names}.";
@@ -98,13 +96,13 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
 
     private IEnumerable<string> NameUnanswered()
     {
-        var inMean = hospitals.FindAll(hospital => hospital.IsOutOfMean is null);
-        var small = JoinNames(inMean.Where(hospital => hospital is { Verdict: null, Low: null }).Select(hospital => hospital.Scope!));
+        var inMean = hospitals.FindAll(hospital => !hospital.IsOutOfMean);
+        var small = JoinNames(inMean.Where(hospital => hospital is { Verdict: null, Low: null }).Select(hospital => hospital.Scope));
         if (small.Length > 0)
             yield return $"Too few patients of an outcome were tested for an answer of their own: {small}.";
 
-        var training = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => ScopeNames.Site(site.Id));
-        var absent = JoinNames(training.Except(inMean.Select(hospital => hospital.Scope!)));
+        var training = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => PatientScope.At(site.Id));
+        var absent = JoinNames(training.Except(inMean.Select(hospital => hospital.Scope)));
         if (absent.Length > 0)
         {
             yield return "Not in the mean, since results are missing, or withheld because fewer than "
@@ -112,27 +110,28 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
         }
     }
 
-    private List<string> ListRemarks()
+    private List<string> ListRemarks() => ListRemarks(DescribeExternal());
+
+    private List<string> ListRemarks(IEnumerable<string> ofExternal)
     {
         const string Ensemble = "Simply averaging the predictions of the hospitals\u2019 own models, which needs no federated training,";
         var remarks = new List<string>();
         if (OwnModelComparer.GetBlockingReason(protocol) is null)
             remarks.AddRange(BaselineText.DescribeEnsembleAndPooled(results, Ensemble));
-        if (new AccuracyAnswer(protocol, figures).FindOverall() is null)
+        if (results.Setting.SelectOverall(protocol, figures) is null)
             remarks.AddRange(ExplainMean());
-        if (!protocol.IsEvaluation)
-            remarks.AddRange(DescribeExternal());
+        remarks.AddRange(ofExternal);
         remarks.AddRange(DescribeIncomplete());
         return remarks;
     }
 
     private IEnumerable<string> ExplainMean()
     {
-        var mean = results.Summary(ArmNames.Federated, results.Main, results.MainScope);
-        if (mean?.Mean is not { } value)
+        var mean = results.FindMain(results.MainScope);
+        if (mean?.Value is not { } value)
             return [];
 
-        var share = new HospitalShare(mean.Sites, protocol);
+        var share = new HospitalShare(mean.Hospitals, protocol);
         return AccuracyAnswer.Explain(protocol, value, share.IsPart ? $" at {share}" : "");
     }
 
@@ -160,6 +159,5 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
 
     private string NameOf(ReportedFigure hospital) => results.SiteName(hospital.Sites!.Value[0]);
 
-    private string JoinNames(IEnumerable<string> scopes) =>
-        string.Join(", ", scopes.Select(scope => results.SiteName(ScopeNames.SiteOf(scope)!)));
+    private string JoinNames(IEnumerable<PatientScope> hospitals) => results.JoinNames(hospitals.Select(scope => scope.Site!.Value));
 }

@@ -31,9 +31,9 @@ internal readonly record struct HospitalShare(int InMean, int All)
         // A withheld number is 0.
         if (patients == 0)
             return $"{this}";
-        var isExact = !IsPart && (protocol.Split is CrossValidation || protocol.IsEvaluation);
+        var isExact = !IsPart && protocol.Setting.TestsEveryPatient(protocol);
         var counted = (isExact ? "" : "about ") + ReportFormat.Count(patients, "patient");
-        return protocol.Setting.IsSingle ? $"the same {counted}" : $"{this} with {counted}";
+        return protocol.Setting.NamePatients(this, counted);
     }
 
     public override string ToString() => IsPart ? $"{InMean} of {All} hospitals" : ReportFormat.Count(InMean, "hospital");

@@ -5,19 +5,13 @@ internal static class MeasuredLimits
 {
     public static IEnumerable<string> OfHospitals(ResultIndex results)
     {
-        if (results.Model.IsLocal)
-        {
-            yield return "All patients come from one source. How well the model works elsewhere was not measured.";
-            yield break;
-        }
-
         var absent = results.Protocol.Sites.Where(site => site.Role == SiteRole.Train && !results.HasTrained(site)).ToList();
         if (absent.Count > 0)
             yield return $"No round of training included {results.JoinNames(absent.Select(site => site.Id))}.";
         foreach (var sites in results.Model.Failures.GroupBy(failure => failure.Value, failure => failure.Key))
             yield return $"The work of {results.JoinNames(sites)} failed with the error {sites.Key}, and was not resumed.";
 
-        if (!WasTestedElsewhere(results))
+        if (!results.Setting.WasTestedElsewhere(results))
             yield return $"{ExplainNoTestElsewhere(results)} How well it works at other hospitals was not measured.";
         if (DescribeHospitalsWithoutResult(results) is { } withoutResult)
             yield return withoutResult;
@@ -60,19 +54,17 @@ internal static class MeasuredLimits
             + "beforehand.";
     }
 
-    public static bool WasTestedElsewhere(ResultIndex results)
+    public static bool HasResultElsewhere(ResultIndex results)
     {
-        if (results.Protocol.IsEvaluation)
-            return true;
-        if (results.Summary(ArmNames.Federated, FindStrategy(results), ScopeNames.External)?.Mean is not null)
+        if (results.Figures.Find(ArmId.Federated(FindStrategy(results)), PatientScope.External)?.Value is not null)
             return true;
         // With a split by hospital, the test set has exactly the hospitals that did not train.
-        var testSet = results.Summary(ArmNames.Federated, FindStrategy(results), ScopeNames.TestSet);
+        var testSet = results.Figures.Find(ArmId.Federated(FindStrategy(results)), PatientScope.TestSet);
         var testers = results.Protocol.Plan.Groups.ListSites(PatientGroup.TestSet).Except(results.Protocol.MainSites);
-        if (testSet?.Sites == testers.Count())
+        if (testSet?.Hospitals == testers.Count())
             return true;
 
-        string GetArmWithout(SiteSpec site) => results.HasTrained(site) ? ArmNames.LeftOut : ArmNames.Federated;
+        ArmKind GetArmWithout(SiteSpec site) => results.HasTrained(site) ? ArmKind.LeftOut : ArmKind.Federated;
 
         return results.Protocol.Sites.Any(site => HasResult(results, GetArmWithout(site), site));
     }
@@ -92,7 +84,7 @@ internal static class MeasuredLimits
         if (sites.Count == 0)
             return null;
 
-        if (results.Protocol.Texts.Findings.FindOmission(FigureKind.Hospital) is not null && results.Model.Deployment is not null)
+        if (results.Basis.FindOmissionOfHospitals(results.Protocol) is not null)
             return "The study does not show how well the model works at each single hospital. Each sees its own result, which stays there.";
 
         // Totals include these hospitals, which can be very many, so their number is enough.
@@ -121,13 +113,12 @@ internal static class MeasuredLimits
     }
 
     private static List<SiteId> ListSitesWithoutResult(ResultIndex results) =>
-        [.. results.Protocol.Sites.Where(site => !HasResult(results, ArmNames.Federated, site)).Select(site => site.Id)];
+        [.. results.Protocol.Sites.Where(site => !HasResult(results, ArmKind.Federated, site)).Select(site => site.Id)];
 
-    private static bool HasResult(ResultIndex results, string arm, SiteSpec site) =>
-        results.Summary(arm, FindStrategy(results), ScopeNames.Site(site.Id))?.Mean is not null;
+    private static bool HasResult(ResultIndex results, ArmKind kind, SiteSpec site) =>
+        results.Figures.Find(new ArmId(kind) { Strategy = FindStrategy(results) }, PatientScope.At(site.Id))?.Value is not null;
 
     private static string? FindStrategy(ResultIndex results) => results.Main ?? ListTestedRuns(results).FirstOrDefault()?.Strategy;
 
-    private static IEnumerable<RunResult> ListTestedRuns(ResultIndex results) =>
-        results.Model.Results.Runs.Where(run => run.Arm == ArmNames.Federated && !run.Metrics.IsEmpty);
+    private static IEnumerable<RunResult> ListTestedRuns(ResultIndex results) => results.ListFederatedRuns().Where(run => !run.Metrics.IsEmpty);
 }

@@ -14,7 +14,8 @@ internal static class SlideShortcutText
     public static string Describe(SlideTrait trait, SiteId? hospital, string? concordance, bool isOneHospital = false)
     {
         var place = hospital is null ? "" : $" at {hospital}";
-        var scope = hospital is null ? new SettingWords(isOneHospital).Within : " there";
+        var within = isOneHospital ? "" : StudySetting.Consortium.Within;
+        var scope = hospital is null ? within : " there";
         var figure = concordance is null ? "" : $": its concordance{scope} is {concordance}, where {ShortcutCheck.Chance} is chance";
         return $"{State(trait)}{place}{figure}. {Explain(trait)}";
     }

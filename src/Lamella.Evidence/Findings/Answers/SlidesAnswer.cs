@@ -1,16 +1,16 @@
 namespace Lamella.Evidence;
 
 /// <summary>Answers whether the slides add to the clinical data: from the adjusted ratio, or else by comparing two models.</summary>
-internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons comparisons, ImmutableArray<ReportedFigure> figures)
+internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, ImmutableArray<ReportedFigure> figures)
 {
     public const string Question = "Do the slides add to the clinical data?";
 
-    private readonly string metric = ReportFormat.Metric(comparisons.Metric);
+    private readonly string metric = ReportFormat.Metric(all.Metric);
 
     /// <summary>The model with slides minus the one on clinical variables alone; null if unknown.</summary>
-    private readonly ArmComparison? difference = comparisons.FindShownModel()?.OverClinical;
+    private readonly ArmDifference? difference = all.ShownModel?.OverClinical;
 
-    private readonly StudyProtocol model = comparisons.Model is null ? study : study.ForModel(comparisons.Model);
+    private readonly StudyProtocol model = all.Model is null ? study : study.ForModel(all.Model);
 
     /// <summary>Gets the groups of the totals; empty if unknown.</summary>
     public ImmutableArray<GroupFindings> Groups { get; init; } = [];
@@ -23,7 +23,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
 
     private ReportedFigure? Effect => figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope);
 
-    private HospitalShare Hospitals => new(difference?.Sites, study);
+    private HospitalShare Hospitals => new(difference?.Hospitals, study);
 
     /// <summary>Gets the adjusted effect of the slide score as a sentence; null without one.</summary>
     public string? DescribeEffect()
@@ -45,7 +45,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
         var range = $"{ReportFormat.Ratio(effect.Low!.Value)} to {ReportFormat.Ratio(effect.High!.Value)}";
         var text = $"Its adjusted {ReportFormat.RatioName(study.Task)} is {ReportFormat.Ratio(effect.Value!.Value)} per standard "
             + $"deviation ({level} interval {range}), {basis}.";
-        if (comparisons.SlideEffect!.Class is { } clearest)
+        if (all.SlideEffect!.Class is { } clearest)
             text += $" That is for {ReportFormat.Quote(clearest)}, the clearest class; the interval allows for this choice.";
         return text;
     }
@@ -124,21 +124,19 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
             + ReportFormat.DifferenceWithInterval(difference);
         var seeds = ReportFormat.Count(difference.PerSeed.Length, "seed");
         var text = study.Plan.HasTotals
-            ? $"The {finding}, within {Hospitals.WithPatients(difference.N, study)}.{DescribeBothSides(Groups.FirstOrDefault())}"
+            ? $"The {finding}, within {Hospitals.WithPatients(difference.Patients, study)}.{DescribeBothSides(Groups.FirstOrDefault())}"
             : $"On the same test patients, the {finding}, averaged over {Hospitals} and {seeds}.";
         return difference.Verdict == VerdictKind.NotShown ? $"{text} {ExplainNotShown(difference)}" : text;
     }
 
-    private string ExplainNotShown(ArmComparison undecided)
+    private string ExplainNotShown(ArmDifference undecided)
     {
         if (VerdictText.HasTooFewSeeds(study, undecided))
             return $"An answer needs at least {MeanDifference.MinSeeds} seeds.";
         var hasWithin = (figures.Find(FigureKind.WithinHospitals) ?? figures.Find(FigureKind.MeanOfHospitals)) is not null;
-        if (undecided.IsAtChance is true && !hasWithin && !study.Setting.IsSingle)
-            return "An answer needs a figure within hospitals that is above chance.";
-        if (undecided.IsAtChance is true)
-            return $"The model with slides may be no better than chance{study.Setting.Within}.";
-        if (undecided.IsUnfinished is true)
+        if (undecided.IsAtChance)
+            return study.Setting.ExplainChance(hasWithin);
+        if (undecided.IsUnfinished)
             return "The training of one of the two had not come to its end; its report says what helps.";
         return VerdictText.DescribePower(undecided);
     }

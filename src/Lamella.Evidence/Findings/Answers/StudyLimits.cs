@@ -41,37 +41,19 @@ public static class StudyLimits
 
         if (new StudyWords(protocol).CompetingEvents is { } competing)
             limits.Add(competing);
-        // A simulation has no records of the earlier study, and takes all patients.
-        if (results.Model.Deployment is not null && UpdateWords.Describe(protocol) is { } update)
+        if (results.Basis.DescribeEarlierStudy(protocol) is { } update)
             limits.Add(update);
-        limits.AddRange(MeasuredLimits.OfHospitals(results));
+        limits.AddRange(results.Setting.ListLimitsOfHospitals(results));
         if (protocol.Stain is not null && protocol.Sites.Length > 1)
-        {
-            limits.Add(results.Model.Deployment is null
-                ? "No two hospitals had identical slides. Only a simulation can check that: real hospitals cannot compare their slides."
-                : "Hospitals cannot compare their slides with each other. A patient whom two of them have counts twice, which can make "
-                    + "the results too good.");
-        }
-
-        if (protocol.IsEvaluation)
-        {
-            limits.Add(results.Model.Deployment is null
-                ? "A simulation cannot always tell whether the model was trained on some of these patients. If so, its results are too "
-                    + "high."
-                : "Each hospital left out the patients on whom it had trained the model in this federation. It cannot recognise those "
-                    + "who were used elsewhere, or under another id.");
-            return limits;
-        }
-
-        limits.AddRange(protocol.Texts.ListLimits(results.Model));
-        limits.AddRange(MeasuredLimits.OfRuns(results));
+            limits.Add(results.Basis.Words.SharedSlides);
+        limits.AddRange(results.Setting.ListLimitsOfTraining(results));
         return limits;
     }
 
     /// <summary>Lists the check for a shortcut that a report lacks, so that nobody takes its silence for a result.</summary>
     internal static IEnumerable<string> ListUntried(ReportModel report, ImmutableArray<ReportedFigure> figures)
     {
-        var isChecked = figures.Find(FigureKind.TileCount) is not null || ShortcutWarning.HasTriedTiles(report.Comparisons);
+        var isChecked = figures.Find(FigureKind.TileCount) is not null || ShortcutWarning.HasTriedTiles(report.Figures);
         if (report.Protocol.Inputs.Bags is { Kind: BagKind.Tiles } && !isChecked)
             yield return "Whether the number of tiles alone predicts the outcome was not tried. The model may see how large the tissue is.";
     }

@@ -8,23 +8,19 @@ internal static class StudyWarnings
     public static IEnumerable<ReportWarning> List(ResultIndex results, ImmutableArray<ReportedFigure> figures) =>
         [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results, figures)];
 
-    /// <summary>Lists the warnings that a study's comparisons record.</summary>
-    public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, StudyComparisons comparisons)
+    /// <summary>Lists the warnings that a study's figures record.</summary>
+    public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, StudyFigures figures)
     {
-        if (comparisons.Warning is not null)
-            yield return new(WarningKind.Leak, comparisons.Warning);
-        if (comparisons.FindOverOwn() is { IsOverfitted: true, IsUnfinished: not true } overfitted)
+        if (figures.LeakWarning is not null)
+            yield return new(WarningKind.Leak, figures.LeakWarning);
+        if (figures.OverOwn is { IsOverfitted: true, IsUnfinished: false } overfitted)
             yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(study.ForModel(overfitted.Strategy)));
     }
 
     private static IEnumerable<ReportWarning> ListOrigin(ReportModel model)
     {
-        if (model.Deployment is { ProvesIdentity: false })
-        {
-            yield return new(WarningKind.Origin, "This ledger uses the signatures of simulations, which anyone can forge.",
-                "Signatures prove nothing.");
-        }
-
+        foreach (var warning in model.Basis.ListWarnings())
+            yield return warning;
         if (model.SyntheticData)
             yield return new(WarningKind.Origin, "The patients or tissue in this report are computer-generated.", "Synthetic data.");
         if (model.Protocol.Reporting.PermuteOutcome)
@@ -35,14 +31,13 @@ internal static class StudyWarnings
 
     private static IEnumerable<ReportWarning> ListData(ResultIndex results)
     {
-        var leak = results.Model.Comparisons.Warning ?? LeakWarning.Of(results.Model);
+        var leak = results.Figures.LeakWarning ?? LeakWarning.Of(results.Model);
         if (leak is not null)
             yield return new(WarningKind.Leak, leak) { Brief = "A predictor may give away the outcome." };
         foreach (var warning in results.Model.InventoryWarnings)
             yield return new(WarningKind.Data, warning) { Brief = "The choice of patients or slides may distort the result." };
-        var unusual = results.Model.IsLocal ? "Some values look unusual." : "A hospital\u2019s values look unusual.";
         foreach (var doubt in results.Model.Doubts)
-            yield return new(WarningKind.Data, doubt) { Brief = unusual };
+            yield return new(WarningKind.Data, doubt) { Brief = results.Setting.UnusualValues };
         if (DescribeMissingHospitals(results) is { } missing)
             yield return new(WarningKind.MissingHospitals, missing) { Brief = LacksHospitals };
         foreach (var group in results.Model.ListGroups().Where(group => group.UnhiddenPatients > 0 && !group.HasOnlySize))
@@ -81,7 +76,7 @@ internal static class StudyWarnings
         var tiles = figures.Find(FigureKind.TileCount);
         if (TileCountWarning.Of(tiles) is { } byTiles)
             yield return new(WarningKind.Model, byTiles) { Brief = "The amount of tissue alone predicts the outcome." };
-        if (ShortcutWarning.Of(results.Model.Comparisons, results.Protocol.Inputs, judgesTiles: tiles is null) is { } shortcut)
+        if (ShortcutWarning.Of(results.Figures, results.Protocol.Inputs, judgesTiles: tiles is null) is { } shortcut)
             yield return new(WarningKind.Model, shortcut) { Brief = "The model may recognise something other than disease." };
 
         // The answer about an unfinished training already gives overfitting as its reason.

@@ -6,7 +6,7 @@ internal static class TileCountWarning
     private const double Chance = ShortcutCheck.Chance;
 
     /// <summary>Reads the clearest association of any class, whether more or fewer tiles go with it; null without one.</summary>
-    public static ReportedFigure? Read(TalliedFigures totals, SettingWords setting)
+    public static ReportedFigure? Read(TalliedFigures totals, StudySetting setting)
     {
         if (totals.Plan.TileCount is not { } check || totals.Within is null)
             return null;

@@ -27,9 +27,9 @@ internal static class TissueAnswer
     /// <summary>Gets the conclusion: direction, strength, interval, and whether the hospitals agree.</summary>
     /// <param name="prediction">What the tissue raises or lowers.</param>
     public static string Conclude(ImmutableArray<TissueEffect> effects, string prediction) =>
-        string.Join(' ', DescribeStrength(effects).Prepend(GetHeadline(effects, prediction, new SettingWords(IsSingle: false))));
+        string.Join(' ', DescribeStrength(effects).Prepend(GetHeadline(effects, prediction, StudySetting.Consortium)));
 
-    private static string GetHeadline(ImmutableArray<TissueEffect> effects, string prediction, SettingWords setting)
+    private static string GetHeadline(ImmutableArray<TissueEffect> effects, string prediction, StudySetting setting)
     {
         if (effects.IsEmpty)
             return "Not shown: each kind of tissue was seen in too few patients to be counted.";

@@ -59,9 +59,9 @@ internal static class TrainingAdvice
     }
 
     /// <summary>Says why a comparison with the hospitals' own models has no answer yet, and what helps.</summary>
-    public static string ForUnfinished(StudyProtocol study, ArmComparison difference)
+    public static string ForUnfinished(StudyProtocol study, ArmDifference difference)
     {
-        if (difference.IsOverfitted is true)
+        if (difference.IsOverfitted)
             return ForOverfitted(study.ForModel(difference.Strategy));
 
         var method = study.Plan[difference.Strategy];
@@ -91,10 +91,7 @@ internal static class TrainingAdvice
         if (results.Protocol.Training.EarlyStopping is null || curves.Count == 0)
             return null;
         if (FoldFits.AveragesFolds(results.Protocol))
-        {
-            const string Kept = "The network of each fold was kept at the round with its lowest validation loss.";
-            return results.Model.IsLocal ? Kept : $"{Kept} The federated curves are means over the folds; the others show the first fold.";
-        }
+            return $"The network of each fold was kept at the round with its lowest validation loss.{results.Setting.FoldCurvesNote}";
 
         // A round judges the model of the one before.
         var keptRounds = curves.Select(curve => curve.MinBy(point => point.ValidationLoss)!.Round - 1);
@@ -109,14 +106,13 @@ internal static class TrainingAdvice
     private static List<IGrouping<ulong, LearningCurvePoint>> ListCurves(ReportModel model, string? strategy,
         Func<LearningCurvePoint, double?> getLoss)
     {
-        var federated = model.Curves.Where(point => point.Arm == ArmNames.Federated && point.Strategy == strategy);
+        var federated = model.Curves.Where(point => point.ArmId == ArmId.Federated(strategy));
         return [.. federated.Where(point => getLoss(point) is not null).GroupBy(point => point.Seed)];
     }
 
     /// <summary>Gets a metric's mean over hospitals and seeds.</summary>
     private static double? GetTestMean(ReportModel model, string strategy, string metric) => model.Results.Runs
-        .Where(run => run.Arm == ArmNames.Federated && run.Strategy == strategy)
-        .SelectMany(run => run.Metrics)
-        .Where(result => result.Name == metric && ScopeNames.SiteOf(result.Scope) is not null)
+        .Where(run => run.ArmId == ArmId.Federated(strategy))
+        .SelectMany(run => run.ListAtHospitals(metric))
         .Average(result => result.Value);
 }

@@ -8,11 +8,11 @@ internal sealed class UpdateAnswer(StudyProtocol study)
 
     private readonly string metric = ReportFormat.Metric(MetricSet.For(study.Task).Primary.Name);
 
-    /// <returns>Null unless the report is about a model that can answer an update. A simulation cannot tell who is new.</returns>
+    /// <returns>Null unless the report is about a model that can answer an update.</returns>
     public static UpdateFindings? Read(ReportModel report)
     {
         var study = report.DeclaredProtocol ?? report.Protocol;
-        if (study.Updates is null || study.IsEvaluation || report.Deployment is null)
+        if (study.Setting.FindRetrainedStudy(study) is null)
             return null;
         if (study.Plan.EarlierModel is null)
             return Decline("This retraining does not compare the two models.", UpdateWords.NoComparison);

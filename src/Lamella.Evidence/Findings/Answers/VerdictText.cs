@@ -7,18 +7,18 @@ internal static class VerdictText
     private const double CloseShare = 0.1;
 
     /// <param name="difference">The federated model minus the own models; null if unknown.</param>
-    public static VerdictKind GetKind(ArmComparison? difference)
+    public static VerdictKind GetKind(ArmDifference? difference)
     {
-        if (difference?.Mean is null)
+        if (difference?.Value is null)
             return VerdictKind.Unknown;
         return difference.Verdict ?? VerdictKind.NotShown;
     }
 
     /// <summary>Gets the answer, which says so where the federated model may be no better than chance.</summary>
-    public static ReportAnswer Answer(StudyProtocol protocol, ArmComparison? difference, IReadOnlyList<string> sentences)
+    public static ReportAnswer Answer(StudyProtocol protocol, ArmDifference? difference, IReadOnlyList<string> sentences)
     {
         var kind = GetKind(difference);
-        var hospitals = new HospitalShare(difference?.Sites, protocol);
+        var hospitals = new HospitalShare(difference?.Hospitals, protocol);
         var headline = GetHeadline(kind, hospitals);
         if (difference?.IsAtChance is true)
         {
@@ -46,7 +46,7 @@ internal static class VerdictText
     };
 
     /// <summary>Says by which part of the protocol's rule a difference got its verdict.</summary>
-    public static string Explain(StudyProtocol study, ArmComparison difference)
+    public static string Explain(StudyProtocol study, ArmDifference difference)
     {
         var reason = GetReason(study, difference);
         if (!EndsCloseToLimit(study, difference))
@@ -55,20 +55,20 @@ internal static class VerdictText
     }
 
     /// <summary>Says what the researcher must change to get a verdict at all; null if nothing.</summary>
-    public static string? FindObstacle(StudyProtocol study, ArmComparison difference)
+    public static string? FindObstacle(StudyProtocol study, ArmDifference difference)
     {
-        if (difference.IsUnfinished is true)
+        if (difference.IsUnfinished)
             return TrainingAdvice.ForUnfinished(study, difference);
         if (difference.Verdict is not null && HasTooFewSeeds(study, difference))
             return $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {difference.PerSeed.Length}.";
         return null;
     }
 
-    public static bool HasTooFewSeeds(StudyProtocol study, ArmComparison difference) =>
+    public static bool HasTooFewSeeds(StudyProtocol study, ArmDifference difference) =>
         difference.PerSeed.Length < study.Texts.Findings.MinSeeds;
 
     /// <summary>Says which differences a study without an answer could have shown.</summary>
-    public static string DescribePower(ArmComparison difference)
+    public static string DescribePower(ArmDifference difference)
     {
         if (difference.Detectable is not < 1)
             return "The interval includes 0. This study is too small to show a difference.";
@@ -79,7 +79,7 @@ internal static class VerdictText
     private static string DescribeAverage(string comparative) =>
         $"on average over the hospitals, the federated model is {comparative} for their patients than their own models.";
 
-    private static string GetReason(StudyProtocol study, ArmComparison difference)
+    private static string GetReason(StudyProtocol study, ArmDifference difference)
     {
         if (difference.Verdict is VerdictKind.Better or VerdictKind.Worse)
             return study.Texts.Findings.DescribeVerdictRule();
@@ -91,12 +91,12 @@ internal static class VerdictText
                 + "protocol calls unimportant.";
         }
 
-        if (difference.IsAtChance is true)
+        if (difference.IsAtChance)
             return "By the protocol\u2019s rule, a model that may be no better than chance is never called better or not inferior.";
         return DescribePower(difference);
     }
 
-    private static bool EndsCloseToLimit(StudyProtocol study, ArmComparison difference)
+    private static bool EndsCloseToLimit(StudyProtocol study, ArmDifference difference)
     {
         var distance = difference.Verdict switch
         {

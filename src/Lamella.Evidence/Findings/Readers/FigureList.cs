@@ -1,16 +1,18 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists the figures that a study asks for, each with its hospitals and method, or with the reason for its absence.</summary>
-/// <param name="tally">Names the hospitals in the totals; null if there are none, or they are unknown.</param>
-internal sealed class FigureList(StudyProtocol protocol, StudyComparisons comparisons, FigureSource source, StudyTally? tally)
+internal sealed class FigureList(StudyProtocol protocol, StudyFigures all, FigureSource source, StudySetting setting)
 {
-    private readonly FigureNotes notes = new(protocol, source) { IsLocal = tally?.Local is not null };
+    private readonly FigureNotes notes = setting.GetNotes(protocol, source);
 
-    public string? Model { get; } = comparisons.FindMainStrategy(protocol, source);
+    /// <summary>Gets what names the hospitals in the totals; null if there are none, or they are unknown.</summary>
+    public StudyTally? Tally { get; init; }
+
+    public string? Model { get; } = all.FindMainStrategy(protocol, source);
 
     private List<SiteId> ExternalSites => ListExternalSites(protocol);
 
-    private List<SiteId> TalliedSites => [.. tally?.Hospitals.Select(hospital => hospital.Site) ?? protocol.MainSites];
+    private List<SiteId> TalliedSites => [.. Tally?.Hospitals.Select(hospital => hospital.Site) ?? protocol.MainSites];
 
     /// <summary>Lists the hospitals that only test, apart from a test set.</summary>
     public static List<SiteId> ListExternalSites(StudyProtocol protocol) =>
@@ -19,80 +21,78 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     public ImmutableArray<ReportedFigure> Read()
     {
         var together = source == FigureSource.Totals ? ReadFromTotals() : ReadFromHospitals();
-        var each = protocol.Sites.Select(site => ReadMetric(FigureKind.Hospital, ScopeNames.Site(site.Id), [site.Id]));
-        return notes.IsLocal ? [.. together, .. ReadComparisons()] : [.. together, .. ReadComparisons(), .. each];
+        var each = setting.ListHospitals(protocol).Select(site => ReadMetric(PatientScope.At(site), [site]));
+        return [.. together, .. setting.Comparisons.SelectMany(Read), .. each];
     }
 
     private IEnumerable<ReportedFigure> ReadFromTotals()
     {
-        yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, TalliedSites);
+        yield return ReadMetric(PatientScope.Overall, TalliedSites);
         if (protocol.MainSites.Length > 1)
-            yield return ReadMetric(FigureKind.WithinHospitals, ScopeNames.WithinSites, TalliedSites);
+            yield return ReadMetric(PatientScope.WithinHospitals, TalliedSites);
         foreach (var group in protocol.Plan.Groups.Further)
         {
-            var members = tally?.Further.First(further => further.Group == group).Hospitals.Select(hospital => hospital.Site);
-            yield return ReadMetric(GroupWords.Of(group).Kind, ScopeNames.Of(group), [.. members ?? protocol.Plan.Groups.ListSites(group)]);
+            var members = Tally?.Further.First(further => further.Group == group).Hospitals.Select(hospital => hospital.Site);
+            yield return ReadMetric(PatientScope.Of(group), [.. members ?? protocol.Plan.Groups.ListSites(group)]);
         }
 
         if (CountOutsideSums() == 0)
             yield break;
 
-        var external = tally?.External.Select(hospital => hospital.Site) ?? ExternalSites;
-        yield return ReadMetric(FigureKind.External, ScopeNames.External, [.. external]);
+        var external = Tally?.External.Select(hospital => hospital.Site) ?? ExternalSites;
+        yield return ReadMetric(PatientScope.External, [.. external]);
     }
 
     private IEnumerable<ReportedFigure> ReadFromHospitals()
     {
         var pooled = protocol.Texts.Findings.PooledSites;
-        yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, [.. pooled.Where(HasTested)]);
+        yield return ReadMetric(PatientScope.Overall, [.. pooled.Where(HasTested)]);
         if (protocol.MainSites.Length > 1 || source == FigureSource.SignedScores)
-            yield return ReadMetric(FigureKind.MeanOfHospitals, ScopeNames.MeanOfSites, [.. protocol.MainSites.Where(HasValue)]);
+            yield return ReadMetric(PatientScope.MeanOfHospitals, [.. protocol.MainSites.Where(HasValue)]);
         foreach (var group in protocol.Plan.Groups.Further)
-            yield return ReadMetric(GroupWords.Of(group).Kind, ScopeNames.Of(group), [.. protocol.Plan.Groups.ListSites(group)]);
+            yield return ReadMetric(PatientScope.Of(group), [.. protocol.Plan.Groups.ListSites(group)]);
         if (CountOutsideSums() > 1)
-            yield return ReadMetric(FigureKind.External, ScopeNames.External, [.. ExternalSites.Where(HasTested)]);
+            yield return ReadMetric(PatientScope.External, [.. ExternalSites.Where(HasTested)]);
     }
 
     /// <summary>Counts the external hospitals that are in no masked sum.</summary>
     private int CountOutsideSums() => ExternalSites.Except(protocol.Plan.Recipe.SummingSites).Count();
 
-    private IEnumerable<ReportedFigure> ReadComparisons()
+    private IEnumerable<ReportedFigure> Read(Comparison comparison) =>
+        comparison == Comparison.OwnModels ? [ReadDifference(FigureKind.MinusOwnModels, all.OverOwn)] : ReadSlides();
+
+    private IEnumerable<ReportedFigure> ReadSlides()
     {
-        if (protocol.IsEvaluation)
-            yield break;
+        if (all.Model is not null && protocol.ClinicalBaselineOf(all.Model) is not null)
+            yield return ReadDifference(FigureKind.MinusClinicalModel, all.ShownModel!.OverClinical);
 
-        if (!notes.IsLocal)
-            yield return ReadDifference(FigureKind.MinusOwnModels, comparisons.FindOverOwn());
-        if (comparisons.Model is not null && protocol.ClinicalBaselineOf(comparisons.Model) is not null)
-            yield return ReadDifference(FigureKind.MinusClinicalModel, comparisons.FindShownModel()!.OverClinical);
-
-        var model = comparisons.Model is null ? protocol : protocol.ForModel(comparisons.Model);
+        var model = all.Model is null ? protocol : protocol.ForModel(all.Model);
         var hasGain = model.Plan.Methods.Any(method => method.Tally?.SlideGain is not null);
         if (hasGain && model.Task is RegressionTask)
-            yield return ReadDifference(FigureKind.SlideSlope, comparisons.SlideSlope);
+            yield return ReadDifference(FigureKind.SlideSlope, all.SlideSlope);
         else if (hasGain || model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })
             yield return ReadSlideRatio(model);
     }
 
-    private ReportedFigure ReadMetric(FigureKind kind, string scope, List<SiteId> sites)
+    private ReportedFigure ReadMetric(PatientScope scope, List<SiteId> sites)
     {
         var summary = FindSummary(scope);
-        var figure = Create(kind, summary?.Sites, sites) with { Patients = summary?.N ?? 0 };
+        var figure = Create(scope.Kind, summary?.Hospitals, sites) with { Patients = summary?.Patients ?? 0 };
         if (summary?.Withheld is { } reason)
             return figure with { Absence = $"Withheld: {reason}." };
-        return Fill(figure, summary?.Mean, summary?.Low, summary?.High, summary?.Level);
+        return Fill(figure, summary?.Value, summary?.Low, summary?.High, summary?.Level);
     }
 
-    private ReportedFigure ReadDifference(FigureKind kind, ArmComparison? difference)
+    private ReportedFigure ReadDifference(FigureKind kind, ArmDifference? difference)
     {
         var sites = source == FigureSource.Totals ? TalliedSites : [.. protocol.MainSites.Where(HasValue)];
-        var figure = Create(kind, difference?.Sites, sites) with { Patients = difference?.N ?? 0, Verdict = difference?.Verdict };
-        return Fill(figure, difference?.Mean, difference?.Low, difference?.High, difference?.Level);
+        var figure = Create(kind, difference?.Hospitals, sites) with { Patients = difference?.Patients ?? 0, Verdict = difference?.Verdict };
+        return Fill(figure, difference?.Value, difference?.Low, difference?.High, difference?.Level);
     }
 
     private ReportedFigure ReadSlideRatio(StudyProtocol model)
     {
-        var effect = comparisons.SlideEffect;
+        var effect = all.SlideEffect;
         var figure = Create(FigureKind.SlideRatio, hospitals: null, ListSitesInFit(model));
         var method = $"{figure.Method} It is adjusted for {new AdjustmentText(model, dropped: []).Terms}.";
         figure = figure with { Method = method, Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
@@ -102,11 +102,11 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     /// <summary>Without masks, the adjusted fit leaves out a hospital that has too few events.</summary>
     private List<SiteId> ListSitesInFit(StudyProtocol model)
     {
-        if (tally is null || source == FigureSource.Totals)
+        if (Tally is null || source == FigureSource.Totals)
             return TalliedSites;
 
         var fit = model.Plan.Methods[0].Tally!.Effects.Adjusted!;
-        return [.. tally.Hospitals.Where(hospital => !fit.IsSmall(new TallyTotals(hospital.Totals))).Select(hospital => hospital.Site)];
+        return [.. Tally.Hospitals.Where(hospital => !fit.IsSmall(new TallyTotals(hospital.Totals))).Select(hospital => hospital.Site)];
     }
 
     /// <param name="hospitals">How many of the candidates stand behind the figure; null for all.</param>
@@ -123,13 +123,13 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     private ReportedFigure Fill(ReportedFigure figure, double? value, double? low, double? high, double? level)
     {
         if (value is null)
-            return figure with { Absence = notes.DescribeAbsence(figure.Kind, hasOverall: FindSummary(ScopeNames.Pooled) is not null) };
+            return figure with { Absence = notes.DescribeAbsence(figure.Kind, hasOverall: FindSummary(PatientScope.Overall) is not null) };
         return figure with { Value = value, Low = low, High = high, Level = low is null ? null : level ?? ReportFormat.UsualLevel };
     }
 
-    private ArmSummary? FindSummary(string scope) => comparisons.FindSummary(ArmNames.Federated, Model, scope);
+    private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(Model), scope);
 
-    private bool HasTested(SiteId site) => FindSummary(ScopeNames.Site(site))?.N > 0;
+    private bool HasTested(SiteId site) => FindSummary(PatientScope.At(site))?.Patients > 0;
 
-    private bool HasValue(SiteId site) => FindSummary(ScopeNames.Site(site))?.Mean is not null;
+    private bool HasValue(SiteId site) => FindSummary(PatientScope.At(site))?.Value is not null;
 }

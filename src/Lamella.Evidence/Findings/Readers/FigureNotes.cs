@@ -1,19 +1,27 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says how each figure is calculated, and why it can be absent.</summary>
-internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
+internal class FigureNotes(StudyProtocol protocol, FigureSource source)
 {
     private const string Undefined =
         "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.";
 
     private readonly RecipeFindings recipe = protocol.Texts.Findings;
 
-    /// <inheritdoc cref="ReportModel.IsLocal"/>
-    public bool IsLocal { get; init; }
-
     private bool IsTallied => source == FigureSource.Totals;
 
-    private string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
+    protected string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
+
+    /// <summary>Gets how the patients of a figure are taken together.</summary>
+    protected virtual string Pooling
+    {
+        get
+        {
+            if (!IsTallied)
+                return "from their predictions, averaged over seeds";
+            return protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
+        }
+    }
 
     /// <summary>Says which patients a hospital needs for a model of its own in a study with totals.</summary>
     public static string DescribeOwnModel(StudyProtocol protocol) => $"{TallyRules.MinOwnPatients} training patients" + protocol.Task switch
@@ -40,29 +48,23 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             + "removed each model\u2019s mean error there.";
     }
 
-    public string DescribeMethod(FigureKind kind, int hospitals)
+    public virtual string DescribeMethod(FigureKind kind, int hospitals)
     {
         var centring = DescribeCentring(protocol.Task);
-        var totals = protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
-        var pooling = IsTallied ? totals : "from their predictions, averaged over seeds";
-        if (IsLocal)
-            pooling = "from their predictions";
-
         var mean = IsTallied ? $"each weighted by {DescribeWeight(protocol.Task)}" : "each with the same weight, and over seeds";
         return kind switch
         {
-            FigureKind.Overall => $"{Metric} of all tested patients together, {pooling}.",
+            FigureKind.Overall => $"{Metric} of all tested patients together, {Pooling}.",
             FigureKind.External when IsTallied && hospitals == 1 && recipe.FindOmission(FigureKind.Hospital) is null =>
-                $"{Metric} at the hospital that did not train: its own figure if it has one, and else {pooling}.",
-            FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
-            FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {pooling}.",
-            FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {pooling}.",
+                $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
+            FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
+            FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {Pooling}.",
+            FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {Pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
             FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
                 $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
-            FigureKind.MinusClinicalModel when IsLocal => $"Paired difference in {Metric}, {pooling}.",
             FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.{centring}",
             FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
             FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score"
@@ -74,11 +76,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     }
 
     /// <param name="hasOverall">Whether the study has its figure over all patients.</param>
-    public string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
+    public virtual string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
     {
-        FigureKind.SlideRatio or FigureKind.SlideSlope when IsLocal =>
-            "The adjusted effect of the slide score cannot be estimated: the patients are too few, or the score separates their outcomes.",
-        _ when IsLocal => "The figure is undefined: no two tested patients differ in outcome, or a score is not finite.",
         FigureKind.Overall or FigureKind.External or FigureKind.TestSet when source == FigureSource.SignedScores =>
             "Predictions stay at the hospitals, and the study has no totals for this figure.",
         FigureKind.Overall when IsTallied => DescribeSmallGroup(),
@@ -100,8 +99,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
 
     private string DescribeSmallGroup()
     {
-        var hospitals = protocol.IsEvaluation ? "The hospitals" : "The hospitals that trained";
-        return $"{hospitals} have tested {DescribeShortage(protocol.IsEvaluation)}";
+        var isHeldOut = protocol.Plan.Groups.Main != PatientGroup.Development;
+        return $"{protocol.Setting.TestingHospitals} have tested {DescribeShortage(isHeldOut)}";
     }
 
     private string DescribeShortage(bool isHeldOut)

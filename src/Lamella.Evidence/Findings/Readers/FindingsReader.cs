@@ -12,7 +12,7 @@ internal abstract class FindingsReader(ResultIndex results)
 
     /// <summary>Gets whether the model may tell the outcomes apart no better than chance.</summary>
     protected virtual bool IsAtChance =>
-        results.Main is not null && ChanceCheck.IsAtChance(Protocol, results.Model.Results, results.Model.Comparisons, results.Main);
+        results.Main is not null && ChanceCheck.IsAtChance(Protocol, results.Model.Results, results.Figures, results.Main);
 
     /// <summary>Reads the findings about a model, after <see cref="ModelComparer"/> has compared it with the others.</summary>
     public static ReportFindings Read(ReportModel model)
@@ -29,11 +29,11 @@ internal abstract class FindingsReader(ResultIndex results)
         return reader.Read(totals);
     }
 
-    /// <summary>Reads the figures and the answers' headlines from a study's comparisons alone.</summary>
-    public static ReportFindings ReadMain(StudyProtocol study, StudyComparisons comparisons)
+    /// <summary>Reads the figures and the answers' headlines from a study's stored figures alone.</summary>
+    public static ReportFindings ReadMain(StudyProtocol study, StudyFigures all)
     {
-        var source = comparisons.FindSource();
-        var list = new FigureList(study, comparisons, source, tally: null);
+        var source = all.InferSource();
+        var list = new FigureList(study, all, source, study.Setting);
         var figures = list.Read();
         return new ReportFindings
         {
@@ -41,16 +41,15 @@ internal abstract class FindingsReader(ResultIndex results)
             Source = source,
             Figures = figures,
             Accuracy = new AccuracyAnswer(study, figures).Read(source, groups: []),
-            Together = VerdictText.Answer(study, comparisons.FindOverOwn(), sentences: []),
-            Slides = new SlidesAnswer(study, comparisons, figures).Read(),
-            Warnings = [.. StudyWarnings.ListStored(study, comparisons)],
-            Comparisons = comparisons,
+            Together = VerdictText.Answer(study, all.OverOwn, sentences: []),
+            Slides = new SlidesAnswer(study, all, figures).Read(),
+            Warnings = [.. StudyWarnings.ListStored(study, all)],
+            AllFigures = all,
         };
     }
 
-    /// <summary>Answers whether training together helps, with all sentences about it.</summary>
-    protected virtual ReportAnswer AnswerTogether(ImmutableArray<ReportedFigure> figures) =>
-        new HospitalMeanVerdict(results, figures).Read();
+    protected virtual IHospitalAnswers GetHospitalAnswers(ImmutableArray<ReportedFigure> figures) =>
+        new HospitalMeanVerdict(results, figures);
 
     /// <summary>Lists the limits that only this source has.</summary>
     protected abstract IEnumerable<string> ListLimits();
@@ -63,31 +62,31 @@ internal abstract class FindingsReader(ResultIndex results)
     {
         var model = results.Model;
         var study = model.DeclaredProtocol ?? Protocol;
-        var list = new FigureList(study, model.Comparisons, model.Source, totals?.Tally);
+        var list = new FigureList(study, model.Figures, model.Source, results.Setting) { Tally = totals?.Tally };
         var figures = list.Read();
         if (totals is not null && TileCountWarning.Read(totals, Protocol.Setting) is { } tiles)
             figures = figures.Add(tiles);
-        var together = AnswerTogether(figures);
+        var together = results.Setting.AnswerTogether(GetHospitalAnswers(figures), Protocol);
         var tallied = model.ListGroups();
         ImmutableArray<GroupFindings> groups = [.. tallied.Select(group => ReadGroup(group, figures))];
         return new ReportFindings
         {
             Model = list.Model,
             Source = model.Source,
-            IsLocal = model.IsLocal,
-            SampleSize = model.IsLocal ? AnswerSampleSize(totals!) : null,
+            IsLocal = results.Setting == StudySetting.OneComputer,
+            SampleSize = results.Setting.AnswerSampleSize(results),
             Figures = figures,
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
             Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
             Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
-            Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Comparisons, figures)
+            Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Figures, figures)
             {
                 Groups = groups,
                 Dropped = model.DroppedColumns,
                 Shortcuts = model.SlideShortcuts,
             }),
             Tissue = TissueAnswer.Read(model, IsAtChance),
-            Update = UpdateAnswer.Read(model),
+            Update = results.Basis.AnswerUpdate(model),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures)],
             Limits =
@@ -101,7 +100,7 @@ internal abstract class FindingsReader(ResultIndex results)
             Patients = model.Withheld?.UncountedPatients > 0 ? null : CountAllPatients(tallied),
             Groups = groups,
             Effects = [.. tallied.Zip(groups, ListEffects).SelectMany(effects => effects)],
-            Comparisons = model.Comparisons,
+            AllFigures = model.Figures,
         };
     }
 
@@ -129,7 +128,4 @@ internal abstract class FindingsReader(ResultIndex results)
             return null;
         return groups.Sum(group => group.Patients + group.UnhiddenPatients) + main.ExternalPatients;
     }
-
-    private SampleSizeFindings? AnswerSampleSize(TalliedFigures totals) =>
-        totals.Overall is null ? null : SampleSizeAnswer.Read(totals.Overall, totals.Patients, results.MetricName);
 }

@@ -53,12 +53,12 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 
     private PredictionCurves ReadClinicalCurves(TalliedFigures clinical)
     {
-        var model = report.Comparisons.Models!.Value.First(result => result.Name == report.Clinical!.Protocol.Strategies[0].Name);
-        var auc = model.FindSummary(ScopeNames.Of(totals.Group))?.Mean;
+        var model = report.Figures.Models.First(result => result.Name == report.Clinical!.Protocol.Strategies[0].Name);
+        var auc = model.Find(PatientScope.Of(totals.Group))?.Value;
         return new TalliedCurves(clinical).Read(report.Clinical!.Protocol) with { Auc = AucOf(auc) };
     }
 
-    private double? AucOf(double? metric) => report.Comparisons.Metric == MetricNames.Auc ? metric : null;
+    private double? AucOf(double? metric) => report.Figures.Metric == MetricNames.Auc ? metric : null;
 
     private double? ReadFollowUp()
     {
@@ -76,7 +76,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         if (part is null)
             return null;
         var interval = part.Figure.GetMetricInterval();
-        var notes = new FigureNotes(protocol, FigureSource.Totals) { IsLocal = report.IsLocal };
+        var notes = report.Setting.GetNotes(protocol, FigureSource.Totals);
         return new ReportedFigure(kind, notes.DescribeMethod(kind, part.Hospitals))
         {
             Value = part.Figure.Value,

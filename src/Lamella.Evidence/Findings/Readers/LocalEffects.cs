@@ -20,7 +20,8 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
         var rowsByGroup = plan.AssignGroups(patients, figures.Totals).Index().GroupBy(row => row.Item, row => row.Index);
         var groups = rowsByGroup.OrderBy(rows => rows.Key).Select(rows => patients.Scored.Take([.. rows])).ToList();
         var curves = groups.Select((members, group) => ReadCurve(TalliedEffects.NameGroup(group, plan.Count), members)).ToImmutableArray();
-        return effects with { HasExactCurves = true, Curves = curves, Calibration = Calibrate(groups, curves, plan.Times) };
+        var calibration = Calibrate(groups, curves, plan.Times);
+        return effects with { HasExactCurves = true, HasEveryEvent = true, Curves = curves, Calibration = calibration };
     }
 
     /// <summary>Each time has two points, before and after its events, so that a line through them is a step function.</summary>

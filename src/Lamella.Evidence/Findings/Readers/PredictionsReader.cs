@@ -15,13 +15,13 @@ internal sealed class PredictionsReader(ResultIndex results) : FindingsReader(re
 
     protected override IEnumerable<string> DescribeMethods()
     {
-        yield return HospitalMeanText.DescribeComparison(Protocol, Results.MetricName, hasInterval: true);
+        yield return Results.Setting.DescribeMeanOfHospitals(Protocol, Results.MetricName, hasInterval: true);
         yield return HospitalMeanText.DescribeSimulatedFigures(Protocol);
     }
 
     private string? DescribeSmallSample()
     {
-        var rows = Results.MainPredictions()?.TestRows(ScopeNames.Pooled) ?? [];
+        var rows = Results.MainPredictions()?.TestRows(PatientScope.Overall) ?? [];
         if (rows.IsEmpty)
             return null;
         if (Protocol.Task is RegressionTask)
@@ -73,9 +73,9 @@ internal sealed class PredictionsReader(ResultIndex results) : FindingsReader(re
     private double? GetMedianSlope()
     {
         var slopes = new List<double>();
-        foreach (var seed in Results.Tables((ArmNames.Federated, Results.Main)))
+        foreach (var seed in Results.Tables(Results.MainArm))
         {
-            var patients = PredictionTable.Score(seed.TestRows(ScopeNames.Pooled));
+            var patients = PredictionTable.Score(seed.TestRows(PatientScope.Overall));
             if (Calibration.Line(patients.Scores, patients.Outcome) is { } line)
                 slopes.Add(line.Slope);
         }
@@ -89,10 +89,10 @@ internal sealed class PredictionsReader(ResultIndex results) : FindingsReader(re
         if (MeasuredLimits.OfStrategies(Results) is not { } compared)
             return null;
 
-        var best = Results.Arms.Where(arm => arm.Arm == ArmNames.Federated && arm.Mean is not null).MaxBy(arm => arm.Mean);
-        if (best is null || best.Strategy == Results.Main)
+        var best = Results.Arms.Where(arm => arm.Arm.Kind == ArmKind.Federated && arm.Value is not null).MaxBy(arm => arm.Value);
+        if (best is null || best.Arm.Strategy == Results.Main)
             return $"{compared} {StudyLimits.ChoosingOverstates}";
-        return $"{compared} {best.Strategy} scored highest ({ReportFormat.Value(best.Mean)}), but choosing the best strategy after seeing "
+        return $"{compared} {best.Arm.Strategy} scored highest ({ReportFormat.Value(best.Value)}), but choosing the best strategy after seeing "
             + "the results overstates its performance.";
     }
 }

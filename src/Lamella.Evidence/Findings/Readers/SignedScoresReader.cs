@@ -7,11 +7,8 @@ internal sealed class SignedScoresReader(ResultIndex results) : FindingsReader(r
     {
         yield return "Each hospital calculated and signed the results on its own patients. Nobody outside the hospital can check them "
             + "against the patients\u2019 data.";
-        if (!Protocol.IsEvaluation)
-        {
-            var disclosed = Disclosure.Describe(Protocol, Disclosure.ForEveryone);
-            yield return $"{ReportFormat.Capital(disclosed).Replace('\'', '\u2019')}.";
-        }
+        foreach (var sentence in Results.Setting.DescribeDisclosure(Protocol))
+            yield return sentence;
 
         yield return "Hospitals differ in their patients: a higher value at one hospital does not mean that the model serves it better. "
             + "Only differences within a hospital compare like with like.";
@@ -29,7 +26,8 @@ internal sealed class SignedScoresReader(ResultIndex results) : FindingsReader(r
 
     protected override IEnumerable<string> DescribeMethods()
     {
-        yield return HospitalMeanText.DescribeComparison(Protocol, Results.MetricName, hasInterval: Protocol.Reporting.Verdict is not null);
+        var hasInterval = Protocol.Reporting.Verdict is not null;
+        yield return Results.Setting.DescribeMeanOfHospitals(Protocol, Results.MetricName, hasInterval);
         yield return HospitalMeanText.DescribeSignedFigures(Protocol);
     }
 
@@ -37,10 +35,7 @@ internal sealed class SignedScoresReader(ResultIndex results) : FindingsReader(r
     {
         if (Results.Calibrations.Count == 0 && !Results.Model.HasTalliedPatients)
             yield return "This report has no result over all patients together, because their predictions stay at the hospitals.";
-        if (Protocol.IsEvaluation)
-            yield break;
-
-        var hasIntervals = Results.OwnModels.Any(difference => difference.Low is not null);
-        yield return hasIntervals ? "Of the means, only differences have intervals." : "It gives no intervals for means and differences.";
+        foreach (var sentence in Results.Setting.DescribeMissingIntervals(Results))
+            yield return sentence;
     }
 }

@@ -8,7 +8,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
     /// <summary>Gets the findings without any curve.</summary>
     public PredictionCurves Empty { get; } =
-        new(figures.Totals.HasExactOutcomes ? 0 : figures.Totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
+        new(figures.Totals.HasExactOutcomes ? 0 : figures.Totals.CountNoise, IsWithinHospitals: !figures.IsJoint);
 
     public ICurvePoints Points => totals switch
     {

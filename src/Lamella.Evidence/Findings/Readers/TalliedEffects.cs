@@ -23,7 +23,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         if (figures.HasOnlySize)
             yield break;
         var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
-        var isAlone = !figures.IsMasked || (figures.IsHeldOut && figures.Hospitals == 1);
+        var isAlone = !figures.IsJoint || (figures.IsHeldOut && figures.Hospitals == 1);
         var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
         if (figures.Totals.IsExact)
             effects = new ExactEffects(model, figures).Apply(effects);

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 internal static class ClinicalComparer
 {
     /// <summary>Gets the mean of the hospitals' differences; null if no hospital has one.</summary>
-    public static ArmComparison? Compare(ModelReport model, ModelReport clinical)
+    public static ArmDifference? Compare(ModelReport model, ModelReport clinical)
     {
         var report = model.Report;
         var protocol = report.Protocol;
@@ -16,27 +16,23 @@ internal static class ClinicalComparer
         var interval = mean.IntervalFor(protocol.Task);
         var seeds = protocol.Seeds.Select(protocol.Split.RepetitionOf).Distinct().Order();
         var perSeed = seeds.Select((seed, i) => new SeedDifference(seed, hospitals.Average(h => h.Difference.PerSeed[i]))).ToList();
-        var difference = new ArmComparison
+        var difference = new ArmDifference(model.Name, new ArmId(ArmKind.ClinicalModel), PatientScope.MeanOfHospitals)
         {
-            Strategy = model.Name,
-            Against = StudyComparisons.ClinicalModel,
-            Arm = ArmNames.Federated,
-            Scope = ScopeNames.MeanOfSites,
-            Sites = mean.Sites,
-            Mean = mean.Mean,
-            Sd = Spread.Of(perSeed.Select(seed => seed.Difference)).Deviation,
+            Hospitals = mean.Sites,
+            Value = mean.Mean,
+            SeedDeviation = Spread.Of(perSeed.Select(seed => seed.Difference)).Deviation,
             Low = interval?.Low,
             High = interval?.High,
             Level = mean.UnusualLevel,
             Verdict = mean.Decide(margin: null),
             Detectable = mean.Detectable,
-            N = hospitals.Sum(hospital => hospital.Patients),
+            Patients = hospitals.Sum(hospital => hospital.Patients),
             PerSeed = [.. perSeed],
         };
 
         // More training could only help the model that is behind.
         var behind = difference.Verdict == VerdictKind.Better ? clinical : model;
-        var isAtChance = ChanceCheck.IsAtChance(protocol, report.Results, report.Comparisons, model.Name);
+        var isAtChance = ChanceCheck.IsAtChance(protocol, report.Results, report.Figures, model.Name);
         return VerdictRule.ApplyExceptions(difference, isUnfinished: !behind.HasConverged, isAtChance);
     }
 

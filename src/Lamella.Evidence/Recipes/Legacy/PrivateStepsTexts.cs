@@ -105,9 +105,10 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     public override string DescribeSplit() => new DesignText(Protocol) { Strata = ", for each patient independently" }.DescribeSplit();
 
-    public override string DescribeExchange(ReportModel report) => $"{base.DescribeExchange(report)} {Words.DescribeTraining(report)}";
+    public override string DescribeExchange(ReportModel report) =>
+        $"{base.DescribeExchange(report)} {report.Basis.GetEpsilonWords(Plan).DescribeTraining(report)}";
 
-    public override string DescribeMissingValues() => DescribeFixedReplacement();
+    public override string DescribeMissingValues() => MissingValueText.DescribeFixedReplacement(Protocol);
 
     public override IEnumerable<string> DescribeNumberScale()
     {
@@ -138,13 +139,14 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
             yield return sentence;
 
         var shared = Privacy.SharedBy > 1 ? $", shared by {Privacy.SharedBy} models" : "";
-        var had = report.Deployment is null ? "imitated" : "had";
+        var isSimulated = report.Deployment is null;
+        var had = isSimulated ? "imitated" : "had";
         yield return $"Training {had} differential privacy for each training patient (epsilon {Privacy.Epsilon}, delta 1e-5{shared}): "
             + $"{PrivacySpec.Steps} steps of gradient descent with momentum on all patients\u2019 gradients, each clipped to norm "
             + $"{PrivacySpec.Clip}, with Gaussian noise whose multiplier was {Methods.First().RequiredNoise:0.#} in the sum over any half "
             + $"of the hospitals; the last {PrivacySpec.Steps / 2} models were averaged.";
         yield return Disclosure.DescribeCounts(Protocol);
-        yield return report.Deployment is null ? Words.Simulated : Promise.Replace('\'', '\u2019');
+        yield return isSimulated ? Words.Simulated : Promise.Replace('\'', '\u2019');
         if (EstimatesScale)
         {
             yield return $"In a regression, the first {PrivateScale.Steps} of these steps estimated the scale of the inputs instead, from "
@@ -157,11 +159,12 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     // 5. The limits
 
-    public override IEnumerable<string> ListLimits(ReportModel report) => base.ListLimits(report).Concat(Words.ListLimits(report));
+    public override IEnumerable<string> ListLimits(ReportModel report) =>
+        base.ListLimits(report).Concat(report.Basis.GetEpsilonWords(Plan).ListLimits(report));
 
     protected override string DescribeOmittedAnalyses() =>
         "With differential privacy, hospitals send no sums for adjusted ratios, survival curves, subgroups or a table of patients, "
         + "because such sums tie patients to each other or would drown in the noise.";
 
-    protected override string DescribeModelPrivacy(ReportModel report) => Words.DescribeModel(report);
+    protected override string DescribeModelPrivacy(ReportModel report) => report.Basis.GetEpsilonWords(Plan).DescribeModel(report);
 }

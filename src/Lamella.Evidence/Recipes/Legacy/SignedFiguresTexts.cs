@@ -56,5 +56,5 @@ internal class SignedFiguresTexts(StudyProtocol protocol) : FirstTotalsTexts(pro
             + $"{decisionCurve}and a regression leaves out a hospital with fewer than {StratifiedFit.EventsPerTerm} events for each term.";
     }
 
-    protected override bool ComparesWithinHospitals(ReportModel report) => report.Comparisons.FindShownModel()?.OverClinical is not null;
+    protected override bool ComparesWithinHospitals(ReportModel report) => report.Figures.ShownModel?.OverClinical is not null;
 }

@@ -28,17 +28,17 @@ internal sealed class SignedFindings(StudyProtocol protocol) : FirstTotalsFindin
     public override string DescribeReleasedSeed(ulong seed) =>
         $"The answer is about the study's models of all seeds. This folder has the one of seed {seed}:";
 
-    public override ArmComparison? CompareWithClinical(ModelReport model, ModelReport clinical) =>
+    public override ArmDifference? CompareWithClinical(ModelReport model, ModelReport clinical) =>
         ClinicalComparer.Compare(model, clinical);
 
     public override string DescribeVerdictRule() =>
         "By the protocol\u2019s rule the interval, which covers chance in training and in the choice of patients, must not include 0.";
 
-    public override string? FindVerdictObstacle(ResultIndex results, ArmComparison mean)
+    public override string? FindVerdictObstacle(ResultIndex results, ArmDifference mean)
     {
         if (mean.Verdict is null)
             return results.Basis.Words.NoInterval;
-        if (mean.IsUnfinished is not true || results.Model.Curves.Any(point => point.Loss is not null))
+        if (!mean.IsUnfinished || results.Model.Curves.Any(point => point.Loss is not null))
             return null;
         return "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
             + "Allow the metric training-loss in the hospitals\u2019 policies.";

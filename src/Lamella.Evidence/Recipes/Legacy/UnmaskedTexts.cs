@@ -19,7 +19,7 @@ internal sealed class UnmaskedTexts(StudyProtocol protocol) : SignedFiguresTexts
 
     public override IEnumerable<DossierRetention> ListRecords() => [];
 
-    public override string DescribeExchange(ReportModel report) => new DesignText(Protocol).DescribeExchange(hasMasks: false);
+    public override string DescribeExchange(ReportModel report) => Protocol.Setting.DescribeExchange(hasMasks: false);
 
     public override IEnumerable<string> DescribePrivacy(ReportModel report) => [];
 }

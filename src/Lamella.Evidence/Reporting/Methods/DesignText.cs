@@ -3,8 +3,6 @@ namespace Lamella.Evidence;
 /// <summary>Describes how a protocol divides patients into those who train and those who are tested.</summary>
 internal sealed class DesignText(StudyProtocol protocol)
 {
-    private const string Exchange = "They exchanged model updates and summary statistics, but no data of single patients";
-
     /// <summary>Gets a clause on how patients are drawn.</summary>
     public string Strata { get; init; } = protocol.Task switch
     {
@@ -16,19 +14,9 @@ internal sealed class DesignText(StudyProtocol protocol)
     /// <summary>Gets a clause on how the folds give a result; empty if their patients are taken together.</summary>
     public string FoldResult { get; init; } = "";
 
-    private string Dividers => protocol.Setting.IsSingle ? "The study" : EachHospital;
-
-    private string EachHospital => FigureList.ListExternalSites(protocol).Count > 0 ? "Each training hospital" : "Each hospital";
+    private string Dividers => protocol.Setting.NameDividers(protocol);
 
     private string Tables => $"The {protocol.Setting.IfSeveral("hospitals\u2019 ")}tables";
-
-    public string DescribeExchange(bool hasMasks)
-    {
-        if (protocol.Setting.IsSingle)
-            return "The coordinator saw the hospital\u2019s model updates and summary statistics, but no data of single patients.";
-
-        return hasMasks ? $"{Exchange}, and updates were summed by secure aggregation." : $"{Exchange}.";
-    }
 
     public string DescribeSplit() => protocol.Split switch
     {

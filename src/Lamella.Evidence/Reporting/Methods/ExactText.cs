@@ -17,7 +17,7 @@ internal static class ExactText
     }
 
     public static string DescribeTotals(StudyProtocol protocol, TallyTotals totals) =>
-        $"{TallyText.DescribeSource(protocol)}. Ranges of score and time were planned from a histogram "
+        $"{protocol.Setting.SourceOfFigures}. Ranges of score and time were planned from a histogram "
         + $"with noise, and then counted exactly. Outcomes were counted in ranges of at least {ExactBins.GetSmallestCell(protocol)} "
         + "patients, and only for the primary model; other curves were fitted to a cosine series in the ranks. Sums for regressions and "
         + $"subgroups carried Gaussian noise of standard deviation {totals.SumNoise:0.00}. ";

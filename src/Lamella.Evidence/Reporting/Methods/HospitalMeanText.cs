@@ -5,8 +5,6 @@ internal static class HospitalMeanText
 {
     public static string DescribeComparison(StudyProtocol protocol, string metric, bool hasInterval)
     {
-        if (protocol.IsEvaluation)
-            return "Each hospital counts the same in the mean, whose interval follows from theirs (Zou and Donner 2008).";
         if (!protocol.Baselines.Local || protocol.Strategies.IsEmpty)
             return "The study does not compare federated models with those of single hospitals.";
 
@@ -28,11 +26,7 @@ internal static class HospitalMeanText
 
     public static string DescribeSignedFigures(StudyProtocol protocol)
     {
-        var models = protocol.Baselines.Local ? "the federated model and its own model" : "the federated model";
-        var text = protocol.IsEvaluation
-            ? "Each hospital tested the model on its own patients and signed the results."
-            : $"After each run, each hospital tested {models} on its own test patients and signed the results. Means include only "
-                + "hospitals with results for every model.";
+        var text = protocol.Setting.DescribeSigning(protocol);
         text += " A hospital\u2019s own interval is one over its patients: of an AUC after Newcombe (2006), otherwise by bootstrap "
             + $"({protocol.Reporting.Bootstrap:#,0} replicates).";
         if (protocol.Reporting.MinimumCell > 1)

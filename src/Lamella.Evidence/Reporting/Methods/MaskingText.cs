@@ -12,7 +12,7 @@ internal static class MaskingText
             yield break;
         }
 
-        var files = protocol.IsEvaluation ? "totals" : "updates";
+        var files = protocol.Setting.MaskedFiles;
         yield return $"Hospitals masked their {files} in pairs (ECDH on P-256, AES-256 in counter mode), so that only the sum over all of "
             + "them could be read.";
         foreach (var exception in exceptions)

@@ -16,7 +16,7 @@ internal static class MethodsSection
             El("h3", "Outcome and predictors"),
             El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view.Model)),
             El("h3", "Models and training"),
-            El("p", string.Join(' ', DescribeTraining(view))),
+            El("p", string.Join(' ', view.Setting.SummariseTraining(view))),
             El("h3", "Statistical analysis"),
             El("p", DescribeAnalysis(view)),
             UpdateAnswer.DescribeMethod(view.Findings.Update).Select(paragraph => El("p", paragraph)),
@@ -30,9 +30,8 @@ internal static class MethodsSection
         yield return DescribeSize(view);
         if (Stains.Selects(protocol.Stain))
             yield return $"Slides that were recorded with another stain than {protocol.Stain} were left out.";
-        var slides = protocol.Setting.IsSingle ? "Slides" : "Within each hospital, slides";
         if (protocol.Stain is not null)
-            yield return $"{slides} with identical features were counted once.";
+            yield return $"{view.Setting.Slides} with identical features were counted once.";
         if (protocol.RequireSlides is true)
             yield return "Patients without a slide were excluded.";
         if (protocol.Include is { } criteria)
@@ -41,14 +40,13 @@ internal static class MethodsSection
                 + "one of these was unknown were excluded.";
         }
 
-        if (protocol.IsEvaluation)
-        {
-            yield return protocol.Updates is null
-                ? "Each hospital tested the model on all its patients."
-                : "Each hospital tested the model on the patients who, by its records, were not in the model's study.";
-            yield break;
-        }
+        foreach (var sentence in view.Setting.DescribeDesign(protocol))
+            yield return sentence;
+    }
 
+    /// <summary>Says how the patients were divided into those who trained and those who were tested.</summary>
+    public static IEnumerable<string> DescribePartition(StudyProtocol protocol)
+    {
         var external = protocol.Sites.Count(site => site.Role == SiteRole.External);
         if (external > 0)
             yield return $"{ReportFormat.Count(external, "hospital")} only tested the models.";
@@ -81,12 +79,12 @@ internal static class MethodsSection
         var sites = view.Model.Sites;
         var patients = view.Findings.Patients is { } count ? $"{count:#,0} patients" : view.Basis.DescribePatients(view);
         var text = $"The study included {patients}";
-        if (!view.Findings.IsLocal)
-            text += $" of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
+        if (view.Setting.CountHospitals(protocol) is { } hospitals)
+            text += $" of {hospitals}";
 
         var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
         text += protocol.Texts.Findings.NoteSilentHospitals(silent);
-        if (protocol.IsEvaluation || protocol.Split is FoldSplit or CrossValidation || protocol.Plan.RoundsCounts)
+        if (view.Setting.TestsEveryPatient(protocol) || protocol.Split is FoldSplit || protocol.Plan.RoundsCounts)
             return $"{text}.";
 
         var training = sites.Sum(site => site.TrainPatients);
@@ -94,16 +92,15 @@ internal static class MethodsSection
         return $"{text}: {training:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}.";
     }
 
-    private static List<string> DescribeTraining(ReportView view)
+    /// <summary>Says which models were trained, and how.</summary>
+    public static List<string> DescribeModels(ReportView view)
     {
         var protocol = view.Protocol;
-        if (protocol.IsEvaluation)
-            return [$"The hospitals tested a finished {ModelWords.Describe(protocol)}; nothing was trained."];
-
         var exchange = view.Model.Texts.DescribeExchange(view.Model);
-        var subject = protocol.Setting.IsSingle ? "The study" : "The hospitals";
+        var subject = view.Setting.Trainers;
         var manner = protocol.Setting.IfSeveral(" by federated learning");
-        if (view.Findings.Comparisons.Models is not { } models)
+        var models = view.Figures.Models;
+        if (models.IsEmpty)
             return [$"{subject} trained one {ModelWords.Describe(protocol)}{manner}.", exchange];
 
         var names = string.Join("; ", models.Select(model => model.Description));
@@ -115,12 +112,7 @@ internal static class MethodsSection
     {
         var scopes = view.Protocol.Setting.IfSeveral($", {view.Protocol.Texts.DescribeScopes()}");
         var text = $"Performance was measured by the {view.MetricName} on test patients{scopes}. ";
-        if (view.Protocol.Baselines.Local && !view.Protocol.IsEvaluation && !view.Protocol.Setting.IsSingle)
-        {
-            text += "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
-                + "difference. ";
-        }
-
+        text += view.Setting.MentionOwnModels(view.Protocol);
         if (view.Findings.Effects.IsEmpty)
             return text;
 

@@ -179,9 +179,7 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
-        Standardisation.Noisy when p.NeedsSums && p.Setting.IsSingle =>
-            $"{what} were scaled with their mean and standard deviation over the patients, without outcomes. The model file carries this "
-            + "scale, so it was clipped and shifted slightly at random.",
+        Standardisation.Noisy when p.NeedsSums && p.Setting.OwnNoisyScale is { } own => $"{what} {own}",
         Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Reusable, what)
             + $" Each hospital clipped extreme values, and added normal noise of {NoisySums.MeanNoise} standard deviations to its means "
             + $"and of {NoisySums.DeviationNoise} to the logarithms of its standard deviations. Hospitals with fewer than "

@@ -3,13 +3,38 @@ namespace Lamella.Evidence;
 /// <summary>Describes how figures follow from the totals, for the methods of a paper.</summary>
 internal static class TallyText
 {
-    public static string DescribeSource(StudyProtocol protocol) => protocol.Setting.IsSingle
-        ? "Figures, curves and tables follow from sums over the patients"
-        : "Figures, curves and tables over all hospitals follow from masked sums (federated evaluation)";
-
     public static string DescribeMainResult(StudyProtocol protocol, string metric) => protocol.Plan.Groups.Further.IsEmpty
         ? $"The main result is the {metric} over the test patients{protocol.Setting.IfSeveral(" of all training hospitals")}"
         : $"The main result is the {metric} of the released model over the held-out patients";
+
+    /// <summary>Names the main result, and the patients on whom verdicts rest.</summary>
+    public static string DescribeBasisOfVerdicts(StudyProtocol protocol, string metric)
+    {
+        var main = DescribeMainResult(protocol, metric);
+        if (!protocol.Plan.Groups.Further.IsEmpty)
+            main += ". Verdicts rest on the training patients";
+
+        var seed = protocol.Seeds.Length > 1 ? $", under seed {protocol.Seeds.Min()}" : "";
+        return $"{main}{seed}.";
+    }
+
+    /// <summary>Describes how several hospitals compare their models.</summary>
+    public static string DescribeComparisons(StudyProtocol protocol, string metric)
+    {
+        var text = $"{DescribeBasisOfVerdicts(protocol, metric)} Figures within hospitals, and differences between models, are means over "
+            + $"hospitals, each weighted by {FigureNotes.DescribeWeight(protocol.Task)}.{FigureNotes.DescribeCentring(protocol.Task)}";
+        if (protocol.Baselines.Local)
+        {
+            var isByFold = protocol is { Split: CrossValidation, Task: not RegressionTask };
+            var pairs = isByFold ? "; this comparison uses pairs of the same fold" : "";
+            text += $" Every hospital with {FigureNotes.DescribeOwnModel(protocol)} also trained a model of its own{pairs}.";
+        }
+
+        var margin = protocol.Reporting.Verdict?.Margin;
+        var nonInferiority = margin is null ? "" : $", and not inferior to own models if it lies above \u2212{margin}";
+        return $"{text} By a rule fixed beforehand, a model is called better or worse if the interval of the difference excludes "
+            + $"0{nonInferiority}.";
+    }
 
     /// <summary>Describes the ratios, risk groups and subgroups, a paragraph for those that the study has.</summary>
     public static IEnumerable<string> DescribeEffects(ReportView view)
@@ -47,9 +72,8 @@ internal static class TallyText
         const string ByNormal = "by their standardised predicted risk, at quantiles of the normal distribution";
         const string Actuarial = "the actuarial form of the Kaplan-Meier method";
         var groups = view.Findings.Effects;
-        var steps = view.Findings.IsLocal ? "" : " on short intervals";
         var cuts = groups[0].IsExact ? "of about equal size by their predicted risk" : ByNormal;
-        var method = groups[0].HasExactCurves ? $"the Kaplan-Meier method{steps}" : Actuarial;
+        var method = groups[0].HasExactCurves ? $"the Kaplan-Meier method{view.Setting.SurvivalSteps}" : Actuarial;
         var text = $"Patients were divided into {count} groups {cuts}. Survival was estimated by {method}, and compared by a log-rank test"
             + $"{view.Protocol.Setting.IfSeveral(" stratified by hospital")}.";
         if (groups.Any(group => group.Calibration is not null))

@@ -9,14 +9,7 @@ internal static class TrainingText
         var protocol = view.Protocol;
         var sentences = new List<string>();
         if (protocol.Start is { } start)
-        {
-            var use = protocol.IsEvaluation ? "The study trained nothing: it tested" : "Training started from";
-            sentences.Add($"{use} a finished model, whose weights have the SHA-256 {start.Model}.");
-        }
-
-        if (protocol.IsEvaluation)
-            return sentences;
-
+            sentences.Add($"Training started from a finished model, whose weights have the SHA-256 {start.Model}.");
         if (protocol.Plan.HasNetwork)
         {
             sentences.AddRange(DescribeSteps(protocol.Training, protocol.Setting));
@@ -67,12 +60,12 @@ internal static class TrainingText
         return text;
     }
 
-    private static IEnumerable<string> DescribeSteps(TrainingSpec training, SettingWords setting)
+    private static IEnumerable<string> DescribeSteps(TrainingSpec training, StudySetting setting)
     {
         var rounds = DescribeRounds(training.Rounds, canEndEarly: training.EarlyStopping is not null);
         var accumulation = training.Accumulate > 1 ? $", {training.Accumulate} batches a step" : "";
-        var subject = setting.IsSingle ? "Training" : "Federated training";
-        yield return $"{subject} took {rounds} of {DescribeRound(training)}{setting.IfSeveral(" at each hospital")}, with batches of "
+        var place = setting.IfSeveral(" at each hospital");
+        yield return $"{setting.Training} took {rounds} of {DescribeRound(training)}{place}, with batches of "
             + $"{ReportFormat.Count(training.Batch, "patient")}{accumulation}.";
         if (training.TilesPerStep is { } tiles)
             yield return $"A step saw at most {tiles:#,0} tiles of a patient, drawn at random.";
@@ -150,18 +143,18 @@ internal static class TrainingText
 
         var runs = view.Model.Results.Runs;
         var choices = new List<string>();
-        var arms = runs.Where(run => run.Setting is not null).GroupBy(run => (run.Arm, run.Strategy));
-        foreach (var arm in arms.OrderBy(group => ArmNames.OrderOf(group.Key.Arm)))
+        var arms = runs.Where(run => run.Setting is not null).GroupBy(run => run.ArmId);
+        foreach (var arm in arms.OrderBy(group => group.Key.Order))
         {
             var counts = arm.CountBy(run => run.Setting!).OrderByDescending(setting => setting.Value);
             var settings = counts.Select(setting => $"{setting.Key} ({ReportFormat.Count(setting.Value, "seed")})");
-            choices.Add($"{view.ArmName(arm.Key.Arm, arm.Key.Strategy)}: {string.Join(", ", settings)}");
+            choices.Add($"{view.ArmName(arm.Key)}: {string.Join(", ", settings)}");
         }
 
         if (choices.Count > 0)
             yield return $"Chosen: {string.Join("; ", choices)}.";
 
-        var federated = runs.Where(run => run.Arm == ArmNames.Federated).ToList();
+        var federated = view.ListFederatedRuns().ToList();
         if (2 * federated.Count(run => run.Setting == tune.Settings[^1].Name) > federated.Count)
             yield return "The last setting was chosen most often; a further one might do better.";
     }

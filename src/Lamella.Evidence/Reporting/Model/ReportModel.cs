@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>All data that a report shows. The program that ran the study fills it.</summary>
-public sealed record ReportModel
+public sealed partial record ReportModel
 {
     public required StudyProtocol Protocol { get; init; }
 
@@ -11,8 +11,8 @@ public sealed record ReportModel
     /// <summary>Gets the results of every run.</summary>
     public required StudyResults Results { get; init; }
 
-    /// <summary>Gets the arms' means over seeds, and their differences.</summary>
-    public required StudyComparisons Comparisons { get; init; }
+    /// <summary>Gets the figures about the model and its rivals.</summary>
+    internal StudyFigures Figures { get; init; } = StudyFigures.None;
 
     /// <summary>Gets the predictions of every arm and seed. Training rows of survival studies set the cut between risk groups.</summary>
     public required ImmutableArray<PredictionTable> Predictions { get; init; }
@@ -96,8 +96,10 @@ public sealed record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
-    /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
-    internal bool IsLocal => Tally?.Local is not null;
+    internal StudySetting Setting => Tally is LocalTally ? StudySetting.OneComputer : Protocol.Setting;
+
+    /// <summary>Gets what stands behind the figures: a ledger, or a simulation.</summary>
+    internal ReportBasis Basis => Deployment is { } ledger ? new SignedBasis(ledger) : Setting.GetUnsignedBasis(this);
 
     /// <summary>Gets what the study's public files and passports must leave out.</summary>
     internal Withholding ToWithhold { get; init; } = Withholding.None;
@@ -106,7 +108,7 @@ public sealed record ReportModel
     internal Withholding? Withheld { get; init; }
 
     /// <summary>Gets the texts about what was done. A local study does less than its protocol asks of hospitals.</summary>
-    internal RecipeTexts Texts => IsLocal ? new LocalTexts(Protocol) : Protocol.Texts;
+    internal RecipeTexts Texts => Setting.GetTexts(Protocol);
 
     /// <summary>Gets the model on clinical data alone, if this one reads slides and both have totals about the same patients.</summary>
     internal ReportModel? Clinical { get; init; }
@@ -118,21 +120,13 @@ public sealed record ReportModel
     internal bool HasTalliedPatients => Tally?.WithoutSilentHospitals() is { Hospitals.IsEmpty: false };
 
     /// <summary>Gets what the figures over several hospitals are calculated from.</summary>
-    internal FigureSource Source
-    {
-        get
-        {
-            if (HasMaskedTotals(Tally))
-                return FigureSource.Totals;
-            return Deployment is null ? FigureSource.Predictions : FigureSource.SignedScores;
-        }
-    }
+    internal FigureSource Source => HasJointTotals(Tally) ? FigureSource.Totals : Basis.SourceWithoutTotals;
 
     /// <summary>Gets the table of the patients of all hospitals, from a masked sum; empty without one.</summary>
     public ImmutableArray<TableRowSummary> SummedPatients { get; init; } = [];
 
     /// <summary>Gets whether a tally gives the figure over all patients, and the differences between models.</summary>
-    internal static bool HasMaskedTotals(StudyTally? tally) => tally is { Summed: > 0, Hospitals.IsEmpty: false };
+    internal static bool HasJointTotals(StudyTally? tally) => tally is { IsJoint: true, Hospitals.IsEmpty: false };
 
     internal bool HidesSize(SiteId site) => Withheld?.Sizes.Contains(site) is true;
 

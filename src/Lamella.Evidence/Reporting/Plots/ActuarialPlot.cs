@@ -16,9 +16,6 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
 
     private readonly ImmutableArray<RiskCurve> groups = effects.Curves;
 
-    /// <summary>Gets whether the curves have every patient's time, so that they are known between their points too.</summary>
-    public bool HasAllTimes { get; init; }
-
     public XElement Draw(string id)
     {
         var narrow = Draw($"{id}-narrow", width: 350, left: 36, bottom: 250);
@@ -42,7 +39,7 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
     private string ShowAtRisk(RiskCurve group, double time)
     {
         var next = group.Points.First(point => point.Time >= time);
-        var sign = next.Time > time && !HasAllTimes ? "\u2265" : "";
+        var sign = next.Time > time && !effects.HasEveryEvent ? "\u2265" : "";
         return $"{sign}{Math.Max(0, next.AtRisk):#,0}";
     }
 
@@ -72,7 +69,7 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
         {
             line += Row;
             content.Add(Svg.Path(Trace(group, x, point => y[point.Survival]), $"curve {kind}"));
-            if (!HasAllTimes)
+            if (!effects.HasEveryEvent)
                 content.AddRange(group.Points.Skip(1).Select(point => DrawMark(kind, x[point.Time], y[point.Survival])));
             content.Add(Svg.Mark(kind, 6, line - 4));
             content.Add(Svg.Text(18, line, group.Name));

@@ -18,12 +18,12 @@ internal static class DecisionPlot
         var positives = 0.0;
         foreach (var arm in view.MainArms())
         {
-            var seeds = view.Tables(arm).Select(t => PredictionTable.Score(t.TestRows(ScopeNames.Pooled)))
+            var seeds = view.Tables(arm).Select(t => PredictionTable.Score(t.TestRows(PatientScope.Overall)))
                 .Where(p => p.Count > 0 && p.AllFinite).ToArray();
             if (seeds.Length == 0)
                 continue;
             positives = seeds.Average(p => p.Outcome.Average(outcome => (double)outcome));
-            curves.Add(new PlotCurve(ReportView.Kind(arm.Arm), view.ArmName(arm.Arm, arm.Strategy),
+            curves.Add(new PlotCurve(ReportView.Kind(arm), view.ArmName(arm),
                 [.. Thresholds.Select(t => (t, seeds.Average(p => DecisionCurve.NetBenefit(p.Scores, p.Outcome, t))))]));
         }
 

@@ -14,8 +14,8 @@ internal static class DifferencePlot
     public static XElement? Build(ReportView view)
     {
         var names = view.Scopes().ToDictionary(s => s.Scope, s => s.Name);
-        names[ScopeNames.MeanOfSites] = "Mean of the hospitals";
-        var rows = view.OwnModels.Where(c => c.Mean is not null).ToArray();
+        names[PatientScope.MeanOfHospitals] = "Mean of the hospitals";
+        var rows = view.OwnModels.Where(c => c.Value is not null).ToArray();
         if (rows.Length == 0)
             return null;
         var narrow = Draw(view, "differences-narrow", rows, names, Above);
@@ -32,14 +32,14 @@ internal static class DifferencePlot
     /// <summary>Names the hospitals with an answer of their own, since a single line beside zero may be due to chance.</summary>
     private static string DescribeHospitals(ReportView view)
     {
-        var shown = view.OwnModels.Where(c => c.Scope != ScopeNames.MeanOfSites && c.Verdict is VerdictKind.Better or VerdictKind.Worse)
-            .Select(c => $"{view.SiteName(ScopeNames.SiteOf(c.Scope!)!)} ({(c.Verdict == VerdictKind.Better ? "better" : "worse")})")
+        var shown = view.OwnModels.Where(c => c.Rival.Site is not null && c.Verdict is VerdictKind.Better or VerdictKind.Worse)
+            .Select(c => $"{view.JoinNames([c.Rival.Site!.Value])} ({(c.Verdict == VerdictKind.Better ? "better" : "worse")})")
             .ToList();
         return "With several hospitals, the line of one may miss zero by chance. After correction for their number, the study shows "
             + "a difference " + (shown.Count == 0 ? "at no single hospital." : $"only at {string.Join(", ", shown)}.");
     }
 
-    private static XElement Draw(ReportView view, string id, ArmComparison[] rows, Dictionary<string, string> names, Layout layout)
+    private static XElement Draw(ReportView view, string id, ArmDifference[] rows, Dictionary<PatientScope, string> names, Layout layout)
     {
         var axis = Axis.Around(
             [0, .. rows.SelectMany(r => r.Low is null ? r.PerSeed.Select(s => s.Difference) : [r.Low, r.High]).OfType<double>()],
@@ -56,24 +56,24 @@ internal static class DifferencePlot
             .. axis.Ticks.Select(t => Svg.Line(axis[t], bottom, axis[t], bottom + 5, "axis")),
             .. axis.Ticks.Select(t => Svg.Text(axis[t], bottom + 19, axis.Label(t), "small", "middle")),
             Svg.Line(layout.Left, bottom, axis[axis.High], bottom, "axis"),
-            .. rows.SelectMany((row, i) => Row(names[row.Scope!], row, axis, Top + ((i + 1) * layout.RowHeight) - 16, layout)),
+            .. rows.SelectMany((row, i) => Row(names[row.Scope], row, axis, Top + ((i + 1) * layout.RowHeight) - 16, layout)),
         ];
         return Svg.Plot(id, layout.Width, bottom + 26,
             $"Difference in {view.MetricName} between the federated model and each hospital's own",
-            string.Join(" ", rows.Select(r => $"{names[r.Scope!]}: {Shown(r)}.")), content);
+            string.Join(" ", rows.Select(r => $"{names[r.Scope]}: {Shown(r)}.")), content);
     }
 
-    private static IEnumerable<XElement?> Row(string name, ArmComparison row, Axis axis, double y, Layout layout) =>
+    private static IEnumerable<XElement?> Row(string name, ArmDifference row, Axis axis, double y, Layout layout) =>
     [
-        Svg.Text(0, y + 4 + layout.Names, name, row.Scope == ScopeNames.MeanOfSites ? "strong" : ""),
+        Svg.Text(0, y + 4 + layout.Names, name, row.Scope == PatientScope.MeanOfHospitals ? "strong" : ""),
         row is { Low: { } low, High: { } high } ? Svg.Line(axis[low], y, axis[high], y, "interval federated") : null,
         .. row.PerSeed.Select(s => s.Difference).OfType<double>().Where(_ => row.Low is null && row.PerSeed.Length > 1)
             .Select(d => Svg.Mark("federated faint", axis[d], y, SeedMark)),
-        Svg.Mark("federated", axis[row.Mean!.Value], y),
+        Svg.Mark("federated", axis[row.Value!.Value], y),
         Svg.Text(layout.Width, y + 4 + layout.Names, Shown(row), "number", "end"),
     ];
 
-    private static string Shown(ArmComparison row) => ReportFormat.Difference(row.Mean)
+    private static string Shown(ArmDifference row) => ReportFormat.Difference(row.Value)
         + (row.Low is null ? "" : $" ({ReportFormat.Range(row.Low, row.High, signed: true)})");
 
     /// <summary>Where the parts of a drawing are.</summary>

@@ -105,7 +105,7 @@ internal sealed record ForestRow(string Name, MeanInterval? Estimate, string Sho
     public bool NamesLevel { get; init; }
 
     /// <summary>Gets the style class of its line and mark.</summary>
-    public string Kind { get; init; } = ArmNames.Federated;
+    public string Kind { get; init; } = "federated";
 
     /// <param name="missing">What stands in place of a ratio that is null.</param>
     public static ForestRow Of(string name, OddsRatio? ratio, string missing = "withheld") =>

@@ -21,7 +21,7 @@ internal sealed class HospitalsPlot(ReportView view, List<ScopeRows> groups)
     {
         var chance = ReportFormat.Chance(view.Metric);
         var summaries = groups.SelectMany(group => group.Rows).Select(row => row.Summary);
-        var ends = summaries.SelectMany(s => new[] { s.Low ?? s.Mean, s.High ?? s.Mean }).OfType<double>().DefaultIfEmpty(chance).ToList();
+        var ends = summaries.SelectMany(s => new[] { s.Low ?? s.Value, s.High ?? s.Value }).OfType<double>().DefaultIfEmpty(chance).ToList();
         var showsChance = ends.Min() < chance + NearChance;
         if (showsChance)
             ends.Add(chance);
@@ -32,7 +32,7 @@ internal sealed class HospitalsPlot(ReportView view, List<ScopeRows> groups)
         foreach (var (name, rows) in groups)
         {
             content.Add(Svg.Text(0, y + 4, Svg.Shorten(name, layout.MaxName), "strong"));
-            content.Add(Svg.Text(layout.Width, y + 4, DescribePatients(rows.Max(row => row.Summary.N)), "small", "end"));
+            content.Add(Svg.Text(layout.Width, y + 4, DescribePatients(rows.Max(row => row.Summary.Patients)), "small", "end"));
             foreach (var (label, summary) in rows)
             {
                 y += RowHeight + layout.Above;
@@ -56,16 +56,16 @@ internal sealed class HospitalsPlot(ReportView view, List<ScopeRows> groups)
         return Svg.Plot(layout.Id, layout.Width, bottom + 42, title, string.Join(' ', groups.Select(Describe)), content);
     }
 
-    private IEnumerable<XElement> DrawRow(Axis axis, string label, ArmSummary summary, double y, Layout layout)
+    private IEnumerable<XElement> DrawRow(Axis axis, string label, ArmFigure summary, double y, Layout layout)
     {
         var kind = ReportView.Kind(summary.Arm);
         var baseline = y + 4 - layout.Above;
         yield return Svg.Text(layout.Above > 0 ? 0 : 14, baseline, Svg.Shorten(label, layout.MaxName));
         if (summary is { Low: { } low, High: { } high })
             yield return Svg.Line(axis[low], y, axis[high], y, "interval " + kind);
-        if (summary.Mean is { } mean)
+        if (summary.Value is { } mean)
             yield return Svg.Mark(kind, axis[mean], y);
-        yield return Svg.Text(layout.Width, baseline, Show(summary), summary.Mean is null ? "small" : "number", "end");
+        yield return Svg.Text(layout.Width, baseline, Show(summary), summary.Value is null ? "small" : "number", "end");
     }
 
     private string Describe(ScopeRows group)
@@ -74,14 +74,14 @@ internal sealed class HospitalsPlot(ReportView view, List<ScopeRows> groups)
         return $"{group.Name}: {string.Join("; ", rows)}.";
     }
 
-    private string Show(ArmSummary summary)
+    private string Show(ArmFigure summary)
     {
         if (summary.Withheld is not null)
             return $"withheld (fewer than {view.Protocol.Reporting.MinimumCell})";
-        if (summary.Mean is null)
+        if (summary.Value is null)
             return "undefined";
 
-        var value = ReportFormat.Value(summary.Mean);
+        var value = ReportFormat.Value(summary.Value);
         return summary.Low is null ? value : $"{value} ({ReportFormat.Range(summary.Low, summary.High)})";
     }
 
@@ -90,4 +90,4 @@ internal sealed class HospitalsPlot(ReportView view, List<ScopeRows> groups)
 }
 
 /// <summary>The arms at one hospital, or over all.</summary>
-internal sealed record ScopeRows(string Name, (string Label, ArmSummary Summary)[] Rows);
+internal sealed record ScopeRows(string Name, (string Label, ArmFigure Summary)[] Rows);

@@ -25,15 +25,14 @@ internal static class ModelsPlot
     private static IEnumerable<Model> ListModels(ReportView view)
     {
         var scopes = GroupWords.ListScopes(view.Protocol);
-        ArmSummary?[] shown = [.. scopes.Select(scope => view.Summary(ArmNames.Federated, view.Main, scope.Scope))];
-        var models = view.Findings.Comparisons.Models;
-        if (models is null)
-            yield return new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmSummary>()]);
-        foreach (var model in models ?? [])
+        var shown = scopes.Select(scope => view.FindMain(scope.Scope));
+        if (view.Figures.Models.IsEmpty)
+            yield return new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmFigure>()]);
+        foreach (var model in view.Figures.Models)
         {
             var name = model.IsPrimary ? $"{model.Description} (primary)" : model.Description;
-            var figures = scopes.Select(scope => model.FindSummary(scope.Scope));
-            yield return new Model(name, [.. figures.OfType<ArmSummary>()]);
+            var figures = scopes.Select(scope => model.Find(scope.Scope));
+            yield return new Model(name, [.. figures.OfType<ArmFigure>()]);
         }
     }
 
@@ -52,13 +51,13 @@ internal static class ModelsPlot
             foreach (var figure in figures)
             {
                 y += RowHeight + above;
-                var kind = figure.Scope switch { ScopeNames.Pooled => "federated", ScopeNames.WithinSites => "pooled", _ => "ensemble" };
+                var kind = GetStyle(figure.Scope);
                 var line = y - 4;
                 rows.AddRange([
                     Svg.Line(axis[chance], line - (above > 0 ? 6 : RowHeight / 2), axis[chance], line + (RowHeight / 2), "chance"),
                     Svg.Text(above > 0 ? 0 : 14, y - above, NameOf(view, figure)),
                     Svg.Line(axis[figure.Low!.Value], line, axis[figure.High!.Value], line, "interval " + kind),
-                    Svg.Mark(kind, axis[figure.Mean!.Value], line),
+                    Svg.Mark(kind, axis[figure.Value!.Value], line),
                     Svg.Text(width, y - above, Show(figure), "number", "end")]);
             }
 
@@ -75,14 +74,21 @@ internal static class ModelsPlot
             Svg.Text((left + right) / 2, y + 37, $"{view.MetricName} (dotted: chance)", "small", "middle"));
     }
 
-    private static string NameOf(ReportView view, ArmSummary figure) =>
+    private static string GetStyle(PatientScope scope) => scope.Kind switch
+    {
+        FigureKind.Overall => "federated",
+        FigureKind.WithinHospitals => "pooled",
+        _ => "ensemble",
+    };
+
+    private static string NameOf(ReportView view, ArmFigure figure) =>
         ReportFormat.Capital(GroupWords.ListScopes(view.Protocol).First(scope => scope.Scope == figure.Scope).Name);
 
-    private static string Show(ArmSummary figure)
+    private static string Show(ArmFigure figure)
     {
         var mark = figure.Level is null ? "" : "*";
-        return $"{ReportFormat.Value(figure.Mean)} ({ReportFormat.Range(figure.Low, figure.High)}){mark}";
+        return $"{ReportFormat.Value(figure.Value)} ({ReportFormat.Range(figure.Low, figure.High)}){mark}";
     }
 
-    private sealed record Model(string Name, ArmSummary[] Figures);
+    private sealed record Model(string Name, ArmFigure[] Figures);
 }

@@ -14,15 +14,15 @@ internal static class RocPlot
         foreach (var arm in view.MainArms())
         {
             var curves = view.Tables(arm)
-                .Select(t => PredictionTable.Score(t.TestRows(ScopeNames.Pooled)))
+                .Select(t => PredictionTable.Score(t.TestRows(PatientScope.Overall)))
                 .Where(p => p.AllFinite)
                 .Select(p => RocCurve.Of(p.Scores, p.Outcome))
                 .Where(c => c.Length > 0)
                 .ToArray();
             if (curves.Length == 0)
                 continue;
-            var auc = view.Summary(arm.Arm, arm.Strategy, ScopeNames.Pooled)?.Mean;
-            drawn.Add(new PlotCurve(ReportView.Kind(arm.Arm), $"{view.ArmName(arm.Arm, arm.Strategy)}: {ReportFormat.Value(auc)}",
+            var auc = view.Figures.Find(arm, PatientScope.Overall)?.Value;
+            drawn.Add(new PlotCurve(ReportView.Kind(arm), $"{view.ArmName(arm)}: {ReportFormat.Value(auc)}",
                 [.. Enumerable.Range(0, Grid + 1).Select(i => ((double)i / Grid, curves.Average(c => At((double)i / Grid, c))))]));
         }
 

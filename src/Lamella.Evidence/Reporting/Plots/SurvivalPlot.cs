@@ -9,7 +9,7 @@ internal static class SurvivalPlot
     {
         var table = view.MainPredictions()!;
         var train = table.Rows.Where(r => r.Split == PredictionTable.Train).Select(r => r.Scores[0]).Where(float.IsFinite).ToArray();
-        var test = table.TestRows(ScopeNames.Pooled);
+        var test = table.TestRows(PatientScope.Overall);
         var cut = Median(train.Length > 0 ? train : [.. test.Select(r => r.Scores[0])]);
         var high = test.Where(r => r.Scores[0] > cut).ToArray();
         var low = test.Where(r => r.Scores[0] <= cut).ToArray();

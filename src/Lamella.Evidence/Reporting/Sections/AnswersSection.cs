@@ -9,7 +9,7 @@ internal static class AnswersSection
         BuildAnswer(view.Findings.Accuracy, "overall"),
         view.Layout.BuildOverview(view),
         BuildVerdict(view.Findings.Update?.Answer),
-        view.Findings.IsLocal ? null : BuildVerdict(view.Findings.Together),
+        BuildVerdict(view.Findings.ShownTogether),
         view.Findings.Remarks.Select(remark => El("p", remark)),
         BuildVerdict(view.Findings.Slides),
         BuildAnswer(view.Findings.Tissue?.Answer, "overall"),
@@ -25,7 +25,7 @@ internal static class AnswersSection
             yield return El("h3", $"The {ModelWords.Describe(view.Protocol)}");
         }
 
-        var arms = view.MainArms().Select(arm => view.Summary(arm.Arm, arm.Strategy, view.MainScope)!).ToList();
+        var arms = view.MainArms().Select(arm => view.Figures.Find(arm, view.MainScope)!).ToList();
         if (arms.Count > 0)
             yield return El("dl", Class("tiles"), arms.Select(arm => BuildTile(view, arm)));
         yield return DifferencePlot.Build(view);
@@ -42,14 +42,14 @@ internal static class AnswersSection
         return [El("h3", answer.Question), El("div", Class(style), paragraphs)];
     }
 
-    private static XElement BuildTile(ReportView view, ArmSummary arm)
+    private static XElement BuildTile(ReportView view, ArmFigure arm)
     {
-        var hospitals = new HospitalShare(arm.Sites, view.Protocol);
+        var hospitals = new HospitalShare(arm.Hospitals, view.Protocol);
         var note = arm.Withheld is null ? $"{view.MetricName}, {view.Basis.DescribeFigure(arm, hospitals)}" : $"withheld: {arm.Withheld}";
         return El(
             "div",
             Class(ReportView.Kind(arm.Arm)),
-            El("dt", view.ArmName(arm.Arm, arm.Strategy)),
-            El("dd", El("span", Class("figure"), ReportFormat.Value(arm.Mean)), El("span", Class("unit"), note)));
+            El("dt", view.ArmName(arm.Arm)),
+            El("dd", El("span", Class("figure"), ReportFormat.Value(arm.Value)), El("span", Class("unit"), note)));
     }
 }

@@ -35,7 +35,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Absence is not null)
             return [El("p", Class("withheld"), curves.Absence)];
 
-        var introduction = El("p", DescribeSource());
+        var introduction = El("p", view.Setting.DescribeCurves(this));
         return view.Protocol.Task switch
         {
             BinaryTask => [introduction, DrawTwoClasses(), BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
@@ -95,8 +95,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
 
         var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
-        var points = view.Findings.IsLocal ? "" : ", with a point between each two ranges of score";
-        return RocPlot.Draw(lines, $"{points}.{smoothed}", idPrefix);
+        return RocPlot.Draw(lines, $"{view.Setting.RocPoints}.{smoothed}", idPrefix);
     }
 
     private XElement? DrawDecisionCurve()
@@ -155,10 +154,9 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         return rows.Count == 0 ? null : Table("The two-by-two tables behind these rates, in patients.", heads, rows);
     }
 
-    private string DescribeSource()
+    /// <summary>Says how the curves follow from the totals.</summary>
+    public string DescribeTotals()
     {
-        if (view.Findings.IsLocal)
-            return "These figures follow from each patient\u2019s prediction.";
         if (curves.IsSmoothed)
             return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
         if (group.IsExact)

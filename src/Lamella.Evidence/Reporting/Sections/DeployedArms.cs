@@ -7,9 +7,8 @@ internal static class DeployedArms
     {
         var introduction = "Each hospital tested the models on its own test patients. Every hospital has the same weight in the mean. The "
             + "spread over seeds shows how much a result depends on chance in training and in the choice of test patients.";
-        if (!view.Protocol.IsEvaluation)
-            introduction += " Of the means, only differences have intervals.";
-        return Section("arms", ArmsSection.GetHeading(view), El("p", introduction), BuildMeans(view), BuildDifferences(view));
+        introduction += view.Setting.MeansNote;
+        return Section("arms", view.Setting.ResultsHeading, El("p", introduction), BuildMeans(view), BuildDifferences(view));
     }
 
     private static XElement?[] BuildMeans(ReportView view)
@@ -26,18 +25,18 @@ internal static class DeployedArms
         return [means, others];
     }
 
-    private static object?[] BuildMean(ReportView view, ArmSummary arm)
+    private static object?[] BuildMean(ReportView view, ArmFigure arm)
     {
         var interval = arm.Low is null ? null : $" ({ReportFormat.Range(arm.Low, arm.High)})";
-        var mean = El("td", El("b", ReportFormat.Value(arm.Mean)), interval);
+        var mean = El("td", El("b", ReportFormat.Value(arm.Value)), interval);
         var seeds = Spread.Of(ArmsSection.ListSeeds(view, arm, view.Metric).Select(seed => seed?.Value));
         var range = arm.Seeds > 1 ? ReportFormat.Range(seeds.Least, seeds.Greatest) : ReportFormat.Dash;
-        return [ArmsSection.BuildName(view, arm), mean, ReportFormat.Value(arm.Sd), range, $"{arm.Sites}", $"{arm.N:#,0}"];
+        return [ArmsSection.BuildName(view, arm), mean, ReportFormat.Value(arm.SeedDeviation), range, $"{arm.Hospitals}", $"{arm.Patients:#,0}"];
     }
 
     private static XElement? BuildDifferences(ReportView view)
     {
-        var all = view.Findings.Comparisons.Comparisons.Where(difference => difference.Against == StudyComparisons.OwnModel).ToList();
+        var all = view.Figures.Differences.Where(difference => difference.IsFromOwnModel).ToList();
         if (all.Count == 0)
             return null;
 
@@ -57,12 +56,12 @@ internal static class DeployedArms
         return Table(caption, ["Hospital", .. strategies], rows);
     }
 
-    private static XElement BuildDifference(ArmComparison? difference)
+    private static XElement BuildDifference(ArmDifference? difference)
     {
-        if (difference?.Mean is null)
+        if (difference?.Value is null)
             return El("td", ReportFormat.Dash);
 
-        var cell = El("td", El("b", ReportFormat.Difference(difference.Mean)));
+        var cell = El("td", El("b", ReportFormat.Difference(difference.Value)));
         var seeds = difference.PerSeed.Select(seed => seed.Difference).OfType<double>().ToList();
         if (seeds.Count > 1)
             cell.Add(El("span", Class("sub"), $"seeds {ReportFormat.Range(seeds.Min(), seeds.Max(), signed: true)}"));

@@ -6,15 +6,15 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private const string CountHead = "Events / patients";
 
     private readonly string idPrefix = view.GetIdPrefix(effects.Group);
-    private readonly SettingWords setting = view.Protocol.Setting;
+    private readonly StudySetting setting = view.Protocol.Setting;
     private readonly StudyWords words = new(view.Protocol);
     private readonly string ratio = ReportFormat.Capital(effects.RatioName);
-    private readonly string withheldNote = $" {ReportFormat.Capital(view.NoFigure)}: {effects.WhyWithheld}.";
+    private readonly string withheldNote = $" {ReportFormat.Capital(view.Setting.NoFigure)}: {effects.WhyWithheld}.";
 
     public static XElement BuildCell(ReportView view, Effect effect)
     {
         if (effect.GetRatio() is not { } known)
-            return El("td", Class("withheld"), view.NoFigure);
+            return El("td", Class("withheld"), view.Setting.NoFigure);
 
         return El(
             "td",
@@ -71,12 +71,12 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private ForestRow CreateRatioRow(string name, Effect effect)
     {
         var row = ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
-        return effect.Ratio is null ? row with { Shown = view.NoFigure } : row;
+        return effect.Ratio is null ? row with { Shown = view.Setting.NoFigure } : row;
     }
 
     private ForestRow CreateMetricRow(SubgroupEffect group)
     {
-        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : view.NoFigure;
+        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : view.Setting.NoFigure;
         return new ForestRow(group.Label, group.Figure, shown) { Note = DescribeSize(group.Score.Size) };
     }
 
@@ -93,7 +93,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         var terms = new List<ForestGroup>();
         foreach (var (i, alone) in effects.Alone.Index())
         {
-            List<ForestRow> rows = [CreateRatioRow("Alone", alone) with { Kind = ArmNames.Pooled }];
+            List<ForestRow> rows = [CreateRatioRow("Alone", alone) with { Kind = "pooled" }];
             if (!effects.Adjusted.IsEmpty)
                 rows.Add(CreateRatioRow("Adjusted", effects.Adjusted[i]));
             terms.Add(new ForestGroup($"{words.LabelOf(alone.Name)}, {alone.Unit}", rows));
@@ -168,7 +168,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         legend += NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))
             legend += withheldNote;
-        var title = $"{metric} of the model in subgroups{(setting.IsSingle ? '.' : ',')}";
+        var title = $"{metric} of the model {setting.InSubgroups}";
         return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", title), legend);
     }
 

@@ -7,7 +7,7 @@ internal static class GlossarySection
         Section("glossary", "Terms",
             El("dl", Class("glossary"), Terms(view).SelectMany(t => new[] { El("dt", t.Term), El("dd", t.Meaning) })));
 
-    private static IEnumerable<(string Term, string Meaning)> OfFederation(ReportView view)
+    public static IEnumerable<(string Term, string Meaning)> OfFederation(ReportView view)
     {
         yield return ("Federated", "Hospitals train one model together. Each hospital trains it on its own patients and sends changed "
             + "weights, counts and figures on the model's accuracy. Patient data stay at the hospital.");
@@ -21,15 +21,14 @@ internal static class GlossarySection
 
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
-        foreach (var term in view.Findings.IsLocal ? [] : OfFederation(view))
+        foreach (var term in view.Setting.ListTerms(view))
             yield return term;
 
-        var source = view.Findings.IsLocal ? "source" : "hospitals";
         yield return ("Seed", "The number that fixes all random choices, such as starting weights and the order of batches. Results that "
             + "vary between seeds are partly due to chance.");
         yield return (
             "95 % interval",
-            $"An approximate range for the true value: what other patients of the same {source} might give. "
+            $"An approximate range for the true value: what other patients of the same {view.Setting.PatientSource} might give. "
                 + (view.Metric == MetricNames.Auc
                     ? "That of an AUC holds for few patients, too (Newcombe 2006). Others are "
                     : "It is ")
@@ -69,7 +68,7 @@ internal static class GlossarySection
                 + "than chance, 1 is perfect."),
             ("Sensitivity, specificity", "The share of positive patients whom the model calls positive, and of negative ones "
                 + "whom it calls negative, at a threshold of 0.5 unless another is named."
-                + (view.Findings.IsLocal ? "" : " Not shown where they would tell a count of few patients.")),
+                + view.Setting.RatesNote),
             ("Calibration error, Brier score, log loss", "How far the predicted probabilities are from the true "
                 + "outcomes. Lower is better.")],
     };

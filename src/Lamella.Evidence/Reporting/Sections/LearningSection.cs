@@ -51,26 +51,25 @@ internal static class LearningSection
     private static XElement? Panels(ReportView view, string id, string what, Func<LearningCurvePoint, double?> value)
     {
         // A regression that was fitted in one piece has a single point, and no curve.
-        var points = view.Model.Curves.Where(p => value(p) is { } v && double.IsFinite(v)).GroupBy(p => (p.Arm, p.Strategy, p.Seed))
+        var points = view.Model.Curves.Where(p => value(p) is { } v && double.IsFinite(v)).GroupBy(p => (p.ArmId, p.Seed))
             .Where(run => run.Count() > 1).SelectMany(run => run).ToArray();
         if (points.Length == 0)
             return null;
         var y = Axis.Around(points.Select(p => value(p)!.Value), Bottom, Top, 4);
         var x = new Axis(points.Min(p => p.Round), Math.Max(1, points.Max(p => p.Round)), Left, Right, 4);
-        var arms = points.GroupBy(p => (p.Arm, p.Strategy))
-            .OrderBy(g => ArmNames.OrderOf(g.Key.Arm));
+        var arms = points.GroupBy(p => p.ArmId).OrderBy(g => g.Key.Order);
         return El("div", Class("panels"), arms.Select((arm, i) => Panel(view, $"{id}{i}", what, arm.Key, [.. arm], value, x, y)));
     }
 
     private static XElement Panel(
-        ReportView view, string id, string what, (string Arm, string? Strategy) arm, LearningCurvePoint[] points,
+        ReportView view, string id, string what, ArmId arm, LearningCurvePoint[] points,
         Func<LearningCurvePoint, double?> value, Axis x, Axis y)
     {
-        var name = view.ArmName(arm.Arm, arm.Strategy);
+        var name = view.ArmName(arm);
         var mean = points.GroupBy(p => p.Round).OrderBy(g => g.Key)
             .Select(g => (Round: g.Key, Value: g.Average(p => value(p)!.Value))).ToArray();
         var seeds = points.GroupBy(p => p.Seed).ToArray();
-        var kind = ReportView.Kind(arm.Arm);
+        var kind = ReportView.Kind(arm);
         var title = name.Length <= MaxTitleLength ? name : name[..(MaxTitleLength - 1)] + "\u2026";
         var content = new List<XElement> { Svg.Text(0, 14, Svg.Shorten(title, MaxTitle), "strong small") };
         content.AddRange(y.Ticks.SelectMany(

@@ -6,7 +6,7 @@ internal static class ModelsSection
     /// <summary>Says so if the page is not about the primary model.</summary>
     public static XElement? BuildSubject(ReportView view)
     {
-        var shown = view.Findings.Comparisons.FindShownModel();
+        var shown = view.Figures.ShownModel;
         if (shown is null || shown.IsPrimary)
             return null;
 
@@ -16,7 +16,7 @@ internal static class ModelsSection
 
     public static XElement? BuildTable(ReportView view)
     {
-        var models = ListModels(view);
+        var models = view.Figures.Models;
         if (models.IsEmpty)
             return null;
 
@@ -31,7 +31,7 @@ internal static class ModelsSection
     /// <summary>Describes the comparison of models for a paper.</summary>
     public static XElement? BuildMethods(ReportView view)
     {
-        var models = ListModels(view);
+        var models = view.Figures.Models;
         if (models.IsEmpty)
             return null;
 
@@ -47,36 +47,23 @@ internal static class ModelsSection
                 + $"{100 * StudyModels.MinGain:0} % ({losses}).";
         }
 
-        var hasClinical = models.Any(model => model.OverClinical is not null);
-        if (hasClinical && study.Setting.IsSingle)
-        {
-            text += " Models with slides were compared with the model on clinical data alone, by their paired difference.";
-        }
-        else if (hasClinical)
-        {
-            text += " Models with slides were compared with the federated model on clinical data alone, by the same paired analysis as "
-                + "with the hospitals\u2019 own models.";
-            if (study.Task is RegressionTask)
-                text += " Hospitals with Lamella 0.4.0 or later first removed each model\u2019s mean error there.";
-        }
-
+        if (models.Any(model => model.OverClinical is not null))
+            text += $" {view.Setting.DescribeClinicalComparison(study.Task)}";
         return El("p", text);
     }
 
     public static string DescribePrimary(ReportView view) =>
         $"The primary model is the {FindPrimary(view).Description}. {DescribeChoice(view)}";
 
-    private static ImmutableArray<ModelResult> ListModels(ReportView view) => view.Findings.Comparisons.Models ?? [];
+    private static ModelOverview FindPrimary(ReportView view) => view.Figures.Models.Single(model => model.IsPrimary);
 
-    private static ModelResult FindPrimary(ReportView view) => ListModels(view).Single(model => model.IsPrimary);
-
-    private static object?[] BuildRow(ReportView view, ModelResult model, List<ModelColumn> columns)
+    private static object?[] BuildRow(ReportView view, ModelOverview model, List<ModelColumn> columns)
     {
         object?[] name = [BuildLink(view, model), model.IsPrimary ? " (primary)" : null, BuildSecondLine(model.Description)];
         return [name, .. columns.Select(column => BuildCell(model, column))];
     }
 
-    private static XElement BuildCell(ModelResult model, ModelColumn column)
+    private static XElement BuildCell(ModelOverview model, ModelColumn column)
     {
         var (value, range) = column.Of(model);
         var level = column.GetLevel(model) is { } unusual ? $"({ReportFormat.Level(unusual)})" : null;
@@ -92,7 +79,7 @@ internal static class ModelsSection
             return "The protocol named it beforehand.";
         if (study.Primary == StudyModels.ByResult)
         {
-            if (ListModels(view).Any(model => model.Overall is null))
+            if (view.Figures.Models.Any(model => model.Find(PatientScope.Overall) is null))
                 return "This choice is provisional: not every model has a figure over all patients.";
             var rule = $"By the protocol\u2019s rule, it is {study.Texts.Findings.DescribeChoice(view.MetricName)}";
             var where = study.Plan.Groups.Further.IsEmpty ? "" : " in the cross-validation; held-out patients had no part in the choice";
@@ -100,11 +87,11 @@ internal static class ModelsSection
                 + "one includes chance.";
         }
 
-        if (ListModels(view).Any(model => model.ValidationLoss is null))
+        if (view.Figures.Models.Any(model => model.ValidationLoss is null))
             return "This choice is provisional: not every model has finished, so validation patients could not compare them all.";
         return "It was chosen by the protocol\u2019s rule on validation patients, who were never tested.";
     }
 
-    private static XElement BuildLink(ReportView view, ModelResult model) =>
+    private static XElement BuildLink(ReportView view, ModelOverview model) =>
         El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);
 }

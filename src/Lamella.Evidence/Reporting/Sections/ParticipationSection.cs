@@ -8,19 +8,18 @@ internal static partial class ParticipationSection
     /// <summary>A longer table is closed at first.</summary>
     private const int MaxOpenRows = 15;
 
-    public static XElement Build(ReportView view)
-    {
-        var hospitals = view.Protocol.Sites.Length;
-        return Section(
-            "participation",
-            "Who took part",
-            view.Findings.IsLocal ? null : Collapse("Patients at each hospital", hospitals, view.Basis.BuildSites(view)),
-            view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
-            CorrectionsNote.Build(view),
-            BuildNotes(view),
-            BuildCharacteristics(view),
-            BuildEndings(view.Model.Endings));
-    }
+    public static XElement Build(ReportView view) => Section(
+        "participation",
+        "Who took part",
+        view.Setting.BuildHospitalTable(view),
+        view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
+        CorrectionsNote.Build(view),
+        BuildNotes(view),
+        BuildCharacteristics(view),
+        BuildEndings(view.Model.Endings));
+
+    public static XElement BuildHospitals(ReportView view) =>
+        Collapse("Patients at each hospital", view.Protocol.Sites.Length, view.Basis.BuildSites(view));
 
     /// <summary>Builds the supplement's section on the rounds.</summary>
     public static XElement BuildRoundsSection(ReportView view)
@@ -73,7 +72,7 @@ internal static partial class ParticipationSection
             var isCommon = owners.Count > 1 && owners.Count == sites.Count;
             var names = isCommon ? "Each hospital" : view.JoinNames(owners.Select(site => site.Site));
             var text = FullPaths.RemoveFromNote(note);
-            items.Add(El("li", view.Findings.IsLocal ? text : $"{names}: {text}"));
+            items.Add(El("li", view.Setting.AttributeNote(names, text)));
         }
 
         return items.Count == 0 ? null : El("ul", items);

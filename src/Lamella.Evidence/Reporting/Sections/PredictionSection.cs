@@ -8,7 +8,7 @@ internal static class PredictionSection
 {
     public static XElement Build(ReportView view)
     {
-        var rows = view.MainPredictions()?.TestRows(ScopeNames.Pooled) ?? [];
+        var rows = view.MainPredictions()?.TestRows(PatientScope.Overall) ?? [];
         var patients = PredictionTable.Score(rows);
         if (rows.Length == 0 || !patients.AllFinite)
             return Section("predictions", "The predictions", El("p", "The study has no predictions to plot."));
@@ -27,8 +27,8 @@ internal static class PredictionSection
 
     /// <summary>Gets the name of the plotted run, such as "Federated (fedavg), seed 42".</summary>
     public static string DescribeRun(ReportView view) =>
-        view.MainPredictions() is { } p ? $"{view.ArmName(p.Arm, p.Strategy)}, seed {p.Seed}"
-            : $"{view.ArmName(ArmNames.Federated, view.Main)}, seed {view.Protocol.Seeds[0]}";
+        view.MainPredictions() is { } p ? $"{view.ArmName(p.ArmId)}, seed {p.Seed}"
+            : $"{view.ArmName(view.MainArm)}, seed {view.Protocol.Seeds[0]}";
 
     /// <summary>Draws the frame of a square plot from 0 to 1 on both axes.</summary>
     public static IEnumerable<XElement> UnitFrame(Axis x, Axis y, double left, double bottom, string xTitle, string yTitle)

@@ -28,9 +28,8 @@ internal static class ProvenanceSection
     private static XElement? BuildModels(ReportView view)
     {
         var rows = new List<object?[]>();
-        var runs = view.Findings.IsLocal ? view.ListRuns(ArmNames.Federated, view.Main) : view.Model.Results.Runs;
-        foreach (var run in runs.Where(run => run.ModelSha256 is not null))
-            rows.Add([view.ArmName(run.Arm, run.Strategy), $"{run.Seed}", $"{run.Rounds}", El("td", Class("hash"), run.ModelSha256)]);
+        foreach (var run in view.Setting.ListTrainedRuns(view).Where(run => run.ModelSha256 is not null))
+            rows.Add([view.ArmName(run.ArmId), $"{run.Seed}", $"{run.Rounds}", El("td", Class("hash"), run.ModelSha256)]);
         if (rows.Count == 0)
             return null;
 

@@ -5,7 +5,7 @@ internal static class ShortcutSection
 {
     public static XElement Build(ReportView view)
     {
-        var table = BuildTable(view, ScopeNames.MeanOfSites, "within hospitals (mean over hospitals)");
+        var table = BuildTable(view, PatientScope.MeanOfHospitals, "within hospitals (mean over hospitals)");
         return Build(view, introduction: null, table);
     }
 
@@ -13,7 +13,7 @@ internal static class ShortcutSection
     {
         var introduction = El("p", "Where hospitals differ in outcome, a model can score by recognising the hospital. It is then clearly "
             + "better over all patients than within hospitals.");
-        return Build(view, introduction, BuildTable(view, ScopeNames.WithinSites, "within hospitals"));
+        return Build(view, introduction, BuildTable(view, PatientScope.WithinHospitals, "within hospitals"));
     }
 
     private static XElement Build(ReportView view, XElement? introduction, XElement table) =>
@@ -28,28 +28,28 @@ internal static class ShortcutSection
     }
 
     /// <summary>Only a simulation has the models that do not read the tissue.</summary>
-    private static XElement BuildTable(ReportView view, string withinScope, string withinName)
+    private static XElement BuildTable(ReportView view, PatientScope withinScope, string withinName)
     {
         var rows = new List<object?[]>();
-        void Add(string name, ArmSummary? summary)
+        void Add(string name, ArmFigure? summary)
         {
             if (summary?.Withheld == Withholding.Reason)
                 rows.Add([name, El("td", Class("withheld"), "withheld"), ReportFormat.Dash]);
             else if (summary is not null)
-                rows.Add([name, ReportFormat.Value(summary.Mean), ReportFormat.RangeWithLevel(summary.Low, summary.High, summary.Level)]);
+                rows.Add([name, ReportFormat.Value(summary.Value), ReportFormat.RangeWithLevel(summary.Low, summary.High, summary.Level)]);
         }
 
-        Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled));
-        Add($"Federated model {withinName}", view.Summary(ArmNames.Federated, view.Main, withinScope));
+        Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.FindMain(PatientScope.Overall));
+        Add($"Federated model {withinName}", view.FindMain(withinScope));
         Add("Federated model at a hospital that was left out (mean over hospitals)",
-            view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites));
+            view.FindMain(PatientScope.MeanOfHospitals, ArmKind.LeftOut));
 
-        var shortcuts = view.Findings.Comparisons.Shortcuts ?? [];
+        var shortcuts = view.Figures.Shortcuts ?? [];
         // A second regression on clinical data would contradict the study's own clinical model.
         if (view.Model.Clinical is not null)
-            shortcuts = shortcuts.RemoveAll(shortcut => shortcut.Arm == ShortcutNames.Clinical);
-        foreach (var shortcut in shortcuts.Where(shortcut => shortcut.Arm != ShortcutNames.Signature))
-            Add(NameOf(shortcut.Arm), shortcut);
+            shortcuts = shortcuts.RemoveAll(shortcut => shortcut.Arm.Kind == ArmKind.ClinicalShortcut);
+        foreach (var shortcut in shortcuts.Where(shortcut => shortcut.Arm.Kind != ArmKind.Signature))
+            Add(NameOf(shortcut.Arm.Kind), shortcut);
 
         var others = shortcuts.IsEmpty ? "" : " beside models that do not read the tissue";
         return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "Interval (level)"], rows);
@@ -57,17 +57,17 @@ internal static class ShortcutSection
 
     private static XElement? DescribeSignature(ReportView view)
     {
-        var signature = ShortcutWarning.Find(view.Findings.Comparisons, ShortcutNames.Signature);
-        if (signature?.Mean is null)
+        var signature = view.Figures.FindShortcut(ArmKind.Signature);
+        if (signature?.Value is null)
             return null;
-        return El("p", $"How well the model\u2019s inputs alone reveal the hospital: AUC {ReportFormat.Value(signature.Mean)} "
+        return El("p", $"How well the model\u2019s inputs alone reveal the hospital: AUC {ReportFormat.Value(signature.Value)} "
             + $"(95 % interval {ReportFormat.Range(signature.Low, signature.High)}); 0.5 is chance.");
     }
 
-    private static string NameOf(string shortcut) => shortcut switch
+    private static string NameOf(ArmKind shortcut) => shortcut switch
     {
-        ShortcutNames.Hospital => "The hospital alone",
-        ShortcutNames.TileCount => "The number of tiles alone",
+        ArmKind.HospitalShortcut => "The hospital alone",
+        ArmKind.TileShortcut => "The number of tiles alone",
         _ => "The clinical variables alone",
     };
 }

@@ -10,7 +10,7 @@ internal static class SitesSection
     {
         var scopes = view.Scopes().Select(scope => new ScopeRows(scope.Name, [.. ListRows(view, scope.Scope)]));
         var groups = scopes.Where(group => group.Rows.Length > 0).ToList();
-        var small = view.Layout.PlotsSmallHospitals ? [] : groups.FindAll(group => group.Rows[0].Summary.Mean is null);
+        var small = view.Layout.PlotsSmallHospitals ? [] : groups.FindAll(group => group.Rows[0].Summary.Value is null);
         var subgroups = view.Protocol.Analyses is null ? SubgroupTable.Build(view) : null;
         subgroups?.Add(At("id", "groups"));
         return Section(
@@ -23,15 +23,14 @@ internal static class SitesSection
             subgroups);
     }
 
-    private static IEnumerable<(string Label, ArmSummary Summary)> ListRows(ReportView view, string scope)
+    private static IEnumerable<(string Label, ArmFigure Summary)> ListRows(ReportView view, PatientScope scope)
     {
-        var site = ScopeNames.SiteOf(scope);
-        foreach (var (arm, strategy) in view.Layout.ListArmsByHospital(view))
+        foreach (var arm in view.Layout.ListArmsByHospital(view))
         {
-            var isOwn = arm == ArmNames.OwnModels && site is not null;
-            var summary = view.Summary(isOwn ? ArmNames.Local(new SiteId(site!)) : arm, strategy, scope);
+            var isOwn = arm.Kind == ArmKind.OwnModels && scope.Site is not null;
+            var summary = view.Figures.Find(isOwn ? ArmId.OwnModel(scope.Site!.Value) : arm, scope);
             if (summary is not null)
-                yield return (isOwn ? "Its own model" : view.ArmName(arm, strategy), summary);
+                yield return (isOwn ? "Its own model" : view.ArmName(arm), summary);
         }
     }
 
@@ -52,7 +51,7 @@ internal static class SitesSection
     {
         if (small.Count == 0)
             return null;
-        if (view.Model.Deployment is not null && view.Protocol.Texts.Findings.FindOmission(FigureKind.Hospital) is { } omission)
+        if (view.Basis.FindOmissionOfHospitals(view.Protocol) is { } omission)
             return El("p", omission);
         if (view.Model.Withheld is not null)
         {
@@ -68,8 +67,8 @@ internal static class SitesSection
     /// <summary>Says what to expect in a hospital that did not take part. It rests on an assumption, so the summary omits it.</summary>
     private static XElement? EstimateNext(ReportView view)
     {
-        var hasLeftOut = view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites) is not null;
-        var hospitals = ListEstimates(view, hasLeftOut ? ArmNames.LeftOut : ArmNames.Federated).ToList();
+        var hasLeftOut = view.FindMain(PatientScope.MeanOfHospitals, ArmKind.LeftOut) is not null;
+        var hospitals = ListEstimates(view, hasLeftOut ? ArmKind.LeftOut : ArmKind.Federated).ToList();
         if (view.Metric is not (MetricNames.Auc or MetricNames.CIndex) || hospitals.Count < MinHospitals)
             return null;
 
@@ -77,19 +76,17 @@ internal static class SitesSection
         var text = $"Estimated {view.MetricName} in a hospital that did not take part: {ReportFormat.Value(next.Mean)} (95 % prediction "
             + $"interval {ReportFormat.Range(next.Low, next.High)}). This was not measured: how much hospitals differ is assumed from "
             + "published models of cardiovascular disease; models of slides may differ more.";
-        if (!hasLeftOut && !view.Protocol.IsEvaluation)
-            text += " It is estimated from hospitals that also trained the model, so it may be too high.";
+        if (!hasLeftOut)
+            text += view.Setting.OptimismNote;
         return El("p", text);
     }
 
     /// <summary>Lists each hospital's metric with its variance over patients, both averaged over seeds.</summary>
-    private static IEnumerable<(double Value, double Variance)> ListEstimates(ReportView view, string arm)
+    private static IEnumerable<(double Value, double Variance)> ListEstimates(ReportView view, ArmKind kind)
     {
-        // A few patients cannot say how well a hospital is served, nor how much hospitals differ.
-        var answered = view.OwnModels.Where(c => c.Scope != ScopeNames.MeanOfSites && c.Verdict is not null).Select(c => c.Scope!);
-        foreach (var scope in view.Protocol.IsEvaluation ? view.Protocol.MainSites.Select(ScopeNames.Site) : answered)
+        foreach (var scope in view.Setting.ListAnsweredHospitals(view))
         {
-            var seeds = view.ListRuns(arm, view.Main).Select(run => run.FindMetric(scope, view.Metric)).ToList();
+            var seeds = view.ListRuns(view.MainArm with { Kind = kind }).Select(run => run.FindMetric(scope, view.Metric)).ToList();
             if (seeds.Count == 0 || seeds.Exists(seed => seed is not { Value: not null, Low: not null, High: not null }))
                 continue;
 
@@ -104,11 +101,11 @@ internal static class SitesSection
     private static XElement? BuildFineTuned(ReportView view)
     {
         var rows = new List<object?[]>();
-        var hospitals = view.Scopes().Where(scope => ScopeNames.SiteOf(scope.Scope) is not null);
-        foreach (var (scope, name) in hospitals.Prepend((ScopeNames.MeanOfSites, "Mean of the hospitals")))
+        var hospitals = view.Scopes().Where(scope => scope.Scope.Site is not null);
+        foreach (var (scope, name) in hospitals.Prepend((PatientScope.MeanOfHospitals, "Mean of the hospitals")))
         {
-            var federated = view.Summary(ArmNames.Federated, view.Main, scope)?.Mean;
-            var tuned = view.Summary(ArmNames.FineTuned, view.Main, scope)?.Mean;
+            var federated = view.FindMain(scope)?.Value;
+            var tuned = view.FindMain(scope, ArmKind.FineTuned)?.Value;
             if (federated is not null && tuned is not null)
                 rows.Add([name, ReportFormat.Value(federated), ReportFormat.Value(tuned), ReportFormat.Difference(tuned - federated)]);
         }

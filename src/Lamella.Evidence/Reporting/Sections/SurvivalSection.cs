@@ -35,13 +35,13 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
             legend += $" {competing}";
         var times = view.Protocol.Plan.Methods[0].Tally!.Effects.RiskGroups!.Times;
-        var plot = new ActuarialPlot(effects, times, SurvivalPlot.TimeTitle(view), test) { HasAllTimes = view.Findings.IsLocal }.Draw(id);
+        var plot = new ActuarialPlot(effects, times, SurvivalPlot.TimeTitle(view), test).Draw(id);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
     }
 
     private string DescribeCurves()
     {
-        if (view.Findings.IsLocal)
+        if (effects.HasEveryEvent)
             return " Kaplan-Meier curves with 95 % intervals. At risk: still followed at that time.";
 
         if (effects.HasExactCurves)

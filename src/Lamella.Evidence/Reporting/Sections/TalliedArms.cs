@@ -10,16 +10,12 @@ internal static class TalliedArms
         (FigureKind.MinusClinicalModel, "Minus clinical data alone"),
     ];
 
-    public static XElement Build(ReportView view)
-    {
-        var baselines = BaselineText.DescribeEnsembleAndPooled(view, "Averaging the predictions of the hospitals\u2019 own models");
-        return Section(
-            "arms",
-            ArmsSection.GetHeading(view),
-            BuildFigures(view),
-            ModelsSection.BuildTable(view),
-            view.Findings.IsLocal ? null : baselines.Select(sentence => El("p", sentence)));
-    }
+    public static XElement Build(ReportView view) => Section(
+        "arms",
+        view.Setting.ResultsHeading,
+        BuildFigures(view),
+        ModelsSection.BuildTable(view),
+        view.Setting.DescribeOtherWays(view).Select(sentence => El("p", sentence)));
 
     /// <summary>Shows the figures of a held-out group.</summary>
     public static XElement BuildFigures(ReportView view, GroupFindings group)
@@ -57,10 +53,8 @@ internal static class TalliedArms
         caption += view.Protocol.Setting.IfSeveral(" Differences from other models are taken within hospitals.");
         if (groups.Count(group => view.Findings.Figures.Find(group.Kind) is not null) > 1)
             caption += $" The rows below {ReportFormat.Quote(ReportFormat.Capital(groups[^1].Name))} are about its patients.";
-        if (view.Findings.IsLocal)
-            return Table(caption, ["Figure", view.MetricName, "Interval (level)"], rows.Select(row => row[..3]));
-
-        return Table(caption, ["Figure", view.MetricName, "Interval (level)", "Hospitals", "Patients"], rows);
+        string[] heads = ["Figure", view.MetricName, "Interval (level)", .. view.Setting.SizeHeads];
+        return Table(caption, heads, rows.Select(row => row[..heads.Length]));
     }
 
     private static object?[] BuildRow(string name, ReportedFigure figure)

@@ -24,13 +24,10 @@ internal static class TissueSection
         if (model.TileReviews.IsEmpty)
             yield break;
         var readers = model.TileReviews.Select(review => $"{review.Site}, {DescribeReaders(review.Counts)}");
-        var setting = model.Protocol.Setting;
-        var drawer = setting.IsSingle ? "Lamella" : "each hospital";
-        var estimate = setting.IsSingle ? "is its excess" : "was pooled with Mantel\u2013Haenszel weights";
-        var rounding = model.IsLocal
-            ? ""
-            : $" Counts that rested on fewer than {model.Protocol.Reporting.MinimumCell} patients were rounded, or counted as other "
-                + "tissue.";
+        var setting = model.Setting;
+        var drawer = setting.TileDrawer;
+        var estimate = setting.TileEstimate;
+        var rounding = setting.DescribeTileRounding(model.Protocol);
         yield return $"For the tissue review, {drawer} drew the tiles that raised or lowered predictions most, from "
             + $"{setting.IfSeveral("its ")}tested patients, and random tiles of the same patients. A direction was left out if the other "
             + "made the difference between high and low predictions. Readers named the tissue without knowing which "
@@ -69,7 +66,7 @@ internal static class TissueSection
     public static ForestRow ToRow(TissueEffect effect) => ToRow(effect.Tissue, effect.Excess) with
     {
         Note = effect.Raises ? "raises" : "lowers",
-        Kind = effect.IsShown ? ArmNames.Federated : ArmNames.Pooled,
+        Kind = effect.IsShown ? "federated" : "pooled",
     };
 
     private static ForestRow ToRow(string name, MeanInterval? excess)

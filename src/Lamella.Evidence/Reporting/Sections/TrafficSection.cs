@@ -9,9 +9,9 @@ internal static class TrafficSection
     private static XElement Bytes(ReportView view) =>
         view.Model.Traffic.IsEmpty ? El("p", "No traffic was recorded.") : Table(
             "Bytes of one run, all hospitals together, mean over seeds."
-                + (view.Model.Comparisons.Model is { } model ? $" This covers only the model {model}: each model\u2019s report has "
+                + (view.Figures.Model is { } model ? $" This covers only the model {model}: each model\u2019s report has "
                 + "its own." : ""),
             ["Trained", "To hospitals", "From hospitals", "Total"],
-            view.Model.Traffic.Select(t => (object?[])[view.ArmName(t.Arm, t.Strategy), Readable.Bytes(t.ToSites),
+            view.Model.Traffic.Select(t => (object?[])[view.ArmName(t.ArmId), Readable.Bytes(t.ToSites),
                 Readable.Bytes(t.FromSites), Readable.Bytes(t.ToSites + t.FromSites)]));
 }

@@ -21,9 +21,7 @@ internal sealed class SummaryPictures(ReportView view)
     /// <summary>Gets whom the verdicts are about.</summary>
     private string JudgedPatients => view.Protocol.MainSites.Length < view.Protocol.Sites.Length || findings.Groups.Length > 1
         ? ReportFormat.Capital(GroupWords.Development.Name)
-        : AllPatients;
-
-    private string AllPatients => view.Protocol.Setting.IsSingle ? "All patients" : "Within hospitals";
+        : view.Setting.ComparedPatients;
 
     public XElement? DrawAccuracy()
     {
@@ -50,18 +48,15 @@ internal sealed class SummaryPictures(ReportView view)
         return Compose($"New minus earlier model; {ReportFormat.Level(update.Level)} interval. {earlier}", panel);
     }
 
-    public XElement? DrawTogether()
+    public XElement? DrawOwnModels()
     {
-        if (view.Protocol.IsEvaluation)
-            return DrawHospitals();
-
         // Without a figure over all patients, this is the first answer, and also shows how well the model does.
         var mean = findings.Accuracy is null ? figures.Find(FigureKind.MeanOfHospitals) : null;
         var ofMean = mean is null ? null : DrawMetric([ToRow($"Mean of {new HospitalShare(mean.Hospitals, view.Protocol)}", mean)]);
         if (figures.Find(FigureKind.MinusOwnModels) is not { } difference)
             return Compose("Federated model.", ofMean);
 
-        var caption = $"Federated minus own models{DescribeInterval(difference)}{ExplainVerdict(findings.Comparisons.FindOverOwn()!)}";
+        var caption = $"Federated minus own models{DescribeInterval(difference)}{ExplainVerdict(view.Figures.OverOwn!)}";
         return Compose(caption, ofMean, DrawDifference(difference));
     }
 
@@ -71,7 +66,7 @@ internal sealed class SummaryPictures(ReportView view)
             return DrawSlideEffect(effect);
         if (figures.Find(FigureKind.MinusClinicalModel) is { } difference)
         {
-            var reason = ExplainVerdict(findings.Comparisons.FindShownModel()!.OverClinical!);
+            var reason = ExplainVerdict(view.Figures.ShownModel!.OverClinical!);
             return Compose($"With minus without slides{DescribeInterval(difference)}{reason}", DrawDifference(difference));
         }
 
@@ -129,9 +124,9 @@ internal sealed class SummaryPictures(ReportView view)
     }
 
     /// <summary>Says what decided besides the dotted line, after a space; empty if nothing did.</summary>
-    private string ExplainVerdict(ArmComparison difference)
+    private string ExplainVerdict(ArmDifference difference)
     {
-        if (difference.IsUnfinished is true)
+        if (difference.IsUnfinished)
             return " Training had not finished.";
         if (difference.Verdict == VerdictKind.NotInferior)
             return $" Margin: \u2212{view.Protocol.Reporting.Verdict!.Margin:0.###}.";
@@ -179,17 +174,17 @@ internal sealed class SummaryPictures(ReportView view)
                 continue;
             if (LeadingGroup?.Figures.Find(FigureKind.WithinHospitals) is { } within)
                 yield return ToRow("\u2003within hospitals", within) with { Kind = "pooled" };
-            if (FindClinical(words == main ? ScopeNames.Pooled : words.Key) is { } clinical)
+            if (FindClinical(words.Scope) is { } clinical)
                 yield return ToRow("\u2003clinical data alone", clinical) with { Kind = "local" };
         }
     }
 
-    private ReportedFigure? FindClinical(string scope)
+    private ReportedFigure? FindClinical(PatientScope scope)
     {
         var name = view.Model.Clinical?.Protocol.Strategies[0].Name;
-        if (findings.Comparisons.Models?.FirstOrDefault(model => model.Name == name)?.FindSummary(scope) is not { } known)
+        if (view.Figures.Models.FirstOrDefault(model => model.Name == name)?.Find(scope) is not { } known)
             return null;
-        return new(FigureKind.ClinicalModel, Method: "") { Value = known.Mean, Low = known.Low, High = known.High, Level = known.Level };
+        return new(FigureKind.ClinicalModel, Method: "") { Value = known.Value, Low = known.Low, High = known.High, Level = known.Level };
     }
 
     private XElement? DrawMetric(ForestRow[] rows) =>
@@ -208,7 +203,7 @@ internal sealed class SummaryPictures(ReportView view)
         var reference = isRatio ? 1 : 0;
         var name = isRatio ? ReportFormat.Capital(ReportFormat.RatioName(view.Protocol.Task)) : "Change of the outcome";
         var caption = $"Adjusted for {new AdjustmentText(view.Protocol, dropped: []).Terms}{DescribeInterval(effect)}";
-        if (findings.Comparisons.SlideEffect?.Class is { } clearest)
+        if (view.Figures.SlideEffect?.Class is { } clearest)
             caption += $" Class: {clearest}.";
         if (effect.High < reference)
             caption += " The score points the wrong way.";
@@ -216,7 +211,7 @@ internal sealed class SummaryPictures(ReportView view)
         return Compose(caption + DescribeDissent(effect.Verdict), panel.Draw([ToEffectRow(JudgedPatients, effect)]));
     }
 
-    private XElement? DrawHospitals()
+    public XElement? DrawHospitals()
     {
         var known = view.Protocol.MainSites.Select(site => figures.Find(site)).OfType<ReportedFigure>();
         var rows = known.OrderByDescending(figure => figure.Value).Select(one => ToRow(view.SiteName(one.Sites!.Value[0]), one)).ToArray();

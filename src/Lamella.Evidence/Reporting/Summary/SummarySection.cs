@@ -17,7 +17,7 @@ internal static class SummarySection
             Class("glance"),
             BuildAnswer(findings.Accuracy, pictures.DrawAccuracy),
             BuildAnswer(findings.Update?.Answer, pictures.DrawUpdate),
-            findings.IsLocal ? null : BuildAnswer(findings.Together, pictures.DrawTogether),
+            BuildAnswer(findings.ShownTogether, () => view.Setting.DrawTogether(pictures)),
             BuildAnswer(findings.Slides, pictures.DrawSlides),
             BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue),
             BuildAnswer(findings.SampleSize?.Answer, draw: () => null));
@@ -62,7 +62,7 @@ internal static class SummarySection
 
     private static XElement BuildLimits(ReportView view)
     {
-        var untested = MeasuredLimits.WasTestedElsewhere(view) ? null : "No external validation. ";
+        var untested = view.Setting.WasTestedElsewhere(view) ? null : "No external validation. ";
         return El("p", Class("caveat"), untested, "For research only. ", El("a", At("href", "#limits"), "All limits"));
     }
 }

@@ -18,7 +18,7 @@ internal sealed class HospitalTable(ReportView view)
     public XElement Build()
     {
         List<Column> columns = [new("Role", site => DescribeRole(protocol, site.Site)), .. ListExclusions()];
-        columns.AddRange(protocol.Split is CrossValidation || protocol.IsEvaluation ? ListCrossValidated() : ListTrainingAndTest());
+        columns.AddRange(view.Setting.TestsEveryPatient(protocol) ? ListCrossValidated() : ListTrainingAndTest());
 
         var rows = new List<object?[]>();
         foreach (var site in sites)

@@ -2,55 +2,57 @@ namespace Lamella.Evidence;
 
 /// <summary>A column of the table of a study's models, in the report and in the terminal.</summary>
 /// <param name="Of">Gets a model's figure, and its interval if it has one.</param>
-internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value, string? Range)> Of)
+internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Value, string? Range)> Of)
 {
     /// <summary>Gets the level of a model's interval; null for the usual one.</summary>
-    public required Func<ModelResult, double?> GetLevel { get; init; }
+    public required Func<ModelOverview, double?> GetLevel { get; init; }
 
-    public static List<ModelColumn> List(ImmutableArray<ModelResult> models, StudyProtocol protocol)
+    public static List<ModelColumn> List(ImmutableArray<ModelOverview> models, StudyProtocol protocol)
     {
         var columns = new List<ModelColumn>();
-        if (models.Any(model => model.Within is not null || model.Overall?.Sites is not null))
+        if (models.Any(IsTallied))
         {
-            var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.FindSummary(scope.Scope) is not null));
-            columns.AddRange(scopes.Select(scope => OfFigure(scope.Name, model => model.FindSummary(scope.Scope))));
+            var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.Find(scope.Scope) is not null));
+            columns.AddRange(scopes.Select(scope => OfFigure(scope.Name, model => model.Find(scope.Scope))));
         }
         else
         {
-            if (models.Any(model => model.Overall is not null && model.Overall != model.Federated))
-                columns.Add(OfFigure("all patients", model => model.Overall));
-            columns.Add(OfFigure(NameMainFigure(models, protocol), model => model.Federated));
+            if (models.Any(model => model.Find(PatientScope.Overall) is { } overall && overall != model.Main))
+                columns.Add(OfFigure("all patients", model => model.Find(PatientScope.Overall)));
+            columns.Add(OfFigure(NameMainFigure(models, protocol), model => model.Main));
         }
 
-        if (!protocol.Setting.IsSingle)
-            columns.Add(OfDifference("minus own models", model => model.OverOwn));
+        columns.AddRange(protocol.Setting.ListRivalColumns());
         if (models.Any(model => model.OverClinical is not null))
             columns.Add(OfDifference("minus clinical", model => model.OverClinical));
         return columns;
     }
 
-    public static (string Value, string? Range) Show(ArmSummary? arm)
+    public static (string Value, string? Range) Show(ArmFigure? arm)
     {
         if (arm?.Withheld is not null)
             return ("withheld", null);
-        return (ReportFormat.Value(arm?.Mean), arm?.Low is null ? null : ReportFormat.Range(arm.Low, arm.High));
+        return (ReportFormat.Value(arm?.Value), arm?.Low is null ? null : ReportFormat.Range(arm.Low, arm.High));
     }
 
-    public static (string Value, string? Range) Show(ArmComparison? difference)
+    public static (string Value, string? Range) Show(ArmDifference? difference)
     {
         var range = difference?.Low is null ? null : ReportFormat.Range(difference.Low, difference.High, signed: true);
-        return (ReportFormat.Difference(difference?.Mean), range);
+        return (ReportFormat.Difference(difference?.Value), range);
     }
 
-    private static ModelColumn OfFigure(string head, Func<ModelResult, ArmSummary?> find) =>
+    private static bool IsTallied(ModelOverview model) =>
+        model.Find(PatientScope.WithinHospitals) is not null || model.Find(PatientScope.Overall)?.Hospitals is not null;
+
+    private static ModelColumn OfFigure(string head, Func<ModelOverview, ArmFigure?> find) =>
         new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
 
-    private static ModelColumn OfDifference(string head, Func<ModelResult, ArmComparison?> find) =>
+    public static ModelColumn OfDifference(string head, Func<ModelOverview, ArmDifference?> find) =>
         new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
 
-    private static string NameMainFigure(ImmutableArray<ModelResult> models, StudyProtocol protocol)
+    private static string NameMainFigure(ImmutableArray<ModelOverview> models, StudyProtocol protocol)
     {
-        var inMean = models.Max(model => model.Federated?.Sites);
+        var inMean = models.Max(model => model.Main?.Hospitals);
         return inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}";
     }
 }

@@ -13,14 +13,14 @@ internal static class SubgroupTable
         var patients = view.Model.Patients;
         if (view.Main is null || patients.IsEmpty)
             return null;
-        var tables = view.Tables((ArmNames.Federated, view.Main)).ToList();
+        var tables = view.Tables(view.MainArm).ToList();
         var valuesOf = patients.ToDictionary(p => $"{p.Site}/{p.Id}", p => p.Values);
         var rows = new List<object?[]>();
         for (var i = 0; i < protocol.Inputs.Clinical.Length; i++)
         {
             var variable = protocol.Dictionary.First(v => v.Name == protocol.Inputs.Clinical[i]);
             var groups = PatientTable.CodesOf(variable, i, patients).Select((code, value) => (Code: code, Seeds: tables.ConvertAll(
-                t => t.TestRows(ScopeNames.Pooled).Where(r => valuesOf.TryGetValue(r.Key, out var v) && v[i] == value).ToList())))
+                t => t.TestRows(PatientScope.Overall).Where(r => valuesOf.TryGetValue(r.Key, out var v) && v[i] == value).ToList())))
                 .Where(g => g.Seeds.TrueForAll(rows => IsLarge(protocol, rows))).ToList();
             if (groups.Count < 2)
                 continue;

@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Shows the first table of a study from totals, with a column for each group of patients.</summary>
 internal sealed class SummedPatientTable(ReportView view)
 {
+    /// <summary>The head of a file with one column, which is the same in every study, for scripts.</summary>
+    public const string OnlyHead = "All hospitals";
+
     private readonly List<GroupFindings> heldOut = [.. view.Findings.Groups.Skip(1).Where(group => !group.Characteristics.IsEmpty)];
 
     public string[] Heads
@@ -10,21 +13,21 @@ internal sealed class SummedPatientTable(ReportView view)
         get
         {
             if (heldOut.Count == 0)
-                return ["", "All hospitals"];
+                return ["", OnlyHead];
             var groups = heldOut.Select(group => GroupWords.Of(group.Group)).Prepend(GroupWords.Development);
             return ["", .. groups.Select(words => ReportFormat.Capital(words.Name))];
         }
     }
 
-    /// <summary>Gets the heads on the page. Those of the file are the same in every study, for scripts.</summary>
-    public string[] ShownHeads => heldOut.Count == 0 && view.Findings.IsLocal ? ["", "All patients"] : Heads;
+    /// <summary>Gets the heads on the page.</summary>
+    public string[] ShownHeads => heldOut.Count == 0 ? ["", view.Setting.PatientsHead] : Heads;
 
     public string Caption
     {
         get
         {
             var protocol = view.Protocol;
-            var whose = heldOut.Count == 0 && !protocol.IsEvaluation ? protocol.Setting.IfSeveral(" of the training hospitals") : "";
+            var whose = heldOut.Count == 0 ? view.Setting.OfTrainingHospitals : "";
             var cell = Math.Max(1, protocol.Reporting.MinimumCell);
             if (Counted.Any(rows => rows is not null))
                 return DescribeCounted(whose, cell);
@@ -59,7 +62,7 @@ internal sealed class SummedPatientTable(ReportView view)
     {
         foreach (var row in ListRows())
         {
-            var isFew = view.Findings.IsLocal && Counted.Any(column => SinglePatients.IsFew(Find(column, row[0])?.Patients?.Value));
+            var isFew = Counted.Any(column => view.Setting.Marks(Find(column, row[0])?.Patients?.Value));
             yield return isFew ? [$"{row[0]} {SinglePatients.Mark}", .. row[1..]] : row;
         }
     }
@@ -82,13 +85,13 @@ internal sealed class SummedPatientTable(ReportView view)
     {
         var rows = Counted.SelectMany(column => column ?? []).ToList();
         var caption = $"Patients{whose}, as counts with percentages.";
-        if (!view.Findings.IsLocal && rows.Exists(row => row.Quartiles is not null))
-            caption += " Medians and quartiles are interpolated in narrow ranges.";
+        if (rows.Exists(row => row.Quartiles is not null))
+            caption += view.Setting.QuartilesNote;
         if (rows.Exists(row => row.Patients is { Value: null }))
             caption += $" A range hides a count below {smallestCell}, or one that would give it away.";
         if (view.Model.Withheld is { Counts.IsEmpty: false })
             caption += $" {PublicFindings.Reason}";
-        if (view.Findings.IsLocal && rows.Exists(row => SinglePatients.IsFew(row.Patients?.Value)))
+        if (rows.Exists(row => view.Setting.Marks(row.Patients?.Value)))
             caption += $" {SinglePatients.Mark} Fewer than {SinglePatients.MinPatients} patients: check this row before you publish it.";
         if (Counted.Any(column => column is null))
             caption += " A column without counts carries noise.";

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The figures of a local study. They follow from each patient's prediction, and none is withheld.</summary>
-internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, PatientGroup group) : TalliedFigures(model, tally, group)
+internal sealed class LocalFigures(StudyProtocol model, LocalTally tally, PatientGroup group) : TalliedFigures(model, tally, group)
 {
     private static readonly double[] QuartileShares = [0.25, 0.5, 0.75];
 
@@ -27,7 +27,7 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
         return [.. rows];
     }
 
-    protected override TallyTotals ReadTotals() => Tally.Local![Group];
+    protected override TallyTotals ReadTotals() => ((LocalTally)Tally).Groups[Group];
 
     protected override void ReadEstimates()
     {

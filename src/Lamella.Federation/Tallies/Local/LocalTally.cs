@@ -1,9 +1,16 @@
 namespace Lamella.Federation;
 
-/// <summary>Takes the tally of a local study: one hospital's patients on their own computer, who need neither masks nor noise.</summary>
-internal static class LocalTally
+/// <summary>
+/// The patients of a local study with their predictions, and the plain sums that its small regressions need. Nothing is masked, and no
+/// hospital adds noise.
+/// </summary>
+/// <param name="Groups">The sums of each group, with its patients.</param>
+internal sealed record LocalTally(ImmutableArray<TallyTotal> Totals, TalliedHospital Hospital,
+    ImmutableDictionary<PatientGroup, TallyTotals> Groups) : StudyTally(Totals, Summed: 0, [Hospital], External: [])
 {
-    public static StudyTally Take(StudyProtocol model, IReadOnlyDictionary<PatientGroup, TalliedPatients> groups)
+    public override bool IsJoint => true;
+
+    public static LocalTally Take(StudyProtocol model, IReadOnlyDictionary<PatientGroup, TalliedPatients> groups)
     {
         var all = new List<TallyTotal>();
         var byGroup = new Dictionary<PatientGroup, TallyTotals>();
@@ -15,12 +22,13 @@ internal static class LocalTally
         }
 
         var hospital = new TalliedHospital(model.Sites[0].Id, groups[PatientGroup.Development].Scored.Count, Totals: []);
-        return new StudyTally([.. all], Summed: 1, [hospital], External: [])
+        return new LocalTally([.. all], hospital, byGroup.ToImmutableDictionary())
         {
-            Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 1, [hospital]))],
-            Local = byGroup.ToImmutableDictionary(),
+            Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 0, [hospital]))],
         };
     }
+
+    protected override TalliedFigures ReadFigures(StudyProtocol model, PatientGroup group) => new LocalFigures(model, this, group).Read();
 
     private static TallyTotals Open(ImmutableArray<TallyTotal> totals, TalliedPatients patients) =>
         new(totals, noiseFactor: 0) { Patients = patients };

@@ -58,7 +58,7 @@ internal static class StudyTables
         var measured = runs.SelectMany(run => run.Metrics).Where(value => value.Scope == arm.Scope).ToLookup(value => value.Name);
         foreach (var metric in MetricSet.For(model.Protocol.Task).Metrics.Select(metric => metric.Name))
         {
-            if (metric == model.Comparisons.Metric)
+            if (metric == model.Figures.Metric)
             {
                 yield return BuildSummaryRow(metric, arm);
                 continue;

@@ -28,4 +28,22 @@ internal sealed record BasisWords
 
     /// <summary>Gets the answer of a study without a federated run.</summary>
     public required string NoRun { get; init; }
+
+    /// <summary>Gets what is known about slides that two hospitals share.</summary>
+    public required string SharedSlides { get; init; }
+
+    /// <summary>Gets what is known about patients on whom a finished model was trained.</summary>
+    public required string SeenPatients { get; init; }
+
+    /// <summary>Gets the limit that follows from who calculated the totals.</summary>
+    public required string OriginOfTotals { get; init; }
+
+    /// <summary>Gets what the lack of totals costs a study with a test set, after a space; may be empty.</summary>
+    public string LostTestSet { get; init; } = "";
+
+    /// <summary>Gets where the report shows the hospitals' approvals; empty if it has none.</summary>
+    public string Approvals { get; init; } = "";
+
+    /// <summary>Gets why the report of a retraining cannot be cleared of small groups; null if it can.</summary>
+    public string? RetrainingObstacle { get; init; }
 }

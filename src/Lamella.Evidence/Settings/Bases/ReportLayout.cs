@@ -8,7 +8,7 @@ internal sealed record ReportLayout
         BuildOverview = view => [ModelsPlot.Build(view)],
         BuildResults = TalliedArms.Build,
         BuildShortcuts = ShortcutSection.BuildBesideTotals,
-        ListArmsByHospital = view => [(ArmNames.Federated, view.Main), (ArmNames.OwnModels, null)],
+        ListArmsByHospital = view => [view.MainArm, new(ArmKind.OwnModels)],
         PlotsSmallHospitals = false,
         SitesLegend = " Line: 95 % interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals "
             + "differ in their patients, so compare models within a hospital.",
@@ -49,7 +49,7 @@ internal sealed record ReportLayout
 
     public required Func<ReportView, XElement?> BuildShortcuts { get; init; }
 
-    public Func<ReportView, IEnumerable<(string Arm, string? Strategy)>> ListArmsByHospital { get; init; } = view => view.MainArms();
+    public Func<ReportView, IEnumerable<ArmId>> ListArmsByHospital { get; init; } = view => view.MainArms();
 
     /// <summary>Gets whether a hospital without a result has a row in the plot by hospital. Otherwise one sentence names them.</summary>
     public bool PlotsSmallHospitals { get; init; } = true;

@@ -16,7 +16,18 @@ internal class SimulatedBasis : ReportBasis
         WhyNoIntervals = "the models do not differ, or few patients were tested",
         NoInterval = "There is no interval, because too few patients were tested, or because the models never differ.",
         NoRun = "No federated model was trained, so there is nothing to compare.",
+        SharedSlides = "No two hospitals had identical slides. Only a simulation can check that: real hospitals cannot compare their "
+            + "slides.",
+        SeenPatients = "A simulation cannot always tell whether the model was trained on some of these patients. If so, its results are "
+            + "too high.",
+        OriginOfTotals = StudyLimits.Simulated,
+        RetrainingObstacle = "a simulation cannot compare it with the study that it retrains",
     };
+
+    public override FigureSource SourceWithoutTotals => FigureSource.Predictions;
+
+    /// <summary>A simulation also has each hospital's own model, which never leaves a real one.</summary>
+    public override Audience AudienceOfModels => Audience.Home;
 
     public override IEnumerable<(string Term, string Meaning)> Terms =>
     [
@@ -24,6 +35,10 @@ internal class SimulatedBasis : ReportBasis
             + "worthwhile if it does better."),
         ("Pooled", "One model trained on all data in one place. Only a simulation can do this."),
     ];
+
+    public override string? WarnOfModel(StudyProtocol model) => FileAudiences.WarnOfModel(model, isSimulated: true);
+
+    public override EpsilonWords GetEpsilonWords(TrainingPlan plan) => new ImitatedEpsilonWords(plan);
 
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => protocol.Baselines;
 
@@ -37,7 +52,7 @@ internal class SimulatedBasis : ReportBasis
     public override SiteCalibration? GetCalibration(ResultIndex results, SiteId site)
     {
         var protocol = results.Protocol;
-        var patients = PredictionTable.Score(results.MainPredictions()!.TestRows(ScopeNames.Site(site)));
+        var patients = PredictionTable.Score(results.MainPredictions()!.TestRows(PatientScope.At(site)));
         if (patients.Count == 0 || MinimumCell.GetSuppressionReason(protocol.Task, patients, protocol.Reporting.MinimumCell) is not null)
             return null;
         return SiteCalibration.Of(patients.Distinct, 1, 1);
@@ -49,8 +64,8 @@ internal class SimulatedBasis : ReportBasis
     public override string DescribeSize(ReportView view) =>
         view.Model.DescribeSize(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)));
 
-    public override string DescribeFigure(ArmSummary arm, HospitalShare share) =>
-        ReportFormat.Range(arm.Low, arm.High) + (arm.Sites is null ? "" : $", mean of {share}");
+    public override string DescribeFigure(ArmFigure arm, HospitalShare share) =>
+        ReportFormat.Range(arm.Low, arm.High) + (arm.Hospitals is null ? "" : $", mean of {share}");
 
     public override string DescribePatients(ReportView view) => DescribeSize(view);
 

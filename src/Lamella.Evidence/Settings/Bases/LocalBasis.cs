@@ -7,6 +7,17 @@ internal sealed class LocalBasis(ReportModel report) : SimulatedBasis
 
     public override string DescribeFixing() => "The protocol names these analyses. Nothing shows that it was written before the results.";
 
+    /// <summary>All arms and scopes of a local study are one model on the same patients, so the files give them one interval.</summary>
+    public override ReportModel AddOverall(ReportModel model, ArmFigure overall)
+    {
+        var usual = model.ReadTotals()!.Overall!.GetMetricInterval();
+        return model with
+        {
+            Figures = model.Figures with { OfEveryArm = overall },
+            Results = model.Results.RepeatInterval(model.Protocol.Seeds.Min(), model.Figures.Metric, usual),
+        };
+    }
+
     public override ModelPassport AddOrigin(ModelPassport passport) => passport with
     {
         IsSimulated = true,
@@ -17,5 +28,5 @@ internal sealed class LocalBasis(ReportModel report) : SimulatedBasis
     };
 
     private bool RepeatsMainResult(MetricResult result) =>
-        result.Value is not null && result.Name == report.Comparisons.Metric && ScopeNames.SiteOf(result.Scope) is not null;
+        result.Value is not null && result.Name == report.Figures.Metric && result.IsOfHospital;
 }

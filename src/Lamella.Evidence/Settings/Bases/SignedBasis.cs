@@ -18,9 +18,43 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
         NoInterval = "The hospitals did not sign what an interval needs, so this report cannot tell a real difference from chance. "
             + "Propose the next study with \u201Creporting: verdict\u201D.",
         NoRun = "No run has finished yet.",
+        SharedSlides = "Hospitals cannot compare their slides with each other. A patient whom two of them have counts twice, which can "
+            + "make the results too good.",
+        SeenPatients = "Each hospital left out the patients on whom it had trained the model in this federation. It cannot recognise "
+            + "those who were used elsewhere, or under another id.",
+        OriginOfTotals = "Each hospital calculated its part of the totals on its own patients. Nobody outside the hospital can check it.",
+        LostTestSet = " So the test set has no figure, and the hospitals that trained show their cross-validation.",
+        Approvals = "Report, \"Origin\" (approval by each hospital)",
     };
 
+    public override FigureSource SourceWithoutTotals => FigureSource.SignedScores;
+
+    public override Audience AudienceOfModels => Audience.Members;
+
     public override ImmutableArray<SiteScoringStatus> ScoringStatuses => ledger.ScoringStatuses;
+
+    public override ReportModel AddOverall(ReportModel report, ArmFigure overall) =>
+        report with { Results = report.Results.AddToFirstRun(report.Figures.Metric, overall) };
+
+    public override ReportModel HideStatuses(ReportModel report, Func<SiteScoringStatus, SiteScoringStatus> hide) =>
+        report with { Deployment = ledger with { ScoringStatuses = [.. ledger.ScoringStatuses.Select(hide)] } };
+
+    public override IEnumerable<ReportWarning> ListWarnings()
+    {
+        const string Text = "This ledger uses the signatures of simulations, which anyone can forge.";
+        if (!ledger.ProvesIdentity)
+            yield return new(WarningKind.Origin, Text, "Signatures prove nothing.");
+    }
+
+    public override string? FindOmissionOfHospitals(StudyProtocol protocol) => protocol.Texts.Findings.FindOmission(FigureKind.Hospital);
+
+    public override string? DescribeEarlierStudy(StudyProtocol protocol) => UpdateWords.Describe(protocol);
+
+    public override UpdateFindings? AnswerUpdate(ReportModel report) => UpdateAnswer.Read(report);
+
+    public override string? WarnOfModel(StudyProtocol model) => FileAudiences.WarnOfModel(model, isSimulated: false);
+
+    public override EpsilonWords GetEpsilonWords(TrainingPlan plan) => new(plan);
 
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => Capability.WithoutSkipped(protocol.Baselines);
 
@@ -30,7 +64,7 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
     public override ulong GetRepetition(StudyProtocol protocol, RunResult run) => protocol.Split.RepetitionOf(run.Seed);
 
     public override bool IsComplete(ResultIndex results) => ScoringStatuses.All(t => t.ReportedModels == t.RequestedModels)
-        && results.Model.Results.Runs.Any(r => r.Arm == ArmNames.Federated);
+        && results.ListFederatedRuns().Any();
 
     public override SiteCalibration? GetCalibration(ResultIndex results, SiteId site) =>
         ledger.Calibrations.FirstOrDefault(c => c.Strategy == results.Main && c.Site == site).Calibration;
@@ -41,11 +75,11 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override string DescribeSize(ReportView view) => $"federation {ledger.Federation}";
 
-    public override string DescribeFigure(ArmSummary arm, HospitalShare share) => $"mean of {share}";
+    public override string DescribeFigure(ArmFigure arm, HospitalShare share) => $"mean of {share}";
 
     public override string DescribePatients(ReportView view) => "patients";
 
-    public override string DescribeOwnModels(ReportView view) => view.Model.Comparisons.Models is not null ? base.DescribeOwnModels(view)
+    public override string DescribeOwnModels(ReportView view) => !view.Figures.Models.IsEmpty ? base.DescribeOwnModels(view)
         : "Hospitals\u2019 own models see all values, except at sites whose Lamella is too old for studies with several models.";
 
     public override XElement BuildSites(ReportView view) => DeployedSites.Build(view);

@@ -1,0 +1,16 @@
+using System.Text.Json.Serialization;
+
+namespace Lamella.Evidence;
+
+internal sealed partial record ReportFindings
+{
+    /// <summary>Gets every arm and model, as in <c>comparisons.json</c> but for what the report withholds.</summary>
+    [JsonInclude]
+    [JsonRequired]
+    [JsonPropertyOrder(1)]
+    internal StudyComparisons Comparisons
+    {
+        get => ComparisonsExport.ToFile(AllFigures);
+        init => AllFigures = ComparisonsImport.Read(value);
+    }
+}
