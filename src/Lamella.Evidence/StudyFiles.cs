@@ -23,14 +23,15 @@ public static class StudyFiles
         var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
         var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
         model = model with { Figures = model.Figures with { LeakWarning = warning } };
-        EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model));
-        return new StudyOutcome(folder, model.Results, model.Comparisons);
+        var view = new ReportView(PublicReport.Of(model));
+        EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, view));
+        return new StudyOutcome(folder, model.Results, model.Comparisons) { Written = view.Findings };
     }
 
-    private static void WriteFiles(string folder, ReportModel model)
+    /// <param name="view">The model as the public report shows it.</param>
+    private static void WriteFiles(string folder, ReportModel model, ReportView view)
     {
         Directory.CreateDirectory(Path.Combine(folder, FigureFiles.FolderName));
-        var view = new ReportView(PublicReport.Of(model));
         ResultsFile.Write(Path.Combine(folder, ReportFindings.FileName), view.Findings);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), model.Comparisons);
         StudyTables.WriteSummary(folder, model);

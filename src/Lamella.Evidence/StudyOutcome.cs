@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>The output of a finished study.</summary>
@@ -6,9 +8,25 @@ namespace Lamella.Evidence;
 /// <param name="Comparisons">The arms averaged over seeds and their differences, as in comparisons.json.</param>
 public sealed record StudyOutcome(string Folder, StudyResults Results, StudyComparisons Comparisons)
 {
+    /// <summary>Gets what the study found: the figures, answers and warnings of its report, as in findings.json.</summary>
+    /// <exception cref="LamellaException">The folder is of 0.3.0 or earlier, and has no findings; or they are damaged.</exception>
+    [JsonIgnore]
+    public ReportFindings Findings => Written ?? Evidence.ResultsFile.Read<ReportFindings>(Path.Combine(Folder, ReportFindings.FileName));
+
     /// <summary>Gets the path of results.json.</summary>
     public string ResultsFile => Path.Combine(Folder, Lamella.Evidence.ResultsFile.ResultsName);
 
     /// <summary>Gets the path of report.html.</summary>
     public string ReportFile => Path.Combine(Folder, ReportWriter.FileName);
+
+    /// <summary>Gets the findings of a study that has just been written; null for one that was read from its folder.</summary>
+    internal ReportFindings? Written { get; init; }
+
+    /// <summary>Leaves out the findings, which an old folder cannot give.</summary>
+    private bool PrintMembers(StringBuilder builder)
+    {
+        builder.Append($"Folder = {Folder}, Results = {Results}, Comparisons = {Comparisons}, ResultsFile = {ResultsFile}, ");
+        builder.Append($"ReportFile = {ReportFile}");
+        return true;
+    }
 }

@@ -55,6 +55,8 @@ public static class Simulation
         if (isOutdated)
             options.SetAside?.Invoke();
         using var folder = OutputFolder.Open(options.Output, identity with { IsLocal = LocalStudy.Applies(study, options) });
+        if (LocalStudy.FindObstacle(study, options) is { } protection)
+            options.Progress.WriteNote(protection);
         var reporting = new SimulatedReports(protocol, folder);
         SimulatedRosters.RequireSameSlides(folder, widest.Cohorts);
         var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
@@ -97,6 +99,8 @@ public static class Simulation
             await TrainAsync(model);
         }
 
+        if (folder.IsLocal)
+            new SlidesAlone(folder).Fit(models, cancellation);
         reporting.Remember(options);
         var reports = reporting.Describe(models, data);
         foreach (var (writer, report) in writers.Zip(reports))

@@ -55,7 +55,7 @@ public sealed partial class CurrentExampleTests
     {
         var draft = DraftLike(example);
 
-        // Names and variables are the author's own. All other settings must be those of the draft.
+        // Names and variables are the author's own, and thresholds follow from her patients. All else must be as drafted.
         var expected = draft with
         {
             Study = example.Study,
@@ -65,7 +65,12 @@ public sealed partial class CurrentExampleTests
             Dictionary = example.Dictionary,
             Task = example.Task,
             Inputs = draft.Inputs with { Clinical = example.Inputs.Clinical },
-            Analyses = draft.Analyses! with { AdjustFor = example.Analyses?.AdjustFor, Subgroups = example.Analyses?.Subgroups },
+            Analyses = draft.Analyses! with
+            {
+                AdjustFor = example.Analyses?.AdjustFor,
+                Subgroups = example.Analyses?.Subgroups,
+                Thresholds = example.Analyses?.Thresholds,
+            },
         };
         Assert.Equal(Encoding.UTF8.GetString(ProtocolEncoding.Encode(expected)), Encoding.UTF8.GetString(ProtocolEncoding.Encode(example)));
         Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, example));

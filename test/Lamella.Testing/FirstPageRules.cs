@@ -21,6 +21,7 @@ public static class FirstPageRules
 
         // Only an answer without a figure may lack its picture.
         var bare = answers.Where(answer => answer.Element("figure") is null);
-        Assert.All(bare, answer => Assert.Matches("cannot say|has no|does not test|too early|No hospital|Not known", answer.Value));
+        const string WithoutFigure = "cannot say|has no|does not test|too early|No hospital|Not known|would be enough";
+        Assert.All(bare, answer => Assert.Matches(WithoutFigure, answer.Value));
     }
 }

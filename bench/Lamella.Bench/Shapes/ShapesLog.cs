@@ -11,6 +11,7 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<SlideClaim> slideClaims = [];
     private readonly List<FigureError> errors = [];
     private readonly List<ExactError> exactErrors = [];
+    private readonly WarningRates warnings = new();
 
     public static string DescribeCoverage(IReadOnlyList<StudyShape> shapes)
     {
@@ -31,6 +32,7 @@ internal sealed class ShapesLog(TextWriter output)
         {
             errors.AddRange(FigureError.Read(trail));
             exactErrors.AddRange(ExactRule.Measure(trail));
+            warnings.Add(trail);
         }
 
         var nullAnswers = NullAnswer.Read(trail).ToList();
@@ -60,6 +62,9 @@ internal sealed class ShapesLog(TextWriter output)
         foreach (var claim in answers.GroupBy(answer => answer.Claim))
             output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
         output.WriteLine($"False warnings of the inventory: {warned.Count} of {shapes.Count} {string.Join(' ', warned)}");
+        var ofWarnings = warnings.Summarise().ToList();
+        foreach (var (row, seeds) in ofWarnings)
+            output.WriteLine($"{row.Name}: {row.Value} {row.Unit} {string.Join(' ', seeds)}");
         var rates = new SlideClaimRates(slideClaims);
         foreach (var line in rates.Describe())
             output.WriteLine(line);
@@ -77,7 +82,8 @@ internal sealed class ShapesLog(TextWriter output)
             BenchmarkRow.AtMost("shapes/failed", failed.Count, "studies", 0),
             BenchmarkRow.AtMost("shapes/too many false claims", excesses.Count, "groups", 0),
             BenchmarkRow.AtMost("shapes/biased figures", means.Count(mean => mean.IsBiased), "figures", 0),
-            BenchmarkRow.AtMost("shapes/false warnings", warned.Count, "studies", InventoryRule.GetMaxWarnings(shapes.Count)),
+            BenchmarkRow.AtMost("shapes/false warnings", warned.Count, "studies", WarningRates.GetMaxFalse(shapes.Count)),
+            .. ofWarnings.Select(count => count.Row),
             .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
             .. ErrorPercentiles.Summarise(ShapesCommand.Name, exactErrors),

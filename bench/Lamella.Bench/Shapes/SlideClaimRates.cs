@@ -36,14 +36,14 @@ internal sealed class SlideClaimRates(IReadOnlyList<SlideClaim> claims)
         }
     }
 
-    private static double? GetShare(List<SlideClaim> some) => some.Average(claim => (double?)(claim.IsYes ? 1 : 0));
+    private static double? GetShare(List<SlideClaim> some) => some.Average(claim => (double?)(claim.IsYesSomewhere ? 1 : 0));
 
-    private string Count(params Trait[] traits) => $"{Select(traits).Count(claim => claim.IsYes)} of {Select(traits).Count}";
+    private string Count(params Trait[] traits) => $"{Select(traits).Count(claim => claim.IsYesSomewhere)} of {Select(traits).Count}";
 
     /// <summary>Studies under differential privacy give no verdict, so they would flatter the rate.</summary>
     private List<SlideClaim> Select(params Trait[] traits)
     {
         Trait[] needed = [Trait.TableAndSlides, Trait.NoPrivacy, .. traits];
-        return [.. claims.Where(claim => needed.All(claim.Shape.Has))];
+        return [.. claims.Where(claim => needed.All(claim.Shape.Has) && !claim.Shape.Has(Trait.SlidesHelpInTraining))];
     }
 }

@@ -11,13 +11,14 @@ import torch
 
 import models
 from cohort import FOLDS, Cohort
-from small_studies import files
+from small_studies import calibration, files
 from small_studies.draws import Patient, read_rows
 
 LAMELLA_MODELS = ("clinical", "regression", "network")
+CALIBRATED_MODELS = ("regression", "network")
 BASELINES = {"ridge": models.ridge, "pytorch": models.attention}
 
-# The AUC or C-index of each model.
+# The AUC or C-index of each model under its name, and such figures as "network, slope".
 Figures = dict[str, float]
 
 
@@ -41,6 +42,8 @@ class Study:
         primary = json.loads((results / "comparisons.json").read_text())["model"]
         figures["primary"] = figures[primary]
         if has_baselines:
+            for model in CALIBRATED_MODELS:
+                figures |= {f"{model}, {name}": value for name, value in judge_calibration(self.cohort, predictions[model]).items()}
             figures |= self.measure_baselines([int(row["fold"]) for row in predictions[primary]], seed)
         kept.write_text(json.dumps(figures))
         return figures
@@ -85,11 +88,28 @@ class Study:
 
 
 def judge(cohort: Cohort, rows: list[dict[str, str]]) -> float:
-    columns = [name for name in rows[0] if name.startswith("score")]
-    scores = torch.tensor([[float(row[name]) for name in columns] for row in rows], dtype=torch.float64)
     if cohort.times is not None:
-        return cohort.measure(scores)
+        return cohort.measure(read_scores(rows))
+    return cohort.measure(read_probabilities(rows).log())
 
-    # Lamella writes probabilities, and of two classes only the second.
-    probabilities = scores if len(columns) > 1 else torch.cat([1 - scores, scores], 1)
-    return cohort.measure(probabilities.log())
+
+def judge_calibration(cohort: Cohort, rows: list[dict[str, str]]) -> Figures:
+    if cohort.times is not None:
+        return {"slope": calibration.fit_survival_slope(read_scores(rows)[:, 0], cohort)}
+
+    probabilities = read_probabilities(rows)
+    return {
+        "slope": calibration.fit_class_slope(probabilities, cohort.labels),
+        "Brier score": calibration.measure_brier(probabilities, cohort.labels),
+    }
+
+
+def read_scores(rows: list[dict[str, str]]) -> torch.Tensor:
+    columns = [name for name in rows[0] if name.startswith("score")]
+    return torch.tensor([[float(row[name]) for name in columns] for row in rows], dtype=torch.float64)
+
+
+def read_probabilities(rows: list[dict[str, str]]) -> torch.Tensor:
+    """Lamella writes probabilities, and of two classes only the second."""
+    scores = read_scores(rows)
+    return scores if scores.shape[1] > 1 else torch.cat([1 - scores, scores], 1)

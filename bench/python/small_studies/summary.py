@@ -7,7 +7,7 @@ import statistics
 from dataclasses import dataclass
 
 from small_studies.draws import QUESTIONS
-from small_studies.runs import Figures
+from small_studies.runs import CALIBRATED_MODELS, Figures
 
 # A shuffled study's AUC has a standard deviation of about 0.07. This is two standard errors of the mean of three.
 CHANCE_MARGIN = 0.08
@@ -48,7 +48,7 @@ def summarise(studies: dict[str, list[Figures]]) -> list[Line]:
     """Takes the studies of each kind, each averaged over its seeds."""
     real = [study for kind in QUESTIONS for study in studies[kind]]
     network_gains = subtract(real, "network", "ridge")
-    lines = [Line(model, [study[model] for study in real]) for model in real[0]]
+    lines = [Line(model, [study[model] for study in real]) for model in real[0] if "," not in model]
     lines += [
         Line("primary minus ridge", subtract(real, "primary", "ridge"), low=-0.005),
         Line("regression minus ridge", subtract(real, "regression", "ridge")),
@@ -56,6 +56,10 @@ def summarise(studies: dict[str, list[Figures]]) -> list[Line]:
         Line("network minus ridge, worst study", [min(network_gains)], low=-0.08),
         Line("network minus pytorch", subtract(real, "network", "pytorch")),
     ]
+    for model in CALIBRATED_MODELS:
+        slope = statistics.median(study[f"{model}, slope"] for study in real)
+        brier = f"{model}, Brier score"
+        lines += [Line(f"{model}, median slope", [slope]), Line(brier, [study[brier] for study in real if brier in study])]
     for model in ("primary", "network"):
         lines += [
             Line(f"planted, {model}", [study[model] for study in studies["planted"]], low=0.97),

@@ -49,7 +49,7 @@ internal sealed class DeployedResults
 
     /// <summary>Gets the figures that follow from the signed scores.</summary>
     /// <param name="comparesOwnModels">Whether the differences from own models are wanted. Otherwise the totals give them.</param>
-    public StudyFigures Measure(bool comparesOwnModels)
+    public ModelFigures Measure(bool comparesOwnModels)
     {
         IEnumerable<ArmFigure> figures =
         [
@@ -61,7 +61,7 @@ internal sealed class DeployedResults
             .. Summaries(new ArmId(ArmKind.OwnModels), site => [.. Seeds.Select(seed => history.Own(site, seed))]),
         ];
         var compared = comparesOwnModels ? strategies.Where(s => s.Runs.All(run => run.State.Samples.Count > 1)) : [];
-        return new StudyFigures(protocol.Study, history.Study.Study, Primary)
+        return new ModelFigures(protocol.Study, history.Study.Study, Primary)
         {
             Arms = protocol.Setting.AddIntervalOfMean([.. figures]),
             Differences = [.. compared.SelectMany(s => Differences(s.Strategy, s.Runs))],

@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <summary>Writes a study's figures as the rows of <c>comparisons.json</c>, with the copies and labels that programs expect.</summary>
 internal static class ComparisonsExport
 {
-    public static StudyComparisons ToFile(StudyFigures figures)
+    public static StudyComparisons ToFile(ModelFigures figures)
     {
         ImmutableArray<ArmSummary> summaries = [.. figures.Arms.Select(figure => ToRow(CopyIfOneModel(figures, figure)))];
         ImmutableArray<ArmComparison> differences = [.. figures.Differences.Select(difference => ToRow(difference))];
@@ -76,7 +76,7 @@ internal static class ComparisonsExport
     }
 
     /// <summary>The files of a local study have a row for each arm and for its hospital, which all repeat one figure.</summary>
-    private static ArmFigure CopyIfOneModel(StudyFigures figures, ArmFigure figure)
+    private static ArmFigure CopyIfOneModel(ModelFigures figures, ArmFigure figure)
     {
         if (figures.OfEveryArm is not { } only || figure.Scope == PatientScope.TestSet)
             return figure;

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 internal static class ComparisonsImport
 {
     /// <exception cref="LamellaException">A row has an unknown scope.</exception>
-    public static StudyFigures Read(StudyComparisons file) => new(file.Study, file.ProtocolSha256, file.Metric)
+    public static ModelFigures Read(StudyComparisons file) => new(file.Study, file.ProtocolSha256, file.Metric)
     {
         Arms = [.. file.Summaries.Select(Read)],
         Differences = [.. file.Comparisons.Select(Read)],
@@ -17,7 +17,7 @@ internal static class ComparisonsImport
     };
 
     /// <summary>Reads the figures of a results folder that has no findings.</summary>
-    public static StudyFigures ReadFolder(string folder) =>
+    public static ModelFigures ReadFolder(string folder) =>
         Read(ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
 
     private static ArmFigure Read(ArmSummary row) => new(RowNames.ReadArm(row.Arm, row.Strategy), RowNames.ReadScope(row.Scope))

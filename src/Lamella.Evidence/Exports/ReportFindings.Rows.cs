@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Evidence;
 
-internal sealed partial record ReportFindings
+public sealed partial record ReportFindings
 {
     /// <summary>Gets every arm and model, as in <c>comparisons.json</c> but for what the report withholds.</summary>
     [JsonInclude]

@@ -108,7 +108,11 @@ internal sealed record GroupSize(int Patients, int? Events);
 internal sealed record SubgroupEffect(string Variable, string Label, Effect Score, MeanInterval? Figure);
 
 /// <summary>The survival of a group by predicted risk.</summary>
-internal sealed record RiskCurve(string Name, GroupSize Size, IReadOnlyList<SurvivalPoint> Points);
+internal sealed record RiskCurve(string Name, GroupSize Size, IReadOnlyList<SurvivalPoint> Points)
+{
+    /// <summary>Gets the median survival; null if the curve ends above one half.</summary>
+    public double? Median => SurvivalSummary.FindMedian([this]);
+}
 
 /// <summary>The log-rank test, stratified by hospital.</summary>
 internal sealed record LogRankTest(double ChiSquared, int DegreesOfFreedom, double P);

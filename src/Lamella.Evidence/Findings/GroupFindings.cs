@@ -20,11 +20,19 @@ internal sealed record GroupFindings(PatientGroup Group)
     /// <summary>Gets the median follow-up in the unit of the time; null if unknown.</summary>
     public double? MedianFollowUp { get; init; }
 
+    /// <summary>Gets the median survival in the unit of the time; null if it is not reached, or unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? MedianSurvival { get; init; }
+
     public ImmutableArray<TableRowSummary> Characteristics { get; init; } = [];
 
     /// <summary>Gets the same rows with counts and quartiles; null unless the totals are exact.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<CharacteristicRow>? CountedCharacteristics { get; init; }
+
+    /// <summary>Gets these rows for the patients of each outcome; null unless it is the main group of a local study.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<OutcomeColumn>? CharacteristicsByOutcome { get; init; }
 
     /// <summary>Gets whether the group's counts have no noise.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

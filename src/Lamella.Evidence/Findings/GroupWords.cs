@@ -17,6 +17,14 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
 
     public static GroupWords Development { get; } = new(PatientGroup.Development, FigureKind.Overall, "training", "training patients");
 
+    /// <summary>Gets where a result was found, such as "at the external hospitals".</summary>
+    public string Place => Group switch
+    {
+        PatientGroup.External => $"at the {Name}",
+        PatientGroup.TestSet => $"on the {Name}",
+        _ => $"among the {Name}",
+    };
+
     public PatientScope Scope => new(Kind);
 
     public static GroupWords Of(PatientGroup group) => HeldOut.FirstOrDefault(words => words.Group == group) ?? Development;

@@ -20,8 +20,11 @@ internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospital
     /// <summary>Gets the area under the ROC curve, as the study reports it.</summary>
     public double? Auc { get; init; }
 
-    /// <summary>Gets the calibration slope of two classes, with its 95 % interval.</summary>
+    /// <summary>Gets the calibration slope with its 95 % interval; of several classes, the mean of theirs.</summary>
     public MeanInterval? CalibrationSlope { get; init; }
+
+    /// <summary>Gets what was observed beside what the model expected: for the event, for each class, or for the number.</summary>
+    public ImmutableArray<ObservedExpected> ObservedExpected { get; init; } = [];
 
     /// <summary>Gets the Brier score, with its 95 % interval.</summary>
     public MeanInterval? BrierScore { get; init; }
@@ -46,6 +49,28 @@ internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospital
 
     /// <summary>Gets the mean measured number against the mean prediction, for groups of patients.</summary>
     public ImmutableArray<PlotPoint> Means { get; init; } = [];
+
+    /// <summary>Gets each patient's measured number against her prediction; null unless the study is local.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<PlotPoint>? Patients { get; init; }
+}
+
+/// <summary>The observed share of patients with an outcome, or the observed mean of a number, beside the mean prediction.</summary>
+/// <param name="Name">The class; empty for an event in time, and for a number.</param>
+/// <param name="Observed">With its 95 % interval.</param>
+internal sealed record ObservedExpected(string Name, MeanInterval Observed, double Expected)
+{
+    /// <summary>Gets the observed over the expected events, with its 95 % interval; null for a number.</summary>
+    public MeanInterval? Ratio { get; init; }
+
+    /// <summary>Gets the time by which the events are counted; null unless it is a survival study.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? Time { get; init; }
+
+    public static ObservedExpected OfEvents(string name, MeanInterval observed, double expected) => new(name, observed, expected)
+    {
+        Ratio = expected > 0 ? new MeanInterval(observed.Mean / expected, observed.Low / expected, observed.High / expected) : null,
+    };
 }
 
 /// <param name="Roc">The sensitivity against 1 - specificity.</param>

@@ -16,4 +16,4 @@ internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadO
 
 /// <summary>One of a report's answers.</summary>
 /// <param name="Verdict">Null for a figure that compares nothing.</param>
-internal sealed record ReportAnswer(string Question, string Headline, IReadOnlyList<string> Sentences, VerdictKind? Verdict);
+public sealed record ReportAnswer(string Question, string Headline, IReadOnlyList<string> Sentences, VerdictKind? Verdict);

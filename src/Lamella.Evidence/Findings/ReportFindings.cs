@@ -3,30 +3,48 @@ using System.Text.Json.Serialization;
 namespace Lamella.Evidence;
 
 /// <summary>
-/// What a study found about one model. The report, the terminal, the consoles, the passport and the page of cases read this record, and
-/// <c>findings.json</c> has it as it is (docs/reference/results-format.md). <see cref="FindingsReader"/> makes it.
+/// What a study found about one model. The report, the terminal, the consoles, the passport and the page of cases read this record.
+/// <c>findings.json</c> has it too, with its curves and tables (docs/findings.schema.json).
 /// </summary>
-internal sealed partial record ReportFindings
+public sealed partial record ReportFindings
 {
-    public const string FileName = ResultModels.FindingsName;
+    internal const string FileName = ResultModels.FindingsName;
 
+    private static readonly FigureKind[] LeadingKinds =
+        [FigureKind.External, FigureKind.TestSet, FigureKind.Overall, FigureKind.MeanOfHospitals];
+
+    [JsonConstructor]
+    internal ReportFindings()
+    {
+    }
+
+    /// <summary>Gets the study's short name.</summary>
     public string Study => AllFigures.Study;
 
     /// <summary>Gets the model or strategy that figures and answers are about.</summary>
     public required string? Model { get; init; }
 
+    /// <summary>Gets the metric of the figures: <c>auc</c>, <c>cindex</c> or <c>r2</c>.</summary>
     public string Metric => AllFigures.Metric;
 
-    public required FigureSource Source { get; init; }
+    [JsonInclude]
+    [JsonRequired]
+    internal FigureSource Source { get; init; }
 
     /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLocal { get; init; }
 
+    /// <summary>Gets each figure that the study asks for, with its value or with the reason for its absence.</summary>
     public required ImmutableArray<ReportedFigure> Figures { get; init; }
 
+    /// <summary>Gets the figure that leads the report: that of the hardest test which has one. Null if none has.</summary>
+    [JsonIgnore]
+    public ReportedFigure? Headline => LeadingKinds.Select(kind => Figures.Find(kind)).FirstOrDefault(figure => figure is not null);
+
     /// <summary>Gets the 95 % interval of the overall figure from totals, not widened for the choice of a model; else null.</summary>
-    public Interval? OverallInterval95 { get; init; }
+    [JsonInclude]
+    internal Interval? OverallInterval95 { get; init; }
 
     /// <summary>Gets how well the model predicts over all patients; null if such a study has no such figure.</summary>
     public required ReportAnswer? Accuracy { get; init; }
@@ -39,19 +57,23 @@ internal sealed partial record ReportFindings
 
     /// <summary>Gets which tissue the model relies on; null if the study cannot ask that.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public TissueFindings? Tissue { get; init; }
+    [JsonInclude]
+    internal TissueFindings? Tissue { get; init; }
 
     /// <summary>Gets whether the model is better than that of the study which this one updates; null in other studies.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public UpdateFindings? Update { get; init; }
+    [JsonInclude]
+    internal UpdateFindings? Update { get; init; }
 
     /// <summary>Gets how many patients would give a useful interval; null unless a local study has its figure.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public SampleSizeFindings? SampleSize { get; init; }
+    [JsonInclude]
+    internal SampleSizeFindings? SampleSize { get; init; }
 
     /// <summary>Gets further sentences about single hospitals and other ways of training.</summary>
     public ImmutableArray<string> Remarks { get; init; } = [];
 
+    /// <summary>Gets what a reader must know beside the answers.</summary>
     public required ImmutableArray<ReportWarning> Warnings { get; init; }
 
     /// <summary>Gets what cannot be concluded.</summary>
@@ -64,13 +86,15 @@ internal sealed partial record ReportFindings
     public int? Patients { get; init; }
 
     /// <summary>Gets the main group of patients, and then each held-out one; empty without totals.</summary>
-    public ImmutableArray<GroupFindings> Groups { get; init; } = [];
+    [JsonInclude]
+    internal ImmutableArray<GroupFindings> Groups { get; init; } = [];
 
     /// <summary>Gets the ratios of the main group, and then those of each held-out one; empty without totals.</summary>
-    public ImmutableArray<EffectFindings> Effects { get; init; } = [];
+    [JsonInclude]
+    internal ImmutableArray<EffectFindings> Effects { get; init; } = [];
 
     /// <summary>Gets the figures of every arm and model, but for what the report withholds.</summary>
-    internal StudyFigures AllFigures { get; init; } = StudyFigures.None;
+    internal ModelFigures AllFigures { get; init; } = ModelFigures.None;
 
     /// <summary>Gets <see cref="Together"/> where pages show it; null in a local study.</summary>
     internal ReportAnswer? ShownTogether => IsLocal ? null : Together;
@@ -78,7 +102,7 @@ internal sealed partial record ReportFindings
     internal StudySetting GetSetting(StudyProtocol protocol) => IsLocal ? StudySetting.OneComputer : protocol.Setting;
 
     /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
-    public static ReportFindings Read(string folder, StudyProtocol protocol)
+    internal static ReportFindings Read(string folder, StudyProtocol protocol)
     {
         var path = Path.Combine(folder, FileName);
         if (File.Exists(path))
@@ -86,10 +110,10 @@ internal sealed partial record ReportFindings
         return FindingsReader.ReadMain(protocol, ComparisonsImport.ReadFolder(folder));
     }
 
-    public EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);
+    internal EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);
 
     /// <summary>Finds the report's first figure that is about training hospitals alone; null if it has none.</summary>
-    public ReportedFigure? FindFigureOfTrainingHospitals(StudyProtocol protocol)
+    internal ReportedFigure? FindFigureOfTrainingHospitals(StudyProtocol protocol)
     {
         var external = protocol.Sites.Where(site => site.Role == SiteRole.External).Select(site => site.Id.Value).ToList();
         return Figures

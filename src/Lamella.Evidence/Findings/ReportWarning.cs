@@ -1,20 +1,18 @@
-using System.Text.Json.Serialization;
-
 namespace Lamella.Evidence;
 
 /// <summary>Something that a reader must know beside the answers.</summary>
 /// <param name="Title">A few words that stand before the text; may be empty.</param>
-internal sealed record ReportWarning(WarningKind Kind, string Text, string Title = "")
+public sealed record ReportWarning(WarningKind Kind, string Text, string Title = "")
 {
     /// <summary>Gets the few words that name it on the first page.</summary>
-    [JsonIgnore]
-    public string Brief { get; init; } = Text;
+    internal string Brief { get; init; } = Text;
 
+    /// <summary>Gets the title and the text.</summary>
     public override string ToString() => Title.Length == 0 ? Text : $"{Title} {Text}";
 }
 
 /// <summary>What a warning is about.</summary>
-internal enum WarningKind
+public enum WarningKind
 {
     /// <summary>Where the data or the signatures come from.</summary>
     Origin,
@@ -30,4 +28,7 @@ internal enum WarningKind
 
     /// <summary>What the model has learned.</summary>
     Model,
+
+    /// <summary>Predictions that do not match the outcomes.</summary>
+    Calibration,
 }

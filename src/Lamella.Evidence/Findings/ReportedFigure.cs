@@ -2,15 +2,17 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Evidence;
 
-/// <summary>A figure about the federated model, with the patients behind it, or the reason why it is absent.</summary>
+/// <summary>A figure about the study's model, with the patients behind it, or the reason why it is absent.</summary>
 /// <param name="Method">How it is calculated, in words.</param>
-internal sealed record ReportedFigure(FigureKind Kind, string Method)
+public sealed record ReportedFigure(FigureKind Kind, string Method)
 {
     /// <summary>Gets the value; null exactly if there is an <see cref="Absence"/>.</summary>
     public double? Value { get; init; }
 
+    /// <summary>Gets the lower end of the interval; null without one.</summary>
     public double? Low { get; init; }
 
+    /// <summary>Gets its upper end.</summary>
     public double? High { get; init; }
 
     /// <summary>Gets the level of the interval, such as 0.95; null without an interval.</summary>
@@ -20,6 +22,7 @@ internal sealed record ReportedFigure(FigureKind Kind, string Method)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Patients { get; init; }
 
+    /// <summary>Gets the number of hospitals whose patients are in it.</summary>
     public int Hospitals { get; init; }
 
     /// <summary>Gets the ids of these hospitals; null if only their number is known.</summary>
@@ -28,23 +31,51 @@ internal sealed record ReportedFigure(FigureKind Kind, string Method)
     /// <summary>Gets the answer by the protocol's rule; null for a figure that compares nothing.</summary>
     public VerdictKind? Verdict { get; init; }
 
+    /// <summary>Gets why it has no value; null if it has one.</summary>
     public string? Absence { get; init; }
 }
 
-internal enum FigureKind
+/// <summary>What a <see cref="ReportedFigure"/> is.</summary>
+public enum FigureKind
 {
+    /// <summary>The metric over all tested patients of the training hospitals.</summary>
     Overall,
+
+    /// <summary>The metric among patients of the same hospital; larger hospitals weigh more.</summary>
     WithinHospitals,
+
+    /// <summary>The plain mean of the hospitals' metrics.</summary>
     MeanOfHospitals,
+
+    /// <summary>The metric at the hospitals that did not train.</summary>
     External,
+
+    /// <summary>The metric on the patients whom the tables mark for testing.</summary>
     TestSet,
+
+    /// <summary>The metric at one hospital.</summary>
     Hospital,
+
+    /// <summary>The model minus the hospitals' own models.</summary>
     MinusOwnModels,
+
+    /// <summary>The model minus the one on clinical data alone.</summary>
     MinusClinicalModel,
+
+    /// <summary>The adjusted odds or hazard ratio of the slide score.</summary>
     SlideRatio,
+
+    /// <summary>The adjusted effect of the slide score on a number.</summary>
     SlideSlope,
+
+    /// <summary>The concordance of the number of tiles with the outcome.</summary>
     TileCount,
+
+    /// <summary>The metric of a model on the clinical data alone.</summary>
     ClinicalModel,
+
+    /// <summary>The metric of a regression on the slides alone, in a local study.</summary>
+    SlidesAlone,
 }
 
 internal static class ReportedFigures

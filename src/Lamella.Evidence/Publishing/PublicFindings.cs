@@ -59,11 +59,13 @@ internal sealed class PublicFindings(StudyProtocol protocol, Withholding withhel
         }
     }
 
-    private static PredictionCurves Blank(PredictionCurves curves) => new(curves.CountNoise, curves.IsWithinHospitals)
+    private PredictionCurves Blank(PredictionCurves curves) => new(curves.CountNoise, curves.IsWithinHospitals)
     {
         Absence = Reason,
         Auc = curves.Auc,
-        CalibrationSlope = curves.CalibrationSlope,
+
+        // The slopes of other tasks follow from the withheld counts.
+        CalibrationSlope = protocol.Task is BinaryTask ? curves.CalibrationSlope : null,
         Rates = [.. curves.Rates.Select(rates => new DiagnosticRates(rates.Name))],
     };
 

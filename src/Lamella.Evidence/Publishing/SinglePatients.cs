@@ -21,14 +21,15 @@ internal static class SinglePatients
         yield return view.Protocol.Task switch
         {
             SurvivalTask => "A step of a survival curve, like its row in survival.csv, can give one patient\u2019s time and outcome.",
-            RegressionTask => "A point in the plot of predicted against measured values can stand for a few patients.",
+            RegressionTask => "Each point in the plot of predicted against measured values, like those in findings.json, is one patient.",
             _ => "A step of a ROC curve can give one patient\u2019s outcome.",
         };
     }
 
     private static IEnumerable<string> ListCounts(GroupFindings group)
     {
-        foreach (var row in (group.CountedCharacteristics ?? []).Where(row => IsFew(row.Patients?.Value)))
+        var rows = (group.CountedCharacteristics ?? []).Concat((group.CharacteristicsByOutcome ?? []).SelectMany(column => column.Rows));
+        foreach (var row in rows.Where(row => IsFew(row.Patients?.Value)))
             yield return $"the row {ReportFormat.Quote(row.Summary.Label)} in the table of patients";
         if (group.Flow is { } flow && flow.Excluded.Select(reason => reason.Patients).Concat(flow.Slides?.Values ?? []).Any(IsFew))
             yield return "the flow of patients";

@@ -12,7 +12,8 @@ internal sealed class LocalTexts(StudyProtocol protocol) : MaskedTexts(protocol)
     public override string DescribeMissingValues() =>
         "A missing number was replaced by the median, and a missing code by the most frequent code, of the training patients.";
 
-    public override IEnumerable<string> DescribeTraining(ReportView view) => TrainingText.DescribeLocal(Protocol);
+    public override IEnumerable<string> DescribeTraining(ReportView view) =>
+        TrainingText.DescribeLocal(Protocol.ForOneComputer(Protocol.Strategies[0]));
 
     public override IEnumerable<string> DescribeBaselines(BaselineSpec trained) =>
         [Plan.HasNetwork ? "A seed decides the folds, the initial weights, the batches and dropout." : "A seed decides the folds."];

@@ -19,6 +19,16 @@ public static class ModelWords
         return $"{kind} on {string.Join(" and ", read.OfType<string>())}";
     }
 
+    /// <summary>Names a model by what it reads, such as "model on slides and clinical data".</summary>
+    internal static string NameByInputs(StudyProtocol model) => $"model on {NameInputs(model)}";
+
+    internal static string NameInputs(StudyProtocol model)
+    {
+        if (model.Inputs.Bags is null)
+            return "clinical data";
+        return model.Inputs.Clinical.IsEmpty ? "slides" : "slides and clinical data";
+    }
+
     /// <summary>Also says what a training hospital sends for it.</summary>
     public static string DescribeRelease(StudyProtocol model)
     {

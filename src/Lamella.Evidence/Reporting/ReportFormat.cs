@@ -46,7 +46,8 @@ internal static class ReportFormat
     {
         if (difference.Low is null)
             return Difference(difference.Value);
-        return $"{Difference(difference.Value)} ({Level(difference.Level)} interval {Range(difference.Low, difference.High, signed: true)})";
+        var range = Range(difference.Low, difference.High, signed: true);
+        return $"{Difference(difference.Value)} ({Level(difference.Level)} interval {range})";
     }
 
     /// <summary>Formats an interval for a table that has several levels.</summary>
@@ -56,6 +57,13 @@ internal static class ReportFormat
     /// <summary>Formats a value and the one that it is compared with, so that they differ by the printed difference.</summary>
     public static string Contrast(double value, double difference) =>
         $"{Value(value)} against {Value(Math.Round(value, 3) - Math.Round(difference, 3))}";
+
+    /// <summary>Formats a time of follow-up; a short one has a decimal.</summary>
+    public static string Time(double time) => time.ToString(time < 10 ? "0.0" : "#,0");
+
+    /// <summary>Formats an estimate with its 95 % interval.</summary>
+    public static string WithInterval(MeanInterval estimate, Func<double?, string> format) =>
+        $"{format(estimate.Mean)} (95 % interval {format(estimate.Low)} to {format(estimate.High)})";
 
     public static string Quote(string name) => $"\u201C{name}\u201D";
 

@@ -38,7 +38,7 @@ public sealed class ArmComparer
     public ImmutableArray<ArmSummary> Summarise() => [.. MeasureOverall().Select(figure => ComparisonsExport.ToRow(figure))];
 
     /// <inheritdoc cref="Compute"/>
-    internal StudyFigures Measure(IReadOnlyList<SiteSummary> sites, IReadOnlySet<ArmId> unfinished)
+    internal ModelFigures Measure(IReadOnlyList<SiteSummary> sites, IReadOnlySet<ArmId> unfinished)
     {
         var figures = arms.SelectMany(arm => ListScopes(arm[0]).Select(scope => Summarise(arm, scope))).ToList();
         var federatedArms = Array.FindAll(arms, arm => arm[0].ArmId.Kind == ArmKind.Federated);
@@ -60,7 +60,7 @@ public sealed class ArmComparer
         }
 
         differences.AddRange(federatedArms.SelectMany(arm => AgainstBaselines(arm, mainScope, unfinished)));
-        return new StudyFigures(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name)
+        return new ModelFigures(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name)
         {
             Arms = protocol.Setting.AddIntervalOfMean([.. figures]),
             Differences = [.. differences],
@@ -82,7 +82,7 @@ public sealed class ArmComparer
     private IEnumerable<PatientScope> ListScopes(PredictionTable arm)
     {
         var scopes = RunScorer.Scopes(protocol, arm.Arm).Select(RowNames.ReadScope);
-        var isTallied = arm.ArmId == ArmId.Federated(protocol.Strategies[0].Name);
+        var isTallied = arm.ArmId.Kind == ArmKind.Federated && arm.Strategy == protocol.Strategies[0].Name;
         return isTallied ? scopes.Except(TalliedScopes) : scopes;
     }
 

@@ -29,7 +29,7 @@ internal class ResultIndex
 
     public StudyProtocol Protocol => Model.Protocol;
 
-    public StudyFigures Figures => Model.Figures;
+    public ModelFigures Figures => Model.Figures;
 
     /// <summary>Gets the scope on which arms are compared.</summary>
     public PatientScope MainScope { get; }
@@ -37,7 +37,7 @@ internal class ResultIndex
     /// <summary>Gets each arm on the main scope, federated first.</summary>
     public IReadOnlyList<ArmFigure> Arms { get; }
 
-    /// <inheritdoc cref="StudyFigures.FindMainStrategy"/>
+    /// <inheritdoc cref="ModelFigures.FindMainStrategy"/>
     public string? Main { get; }
 
     /// <summary>Gets the federated model of that strategy.</summary>

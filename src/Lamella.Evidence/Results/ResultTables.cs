@@ -15,23 +15,45 @@ internal sealed class ResultTables(TerminalTable terminal)
 
         var columns = GroupWords.ListScopes(protocol).Where(column => IsShown(column.Scope)).Take(TerminalTable.MaxCells).ToList();
         terminal.WriteRow(NameMetric(study), columns.Select(column => column.Name));
-        if (study.Models.IsEmpty)
-            terminal.WriteRow(protocol.Setting.ModelName.ToLowerInvariant(), columns.Select(column => Show(Find(column.Scope))));
-        foreach (var model in study.Models)
-            terminal.WriteRow(NameModel(model), columns.Select(column => Show(model.Find(column.Scope))));
-        terminal.WriteRow("level of the intervals", columns.Select(column => ListLevels(column.Scope)));
+        var rows = new List<(string Name, List<ArmFigure?> Figures)>();
+        void Add(string name, Func<PatientScope, ArmFigure?> find) => rows.Add((name, columns.ConvertAll(column => find(column.Scope))));
 
-        // Where the models differ in level, each has its own, in the order of the rows.
-        string ListLevels(PatientScope scope)
+        if (study.Models.IsEmpty)
+            Add(protocol.Setting.ModelName.ToLowerInvariant(), Find);
+        foreach (var model in study.Models)
+            Add(NameModel(model), model.Find);
+        if (findings.Figures.Find(FigureKind.SlidesAlone) is not null)
+            Add("slides alone", scope => FindSlidesAlone(findings, scope));
+        WriteWithLevels(rows);
+    }
+
+    private static ArmFigure? FindSlidesAlone(ReportFindings findings, PatientScope scope)
+    {
+        var group = findings.Groups.FirstOrDefault(one => PatientScope.Of(one.Group) == scope);
+        if (group?.Figures.Find(FigureKind.SlidesAlone) is not { } figure)
+            return null;
+        return new ArmFigure(new ArmId(ArmKind.SlidesAlone), scope) { Value = figure.Value, Low = figure.Low, High = figure.High };
+    }
+
+    /// <summary>Writes the level of the intervals once for all rows, or below each row where they differ.</summary>
+    private void WriteWithLevels(List<(string Name, List<ArmFigure?> Figures)> rows)
+    {
+        static IEnumerable<string> ListLevels(List<ArmFigure?> figures) => figures.Select(figure => ReportFormat.Level(figure?.Level));
+
+        var areAlike = rows.TrueForAll(row => ListLevels(row.Figures).SequenceEqual(ListLevels(rows[0].Figures)));
+        foreach (var (name, figures) in rows)
         {
-            var summaries = study.Models.IsEmpty ? [Find(scope)] : study.Models.Select(model => model.Find(scope));
-            var levels = summaries.Select(summary => ReportFormat.Level(summary?.Level)).ToList();
-            return levels.Distinct().Count() == 1 ? levels[0] : string.Join(", ", levels);
+            terminal.WriteRow(name, figures.Select(Show));
+            if (!areAlike)
+                terminal.WriteRow("  level", ListLevels(figures));
         }
+
+        if (areAlike)
+            terminal.WriteRow("level of the intervals", ListLevels(rows[0].Figures));
     }
 
     /// <summary>Writes the models of a study without totals, and then the arms of the primary one.</summary>
-    public void WriteModels(StudyProtocol protocol, StudyFigures study)
+    public void WriteModels(StudyProtocol protocol, ModelFigures study)
     {
         if (study.Models is { IsEmpty: false } models)
         {
@@ -52,7 +74,7 @@ internal sealed class ResultTables(TerminalTable terminal)
 
     /// <summary>Writes a row for each arm, and a column for each study.</summary>
     /// <param name="hospitals">The hospitals that could be in a mean; 0 if unknown.</param>
-    public void WriteArms((string Name, StudyFigures Study)[] studies, int hospitals = 0)
+    public void WriteArms((string Name, ModelFigures Study)[] studies, int hospitals = 0)
     {
         var columns = studies.Select(column => ListArms(column.Study)).ToList();
         terminal.WriteRow(NameMetric(studies[0].Study), studies.Select(column => column.Name));
@@ -79,14 +101,14 @@ internal sealed class ResultTables(TerminalTable terminal)
     }
 
     /// <summary>Gets the arms as means over hospitals; with totals, or where only one trains, on all test patients.</summary>
-    private static List<ArmFigure> ListArms(StudyFigures study)
+    private static List<ArmFigure> ListArms(ModelFigures study)
     {
         var hasMeans = study.InferSource() != FigureSource.Totals && study.Arms.Any(arm => arm.Scope == PatientScope.MeanOfHospitals);
         var scope = hasMeans ? PatientScope.MeanOfHospitals : PatientScope.Overall;
         return [.. study.Arms.Where(arm => arm.Scope == scope)];
     }
 
-    private static string NameMetric(StudyFigures study) => ReportFormat.Metric(study.Metric).Replace("\u00B2", "2");
+    private static string NameMetric(ModelFigures study) => ReportFormat.Metric(study.Metric).Replace("\u00B2", "2");
 
     private static string NameModel(ModelOverview model) => model.IsPrimary ? $"{model.Name} (primary)" : model.Name;
 

@@ -22,8 +22,8 @@ public static class ResultText
         Write(output, [.. columns], study => studies.First(findings => findings.AllFigures == study).Together.Verdict);
     }
 
-    private static void Write(TextWriter output, IReadOnlyList<(string Name, StudyFigures Study)> studies,
-        Func<StudyFigures, VerdictKind?> getVerdict)
+    private static void Write(TextWriter output, IReadOnlyList<(string Name, ModelFigures Study)> studies,
+        Func<ModelFigures, VerdictKind?> getVerdict)
     {
         var terminal = new TerminalTable(output);
         foreach (var columns in studies.Chunk(TerminalTable.MaxCells))

@@ -12,7 +12,7 @@ public static class ResultsFile
     /// <summary>Name of the comparisons in the output folder.</summary>
     public const string ComparisonsName = ResultModels.ComparisonsName;
 
-    private static readonly JsonSerializerOptions Options = new()
+    internal static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         WriteIndented = true,

@@ -43,6 +43,8 @@ internal sealed class OneComputerSetting : OneHospitalSetting
         return patients.Overall is null ? null : SampleSizeAnswer.Read(patients.Overall, patients.Patients, results.MetricName);
     }
 
+    public override string? WarnOfTraining(ResultIndex results) => TrainingAdvice.ForUntrainedRegression(results.Model, results.Main!);
+
     public override IEnumerable<string> ListLimitsOfHospitals(ResultIndex results) =>
         ["All patients come from one source. How well the model works elsewhere was not measured."];
 

@@ -32,6 +32,9 @@ internal partial class StudySetting
         ? "The model with slides may be no better than chance within hospitals."
         : "An answer needs a figure within hospitals that is above chance.";
 
+    /// <summary>Warns of a training that has not come to its end; null if it has, or if the answer about the hospitals says so.</summary>
+    public virtual string? WarnOfTraining(ResultIndex results) => null;
+
     public virtual bool WasTestedElsewhere(ResultIndex results) => MeasuredLimits.HasResultElsewhere(results);
 
     public virtual IEnumerable<string> ListLimitsOfHospitals(ResultIndex results) => MeasuredLimits.OfHospitals(results);

@@ -13,7 +13,7 @@ public static class ChanceCheck
         ComparisonsExport.ToFile(Mark(protocol, results, ComparisonsImport.Read(comparisons)));
 
     /// <inheritdoc cref="Apply"/>
-    internal static StudyFigures Mark(StudyProtocol protocol, StudyResults results, StudyFigures figures)
+    internal static ModelFigures Mark(StudyProtocol protocol, StudyResults results, ModelFigures figures)
     {
         var atChance = protocol.Strategies.Select(s => s.Name).Where(s => IsAtChance(protocol, results, figures, s)).ToHashSet();
         var marked = figures.Differences.Select(one => one.IsFromOwnModel && atChance.Contains(one.Strategy) ? Mark(one) : one);
@@ -24,7 +24,7 @@ public static class ChanceCheck
     /// Gets whether the 95 % interval of a strategy's first metric, as a mean over hospitals, reaches down to chance. The interval
     /// follows from those of the hospitals (Zou and Donner 2008).
     /// </summary>
-    internal static bool IsAtChance(StudyProtocol protocol, StudyResults results, StudyFigures figures, string strategy)
+    internal static bool IsAtChance(StudyProtocol protocol, StudyResults results, ModelFigures figures, string strategy)
     {
         var runs = results.Runs.Where(r => r.ArmId == ArmId.Federated(strategy)).ToList();
         var outOfMean = figures.Differences.Where(c => c.IsOutOfMean).Select(c => c.Scope).ToHashSet();

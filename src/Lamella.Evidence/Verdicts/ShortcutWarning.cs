@@ -13,7 +13,7 @@ internal static class ShortcutWarning
     private const double MinGain = 0.02;
 
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
-    public static string? Of(StudyFigures figures, InputSpec inputs, bool judgesTiles = true)
+    public static string? Of(ModelFigures figures, InputSpec inputs, bool judgesTiles = true)
     {
         var signature = figures.FindShortcut(ArmKind.Signature);
         var hospital = figures.FindShortcut(ArmKind.HospitalShortcut);
@@ -38,13 +38,13 @@ internal static class ShortcutWarning
     }
 
     /// <summary>Gets whether a simulation has tested a model on the number of tiles.</summary>
-    public static bool HasTriedTiles(StudyFigures figures) => figures.FindShortcut(ArmKind.TileShortcut)?.Low is not null;
+    public static bool HasTriedTiles(ModelFigures figures) => figures.FindShortcut(ArmKind.TileShortcut)?.Low is not null;
 
     /// <summary>
     /// Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too. Nor is leaving out predictors
     /// from a model that does as well within hospitals.
     /// </summary>
-    private static string Advice(StudyFigures figures, InputSpec inputs)
+    private static string Advice(ModelFigures figures, InputSpec inputs)
     {
         var gain = FindFederated(figures, PatientScope.Overall) - FindFederated(figures, PatientScope.WithinHospitals);
         if (inputs.Bags is not null || gain < MinGain)
@@ -52,6 +52,6 @@ internal static class ShortcutWarning
         return " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.";
     }
 
-    private static double? FindFederated(StudyFigures figures, PatientScope scope) =>
+    private static double? FindFederated(ModelFigures figures, PatientScope scope) =>
         figures.Arms.FirstOrDefault(figure => figure.Arm.Kind == ArmKind.Federated && figure.Scope == scope)?.Value;
 }

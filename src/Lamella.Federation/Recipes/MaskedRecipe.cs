@@ -16,14 +16,13 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
     public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
 
-    /// <summary>That needs one hospital whose own model would be the study's model: no strategy or baseline may set them apart.</summary>
+    /// <summary>That needs one hospital whose own model would be the study's model: no baseline may set them apart.</summary>
     public override bool CanRunLocally => Study is
     {
         Sites: [{ Role: SiteRole.Train }],
         Split: CrossValidation,
         Analyses.Version: AnalysesSpec.NewestVersion,
         Inputs.SmallestGroup: null,
-        Strategies: [LbfgsSpec or FedAvgSpec { Rounds: null, Optimiser: null }],
         Baselines: { Epochs: 0, Batch: 0, Optimiser: null, FineTuned: not true },
     };
 

@@ -168,6 +168,9 @@ public sealed record LbfgsSpec : StrategySpec
     /// <summary>Gets whether <see cref="ChooseRidge"/> averages the penalties by their losses. Null: it takes the best one.</summary>
     public bool? BlendRidge { get; init; }
 
+    /// <summary>Gets by how much the penalised loss may still fall when a fit ends, as a multiple of the usual limit. Null: 1.</summary>
+    public double? Tolerance { get; init; }
+
     /// <summary>Gets the penalty for a model.</summary>
     public double RidgeFor(ModelShape shape) => Ridge ?? ColumnRidge * (shape.Covariates + (shape.UsesBags ? shape.Input.Width : 0));
 

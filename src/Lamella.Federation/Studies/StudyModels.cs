@@ -31,6 +31,17 @@ public static class StudyModels
             Primary = null,
         };
 
+    /// <summary>Gets the protocol by which one computer trains a strategy. With nothing to combine, only its own settings remain.</summary>
+    internal static StudyProtocol ForOneComputer(this StudyProtocol model, StrategySpec strategy) => model with
+    {
+        Strategies = [strategy],
+        Training = model.Training with
+        {
+            Rounds = strategy.Rounds ?? model.Training.Rounds,
+            Optimiser = strategy.Optimiser ?? model.Training.Optimiser,
+        },
+    };
+
     /// <summary>Gets the start of the path of a model's settings, as <c>--set</c> takes it; empty in a study with one model.</summary>
     public static string PathOf(this StudyProtocol study, string strategy) => study.Models is null ? "" : $"models.{strategy}.";
 

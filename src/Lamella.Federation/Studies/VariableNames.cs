@@ -33,6 +33,17 @@ internal static partial class VariableNames
         _ => null,
     };
 
+    /// <summary>Names the outcome of a survival study by its two columns, such as "survival" or "time to relapse".</summary>
+    public static string NameEndpoint(string time, string happening)
+    {
+        if ((FindEndpoint(time) ?? FindEndpoint(happening)) is { } endpoint)
+            return endpoint.ToLowerInvariant();
+
+        var events = new[] { happening, time }.Select(name => OfAnyEvent().Replace(ColumnName.ToWords(name), "").Trim());
+        var named = events.FirstOrDefault(words => words.Length > 0, "the event");
+        return Death().IsMatch(named) ? "survival" : $"time to {named}";
+    }
+
     /// <summary>Writes a name with spaces between its words, and without the unit at its end.</summary>
     public static string ToLabel(string name, string unit)
     {
@@ -56,4 +67,12 @@ internal static partial class VariableNames
 
     [GeneratedRegex(@"_+|(?<=\p{L})\.(?=\p{L})")]
     private static partial Regex Separator();
+
+    // The words of a column of times or events that do not say what has happened.
+    [GeneratedRegex(@"\b(dates?|time|days?|weeks?|months?|years?|of|to|until|in|at|is|has|status|events?|censor\w*|observed|last|contact"
+        + @"|follow ?up|fu|duration|indicator|flag)\b ?")]
+    private static partial Regex OfAnyEvent();
+
+    [GeneratedRegex(@"^(death|dead|died|deceased|alive|vital|survival|mortality)\z")]
+    private static partial Regex Death();
 }

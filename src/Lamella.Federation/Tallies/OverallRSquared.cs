@@ -36,6 +36,9 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
         return new Estimate(Math.Min(1, 1 - unexplained), samplingVariance, noiseVariance);
     }
 
+    /// <summary>Reads the mean squared error, in the outcome's declared scale.</summary>
+    public static double ReadMeanSquaredError(TallyTotals totals) => Math.Max(0, totals[SumsName][2]) / ScoreBins.CountPatients(totals);
+
     /// <summary>Reads the mean outcome, TSS, and RSS / TSS.</summary>
     private static (double Mean, double TotalSquares, double Unexplained) ReadSums(TallyTotals totals)
     {

@@ -20,7 +20,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public bool IsJoint => Tally.IsJoint;
 
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
-    public double VarianceFactor => model.Split is CrossValidation && !IsHeldOut ? 2 : 1;
+    public double VarianceFactor => GetVarianceFactor(model, Group);
 
     /// <summary>Gets why the totals are not exact; null if they are, or if the protocol permits no exact ones.</summary>
     public virtual ExactObjection? Objection => Plan.Exact is null ? null : ExactVote.FindObjection(Totals);
@@ -68,6 +68,10 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     protected StudyProtocol Model => model;
 
+    /// <inheritdoc cref="Estimate.VarianceFactor"/>
+    public static double GetVarianceFactor(StudyProtocol model, PatientGroup group) =>
+        model.Split is CrossValidation && group == PatientGroup.Development ? 2 : 1;
+
     /// <summary>Fills in the figures. <see cref="TallyPlan.ReadFigures"/> calls it once.</summary>
     public TalliedFigures Read()
     {
@@ -106,6 +110,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         var outcome = model.Task is RegressionTask ? null : variables[^1];
         return [.. variables.SelectMany(variable => CharacteristicRow.List(variable, Patients, cell, isOutcome: variable == outcome))];
     }
+
+    /// <summary>Reads that table for the patients of each outcome; empty unless they are at hand.</summary>
+    public virtual ImmutableArray<OutcomeColumn> ReadCharacteristicsByOutcome() => [];
 
     protected virtual void ReadEstimates()
     {

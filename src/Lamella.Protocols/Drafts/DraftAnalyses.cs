@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Protocols;
 
 /// <summary>Drafts the analyses.</summary>
-internal static class DraftAnalyses
+internal static partial class DraftAnalyses
 {
     /// <summary>The share of the patients who must have all variables that are adjusted for.</summary>
     public const double MinComplete = 0.85;
@@ -9,8 +11,38 @@ internal static class DraftAnalyses
     /// <summary>With up to so many training patients, a third risk group would end the survival curves early.</summary>
     private const int MaxSmallStudy = 300;
 
-    /// <summary>Gets whether a variable is adjusted for before any other.</summary>
-    public static bool IsAge(string name) => name.StartsWith("age", StringComparison.OrdinalIgnoreCase);
+    /// <summary>The threshold that every draft has.</summary>
+    private const double UsualThreshold = 0.2;
+
+    /// <summary>Gets a variable's place in the order in which the ratios are adjusted for it. Referees ask for stage and grade.</summary>
+    public static int RankTerm(string name)
+    {
+        var words = ColumnName.ToWords(name);
+        if (Stage().IsMatch(words))
+            return 0;
+        if (Grade().IsMatch(words))
+            return 1;
+        return name.StartsWith("age", StringComparison.OrdinalIgnoreCase) ? 2 : 3;
+    }
+
+    /// <summary>
+    /// Chooses the second threshold near the share of positive patients, which a model's predictions surround. The protocol goes to
+    /// everybody, so it is rounded coarsely.
+    /// </summary>
+    public static ImmutableArray<double> ChooseThresholds(long positives, long patients)
+    {
+        const double Lowest = 0.05, Step = 0.1;
+        if (patients == 0 || positives == 0)
+            return [UsualThreshold, 0.5];
+
+        var prevalence = (double)positives / patients;
+        var other = Math.Clamp(Math.Round(prevalence, 1), Lowest, 1 - Step);
+        if (prevalence < (Lowest + Step) / 2)
+            other = Lowest;
+        if (other == UsualThreshold)
+            other = Math.Round(prevalence < UsualThreshold ? UsualThreshold - Step : UsualThreshold + Step, 1);
+        return [Math.Min(other, UsualThreshold), Math.Max(other, UsualThreshold)];
+    }
 
     public static AnalysesSpec Build(DraftBasis basis, IReadOnlySet<SiteId> training, bool hasBags)
     {
@@ -30,10 +62,15 @@ internal static class DraftAnalyses
         if (hasBags || terms.Count > 0)
             analyses = analyses with { AdjustFor = [.. terms.Select(variable => variable.Name)] };
 
+        var hospitals = basis.Hospitals.Where(hospital => training.Contains(hospital.Id)).ToList();
         if (time is null)
-            return analyses with { Thresholds = [0.2, 0.5] };
+        {
+            var outcomes = hospitals.Select(hospital => hospital.Outcomes).Where(counts => counts.Length == 2).ToList();
+            var positives = outcomes.Sum(counts => counts[1]);
+            return analyses with { Thresholds = ChooseThresholds(positives, outcomes.Sum(counts => counts.Sum())) };
+        }
 
-        var patients = basis.Hospitals.Where(hospital => training.Contains(hospital.Id)).Sum(hospital => hospital.ForTraining);
+        var patients = hospitals.Sum(hospital => hospital.ForTraining);
         var groups = patients > MaxSmallStudy ? RiskGroups.Usual : 2;
         return analyses with { RiskGroups = groups, Times = RiskGroups.GetUsualTimes(time) };
     }
@@ -59,4 +96,11 @@ internal static class DraftAnalyses
             return null;
         return [.. subgroups.Take(AnalysesSpec.MaxSubgroups)];
     }
+
+    // The words of pathologists, also in German, French and Spanish.
+    [GeneratedRegex(@"stag(e|ing)|stadi|\bstade\b|estad[i\u00ed]o|\b(uicc|ajcc|figo|bclc|tnm|[cp][tn])\b")]
+    private static partial Regex Stage();
+
+    [GeneratedRegex(@"grad(e|ing)|\bgrado?\b|gleason|isup|fuhrman|nottingham|differen[tz]i")]
+    private static partial Regex Grade();
 }

@@ -8,6 +8,12 @@ internal sealed class DraftModels
 {
     private const string MainRegression = "regression";
 
+    /// <summary>
+    /// A patient adds about ten times as much to the curvature of the squared error as to that of the logistic loss. So a gradient that is
+    /// ten times as large in square leaves the weights equally far from the optimum.
+    /// </summary>
+    private const double NumberTolerance = 10;
+
     private readonly DraftBasis basis;
     private readonly DraftOptions options;
 
@@ -72,6 +78,7 @@ internal sealed class DraftModels
             Name = IsSingle ? StrategySchemas.PublishedNames["lbfgs"] : model.Name,
             ChooseRidge = choosesRidge,
             BlendRidge = choosesRidge,
+            Tolerance = readsSlides && basis.Task is RegressionTask ? NumberTolerance : null,
         };
     }
 

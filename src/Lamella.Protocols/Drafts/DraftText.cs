@@ -23,7 +23,8 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             return MapOf("kind: fedavg");
         var choice = regression.ChooseRidge is true ? "chooseRidge: true" : "";
         var blend = regression.BlendRidge is true ? "blendRidge: true" : "";
-        return MapOf("kind: lbfgs", choice, blend);
+        var tolerance = regression.Tolerance is { } factor ? $"tolerance: {factor}" : "";
+        return MapOf("kind: lbfgs", choice, blend, tolerance);
     }
 
     private static string Fuse(Fusion fusion) => fusion == Fusion.None ? "" : $"fusion: {Of(fusion)}";
@@ -128,7 +129,8 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             analyses.Exact is true ? "  exact: true   # counts have no noise if all hospitals allow it" : null,
             DescribeOutliers(analyses),
             DescribeCorrections(analyses),
-            analyses.Thresholds is not { } cuts ? null : $"  thresholds: {List(cuts)}   # the probabilities from which a doctor would act",
+            analyses.Thresholds is not { } cuts ? null
+                : $"  thresholds: {List(cuts)}   # from which a doctor would act; one is near the share of positives",
             analyses.AdjustFor is not { } terms ? null
                 : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
             analyses.Subgroups is not { } groups ? null : "  subgroups: "

@@ -21,7 +21,7 @@ internal static class NetworkRecipe
     private const int ClinicalSteps = 16;
 
     /// <summary>The last weight decay, times the training patients. Like a prior, it matters less as patients are added.</summary>
-    private const double DecayOfAll = 3000;
+    private const double DecayOfAll = 2250;
 
     /// <summary>The penalty on clinical weights, times the training patients.</summary>
     private const double ClinicalPenaltyOfAll = 50;

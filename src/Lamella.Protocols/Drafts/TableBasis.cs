@@ -30,12 +30,14 @@ internal static class TableBasis
     /// <inheritdoc cref="DraftOptions.IsPilot"/>
     public static DraftBasis ReadForPilot(DraftPlan plan)
     {
-        var outcome = OneLine(plan.Outcome?.Name ?? VariableNames.FindEndpoint(plan.Time!.Name) ?? plan.Time.Name).Replace('_', ' ');
-        return Read(plan) with
+        var basis = Read(plan);
+        var outcome = OneLine(plan.Outcome?.Name ?? VariableNames.NameEndpoint(plan.Time!.Name, plan.Event!.Name)).Replace('_', ' ');
+        var inputs = basis.Clinical.IsEmpty ? "slides" : "slides and clinical data";
+        return basis with
         {
             Heading = $"Drafted by 'pilot' from {OneLine(plan.File)}. Lines marked CHECK hold a guess. After an edit, repeat the command.",
-            Title = $"Prediction of {outcome} from slides",
-            Question = $"Do the slides predict {outcome}?",
+            Title = $"Prediction of {outcome} from {inputs}",
+            Question = $"Do the {inputs} predict {outcome}?",
             RequiresSlides = true,
         };
     }

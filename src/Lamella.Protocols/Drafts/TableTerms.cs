@@ -15,14 +15,14 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
     /// <summary>The follow-up in each row; null unless it is a survival study.</summary>
     private readonly double[]? times = plan.Time is null ? null : DraftGuess.ValuesOf(plan.Time, []);
 
-    /// <summary>Tries age first, then the other predictors in the table's order, and keeps each that the patients can still bear.</summary>
+    /// <summary>Tries stage, grade and age, then the others in the table's order, and keeps each that the patients bear.</summary>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
     public List<Variable> Choose(bool hasScore)
     {
         var patients = ListPatients();
         var completeCases = patients;
         var chosen = new List<Candidate>();
-        foreach (var column in plan.Variables.Where(plan.IsPredictor).OrderByDescending(c => DraftAnalyses.IsAge(c.Name)))
+        foreach (var column in plan.Variables.Where(plan.IsPredictor).OrderBy(c => DraftAnalyses.RankTerm(c.Name)))
         {
             if (chosen.Count == AnalysesSpec.MaxTerms)
                 break;

@@ -11,7 +11,7 @@ internal static class AnswerTerms
         var room = Math.Min(AnalysesSpec.MaxTerms, (int)(events / StratifiedFit.EventsPerTerm) - (hasScore ? 1 : 0));
         var mayLack = (1 - DraftAnalyses.MinComplete) * found.Eligible;
         List<Variable> chosen = [];
-        foreach (var (i, variable) in found.Question.Predictors.Index().OrderByDescending(v => DraftAnalyses.IsAge(v.Item.Name)))
+        foreach (var (i, variable) in found.Question.Predictors.Index().OrderBy(v => DraftAnalyses.RankTerm(v.Item.Name)))
         {
             var ((missing, margin), terms) = (found.CountValue(i, 0), ClinicalTerms.List(variable).Count());
             var lacking = missing > margin ? missing : 0;

@@ -62,5 +62,8 @@ internal static class StrategySchemas
             new("chooseRidge", Flag,
                 "In a cross-validation: slides and clinical variables get separate penalties, which training patients choose."),
             new("blendRidge", Flag, "With chooseRidge: four other folds judge the penalties, and their fits are averaged by their losses."),
+            new("tolerance", new NumberSchema(1, 100),
+                "A fit on masked sums, or with chooseRidge, ends when its loss can hardly fall further. This multiplies that limit. "
+                    + "Default: 1."),
         ]));
 }

@@ -8,8 +8,10 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Asked =>
         TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key) && context.Data.Trains(a.Key));
 
-    /// <summary>Gets the arms to train. A local study has one, which needs no strategy.</summary>
-    private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected => context.Folder.IsLocal ? [(Asked.Last().Key, null)] : Asked;
+    /// <summary>Gets the arms to train. A local study trains each strategy in one place, and no baseline.</summary>
+    private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected => context.Folder.IsLocal
+        ? Asked.Where(arm => arm.Strategy is not null).Select(arm => (arm.Key, (StrategySpec?)null))
+        : Asked;
 
     /// <summary>Gets the arms of a seed that are trained, in the order of the report.</summary>
     public static IEnumerable<(ArmKey Key, StrategySpec? Strategy)> TrainedArms(StudyProtocol protocol, ulong seed)
@@ -102,7 +104,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var sha256 = SaveModel(key, strategy is null ? context.Shape.Finished : context.Shape.Finished.Shared(), model.Weights(default));
         if (strategy is not null && protocol.Baselines.FineTuned is true)
             FineTune(key with { Arm = ArmNames.FineTuned }, strategy, model, trainer, cancellation);
-        if (context.Folder.IsLocal)
+        if (context.Folder.IsLocal && key.Strategy == protocol.Strategies[0].Name)
             SaveBaselines(key, model);
         var seconds = context.Options.Time.GetElapsedTime(started).TotalSeconds;
         Save(new ArmRecord(key, model.Units, seconds, sha256, model.Curve, status, outcomes,
@@ -113,7 +115,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     private void SaveBaselines(ArmKey trained, ArmModel model)
     {
         var rows = context.Folder.ReadPredictions(trained).Rows.Select(row => row with { SlideScores = [] }).ToImmutableArray();
-        foreach (var key in Asked.Select(arm => arm.Key).Except([trained]))
+        foreach (var key in Asked.Where(arm => arm.Strategy is null).Select(arm => arm.Key))
         {
             var predictions = new PredictionTable(key.Arm, Strategy: null, seed, rows);
             PredictionsCsv.Write(context.Folder.PathOf(PredictionsCsv.FolderName), predictions, protocol.Task);
@@ -169,7 +171,8 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var isAtOneSite = ArmNames.SiteOf(key.Arm) is not null;
         var sites = context.Data.Training.Where(s => !isAtOneSite || key.Arm == ArmNames.Local(s.Site.Id)).ToList();
         var draws = isAtOneSite ? sites[0].Data.Draws.Named(key.Arm) : ArmNames.Pooled;
-        return new CentralArm(context, key, draws, [.. sites.Select(s => s.PatientsOf(key))]);
+        var trained = key.Strategy is null ? protocol : protocol.ForOneComputer(protocol.Plan[key.Strategy].Spec);
+        return new CentralArm(context, trained, key, draws, [.. sites.Select(s => s.PatientsOf(key))]);
     }
 
     private void SavePredictions(ArmKey key, Func<SiteId, IReadOnlyList<Example>, float[]> scores) => PredictionsCsv.Write(

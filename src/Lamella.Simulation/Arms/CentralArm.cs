@@ -1,13 +1,13 @@
 namespace Lamella.Simulation;
 
 /// <summary>Trains a central model as an arm of a study.</summary>
-internal sealed class CentralArm(ArmContext context, ArmKey key, DrawSource draws, IReadOnlyList<SiteExamples> hospitals)
-    : ICentralTrainingObserver
+internal sealed class CentralArm(ArmContext context, StudyProtocol protocol, ArmKey key, DrawSource draws,
+    IReadOnlyList<SiteExamples> hospitals) : ICentralTrainingObserver
 {
     /// <summary>Runs the rest of the arm.</summary>
     public ArmModel Run(CancellationToken cancellation)
     {
-        var training = new CentralTraining(context.Study.Protocol, context.Shape, draws, key.Seed, hospitals, context.Bags);
+        var training = new CentralTraining(protocol, context.Shape, draws, key.Seed, hospitals, context.Bags);
         var (weights, units, curve) = training.Run(context.Folder.PathOf("state", "arms", key.FileName + ".checkpoint"), this,
             cancellation);
         return new ArmModel(units, _ => weights, curve);

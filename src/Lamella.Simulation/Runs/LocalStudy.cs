@@ -12,6 +12,19 @@ internal static class LocalStudy
     public static bool Applies(Study study, SimulationOptions options) =>
         IsPossible(study.Protocol) && options.Policy is null && study.Sites.Values.All(site => site.Secret is null);
 
+    /// <summary>Says why one hospital's simulation has a consortium's protections although nobody asked for them; else null.</summary>
+    public static string? FindObstacle(Study study, SimulationOptions options)
+    {
+        var protocol = study.Protocol;
+        if (protocol.Sites is not [{ Role: SiteRole.Train }] || !protocol.Plan.Sum.IsMasked || IsPossible(protocol))
+            return null;
+        if (options.Policy is not null || protocol.Plan.Guarantee is not null)
+            return null;
+
+        return "This study is protected as between hospitals, so some figures have noise or are withheld. For exact figures on one "
+            + "computer, keep the cross-validation, the analyses and the baselines that 'study new' drafts.";
+    }
+
     /// <summary>Takes a model's tally from its predictions.</summary>
     /// <param name="clinical">The predictions of the study's model on clinical variables; null without one.</param>
     public static StudyTally TakeTally(StudyProtocol model, StudySite site, PredictionTable predictions, PredictionTable? clinical)

@@ -20,6 +20,9 @@ internal sealed class SimulatedModel
 
     public StudyProtocol Protocol => study.Protocol;
 
+    /// <summary>Gets the lowest seed, which the report's figures are about, with its data.</summary>
+    public KeyValuePair<ulong, StudyData> First => data.MinBy(seed => seed.Key);
+
     /// <summary>Gets what the user should know about the patients.</summary>
     public IEnumerable<(SiteId Site, string Text)> Notes =>
         data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(note => (s.Site.Id, note)));
@@ -32,6 +35,9 @@ internal sealed class SimulatedModel
 
     /// <exception cref="LamellaException">Bags are unreadable, or have values that are not finite.</exception>
     public Inventory TakeInventory() => data.Values.First().TakeInventory(study);
+
+    /// <summary>Loads the same patients for another model, under the lowest seed.</summary>
+    public SimulatedModel With(StudyProtocol other) => new(study.With(other), [First.Key], options);
 
     /// <summary>Gets the hash of the data that the model reads.</summary>
     public string Fingerprint() => loader.Fingerprint();
@@ -86,7 +92,7 @@ internal sealed class SimulatedModel
     {
         var ofArm = ArmPlanner.CountCentralUnits(Protocol);
         if (isLocal)
-            return ofArm;
+            return Protocol.Strategies.Sum(strategy => ArmPlanner.CountCentralUnits(Protocol.ForOneComputer(strategy)));
 
         var untrained = ArmRunner.TrainedArms(Protocol, seed).Count(arm => !data[seed].Trains(arm.Key));
         return UnitsOfSeed(Protocol) - (ofArm * untrained);

@@ -37,8 +37,12 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
 
     public IReadOnlyList<ModelReport> Describe(List<SimulatedModel> models, string dataSha256)
     {
-        ModelReport DescribeOne(SimulatedModel model) =>
-            model.CreateWriter(Enter(model.Protocol)).Describe(dataSha256, FindClinical(model.Protocol));
+        ModelReport DescribeOne(SimulatedModel model)
+        {
+            var described = model.CreateWriter(Enter(model.Protocol)).Describe(dataSha256, FindClinical(model.Protocol));
+            var figures = described.Report.Figures with { SlidesAlone = new SlidesAlone(folder).Measure(model.Protocol, model.First.Key) };
+            return described with { Report = described.Report with { Figures = figures } };
+        }
 
         return SimulatedTissue.AddAnswers(folder, ModelComparer.Compare(protocol, models.ConvertAll(DescribeOne)));
     }

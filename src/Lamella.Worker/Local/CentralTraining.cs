@@ -22,26 +22,10 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
     public (float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve) Run(string checkpointFile, ICentralTrainingObserver watch,
         CancellationToken cancellation)
     {
-        if (protocol.Plan.Methods.FirstOrDefault(m => m.ChoosesRidge) is { } choosing)
+        if (FitRegression(cancellation) is { } regression)
         {
-            var (members, rounds) = RegressionFit.Choose(choosing, hospitals.Select(h => h.Train), cancellation);
             watch.OnUnitFinished(1, 1);
-            return (members, rounds, []);
-        }
-
-        // A linear head is fitted to its end, whatever the budget of the federated runs.
-        if (protocol.Plan.Regressions.FirstOrDefault()?.Regression is { } regression)
-        {
-            int? steps = null;
-            var models = FoldModels.Fit(protocol, fold =>
-            {
-                var fit = RegressionFit.Run(protocol, regression, shape, hospitals.Select(h => FoldModels.Without(h.Train, fold)), seed,
-                    cancellation);
-                steps ??= fit.Steps;
-                return fit.Weights;
-            });
-            watch.OnUnitFinished(1, 1);
-            return (models, steps!.Value, []);
+            return (regression.Weights, regression.Steps, []);
         }
 
         List<Example> all = [.. hospitals.SelectMany(h => h.Train)];
@@ -58,6 +42,25 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
         }
 
         return ([.. folds.SelectMany(fold => fold.Weights)], folds.Max(fold => fold.Units), folds[0].Curve);
+    }
+
+    /// <summary>Fits a linear head to its end, whatever the budget of the federated runs; null for a model that trains in steps.</summary>
+    internal (float[] Weights, int Steps)? FitRegression(CancellationToken cancellation)
+    {
+        if (protocol.Plan.Methods.FirstOrDefault(m => m.ChoosesRidge) is { } choosing)
+            return RegressionFit.Choose(choosing, hospitals.Select(h => h.Train), cancellation);
+        if (protocol.Plan.Regressions.FirstOrDefault()?.Regression is not { } regression)
+            return null;
+
+        int? steps = null;
+        var models = FoldModels.Fit(protocol, fold =>
+        {
+            var fit = RegressionFit.Run(protocol, regression, shape, hospitals.Select(h => FoldModels.Without(h.Train, fold)), seed,
+                cancellation);
+            steps ??= fit.Steps;
+            return fit.Weights;
+        });
+        return (models, steps!.Value);
     }
 
     /// <param name="checkpointFile">Null for a training that starts again after an interruption.</param>

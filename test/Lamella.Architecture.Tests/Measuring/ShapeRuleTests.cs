@@ -30,6 +30,10 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
     [InlineData(nameof(HeadlineRule), Report, "reached", "has")]
     [InlineData(nameof(HeadlineRule), Report, "On the test set[^<]*", "")]
     [InlineData(nameof(HeadlineRule), Report, "(?s)(On the test set[^<]*)(.*?)(Over all[^<]*)", "$3$2$1")]
+    [InlineData(nameof(SummaryRule), Report, "<p>Outcome: ", "<p>The model predicts ")]
+    [InlineData(nameof(SummaryRule), Report, "model on clinical data", "model on slides")]
+    [InlineData(nameof(SummaryRule), Report, "For research only", "No external validation")]
+    [InlineData(nameof(SummaryRule), Report, "<p class=\"caveat\">", "<p class=\"headline\">Use it in the clinic.</p>$0")]
     [InlineData(nameof(SplitRule), Predictions, "h01,out-of-fold", "h01,test")]
     [InlineData(nameof(SplitRule), Predictions, "h01,test", "h01,out-of-fold")]
     [InlineData(nameof(CountRule), Report, "study included ", "study included 1")]
@@ -109,6 +113,22 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
         Write(file, text);
 
         AssertBreaks(rule, trail);
+    }
+
+    [Fact]
+    public void A_warning_of_risks_is_false_if_the_true_risks_lie_the_other_way()
+    {
+        const string Notice = "<p class=\"notice\"><span>The predicted risks are too low at the external hospitals.</span></p>";
+        Write(Report, File.ReadAllText(PathOf(Report)).Replace("<p class=\"caveat\">", Notice + "<p class=\"caveat\">"));
+
+        CalibrationCheck CheckWith(double risk)
+        {
+            var patients = trail.Patients.Select(patient => patient with { Truth = patient.Truth! with { Risk = risk } });
+            return CalibrationCheck.Read(trail with { Patients = [.. patients] }).Single(check => check.Group == StatedFigure.External);
+        }
+
+        Assert.False(CheckWith(risk: 5).IsFalse);
+        Assert.True(CheckWith(risk: -5).IsFalse);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed partial class PackageTests : FolderTests
                 file.Groups[2].Value.Replace($"\"{typeof(PackageTests).Assembly.GetName().Version!.ToString(3)}\"", $"\"{Version}\""));
 
         var printed = Run("run", "--project", PathOf("trial"));
-        Assert.Equal(2, printed.Split("federated ").Length - 1);
+        Assert.Equal(2, printed.Split("  AUC 0.").Length - 1);
         Assert.True(File.Exists(PathOf("trial", "results-10", "report.html")));
         Assert.Equal(FrontDoorTests.Types.Order(), Directory.GetDirectories(PathOf("packages"), "lamella.*")
             .SelectMany(package => Directory.GetFiles(Path.Combine(package, Version, "ref"), "*.dll", SearchOption.AllDirectories))

@@ -137,7 +137,7 @@ public sealed class AnalysedDraftTests : DraftTests
 
         var all = outcome.Comparisons.Summaries.Single(s => s is { Strategy: "regression", Scope: ScopeNames.Pooled });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
-        Assert.Contains("that did not train, the released model reached", File.ReadAllText(outcome.ReportFile));
+        Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(["outcomes", "centre", "rough", "influence"],
             Read(outcome, "totals.csv").Select(row => row["tally"].Split(':')[^1]).Distinct());
     }

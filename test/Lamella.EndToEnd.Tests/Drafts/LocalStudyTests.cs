@@ -25,6 +25,34 @@ public sealed class LocalStudyTests : DraftTests
     public void Slides_get_one_exact_figure(ulong task) => AssertIsLocal(Draft(WithSlides(task, 70)), ShortNetwork);
 
     [Fact]
+    public void Another_strategy_stays_local()
+    {
+        var study = DraftTable("--outcome response");
+
+        AssertIsLocal(study, "strategies=[{kind: fedprox, mu: 0.01}]", "training.optimiser.learningRate=0.1", "training.rounds=10");
+    }
+
+    [Fact]
+    public void The_table_of_patients_is_divided_by_outcome()
+    {
+        Simulate(DraftTable("--outcome response"));
+
+        var responders = File.ReadLines(PathOf("table.csv")).Count(row => row.Contains(",yes,"));
+        var table = File.ReadAllLines(Path.Combine(Results, "patients.csv"));
+        Assert.EndsWith(",response: no,response: yes", table[0]);
+        Assert.EndsWith($",{Patients},{Patients - responders},{responders}", table[1]);
+    }
+
+    [Fact]
+    public void A_number_gets_a_point_for_each_patient()
+    {
+        Simulate(DraftTable("--outcome size"));
+
+        var sizes = File.ReadLines(PathOf("table.csv")).Skip(1).Select(row => double.Parse(row.Split(',')[5]));
+        Assert.Equal(sizes.Order(), ReadFindings().Groups[0].Curves.Patients!.Value.Select(point => point.Y).Order());
+    }
+
+    [Fact]
     public void A_ratio_is_that_of_the_table_and_a_small_subgroup_has_its_figure()
     {
         var study = DraftTable("--outcome response");
@@ -61,7 +89,7 @@ public sealed class LocalStudyTests : DraftTests
         var report = ReadPage(ReportWriter.FileName);
         Assert.Contains("secret weight", report);
         Assert.DoesNotMatch("federated learning|secure aggregation|They exchanged|masked sums", report);
-        Assert.Empty(ListFiles(Results).Except(ListFiles(PathOf("local"))));
+        Assert.All(ListFiles(Results), file => Assert.Contains(ListFiles(PathOf("local")), same => $"{same},".StartsWith($"{file},")));
     }
 
     private static IEnumerable<string> ListFiles(string folder) =>
@@ -86,6 +114,7 @@ public sealed class LocalStudyTests : DraftTests
         Assert.Equal(MetricSet.For(ResultsProtocol.Read(Results).Task).Primary.Compute(patients)!.Value, overall.Value!.Value, 1e-6);
         Assert.Single(findings.Comparisons.Summaries.DistinctBy(arm => (arm.Mean, arm.Low, arm.High)));
         Assert.Single(StudyFiles.Read(Results)!.Results.Runs, run => run.Seconds > 0);
+        Assert.Empty(JsonSchemaCheck.FindFaults("findings.schema.json", Path.Combine(Results, ReportFindings.FileName)));
         Assert.Contains(findings.SampleSize!.Answer.Headline, terminal);
         AssertNamesNoFederation(terminal + ReadPage(ReportWriter.FileName) + ReadPage("passport/card.html"));
     }

@@ -50,11 +50,9 @@ public sealed class DeployedStudyTests : FolderTests
         var example = new DeployedExample().Score(All, withheld: DeployedExample.Port);
         Write(example);
         foreach (var (schema, name) in new[] { ("results.schema.json", ResultsFile.ResultsName),
-            ("comparisons.schema.json", ResultsFile.ComparisonsName) })
+            ("comparisons.schema.json", ResultsFile.ComparisonsName), ("findings.schema.json", ReportFindings.FileName) })
         {
-            Assert.Empty(JsonSchemaCheck.Faults(
-                JsonNode.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", schema)))!,
-                JsonNode.Parse(File.ReadAllText(PathOf("out", name)))));
+            Assert.Empty(JsonSchemaCheck.FindFaults(schema, PathOf("out", name)));
         }
 
         DeployedStudy.Write(example.Ledger.Entries, example.Study, PathOf("again"), "again");

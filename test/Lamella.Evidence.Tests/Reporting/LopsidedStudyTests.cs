@@ -17,7 +17,7 @@ public sealed class LopsidedStudyTests : FolderTests
         ResultText.Write(terminal, model.Protocol, model.Comparisons);
 
         var (auc, patients) = CountPairs(model, _ => true);
-        var overall = $"Over all {patients} test patients of 5 hospitals, the model reached AUC {auc:0.000}";
+        var overall = $"Over all {patients} test patients of 5 hospitals, the model on slides and clinical data reached AUC {auc:0.000}";
         Assert.StartsWith(overall, Box(summary, "overall").Value);
         Assert.StartsWith(overall, terminal.ToString());
         Assert.Contains($"in about {100 * auc:0} of 100 pairs", summary.Value);

@@ -11,7 +11,7 @@ public sealed class ResultsFileTests : FolderTests
         var results = ExampleStudies.Results(protocol, ExampleStudies.Predictions(protocol, testPerSite: 12));
         var path = PathOf("out", ResultsFile.ResultsName);
         ResultsFile.Write(path, results);
-        Assert.Empty(Faults("results.schema.json", path));
+        Assert.Empty(JsonSchemaCheck.FindFaults("results.schema.json", path));
         var read = ResultsFile.ReadResults(path);
         Assert.Equal(results.Runs.SelectMany(r => r.Metrics), read.Runs.SelectMany(r => r.Metrics));
         Assert.Equal(results.Runs.Select(r => (r.Arm, r.Strategy, r.Seed, r.ModelSha256)),
@@ -34,7 +34,7 @@ public sealed class ResultsFileTests : FolderTests
         Assert.True(metrics[0]!.AsObject().ContainsKey("value") && metrics[0]!["value"] is null);
         Assert.False(metrics[0]!.AsObject().ContainsKey("withheld"));
         Assert.Equal("fewer than 5 patients of a class", metrics[1]!["withheld"]!.GetValue<string>());
-        Assert.Empty(Faults("results.schema.json", path));
+        Assert.Empty(JsonSchemaCheck.FindFaults("results.schema.json", path));
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class ResultsFileTests : FolderTests
     {
         var path = PathOf("results.json");
         File.WriteAllText(path, """{"study":"s","protocolSha256":"x","runs":[{"arm":"other","seed":-1,"surprise":1}]}""");
-        var faults = Faults("results.schema.json", path);
+        var faults = JsonSchemaCheck.FindFaults("results.schema.json", path);
         Assert.Contains(faults, f => f.StartsWith("$.protocolSha256", StringComparison.Ordinal));
         Assert.Contains(faults, f => f.Contains("arm does not match"));
         Assert.Contains(faults, f => f.Contains("surprise is unknown"));
@@ -55,7 +55,7 @@ public sealed class ResultsFileTests : FolderTests
         var path = PathOf(ResultsFile.ComparisonsName);
         ResultsFile.Write(path, new StudyComparisons("s", new string('0', 64), MetricNames.Auc, [],
             [new ArmComparison { Strategy = "FedAvg", Against = "best-local", Arm = "local:a", N = 20, PerSeed = [new(1, 0.1)] }]));
-        Assert.Empty(Faults("comparisons.schema.json", path));
+        Assert.Empty(JsonSchemaCheck.FindFaults("comparisons.schema.json", path));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class ResultsFileTests : FolderTests
         var comparisons = ExampleReports.Compare(protocol, ExampleStudies.Predictions(protocol, testPerSite: 20));
         var path = PathOf(ResultsFile.ComparisonsName);
         ResultsFile.Write(path, comparisons);
-        Assert.Empty(Faults("comparisons.schema.json", path));
+        Assert.Empty(JsonSchemaCheck.FindFaults("comparisons.schema.json", path));
         Assert.Equal(comparisons.Summaries, ResultsFile.ReadComparisons(path).Summaries);
     }
 
@@ -92,7 +92,4 @@ public sealed class ResultsFileTests : FolderTests
         Assert.ThrowsCode(ErrorCodes.DiskFull, () => ResultsFile.Write(path, new StudyResults("s", "", [])));
         Assert.False(File.Exists(path + ".part"));
     }
-
-    private static List<string> Faults(string schema, string path) => JsonSchemaCheck.Faults(
-        JsonNode.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", schema)))!, JsonNode.Parse(File.ReadAllText(path)));
 }

@@ -32,6 +32,6 @@ public class ChanceCheckTests
             Metrics = [.. protocol.MainSites.Select(s => new MetricResult(ScopeNames.Site(s), MetricNames.Auc, 0.54, 0.44, 0.64, 50))],
         })]);
         Assert.Equal(isAtChance,
-            ChanceCheck.IsAtChance(protocol, results, new StudyFigures("", "", MetricNames.Auc), "fedavg"));
+            ChanceCheck.IsAtChance(protocol, results, new ModelFigures("", "", MetricNames.Auc), "fedavg"));
     }
 }

@@ -6,16 +6,35 @@ internal sealed record NullAnswer(StudyShape Shape, string Claim, bool IsYes)
 {
     public const string SlidesAdd = "the slides add";
 
+    /// <summary>The words of an answer that the slides do harm.</summary>
+    public const string SlidesHarm = "predicts worse than the clinical data alone";
+
     public static IEnumerable<NullAnswer> Read(StudyTrail trail)
     {
+        if (trail.ReadResults()?.Report is not { } report)
+            return [];
+        return trail.Shape.Has(Trait.RealSignal) ? ReadWithSignal(trail, report) : ReadWithoutSignal(trail, report);
+    }
+
+    private static IEnumerable<NullAnswer> ReadWithSignal(StudyTrail trail, ReportPage report)
+    {
         var shape = trail.Shape;
-        if (shape.Has(Trait.RealSignal) || trail.ReadResults()?.Report is not { } report)
+        if (SlideClaim.Read(trail) is not { } slides)
             yield break;
+        if (shape.Has(Trait.SlidesHelpInTraining))
+            yield return new(shape, "the slides add at a new hospital", slides.IsYes);
+        else
+            yield return new(shape, "the slides do harm", report.Summary.Answers.Exists(answer => answer.Contains(SlidesHarm)));
+    }
+
+    private static IEnumerable<NullAnswer> ReadWithoutSignal(StudyTrail trail, ReportPage report)
+    {
+        var shape = trail.Shape;
 
         // Without a table, slides that mirror a clinical variable do predict.
         var mirrorsUnknown = shape.Has(Trait.ClinicalSignal) && shape.Has(Trait.SlidesOnly);
         if (!mirrorsUnknown && SlideClaim.Read(trail) is { } slides)
-            yield return new(shape, SlidesAdd, slides.IsYes);
+            yield return new(shape, SlidesAdd, slides.IsYesSomewhere);
         if (shape.Has(Trait.ClinicalSignal))
             yield break;
         if (report.FindAnswer("together") is { } together)

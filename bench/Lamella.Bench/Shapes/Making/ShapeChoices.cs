@@ -3,6 +3,10 @@ namespace Lamella.Bench;
 /// <summary>The choices that shape a study, and which of their traits go together.</summary>
 internal static class ShapeChoices
 {
+    /// <summary>The splits other than <see cref="Trait.External"/>, and the group that goes only with them.</summary>
+    private static readonly Trait[] WithoutExternal =
+        [Trait.DraftedSplit, Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital, Trait.LaterValidation, Trait.AlsoExternal];
+
     /// <summary>Each trait with those that it excludes, because no user can ask for both.</summary>
     private static readonly Dictionary<Trait, Trait[]> Conflicts = new()
     {
@@ -25,10 +29,18 @@ internal static class ShapeChoices
         [Trait.NoisyTotals] = [Trait.OnlySimulated],
         [Trait.ManyColumns] = [Trait.SlidesOnly],
         [Trait.AlsoExternal] = [Trait.DraftedSplit, Trait.External, Trait.LaterValidation, Trait.FromAnswers],
+        [Trait.SlidesHelpInTraining] =
+            [Trait.TableOnly, Trait.SlidesOnly, Trait.NoSignal, Trait.HospitalSignal, Trait.ClinicalSignal, .. WithoutExternal],
+        [Trait.StrongPredictor] = [Trait.TableOnly, Trait.SlidesOnly, Trait.NoSignal, Trait.HospitalSignal, Trait.RealSignal],
+        [Trait.OtherPrevalence] = WithoutExternal,
     };
 
     /// <summary>The conflicts in both directions.</summary>
     private static readonly Dictionary<Trait, Trait[]> Excluded = Enum.GetValues<Trait>().ToDictionary(trait => trait, ListExcluded);
+
+    /// <summary>Gets the choice that is drawn first, because its traits decide several others.</summary>
+    public static (Trait Trait, int Weight)[] Twists { get; } =
+        [(Trait.NoTwist, 20), (Trait.SlidesHelpInTraining, 1), (Trait.StrongPredictor, 1), (Trait.OtherPrevalence, 2)];
 
     /// <summary>Gets each choice as its traits, with the weights by which they are drawn.</summary>
     public static IReadOnlyList<(Trait Trait, int Weight)[]> All { get; } =
@@ -61,6 +73,7 @@ internal static class ShapeChoices
         [(Trait.FixedTable, 4), (Trait.GrowingTable, 1)],
         [(Trait.UsualSize, 1), (Trait.SmallStudy, 1)],
         [(Trait.ExactTotals, 3), (Trait.NoisyTotals, 1)],
+        Twists,
     ];
 
     /// <summary>Lists the pairs of traits that one study can have.</summary>

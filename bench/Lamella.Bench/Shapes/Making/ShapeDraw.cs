@@ -15,22 +15,16 @@ internal static class ShapeDraw
     /// <summary>The traits that multiply a study's time.</summary>
     private static readonly Trait[] Slow = [Trait.Processes, Trait.Thirty, Trait.OtherNetwork, Trait.DraftedNetwork, Trait.NamedPrimary];
 
-    /// <summary>Seeds that are replayed for their few held-out events. Another size would give them other patients.</summary>
-    private static readonly ulong[] OfUsualSize = [13000335, 13000442, 13000477];
-
     private static readonly List<List<Trait>> Rows = BuildCoveringArray();
 
     public static StudyShape Draw(ulong seed)
     {
         var traits = new List<Trait>();
-        if (OfUsualSize.Contains(seed))
-            traits.Add(Trait.UsualSize);
-
         var place = (int)(seed % Period);
         if (place % RowSpacing == 0)
             traits.AddRange(Rows.ElementAtOrDefault(place / RowSpacing) ?? []);
         var random = new RandomStream(seed, "shape", Purposes.Synthetic, 0);
-        foreach (var choice in ShapeChoices.All)
+        foreach (var choice in ShapeChoices.All.OrderByDescending(choice => choice == ShapeChoices.Twists))
         {
             var options = choice.Where(option => ShapeChoices.IsFeasible([.. traits, option.Trait])).ToList();
 

@@ -18,6 +18,11 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
 
     public bool HasOneOutcome { get; init; }
 
+    /// <summary>Gets what it adds to the risk of each patient, which no input shows.</summary>
+    public double Shift { get; init; }
+
+    public bool IsTesting => Testing.Contains(Name);
+
     /// <summary>Lists the hospitals that the user names as external.</summary>
     public static string[] ListExternal(StudyShape shape)
     {
@@ -52,7 +57,9 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
             hospitals.Add(new(name, size, levels[i % levels.Length]) { HasOneOutcome = isOdd && shape.Has(Trait.OneOutcome) });
         }
 
-        if (shape.HasAny(Trait.External, Trait.SplitByHospital, Trait.LaterValidation))
+        if (shape.Has(Trait.OtherPrevalence))
+            hospitals.AddRange(Testing.Select(name => DrawTesting(name, minPatients: 70) with { Shift = ChooseShift(shape) }));
+        else if (shape.HasAny(Trait.External, Trait.SplitByHospital, Trait.LaterValidation))
             hospitals.AddRange(Testing.Select(name => DrawTesting(name, minPatients: 40)));
         if (shape.Has(Trait.AlsoExternal))
             hospitals.Add(DrawTesting(BesideTestSet, minPatients: 60));
@@ -63,6 +70,9 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
         ShapedHospital DrawTesting(string name, int minPatients) =>
             new(name, scale * (minPatients + random.NextInt(50)), random.NextDouble() - 0.5);
     }
+
+    /// <summary>Chooses a change of the log-odds that about doubles the risk of a rare outcome, and halves that of a common one.</summary>
+    private static double ChooseShift(StudyShape shape) => shape.HasAny(Trait.SmallStudy, Trait.RareClass) ? 1.3 : -1.3;
 
     private static int CountTraining(StudyShape shape)
     {

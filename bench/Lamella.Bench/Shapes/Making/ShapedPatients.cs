@@ -40,7 +40,7 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
     }
 
     private string ChooseTable(ShapedHospital hospital) =>
-        shape.Has(Trait.LaterValidation) && ShapedHospital.Testing.Contains(hospital.Name) ? LaterTable : Table;
+        shape.Has(Trait.LaterValidation) && hospital.IsTesting ? LaterTable : Table;
 
     /// <returns>The patient's cells, by column.</returns>
     private OrderedDictionary<string, string> AddPatient(ShapedHospital hospital)
@@ -57,15 +57,8 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
             WriteBag(slides[0], [lesion, subtype, hospital.Level, 0]);
         var isComplete = !row.ContainsValue("");
 
-        // The risk is the logarithm of the odds, or of the hazard.
-        var risk = 0.0;
-        if (shape.Has(Trait.RealSignal))
-            risk = lesion + ((age - 60) / 10);
-        if (shape.Has(Trait.HospitalSignal))
-            risk = 1.3 * hospital.Level;
-        if (shape.Has(Trait.ClinicalSignal))
-            risk = 1.3 * subtype;
-        AddOutcome(row, risk, hospital);
+        var truth = new TrueOutcome(shape, GetRisk(hospital, age, subtype, lesion), hospital.HasOneOutcome);
+        AddOutcome(row, truth);
         if (shape.Has(Trait.MissingOutcomes) && Happens(0.1))
             row["outcome"] = "";
 
@@ -79,9 +72,26 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         {
             Slides = slides,
             Cells = row,
+            Truth = truth,
             HasCopy = ShapedSlides.HasCopy(shape, patients.Count + 1),
         });
         return row;
+    }
+
+    /// <summary>Gets the logarithm of the odds, or of the hazard.</summary>
+    private double GetRisk(ShapedHospital hospital, double age, int subtype, double lesion)
+    {
+        var ofAge = (age - 60) / 10;
+        var risk = 0.0;
+        if (shape.Has(Trait.RealSignal))
+            risk = ofAge + (shape.Has(Trait.SlidesHelpInTraining) && hospital.IsTesting ? 0 : lesion);
+        if (shape.Has(Trait.HospitalSignal))
+            risk = 1.3 * hospital.Level;
+
+        // Slides show the subtype, but not the age.
+        if (shape.Has(Trait.ClinicalSignal))
+            risk = shape.Has(Trait.StrongPredictor) ? 2 * ofAge : 1.3 * subtype;
+        return risk + hospital.Shift;
     }
 
     private void AddPredictors(OrderedDictionary<string, string> row, double age, int subtype, ShapedHospital hospital)
@@ -107,42 +117,38 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
 
     private string LoseSome(string cell) => shape.Has(Trait.MissingValues) && Happens(0.12) ? "" : cell;
 
-    private void AddOutcome(OrderedDictionary<string, string> row, double risk, ShapedHospital hospital)
+    private void AddOutcome(OrderedDictionary<string, string> row, TrueOutcome truth)
     {
         if (shape.Has(Trait.Survival))
         {
             // Exponential times, censored evenly between 20 and 100 months.
-            var usualMonths = shape.Has(Trait.SmallStudy) ? 200 : 60;
-            var meanMonths = shape.Has(Trait.RareClass) ? 600 : usualMonths;
-            var death = -meanMonths * Math.Log(1 - random.NextDouble()) / Math.Exp(risk);
+            var death = -truth.MeanMonths * Math.Log(1 - random.NextDouble());
             var lastContact = 20 + (80 * random.NextDouble());
             row["months"] = $"{0.1 + Math.Min(death, lastContact):0.0}";
-            row["outcome"] = death < lastContact && !hospital.HasOneOutcome ? "1" : "0";
+            row["outcome"] = death < lastContact && !truth.IsFixed ? "1" : "0";
             return;
         }
 
         // A threshold on the risk plus logistic noise gives a logistic model.
         var uniform = random.NextDouble();
-        var latent = hospital.HasOneOutcome ? -1 : risk + Math.Log(uniform / (1 - uniform));
+        var latent = truth.IsFixed ? TrueOutcome.FixedLatent : truth.Risk + Math.Log(uniform / (1 - uniform));
 
         // A draft rightly takes a lone negative value among measurements, such as -7, for a code that means "missing".
-        var measurement = Math.Max(MinMeasurement, 100 + (8 * latent));
-        row["outcome"] = shape.Has(Trait.Number) ? $"{measurement:0.0}" : Classify(latent);
+        var measurement = Math.Max(MinMeasurement, TrueOutcome.ToNumber(latent));
+        row["outcome"] = shape.Has(Trait.Number) ? $"{measurement:0.0}" : Classify(latent, truth.HighCut);
     }
 
-    private string Classify(double latent)
+    private string Classify(double latent, double highCut)
     {
-        var isRare = shape.Has(Trait.RareClass);
         if (shape.Has(Trait.Classes))
         {
             // The first three patients make sure that even the rare class occurs.
-            if (latent > (isRare ? 4 : 0.8) || patients.Count < 3)
+            if (latent > highCut || patients.Count < 3)
                 return "high";
-            return latent > -0.8 ? "middle" : "low";
+            return latent > TrueOutcome.MiddleCut ? "middle" : "low";
         }
 
-        var usualCut = shape.Has(Trait.SmallStudy) ? 1.2 : 0;
-        if (latent < (isRare ? 2.3 : usualCut))
+        if (latent < highCut)
             return "no";
         return shape.Has(Trait.MergedClasses) && Happens(0.5) ? "partly" : "yes";
     }
@@ -150,7 +156,7 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
     private string DrawMark(ShapedHospital hospital)
     {
         if (shape.Has(Trait.SplitByHospital))
-            return ShapedHospital.Testing.Contains(hospital.Name) ? "test" : "train";
+            return hospital.IsTesting ? "test" : "train";
         if (Happens(0.35))
             return "test";
         return shape.Has(Trait.OwnSplitWithVal) && Happens(0.25) ? "val" : "train";

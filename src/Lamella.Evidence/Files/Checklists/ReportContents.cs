@@ -54,8 +54,19 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public string FindEventGap()
     {
         var hasEvents = Groups.IsEmpty ? !view.Model.Patients.IsEmpty : Groups.All(group => !group.Outcomes.IsEmpty);
-        return hasEvents || view.Protocol.Task is RegressionTask ? FindCountGap() : "the exact number of events in each group";
+        if (!hasEvents && view.Protocol.Task is not RegressionTask)
+            return "the exact number of events in each group";
+        if (FindCountGap() is { Length: > 0 } gap)
+            return gap;
+
+        var regressions = view.Findings.Effects.SelectMany(effects => effects.Alone.Concat(effects.Adjusted));
+        return regressions.Any(term => term.Size?.Events is null) ? "the patients and events that the tables of ratios leave out" : "";
     }
+
+    /// <summary>Says what the table of patients lacks about single hospitals; empty for nothing.</summary>
+    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && !view.Model.SummedPatients.IsEmpty
+        ? "the characteristics and events at each hospital, which the table does not divide"
+        : "";
 
     private string FindCountGap()
     {

@@ -82,7 +82,8 @@ internal static class TripodChecklist
             .Cite(approvals.Length > 0, approvals);
         yield return new ChecklistItem("20a", "flow of participants", People, report.FindFlowGap());
         yield return new ChecklistItem("20b", "characteristics of participants", "", report.FindTableGap())
-            .Cite(report.HasPatientTable, PatientTable.FileName);
+            .Cite(report.HasPatientTable, PatientTable.FileName)
+            .LeaveOpen(report.FindHospitalGap());
         yield return CompareGroups(report, "20c", "comparison with the training data");
         yield return new ChecklistItem("21", "patients and events in each analysis", $"{People}; summary.csv", report.FindEventGap());
     }
@@ -153,6 +154,8 @@ internal static class TripodChecklist
             measures.Add("Brier score");
         if (curves.Exists(group => group.CalibrationSlope is not null))
             measures.Add("calibration slope");
+        if (curves.Exists(group => !group.ObservedExpected.IsEmpty))
+            measures.Add("observed against expected outcomes");
         if (curves.Exists(group => group.Rates.Any(rates => rates is { Sensitivity: not null, Specificity: not null })))
             measures.Add("sensitivity, specificity");
         if (curves.Exists(group => !group.NetBenefit.IsEmpty))

@@ -41,7 +41,7 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
 
         if (figures.Find(FigureKind.External) is { } external)
             sentences.Add($"On the {DescribeTested(external)} that did not train, the model reached {Show(external)}.");
-        var headline = $"Over all {DescribeTested(overall)}, the model reached {Show(overall)}.";
+        var headline = $"Over all {DescribeTested(overall)}, the {ModelWords.NameByInputs(protocol)} reached {Show(overall)}.";
         return new ReportAnswer(Question, headline, sentences, Verdict: null);
     }
 

@@ -120,5 +120,6 @@ internal static class MeasuredLimits
 
     private static string? FindStrategy(ResultIndex results) => results.Main ?? ListTestedRuns(results).FirstOrDefault()?.Strategy;
 
-    private static IEnumerable<RunResult> ListTestedRuns(ResultIndex results) => results.ListFederatedRuns().Where(run => !run.Metrics.IsEmpty);
+    private static IEnumerable<RunResult> ListTestedRuns(ResultIndex results) =>
+        results.ListFederatedRuns().Where(run => !run.Metrics.IsEmpty);
 }

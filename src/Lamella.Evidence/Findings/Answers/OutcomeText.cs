@@ -1,13 +1,13 @@
 namespace Lamella.Evidence;
 
-/// <summary>Says what is predicted, how often it occurred, and whether the predicted probabilities match that.</summary>
+/// <summary>Says what is predicted, and how often it occurred.</summary>
 internal static class OutcomeText
 {
     /// <param name="group">The patients whose outcomes are counted; null for none.</param>
     public static IEnumerable<string> Describe(StudyProtocol protocol, GroupFindings? group)
     {
         var words = new StudyWords(protocol);
-        yield return $"The model predicts {words.Outcome}.";
+        yield return $"Outcome: {words.Outcome}.";
         if (group is null)
             yield break;
         var about = group.IsExact ? "" : "about ";
@@ -15,33 +15,23 @@ internal static class OutcomeText
             yield return $"Of these patients, {about}{CountOutcomes(protocol, group)}.";
         if (DescribeFollowUp(protocol, group) is { } followUp)
             yield return followUp;
+        if (group.MedianSurvival is { } median)
+            yield return $"The median survival was about {DescribeTime(protocol, median)}.";
     }
 
     public static string? DescribeFollowUp(StudyProtocol protocol, GroupFindings group)
     {
         if (group.MedianFollowUp is not { } median)
             return null;
-        var time = ((SurvivalTask)protocol.Task).Time;
-        var unit = new StudyWords(protocol).UnitOf(time);
-        var value = median.ToString(median < 10 ? "0.0" : "#,0");
-        var length = unit.Length > 0 ? $"{value} {unit}" : $"{value}, in the unit of {time}";
-        return $"The median follow-up was about {length} (reverse Kaplan-Meier method).";
+        return $"The median follow-up was about {DescribeTime(protocol, median)} (reverse Kaplan-Meier method).";
     }
 
-    public static IEnumerable<string> DescribeCalibration(PredictionCurves? curves)
+    /// <summary>Gives a time of a survival study with its unit.</summary>
+    public static string DescribeTime(StudyProtocol protocol, double time)
     {
-        if (curves?.CalibrationSlope is { } slope)
-            yield return $"The calibration slope is {Show(slope)}; {Interpret(slope)}.";
-    }
-
-    private static string Show(MeanInterval figure) =>
-        $"{ReportFormat.Value(figure.Mean)} (95 % interval {ReportFormat.Range(figure.Low, figure.High)})";
-
-    private static string Interpret(MeanInterval slope)
-    {
-        if (slope.High < 1)
-            return "below 1, the predicted probabilities are too extreme";
-        return slope.Low > 1 ? "above 1, the predicted probabilities are too cautious" : "1 is ideal";
+        var variable = ((SurvivalTask)protocol.Task).Time;
+        var unit = new StudyWords(protocol).UnitOf(variable);
+        return unit.Length > 0 ? $"{ReportFormat.Time(time)} {unit}" : $"{ReportFormat.Time(time)}, in the unit of {variable}";
     }
 
     private static string CountOutcomes(StudyProtocol protocol, GroupFindings group)

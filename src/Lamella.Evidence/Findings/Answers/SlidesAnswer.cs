@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Answers whether the slides add to the clinical data: from the adjusted ratio, or else by comparing two models.</summary>
-internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, ImmutableArray<ReportedFigure> figures)
+internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, ImmutableArray<ReportedFigure> figures)
 {
     public const string Question = "Do the slides add to the clinical data?";
 
@@ -15,6 +15,9 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
     /// <summary>Gets the groups of the totals; empty if unknown.</summary>
     public ImmutableArray<GroupFindings> Groups { get; init; } = [];
 
+    /// <summary>Gets their ratios.</summary>
+    public ImmutableArray<EffectFindings> Effects { get; init; } = [];
+
     /// <summary>Gets the clinical columns that the models have dropped.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
@@ -22,6 +25,10 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
     public ImmutableArray<SlideShortcut> Shortcuts { get; init; } = [];
 
     private ReportedFigure? Effect => figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope);
+
+    private bool HasHeldOut => !study.Plan.Groups.Further.IsEmpty;
+
+    private HeldOutSlides HeldOut => new([.. Groups.Skip(1)], Effects);
 
     private HospitalShare Hospitals => new(difference?.Hospitals, study);
 
@@ -31,19 +38,20 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
         if (Effect is not { } effect)
             return null;
         var isExact = model.Plan.Methods[0].Tally!.SlideGain is not null && study.Split is CrossValidation;
-        var noun = study.Plan.Groups.Further.IsEmpty ? "patient" : "training patient";
+        var noun = HasHeldOut ? "training patient" : "patient";
+        var whose = HasHeldOut ? "The slide score\u2019s" : "Its";
         var patients = (isExact ? "" : "about ") + ReportFormat.Count(effect.Patients, noun);
         var basis = $"among {patients}, adjusted for {new AdjustmentText(model, Dropped).Terms}";
         var level = ReportFormat.Level(effect.Level);
         if (effect.Kind == FigureKind.SlideSlope)
         {
             var change = $"{ReportFormat.Difference(effect.Value)} {new StudyWords(model).UnitOf(model.Task.OutcomeVariables[0])}".Trim();
-            return $"Its adjusted effect on the outcome is {change} per standard deviation ({level} interval "
+            return $"{whose} adjusted effect on the outcome is {change} per standard deviation ({level} interval "
                 + $"{ReportFormat.Range(effect.Low, effect.High, signed: true)}), {basis}.";
         }
 
         var range = $"{ReportFormat.Ratio(effect.Low!.Value)} to {ReportFormat.Ratio(effect.High!.Value)}";
-        var text = $"Its adjusted {ReportFormat.RatioName(study.Task)} is {ReportFormat.Ratio(effect.Value!.Value)} per standard "
+        var text = $"{whose} adjusted {ReportFormat.RatioName(study.Task)} is {ReportFormat.Ratio(effect.Value!.Value)} per standard "
             + $"deviation ({level} interval {range}), {basis}.";
         if (all.SlideEffect!.Class is { } clearest)
             text += $" That is for {ReportFormat.Quote(clearest)}, the clearest class; the interval allows for this choice.";
@@ -69,7 +77,8 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
             null => "This study cannot say whether the slides add to the clinical data.",
             _ => Hospitals.Answer("This study does not show that the slides add to the clinical data."),
         };
-        return new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], Hospitals.Generalise(difference?.Verdict));
+        var answer = new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], Hospitals.Generalise(difference?.Verdict));
+        return HasHeldOut ? HeldOut.Judge(answer, "the slides add to the clinical data") : answer;
     }
 
     /// <summary>Gives the two figures behind a group's difference, after a space; empty unless they add up.</summary>
@@ -84,9 +93,9 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
     private ReportAnswer AnswerFromEffect(ReportedFigure effect)
     {
         var adjustment = new AdjustmentText(model, Dropped);
-        var claim = $"the slide score is associated with the outcome beyond {adjustment.Subject}.";
-        var subject = study.Plan.Groups.Further.IsEmpty ? "This study" : "Among its training patients, this study";
-        var headline = effect.Verdict == VerdictKind.Better ? $"Yes: {claim}" : $"{subject} does not show that {claim}";
+        var claim = $"the slide score is associated with the outcome beyond {adjustment.Subject}";
+        var subject = HasHeldOut ? "Among its training patients, this study" : "This study";
+        var headline = effect.Verdict == VerdictKind.Better ? $"Yes: {claim}." : $"{subject} does not show that {claim}.";
         List<string> sentences = [string.Join(' ', [DescribeEffect(), .. adjustment.Describe()])];
         if (effect.Verdict == VerdictKind.Better && TileCountWarning.Of(figures.Find(FigureKind.TileCount)) is not null)
             sentences.Insert(0, "The slides may add only the amount of tissue, because their number of tiles predicts the outcome too.");
@@ -94,14 +103,15 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
             sentences.Insert(0, $"This may be an artefact, because {SlideShortcutText.Name(clearest.Trait)} predicts the outcome too.");
         if (DescribeDifference() is { } text)
             sentences.Add($"The difference in {metric} is a less sensitive test. {text}");
-        return new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], effect.Verdict);
+        var answer = new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], effect.Verdict);
+        return HasHeldOut ? HeldOut.Judge(answer, claim) : answer;
     }
 
     private IEnumerable<string> DescribeHeldOut()
     {
         foreach (var group in Groups.Skip(1))
         {
-            if (group.Figures.Find(FigureKind.MinusClinicalModel) is not { } gain)
+            if (HeldOutSlides.FindGain(group) is not { } gain)
                 continue;
             var interval = $"{ReportFormat.Level(gain.Level)} interval {ReportFormat.Range(gain.Low, gain.High, signed: true)}";
             var conclusion = gain switch
@@ -111,8 +121,19 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyFigures all, Immuta
                 _ => "These patients alone do not show a difference.",
             };
             yield return $"For the {GroupWords.Of(group.Group).Name}, this difference is {ReportFormat.Difference(gain.Value)} "
-                + $"({interval}).{DescribeBothSides(group)} {conclusion}";
+                + $"({interval}).{DescribeBothSides(group)} {conclusion}{DescribeRatio(group)}";
         }
+    }
+
+    /// <summary>Gives a held-out group's ratio of the slide score, after a space; empty without one.</summary>
+    private string DescribeRatio(GroupFindings group)
+    {
+        if (HeldOut.FindRatio(group) is not { } ratio)
+            return "";
+
+        var estimate = new MeanInterval(ratio.Ratio!.Value, ratio.Low, ratio.High);
+        var shown = ReportFormat.WithInterval(estimate, value => ReportFormat.Ratio(value!.Value));
+        return $" Beside the terms of their table, the slide score has the {ReportFormat.RatioName(study.Task)} {shown}.";
     }
 
     private string? DescribeDifference()

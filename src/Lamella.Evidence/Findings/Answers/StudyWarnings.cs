@@ -9,7 +9,7 @@ internal static class StudyWarnings
         [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results, figures)];
 
     /// <summary>Lists the warnings that a study's figures record.</summary>
-    public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, StudyFigures figures)
+    public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, ModelFigures figures)
     {
         if (figures.LeakWarning is not null)
             yield return new(WarningKind.Leak, figures.LeakWarning);
@@ -78,6 +78,9 @@ internal static class StudyWarnings
             yield return new(WarningKind.Model, byTiles) { Brief = "The amount of tissue alone predicts the outcome." };
         if (ShortcutWarning.Of(results.Figures, results.Protocol.Inputs, judgesTiles: tiles is null) is { } shortcut)
             yield return new(WarningKind.Model, shortcut) { Brief = "The model may recognise something other than disease." };
+
+        if (results.Setting.WarnOfTraining(results) is { } untrained)
+            yield return new(WarningKind.Model, untrained) { Brief = "The training has not converged." };
 
         // The answer about an unfinished training already gives overfitting as its reason.
         var isUnfinished = results.OwnModels is [{ IsUnfinished: true }, ..];

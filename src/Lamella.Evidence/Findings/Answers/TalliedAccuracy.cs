@@ -7,6 +7,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     /// <summary>A figure that is less above the one within hospitals owes little to the hospitals.</summary>
     private const double MinHospitalGain = 0.03;
 
+    /// <summary>Hospitals differ if the figure over all patients lies this far from the one within hospitals.</summary>
+    private const double MinHospitalGap = 0.02;
+
     private static readonly FigureKind[] Kinds = [.. GroupWords.HeldOut.Select(words => words.Kind), FigureKind.Overall];
 
     private readonly string metric = MetricSet.For(protocol.Task).Primary.Name;
@@ -22,7 +25,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             headline = DescribeFigure(lead);
             var group = FindGroup(lead.Kind);
             paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
-            paragraphs.Add([.. recipe.DescribeTest(lead.Kind), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(group?.Curves)]);
+            paragraphs.Add([.. recipe.DescribeTest(lead.Kind), .. DescribeWithin(lead), .. DescribeSingleInputs(group)]);
+            paragraphs.Add(group is null ? [] : new CalibrationText(protocol, group).Describe());
         }
 
         foreach (var other in known.Skip(1))
@@ -39,7 +43,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     private string DescribeFigure(ReportedFigure figure)
     {
         var patients = recipe.CountPatients(figure.Patients);
-        var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}{DescribeDoubt(figure)}.";
+        var reached = $"reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}";
+        var result = $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeDoubt(figure)}.";
         var whose = protocol.Setting.IfSeveral($" of {ReportFormat.Count(figure.Hospitals, "hospital")}");
         if (figure.Kind == FigureKind.TestSet)
             return $"On the test set of {patients}{whose}, the released {result}";
@@ -53,22 +58,48 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     private int CountExternal() => FigureList.ListExternalSites(protocol).Count;
 
-    /// <summary>Gets a clause if a figure does not beat chance, or does so mainly by telling hospitals apart.</summary>
+    /// <summary>Gets a clause if a figure does not beat chance, or if hospitals differ enough to change it.</summary>
     private string DescribeDoubt(ReportedFigure figure)
     {
         var chance = ReportFormat.Chance(metric);
+        var within = figure.Hospitals < 2 ? null : FindWithin(figure.Kind);
+        var isForecast = within is not null && IsBetterForecast(within, figure);
+        var clause = $"within hospitals it is {ReportFormat.Value(within?.Value)}";
+        var forecast = isForecast ? ", the better forecast for a new hospital" : "";
+        var ofDifference = isForecast ? $"; {clause}{forecast}" : "";
         if (figure.Low <= chance)
-            return figure.High < chance ? ", which is worse than guessing" : ", so guessing may do as well";
-        if (figure.Hospitals < 2 || FindWithin(figure.Kind) is not { } within)
+            return (figure.High < chance ? ", which is worse than guessing" : ", so guessing may do as well") + ofDifference;
+        if (within is null)
             return "";
 
         var hospitalGain = figure.Value - within.Value;
-        var value = ReportFormat.Value(within.Value);
         if (hospitalGain > (figure.Value - chance) / 2)
-            return $", which mostly reflects the hospital: within hospitals it is {value}";
+            return $", which mostly reflects the hospital: {clause}{forecast}";
         if (hospitalGain > MinHospitalGain && within.Low <= chance)
-            return $", which may reflect the hospital: within hospitals it is {value}, and may be chance";
-        return "";
+            return $", which may reflect the hospital: {clause}{forecast}, and may be chance";
+        return ofDifference;
+    }
+
+    /// <summary>Gets whether hospitals differ, in a study in which no held-out patients say how a new hospital would fare.</summary>
+    private bool IsBetterForecast(ReportedFigure within, ReportedFigure figure)
+    {
+        var isCrossValidated = figure.Kind == FigureKind.Overall && protocol.Plan.Groups.Main == PatientGroup.Development;
+        if (!isCrossValidated || GroupWords.HeldOut.Any(words => figures.Find(words.Kind) is not null))
+            return false;
+
+        // R squared within hospitals forgives the mean error, which a new hospital would have. So only a lower one is a forecast.
+        var gap = figure.Value!.Value - within.Value!.Value;
+        return (protocol.Task is RegressionTask ? gap : Math.Abs(gap)) >= MinHospitalGap;
+    }
+
+    private IEnumerable<string> DescribeSingleInputs(GroupFindings? group)
+    {
+        if (group?.Figures.Find(FigureKind.SlidesAlone) is not { } slides)
+            yield break;
+
+        yield return $"A regression on the slides alone gave {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(slides)}.";
+        if (group.Figures.Find(FigureKind.ClinicalModel) is { } clinical)
+            yield return $"The clinical data alone gave {ReportFormat.ValueWithInterval(clinical)}.";
     }
 
     private IEnumerable<string> DescribeWithin(ReportedFigure figure)

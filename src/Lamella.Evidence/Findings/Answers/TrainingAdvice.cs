@@ -41,6 +41,19 @@ internal static class TrainingAdvice
         return testLoss > MinGap * lastLoss && testLoss > firstLoss;
     }
 
+    /// <summary>Warns of a regression that gradient steps have hardly moved from its first weights; null for any other model.</summary>
+    public static string? ForUntrainedRegression(ReportModel model, string strategy)
+    {
+        if (!model.Protocol.Model.Blocks.IsEmpty || model.Protocol.Plan[strategy].IsRegression || model.Protocol.Start is not null)
+            return null;
+
+        var curves = ListCurves(model, strategy, point => point.Loss);
+        if (!curves.Exists(curve => Convergence.IsReached([.. curve.Select(point => point.Loss)], validation: []) is false))
+            return null;
+        return "The regression was trained in small steps, and had not converged when they ended. Its figures say little about the "
+            + "data. Fit it with the strategy lbfgs, or raise its learningRate.";
+    }
+
     /// <summary>Says that a model overfits, and what helps.</summary>
     public static string ForOverfitted(StudyProtocol protocol)
     {

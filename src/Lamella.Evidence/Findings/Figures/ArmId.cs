@@ -52,6 +52,9 @@ internal enum ArmKind
     /// <summary>The study's model on clinical data alone.</summary>
     ClinicalModel,
 
+    /// <summary>A local study's regression on the slides alone.</summary>
+    SlidesAlone,
+
     /// <summary>A simulation's regression on the hospital alone.</summary>
     HospitalShortcut,
 

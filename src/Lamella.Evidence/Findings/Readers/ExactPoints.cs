@@ -22,30 +22,28 @@ internal sealed class ExactPoints(TalliedFigures figures) : ICurvePoints
         return [.. points];
     }
 
-    public (double Observed, double Predicted) ReadShares() =>
-        ((double)figures.Outcomes![1] / figures.Patients, ScoreRange.Join(Read(output: 0)).Predictions / figures.Patients);
+    public (double Observed, double Predicted) ReadShares(int output)
+    {
+        var events = figures.Outcomes![figures.Plan.Bins.Tables > 1 ? output : 1];
+        return ((double)events / figures.Patients, ScoreRange.Join(Read(output)).Predictions / figures.Patients);
+    }
 
-    /// <summary>The curve begins at the threshold 0, where everybody is treated.</summary>
     public IEnumerable<PlotPoint> ReadDecisionCurve()
     {
         var ranges = Read(output: 0);
-        var points = new List<PlotPoint>();
-        for (var border = 0; border < ranges.Count; border++)
-            points.Add(GetBenefit(ranges[border].Start, border));
-        foreach (var (threshold, border) in joined.Thresholds.Zip(joined.CountBelowThresholds(figures.Totals)))
+        var cuts = joined.Thresholds.Zip(joined.CountBelowThresholds(figures.Totals), (logit, border) => (logit, border)).ToList();
+        var spans = new List<ProbabilityRange>();
+        foreach (var (place, range) in ranges.Index())
         {
-            if (border is not null)
-                points.Add(GetBenefit(threshold, border.Value));
+            // A threshold whose table is known can lie in the gap between two ranges, and then narrows one of them.
+            var start = cuts.Where(cut => cut.border == place).Select(cut => cut.logit).Append(range.Start).Max();
+            var next = place + 1 < ranges.Count ? ranges[place + 1].Start : double.PositiveInfinity;
+            var end = cuts.Where(cut => cut.border == place + 1).Select(cut => cut.logit).Append(next).Min();
+            spans.Add(new ProbabilityRange(BenefitCurve.ToProbability(start), BenefitCurve.ToProbability(end), range.Outcomes, range.Others,
+                range.Predictions));
         }
 
-        return points.Distinct().OrderBy(point => point.X);
-
-        PlotPoint GetBenefit(double logit, int border)
-        {
-            var threshold = 1 / (1 + Math.Exp(-logit));
-            var treated = ScoreRange.Join(ranges[border..]);
-            return new PlotPoint(threshold, TalliedRates.GetNetBenefit(treated.Outcomes, treated.Others, figures.Patients, threshold));
-        }
+        return BenefitCurve.Calculate(spans, figures.Patients);
     }
 
     public IEnumerable<CalibrationGroup> ReadCalibration(int output)
@@ -63,8 +61,8 @@ internal sealed class ExactPoints(TalliedFigures figures) : ICurvePoints
         }
     }
 
-    public IEnumerable<PlotPoint> ReadMeans() =>
-        ListGroups(output: 0).Select(group => new PlotPoint(group.Predictions / group.Patients, group.Outcomes / group.Patients));
+    public IEnumerable<MeanGroup> ReadMeans() => ListGroups(output: 0)
+        .Select(group => new MeanGroup(group.Predictions / group.Patients, group.Outcomes / group.Patients, group.Patients));
 
     private List<ScoreRange> Read(int output) => joined.Read(figures.Totals, output);
 

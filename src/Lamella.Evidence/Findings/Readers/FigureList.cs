@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists the figures that a study asks for, each with its hospitals and method, or with the reason for its absence.</summary>
-internal sealed class FigureList(StudyProtocol protocol, StudyFigures all, FigureSource source, StudySetting setting)
+internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, FigureSource source, StudySetting setting)
 {
     private readonly FigureNotes notes = setting.GetNotes(protocol, source);
 
@@ -86,7 +86,11 @@ internal sealed class FigureList(StudyProtocol protocol, StudyFigures all, Figur
     private ReportedFigure ReadDifference(FigureKind kind, ArmDifference? difference)
     {
         var sites = source == FigureSource.Totals ? TalliedSites : [.. protocol.MainSites.Where(HasValue)];
-        var figure = Create(kind, difference?.Hospitals, sites) with { Patients = difference?.Patients ?? 0, Verdict = difference?.Verdict };
+        var figure = Create(kind, difference?.Hospitals, sites) with
+        {
+            Patients = difference?.Patients ?? 0,
+            Verdict = difference?.Verdict,
+        };
         return Fill(figure, difference?.Value, difference?.Low, difference?.High, difference?.Level);
     }
 

@@ -60,6 +60,7 @@ internal class FigureNotes(StudyProtocol protocol, FigureSource source)
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
             FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {Pooling}.",
             FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {Pooling}.",
+            FigureKind.SlidesAlone => $"{Metric} of a ridge regression on the slides alone, {Pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
             FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>

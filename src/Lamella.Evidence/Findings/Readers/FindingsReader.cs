@@ -30,7 +30,7 @@ internal abstract class FindingsReader(ResultIndex results)
     }
 
     /// <summary>Reads the figures and the answers' headlines from a study's stored figures alone.</summary>
-    public static ReportFindings ReadMain(StudyProtocol study, StudyFigures all)
+    public static ReportFindings ReadMain(StudyProtocol study, ModelFigures all)
     {
         var source = all.InferSource();
         var list = new FigureList(study, all, source, study.Setting);
@@ -68,7 +68,11 @@ internal abstract class FindingsReader(ResultIndex results)
             figures = figures.Add(tiles);
         var together = results.Setting.AnswerTogether(GetHospitalAnswers(figures), Protocol);
         var tallied = model.ListGroups();
-        ImmutableArray<GroupFindings> groups = [.. tallied.Select(group => ReadGroup(group, figures))];
+        var counted = tallied.ConvertAll(group => ReadGroup(group, figures));
+        ImmutableArray<EffectFindings> effects = [.. tallied.Zip(counted, ListEffects).SelectMany(ofGroup => ofGroup)];
+        ImmutableArray<GroupFindings> groups = [.. tallied.Zip(counted, (sums, group) => SurvivalSummary.Add(group, sums, effects))];
+        figures = figures.AddRange(ListSingleInputs(groups));
+        var calibrations = groups.Select(group => new CalibrationText(Protocol, group)).ToList();
         return new ReportFindings
         {
             Model = list.Model,
@@ -82,26 +86,36 @@ internal abstract class FindingsReader(ResultIndex results)
             Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Figures, figures)
             {
                 Groups = groups,
+                Effects = effects,
                 Dropped = model.DroppedColumns,
                 Shortcuts = model.SlideShortcuts,
             }),
             Tissue = TissueAnswer.Read(model, IsAtChance),
             Update = results.Basis.AnswerUpdate(model),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
-            Warnings = [.. StudyWarnings.List(results, figures)],
+            Warnings = [.. StudyWarnings.List(results, figures), .. calibrations.SelectMany(text => text.ListWarnings())],
             Limits =
             [
                 .. StudyLimits.OfEveryStudy(results, IsAtChance),
                 .. StudyLimits.ListUntried(model, figures),
                 .. ListLimits(),
+                .. calibrations.SelectMany(text => text.ListLimits()),
                 StudyLimits.Research,
             ],
             Methods = [.. DescribeMethods(), .. TissueSection.DescribeMethod(model)],
             Patients = model.Withheld?.UncountedPatients > 0 ? null : CountAllPatients(tallied),
             Groups = groups,
-            Effects = [.. tallied.Zip(groups, ListEffects).SelectMany(effects => effects)],
+            Effects = effects,
             AllFigures = model.Figures,
         };
+    }
+
+    /// <summary>Lists the main group's figures of each input alone, where it has that of the slides.</summary>
+    private static IEnumerable<ReportedFigure> ListSingleInputs(ImmutableArray<GroupFindings> groups)
+    {
+        if (groups is not [var main, ..] || main.Figures.Find(FigureKind.SlidesAlone) is null)
+            return [];
+        return main.Figures.Where(figure => figure.Kind is FigureKind.ClinicalModel or FigureKind.SlidesAlone);
     }
 
     private GroupFindings ReadGroup(TalliedFigures totals, ImmutableArray<ReportedFigure> figures)

@@ -27,15 +27,18 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var clinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical);
         var outcomes = totals.Outcomes ?? [];
         var hasSmallOutcome = outcomes.Any(count => count < protocol.Reporting.MinimumCell);
+        var counted = totals.HasExactCounts ? totals.ReadExactCharacteristics() : (ImmutableArray<CharacteristicRow>?)null;
+        var byOutcome = isMain ? totals.ReadCharacteristicsByOutcome() : [];
         return group with
         {
-            Figures = [.. figures.OfType<ReportedFigure>()],
+            Figures = [.. figures.OfType<ReportedFigure>(), .. ListSingleInputs(clinical)],
             ClinicalWithin = clinicalWithin?.Figure.Value,
             Flow = ReadFlow(),
             Outcomes = hasSmallOutcome ? [] : [.. outcomes],
             MedianFollowUp = ReadFollowUp(),
             Characteristics = totals.ReadCharacteristics(),
-            CountedCharacteristics = totals.HasExactCounts ? totals.ReadExactCharacteristics() : null,
+            CountedCharacteristics = counted,
+            CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
         };
@@ -49,6 +52,36 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         if (totals.Hospitals > 1)
             yield return Describe(FigureKind.WithinHospitals, totals.Within);
         yield return Describe(FigureKind.MinusClinicalModel, totals.OverClinical);
+    }
+
+    /// <summary>Lists the figures of the clinical data alone and of the slides alone, where a study has the second.</summary>
+    private IEnumerable<ReportedFigure> ListSingleInputs(TalliedFigures? clinical)
+    {
+        var scope = PatientScope.Of(totals.Group);
+        if (report.Figures.SlidesAlone.FirstOrDefault(figure => figure.Scope == scope) is not { } slides)
+            yield break;
+
+        // A study with one model has only the simulation's small regression on the clinical variables.
+        var shortcut = report.Figures.FindShortcut(ArmKind.ClinicalShortcut);
+        if (clinical?.Overall is { } overall)
+            yield return Describe(FigureKind.ClinicalModel, new PartEstimate(overall, totals.Hospitals, totals.Patients))!;
+        else if (shortcut is { Value: not null } && shortcut.Scope == scope)
+            yield return Describe(FigureKind.ClinicalModel, shortcut);
+        yield return Describe(FigureKind.SlidesAlone, slides);
+    }
+
+    private ReportedFigure Describe(FigureKind kind, ArmFigure figure) => Create(kind, totals.Hospitals) with
+    {
+        Value = figure.Value,
+        Low = figure.Low,
+        High = figure.High,
+        Patients = figure.Patients,
+    };
+
+    private ReportedFigure Create(FigureKind kind, int hospitals)
+    {
+        var method = report.Setting.GetNotes(protocol, FigureSource.Totals).DescribeMethod(kind, hospitals);
+        return new ReportedFigure(kind, method) { Level = ReportFormat.UsualLevel, Hospitals = hospitals };
     }
 
     private PredictionCurves ReadClinicalCurves(TalliedFigures clinical)
@@ -76,15 +109,12 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         if (part is null)
             return null;
         var interval = part.Figure.GetMetricInterval();
-        var notes = report.Setting.GetNotes(protocol, FigureSource.Totals);
-        return new ReportedFigure(kind, notes.DescribeMethod(kind, part.Hospitals))
+        return Create(kind, part.Hospitals) with
         {
             Value = part.Figure.Value,
             Low = interval.Low,
             High = interval.High,
-            Level = ReportFormat.UsualLevel,
             Patients = part.Patients,
-            Hospitals = part.Hospitals,
         };
     }
 

@@ -9,8 +9,8 @@ internal interface ICurvePoints
     /// <summary>Gets the ROC curve of an output, with a point at each border between two ranges.</summary>
     ImmutableArray<PlotPoint> GetRoc(int output);
 
-    /// <summary>Gets the share of positive patients, and the mean predicted probability.</summary>
-    (double Observed, double Predicted) ReadShares();
+    /// <summary>Gets the share of the patients who have an output's class, and their mean predicted probability.</summary>
+    (double Observed, double Predicted) ReadShares(int output);
 
     IEnumerable<PlotPoint> ReadDecisionCurve();
 
@@ -18,5 +18,8 @@ internal interface ICurvePoints
     IEnumerable<CalibrationGroup> ReadCalibration(int output);
 
     /// <summary>Gets the mean outcome against the mean prediction of each group, both in the declared scale.</summary>
-    IEnumerable<PlotPoint> ReadMeans();
+    IEnumerable<MeanGroup> ReadMeans();
 }
+
+/// <summary>The mean prediction and the mean measured number of some patients.</summary>
+internal readonly record struct MeanGroup(double Predicted, double Measured, double Patients);

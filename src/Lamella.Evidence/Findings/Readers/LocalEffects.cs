@@ -4,10 +4,23 @@ namespace Lamella.Evidence;
 internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
 {
     /// <summary>Finds the median of the reverse Kaplan-Meier curve; null if that does not reach one half.</summary>
-    public static double? FindMedianFollowUp(ScoredPatients patients)
+    public static double? FindMedianFollowUp(ScoredPatients patients) =>
+        FindMedian(patients.Time, Array.ConvertAll(patients.Outcome, outcome => 1 - outcome));
+
+    /// <summary>Finds the first time at which a Kaplan-Meier curve is at most one half; null if it never is.</summary>
+    public static double? FindMedian(float[] times, float[] events) =>
+        KaplanMeier.Of(times, events).Where(step => step.Survival <= 0.5).Min(step => (double?)step.Time);
+
+    /// <summary>Fits the calibration slope: the coefficient of the log-risk in Cox's regression. Null if it is not determined.</summary>
+    public static MeanInterval? FitSlope(ScoredPatients patients, double varianceFactor)
     {
-        var steps = KaplanMeier.Of(patients.Time, Array.ConvertAll(patients.Outcome, outcome => 1 - outcome));
-        return steps.Where(step => step.Survival <= 0.5).Min(step => (double?)step.Time);
+        var mean = patients.Scores.Average();
+        var rows = patients.Scores.Select((score, i) => new FitRow([score - mean], patients.Outcome[i] == 1, patients.Time[i])).ToList();
+        if (LocalFit.Run(width: 1, coefficients => new Stratum(rows, coefficients).DeriveCox())[0] is not { } slope)
+            return null;
+
+        var interval = (slope with { VarianceFactor = varianceFactor }).GetInterval();
+        return new MeanInterval(slope.Value, interval.Low, interval.High);
     }
 
     public EffectFindings Apply(EffectFindings tallied)

@@ -25,22 +25,25 @@ internal sealed class NoisyPoints(TalliedFigures figures, bool isWithinHospitals
         return [.. points, new(1, 1)];
     }
 
-    public (double Observed, double Predicted) ReadShares()
+    public (double Observed, double Predicted) ReadShares(int output)
     {
-        var all = ReadAll();
-        return (all.Positives / all.Patients, all.Sum(bin => bins.ReadPredictionSum(totals, output: 0, bin)) / figures.Patients);
+        var all = ReadAll(output);
+        return (all.Positives / all.Patients, all.Sum(bin => bins.ReadPredictionSum(totals, output, bin)) / figures.Patients);
     }
 
     public IEnumerable<PlotPoint> ReadDecisionCurve()
     {
-        var all = ReadAll();
-        for (var border = 1; border < all.End; border++)
+        var all = ReadAll(output: 0);
+        var ranges = new List<ProbabilityRange>();
+        for (var bin = 0; bin < all.End; bin++)
         {
-            var threshold = GetProbability(output: 0, border);
-            var treated = all with { Start = border };
-            var benefit = TalliedRates.GetNetBenefit(treated.Positives, treated.Negatives, all.Patients, threshold);
-            yield return new PlotPoint(threshold, benefit);
+            var one = all with { Start = bin, End = bin + 1 };
+            var start = bin == 0 ? 0 : GetProbability(output: 0, bin);
+            var end = one.End == all.End ? 1 : GetProbability(output: 0, one.End);
+            ranges.Add(new ProbabilityRange(start, end, one.Positives, one.Negatives, bins.ReadPredictionSum(totals, output: 0, bin)));
         }
+
+        return BenefitCurve.Calculate(ranges, all.Patients);
     }
 
     public IEnumerable<CalibrationGroup> ReadCalibration(int output)
@@ -62,13 +65,13 @@ internal sealed class NoisyPoints(TalliedFigures figures, bool isWithinHospitals
         }
     }
 
-    public IEnumerable<PlotPoint> ReadMeans()
+    public IEnumerable<MeanGroup> ReadMeans()
     {
         foreach (var group in JoinBins(ReadTable(0)).Where(group => group.Patients >= Tally.MinGroup))
         {
             var predicted = group.Sum(bin => bins.ReadPredictionSum(totals, 0, bin)) / group.Patients;
             var measured = group.Sum(bin => bins.ReadOutcomeSum(totals, bin)) / group.Patients;
-            yield return new PlotPoint(predicted, measured);
+            yield return new MeanGroup(predicted, measured, group.Patients);
         }
     }
 
@@ -91,9 +94,9 @@ internal sealed class NoisyPoints(TalliedFigures figures, bool isWithinHospitals
         yield return new BinRange(table, start, table.Bins);
     }
 
-    private BinRange ReadAll()
+    private BinRange ReadAll(int output)
     {
-        var table = ReadTable(0);
+        var table = ReadTable(output);
         return new BinRange(table, 0, table.Bins);
     }
 
@@ -107,11 +110,7 @@ internal sealed class NoisyPoints(TalliedFigures figures, bool isWithinHospitals
         return table.ShiftTo(events, others: figures.Patients - events);
     }
 
-    private double GetProbability(int output, int border)
-    {
-        var logit = bins.GetScale(totals, output).ValueAt(border);
-        return 1 / (1 + Math.Exp(-logit));
-    }
+    private double GetProbability(int output, int border) => BenefitCurve.ToProbability(bins.GetScale(totals, output).ValueAt(border));
 
     /// <summary>The bins from Start to just below End.</summary>
     private sealed record BinRange(PairTable Table, int Start, int End)

@@ -92,7 +92,7 @@ internal sealed class PredictionsReader(ResultIndex results) : FindingsReader(re
         var best = Results.Arms.Where(arm => arm.Arm.Kind == ArmKind.Federated && arm.Value is not null).MaxBy(arm => arm.Value);
         if (best is null || best.Arm.Strategy == Results.Main)
             return $"{compared} {StudyLimits.ChoosingOverstates}";
-        return $"{compared} {best.Arm.Strategy} scored highest ({ReportFormat.Value(best.Value)}), but choosing the best strategy after seeing "
-            + "the results overstates its performance.";
+        return $"{compared} {best.Arm.Strategy} scored highest ({ReportFormat.Value(best.Value)}), but choosing the best strategy "
+            + "after seeing the results overstates its performance.";
     }
 }

@@ -17,6 +17,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         _ => new NoisyPoints(figures, Empty.IsWithinHospitals),
     };
 
+    private ClassCalibration Calibration => new(figures, Points);
+
     public PredictionCurves Read(StudyProtocol model)
     {
         var empty = Empty;
@@ -41,6 +43,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
                 Classes = [.. task.Classes.Select(ReadClass)],
                 Rates = [.. rates.ReadClasses(task.Classes)],
                 Confusion = rates.ReadConfusion(task.Classes.Length),
+                CalibrationSlope = WithInterval(Calibration.ReadSlope(task.Classes.Length)),
+                ObservedExpected = [.. task.Classes.Select(Calibration.ReadShare).OfType<ObservedExpected>()],
             },
             RegressionTask => ReadNumber(TallyPlan.ScaleOf(model), empty),
             SurvivalTask => empty,
@@ -57,12 +61,13 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         if (curves.IsWithinHospitals)
             return curves;
 
-        var (observed, predicted) = Points.ReadShares();
+        var (observed, predicted) = Points.ReadShares(output: 0);
         return curves with
         {
             Prevalence = observed,
             MeanProbability = Math.Clamp(predicted, 0, 1),
-            CalibrationSlope = WithInterval(ReadSlope()),
+            CalibrationSlope = WithInterval(Calibration.ReadSlope(outputs: 1)),
+            ObservedExpected = Calibration.ReadShare(task.PositiveName, output: 0) is { } share ? [share] : [],
             NetBenefit = [.. Points.ReadDecisionCurve()],
         };
     }
@@ -75,23 +80,33 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         return new MeanInterval(estimate.Value, interval.Low, interval.High);
     }
 
-    private Estimate? ReadSlope()
-    {
-        if (totals.Patients?.Scored is not { } patients)
-            return figures.Plan.Slope?.Read(totals);
-        if (Calibration.Line(patients.Scores, patients.Outcome) is not { } line)
-            return null;
-
-        return new Estimate(line.Slope, line.SlopeError * line.SlopeError, NoiseVariance: 0);
-    }
-
     private PredictionCurves ReadNumber(Variable outcome, PredictionCurves empty)
     {
-        double Unscale(double value) => outcome.Typical!.Value + (outcome.Spread!.Value * value);
+        var spread = outcome.Spread!.Value;
+        double Unscale(double value) => outcome.Typical!.Value + (spread * value);
 
-        ImmutableArray<PlotPoint> means = [.. Points.ReadMeans().Select(point => new PlotPoint(Unscale(point.X), Unscale(point.Y)))];
-        return means.IsEmpty ? empty with { Absence = "Withheld: too few patients were tested." } : empty with { Means = means };
+        var groups = Points.ReadMeans().Select(one => one with { Predicted = Unscale(one.Predicted), Measured = Unscale(one.Measured) });
+        var means = groups.ToList();
+        if (means.Count == 0)
+            return empty with { Absence = "Withheld: too few patients were tested." };
+
+        var curves = empty with { Means = [.. means.Select(ToPoint)] };
+        if (totals.Patients?.Scored is not { } scored)
+            return AddCalibration(curves, new(means, OverallRSquared.ReadMeanSquaredError(totals) * spread * spread));
+
+        var patients = scored.Scores.Zip(scored.Outcome, (predicted, measured) => new MeanGroup(predicted, measured, Patients: 1)).ToList();
+        var squaredError = patients.Average(patient => Math.Pow(patient.Measured - patient.Predicted, 2));
+        curves = curves with { Patients = [.. patients.OrderBy(patient => patient.Predicted).Select(ToPoint)] };
+        return AddCalibration(curves, new(patients, squaredError));
+
+        static PlotPoint ToPoint(MeanGroup group) => new(group.Predicted, group.Measured);
     }
+
+    private PredictionCurves AddCalibration(PredictionCurves curves, NumberCalibration number) => curves with
+    {
+        CalibrationSlope = WithInterval(number.FitSlope()),
+        ObservedExpected = [new ObservedExpected(Name: "", WithInterval(number.MeanMeasured)!, number.MeanPrediction)],
+    };
 
     private ClassCurves ReadClass(string name, int output) => new(name, Points.GetRoc(output), [.. Points.ReadCalibration(output)]);
 }

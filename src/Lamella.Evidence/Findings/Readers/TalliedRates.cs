@@ -34,17 +34,14 @@ internal sealed class TalliedRates(TalliedFigures figures)
         if (patients < (HasNoise ? Tally.MinGroup : 1))
             return null;
 
-        // A larger variance is that of fewer patients, so n is the effective sample size.
+        // A larger variance is that of fewer patients, so the interval has the effective sample size.
         var p = Math.Clamp(some.Patients / patients, 0, 1);
-        var n = patients / figures.VarianceFactor;
-        var denominator = 1 + (Z * Z / n);
-        var centre = (p + (Z * Z / (2 * n))) / denominator;
-        var halfWidth = Z / denominator * Math.Sqrt((p * (1 - p) / n) + (Z * Z / (4 * n * n)));
+        var wilson = Interval.OfShare(p, patients / figures.VarianceFactor);
 
         // Delta method: the derivatives of p by the two counts are (1 - p) / patients and -p / patients.
         var cellVariance = Math.Pow(figures.Totals.CountNoise, 2);
         var noiseVariance = cellVariance * ((some.Cells * (1 - p) * (1 - p)) + (others.Cells * p * p)) / (patients * patients);
-        var interval = Estimate.WidenShare(p, new Interval(centre - halfWidth, centre + halfWidth), Z * Z * noiseVariance);
+        var interval = Estimate.WidenShare(p, wilson, Z * Z * noiseVariance);
         return new MeanInterval(p, interval.Low, interval.High);
     }
 

@@ -13,6 +13,8 @@ internal static class TallyText
         var main = DescribeMainResult(protocol, metric);
         if (!protocol.Plan.Groups.Further.IsEmpty)
             main += ". Verdicts rest on the training patients";
+        if (!protocol.Plan.Groups.Further.IsEmpty && protocol.Inputs is { Bags: not null, Clinical.IsEmpty: false })
+            main += "; the slides are said to add only if the held-out patients confirm it";
 
         var seed = protocol.Seeds.Length > 1 ? $", under seed {protocol.Seeds.Min()}" : "";
         return $"{main}{seed}.";

@@ -12,7 +12,7 @@ public sealed partial record ReportModel
     public required StudyResults Results { get; init; }
 
     /// <summary>Gets the figures about the model and its rivals.</summary>
-    internal StudyFigures Figures { get; init; } = StudyFigures.None;
+    internal ModelFigures Figures { get; init; } = ModelFigures.None;
 
     /// <summary>Gets the predictions of every arm and seed. Training rows of survival studies set the cut between risk groups.</summary>
     public required ImmutableArray<PredictionTable> Predictions { get; init; }

@@ -21,7 +21,8 @@ internal sealed class HospitalsPlot(ReportView view, List<ScopeRows> groups)
     {
         var chance = ReportFormat.Chance(view.Metric);
         var summaries = groups.SelectMany(group => group.Rows).Select(row => row.Summary);
-        var ends = summaries.SelectMany(s => new[] { s.Low ?? s.Value, s.High ?? s.Value }).OfType<double>().DefaultIfEmpty(chance).ToList();
+        var limits = summaries.SelectMany(s => new[] { s.Low ?? s.Value, s.High ?? s.Value });
+        var ends = limits.OfType<double>().DefaultIfEmpty(chance).ToList();
         var showsChance = ends.Min() < chance + NearChance;
         if (showsChance)
             ends.Add(chance);

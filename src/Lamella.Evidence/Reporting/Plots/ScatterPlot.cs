@@ -1,3 +1,5 @@
+using MathNet.Numerics.Statistics;
+
 namespace Lamella.Evidence;
 
 /// <summary>
@@ -39,11 +41,15 @@ internal static class ScatterPlot
             points.Select(p => Svg.Mark(grouped ? "federated" : "federated faint", x[p.Predicted], y[p.Measured], grouped ? 4.5 : 3)));
         content.Add(Svg.Text((Left + Right) / 2, Bottom + 34, $"Predicted {outcome}", "small", "middle"));
         content.Add(Svg.Text(Left, Top - 12, $"Measured {outcome}", "small"));
+
+        // Means of groups correlate far better than patients do.
+        var correlation = grouped ? double.NaN : Correlation.Pearson(points.Select(p => p.Predicted), points.Select(p => p.Measured));
+        var ofCorrelation = double.IsFinite(correlation) ? $" Pearson\u2019s correlation is {ReportFormat.Value(correlation)}." : "";
         return Figure(
             Svg.Plot($"{idPrefix}scatter", Size, Bottom + 44, "Predicted against measured values",
                 $"{points.Length} {(grouped ? "groups of patients" : "test patients")}.", content),
             El("b", "Predicted against measured"),
             $" ({subject}); one dot per {(grouped ? "group of test patients" : "test patient")}. On the dotted "
-                + "line, the prediction equals the measurement.");
+                + $"line, the prediction equals the measurement.{ofCorrelation}");
     }
 }

@@ -48,7 +48,8 @@ internal static class ArmsSection
         var rows = new List<object?[]>();
         foreach (var arm in view.Arms)
         {
-            object[] figures = [El("b", ReportFormat.Value(arm.Value)), ReportFormat.Range(arm.Low, arm.High), ReportFormat.Value(arm.SeedDeviation)];
+            object[] figures =
+                [El("b", ReportFormat.Value(arm.Value)), ReportFormat.Range(arm.Low, arm.High), ReportFormat.Value(arm.SeedDeviation)];
             var cells = figures.Take(heads.Count).Select(figure => arm.Withheld is null ? figure : BuildWithheld(view));
             rows.Add([BuildName(view, arm), .. cells]);
         }

@@ -36,14 +36,18 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             return [El("p", Class("withheld"), curves.Absence)];
 
         var introduction = El("p", view.Setting.DescribeCurves(this));
+        var expected = ExpectedTable.Build(view.Protocol, curves);
         return view.Protocol.Task switch
         {
-            BinaryTask => [introduction, DrawTwoClasses(), BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
-            MulticlassTask task => [introduction, .. BuildClasses(task), BuildCalibration()],
-            SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build()],
-            _ => [introduction, ScatterPlot.Draw(view.Protocol, ToPairs(curves.Means), grouped: true, Subject, idPrefix)],
+            BinaryTask => [introduction, DrawTwoClasses(), expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
+            MulticlassTask task => [introduction, .. BuildClasses(task), expected, BuildCalibration()],
+            SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), expected],
+            _ => [introduction, DrawNumbers(), expected],
         };
     }
+
+    private XElement DrawNumbers() =>
+        ScatterPlot.Draw(view.Protocol, ToPairs(curves.Patients ?? curves.Means), grouped: curves.Patients is null, Subject, idPrefix);
 
     private static (double X, double Y)[] ToPairs(ImmutableArray<PlotPoint> points) => [.. points.Select(point => (point.X, point.Y))];
 

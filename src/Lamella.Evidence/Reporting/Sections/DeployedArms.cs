@@ -31,7 +31,8 @@ internal static class DeployedArms
         var mean = El("td", El("b", ReportFormat.Value(arm.Value)), interval);
         var seeds = Spread.Of(ArmsSection.ListSeeds(view, arm, view.Metric).Select(seed => seed?.Value));
         var range = arm.Seeds > 1 ? ReportFormat.Range(seeds.Least, seeds.Greatest) : ReportFormat.Dash;
-        return [ArmsSection.BuildName(view, arm), mean, ReportFormat.Value(arm.SeedDeviation), range, $"{arm.Hospitals}", $"{arm.Patients:#,0}"];
+        var deviation = ReportFormat.Value(arm.SeedDeviation);
+        return [ArmsSection.BuildName(view, arm), mean, deviation, range, $"{arm.Hospitals}", $"{arm.Patients:#,0}"];
     }
 
     private static XElement? BuildDifferences(ReportView view)

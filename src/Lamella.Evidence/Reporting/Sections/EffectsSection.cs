@@ -113,7 +113,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             + "regressions with it.";
         if (effects.HasSlideScore && effects.VarianceFactor > 1)
             caption += " The variance of the slide score is doubled for the cross-validation.";
-        caption += DescribeAdjustment();
+        caption += DescribeAdjustment() + NoteCounts(effects.Alone.Concat(effects.Adjusted));
         if (effects.Alone.Concat(effects.Adjusted).Any(effect => effect.Ratio is null))
             caption += withheldNote;
 
@@ -140,8 +140,20 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     {
         object[] name = [words.LabelOf(alone.Name), El("span", Class("sub"), alone.Unit)];
         if (effects.Adjusted.IsEmpty)
-            return [name, BuildCell(view, alone)];
-        return [name, BuildCell(view, alone), BuildCell(view, effects.Adjusted[term])];
+            return [name, BuildCountedCell(alone)];
+        return [name, BuildCountedCell(alone), BuildCountedCell(effects.Adjusted[term])];
+    }
+
+    /// <summary>Shows a ratio above the patients and events of its regression, as far as they may be told.</summary>
+    private XElement BuildCountedCell(Effect effect)
+    {
+        var cell = BuildCell(view, effect);
+        if (effect.Size is not { } size)
+            return cell;
+
+        var events = size.Events is { } count ? $", {ReportFormat.Count(count, "event")}" : "";
+        cell.Add(El("span", Class("sub"), ReportFormat.Count(size.Patients, "patient") + events));
+        return cell;
     }
 
     public IEnumerable<XElement> ListSubgroups()

@@ -23,7 +23,7 @@ internal static class ModelsSection
         var columns = ModelColumn.List(models, view.Protocol);
         var all = $"All {view.Protocol.Setting.Federated}models";
         var caption = $"{all}, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
-            + "Intervals have 95 % unless they name another level. The best of several figures tends to overstate its model.";
+            + "Each interval has its level below it. The best of several figures tends to overstate its model.";
         var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
         return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
     }
@@ -66,7 +66,7 @@ internal static class ModelsSection
     private static XElement BuildCell(ModelOverview model, ModelColumn column)
     {
         var (value, range) = column.Of(model);
-        var level = column.GetLevel(model) is { } unusual ? $"({ReportFormat.Level(unusual)})" : null;
+        var level = range is null ? null : $"({ReportFormat.Level(column.GetLevel(model))})";
         return El("td", El("b", value), BuildSecondLine(range), BuildSecondLine(level));
     }
 

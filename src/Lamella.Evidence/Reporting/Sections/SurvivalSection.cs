@@ -74,7 +74,9 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private XElement BuildTable()
     {
         var caption = $"Risk groups, with hazard ratios against the lowest and 95 % intervals{stratified}. {DescribeTest()}";
-        return Table(caption, ["Group", "Patients", "Events", "Hazard ratio"], effects.Curves.Select(BuildRow));
+        var unit = new StudyWords(view.Protocol).UnitOf(view.Protocol.Task.OutcomeVariables[0]);
+        var median = unit.Length > 0 ? $"Median survival ({unit})" : "Median survival";
+        return Table(caption, ["Group", "Patients", "Events", median, "Hazard ratio"], effects.Curves.Select(BuildRow));
     }
 
     private string DescribeTest()
@@ -89,6 +91,15 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     {
         var events = curve.Size.Patients < MinAtRisk || curve.Size.Events is null ? ReportFormat.Dash : $"{curve.Size.Events:#,0}";
         var ratio = group == 0 ? El("td", "1") : EffectsSection.BuildCell(view, effects.RiskGroups[group - 1]);
-        return [curve.Name, $"{curve.Size.Patients:#,0}", events, ratio];
+        return [curve.Name, $"{curve.Size.Patients:#,0}", events, ShowMedian(curve), ratio];
+    }
+
+    private string ShowMedian(RiskCurve curve)
+    {
+        if (curve.Points.Count < 2)
+            return ReportFormat.Dash;
+        if (curve.Median is not { } median)
+            return "not reached";
+        return effects.HasEveryEvent ? ReportFormat.Time(median) : $"about {ReportFormat.Time(median)}";
     }
 }

@@ -6,6 +6,7 @@ internal static class TalliedArms
     private static readonly (FigureKind Kind, string Name)[] Rows =
     [
         (FigureKind.WithinHospitals, "Within hospitals"),
+        (FigureKind.SlidesAlone, "Slides alone"),
         (FigureKind.MinusOwnModels, "Minus own models"),
         (FigureKind.MinusClinicalModel, "Minus clinical data alone"),
     ];

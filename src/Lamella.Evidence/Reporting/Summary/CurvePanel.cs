@@ -4,6 +4,7 @@ namespace Lamella.Evidence;
 internal sealed class CurvePanel(ReportView view, GroupFindings group)
 {
     private const double Left = 44, Top = 24, Side = 186, Bottom = Top + Side, LegendLeft = Left + Side + 14, LegendRow = 19;
+    private const double TestRow = 15;
     private const int MaxName = 13;
 
     private static readonly string[] Kinds = ["federated", "local", "ensemble", "pooled"];
@@ -11,6 +12,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
     public string Name => view.Protocol.Task switch
     {
         SurvivalTask => "Survival by predicted risk",
+        RegressionTask when group.Curves.Patients is not null => "One point for each patient",
         RegressionTask => "Means of groups, which scatter less than patients",
         _ => "ROC curve",
     };
@@ -61,7 +63,8 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
 
     private XElement? DrawSurvival()
     {
-        var groups = view.Findings.Effects.FirstOrDefault(effects => effects.Group == group.Group)?.Curves ?? [];
+        var effects = view.Findings.Effects.FirstOrDefault(one => one.Group == group.Group);
+        var groups = effects?.Curves ?? [];
         if (groups.IsEmpty || groups.Any(risk => risk.Points.Count < 2))
             return null;
 
@@ -75,18 +78,36 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
 
         var x = Across(0, groups.Max(risk => risk.Points[^1].Time), ticks: 3);
         var y = Upwards(0, 1, ticks: 2);
-        return Frame(x, y, SurvivalPlot.TimeTitle(view), "Share without the event", DrawCurves(curves, x, y));
+
+        // Curves can lie apart by chance, or because the hospitals differ.
+        var test = DescribeTest(effects!);
+        var top = Top + 8 + ((curves.Count + 1) * LegendRow);
+        var lines = test.Select((line, i) => Svg.Text(LegendLeft, top + (i * TestRow), line, "small"));
+        var panel = Frame(x, y, SurvivalPlot.TimeTitle(view), "Share without the event", [.. DrawCurves(curves, x, y), .. lines]);
+        panel.Attribute("aria-label")!.Value += $". {string.Join(' ', test)}";
+        return panel;
+    }
+
+    /// <summary>Gives the log-rank test in lines that fit below the legend.</summary>
+    private static string[] DescribeTest(EffectFindings effects)
+    {
+        if (effects.LogRank is not { } test)
+            return ["Too few events", "for a test"];
+        var p = ReportFormat.P(test.P);
+        return effects.Hospitals > 1 ? ["Log-rank within", "hospitals:", p] : ["Log-rank:", p];
     }
 
     private XElement? DrawMeans()
     {
-        var means = group.Curves.Means;
+        var means = group.Curves.Patients ?? group.Curves.Means;
         if (means.Length < 2)
             return null;
 
         var x = Axis.Around(means.SelectMany(mean => new[] { mean.X, mean.Y }), Left, Left + Side, ticks: 3);
         var y = Upwards(x.Low, x.High, ticks: 3);
-        var marks = means.Select(mean => Svg.Mark("federated", x[mean.X], y[mean.Y]));
+        var marks = group.Curves.Patients is null
+            ? means.Select(mean => Svg.Mark("federated", x[mean.X], y[mean.Y]))
+            : means.Select(patient => Svg.Mark("federated faint", x[patient.X], y[patient.Y], r: 2.5));
         return Frame(x, y, "Predicted", "Measured", [DrawDiagonal(), .. marks]);
     }
 

@@ -62,12 +62,15 @@ internal sealed class SummaryPictures(ReportView view)
 
     public XElement? DrawSlides()
     {
+        var heldOut = DrawHeldOutGain();
+        var ofHeldOut = heldOut is null ? "" : "Held out: with minus without slides; 95 % interval. ";
         if ((figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope)) is { } effect)
-            return DrawSlideEffect(effect);
+            return Compose(ofHeldOut + CaptionSlideEffect(effect), heldOut, DrawSlideEffect(effect));
         if (figures.Find(FigureKind.MinusClinicalModel) is { } difference)
         {
             var reason = ExplainVerdict(view.Figures.ShownModel!.OverClinical!);
-            return Compose($"With minus without slides{DescribeInterval(difference)}{reason}", DrawDifference(difference));
+            var caption = $"{ofHeldOut}With minus without slides{DescribeInterval(difference)}{reason}";
+            return Compose(caption, heldOut, DrawDifference(difference));
         }
 
         var group = LeadingGroup;
@@ -146,21 +149,6 @@ internal sealed class SummaryPictures(ReportView view)
         return $" {about}{ReportFormat.Count(events, noun)}.";
     }
 
-    /// <summary>Says so, after a space, if the leading held-out group speaks against the verdict on the slides.</summary>
-    private string DescribeDissent(VerdictKind? verdict)
-    {
-        if (LeadingGroup is not { Group: not PatientGroup.Development } group)
-            return "";
-
-        var gain = group.Figures.Find(FigureKind.MinusClinicalModel);
-        var name = ReportFormat.Capital(GroupWords.Of(group.Group).Name);
-        if (gain?.High < 0)
-            return $" {name}: worse with slides.";
-        if (gain?.Value <= 0 && verdict == VerdictKind.Better)
-            return $" {name}: no gain with slides.";
-        return gain?.Low > 0 && verdict != VerdictKind.Better ? $" {name}: better with slides." : "";
-    }
-
     /// <summary>Lists each group, the strictest test first. The leading group also has its figures for comparison.</summary>
     private IEnumerable<ForestRow> ListAccuracies()
     {
@@ -169,13 +157,22 @@ internal sealed class SummaryPictures(ReportView view)
         var leading = asked.Find(words => figures.Find(words.Kind) is not null) ?? main;
         foreach (var words in asked)
         {
-            yield return ToRow(ReportFormat.Capital(words.Name), figures.Find(words.Kind));
+            // The patients of a study with one group need no name, so its bar is named by what the model reads.
+            var isOnly = asked.Count == 1 && view.Protocol.Sites.Length == 1;
+            var name = isOnly ? ModelWords.NameInputs(view.Protocol) : words.Name;
+            yield return ToRow(ReportFormat.Capital(name), figures.Find(words.Kind));
             if (words != leading)
                 continue;
-            if (LeadingGroup?.Figures.Find(FigureKind.WithinHospitals) is { } within)
-                yield return ToRow("\u2003within hospitals", within) with { Kind = "pooled" };
-            if (FindClinical(words.Scope) is { } clinical)
-                yield return ToRow("\u2003clinical data alone", clinical) with { Kind = "local" };
+
+            var details = LeadingGroup?.Figures ?? [];
+            string Name(string part) => isOnly ? ReportFormat.Capital(part) : $"\u2003{part}";
+            if (details.Find(FigureKind.WithinHospitals) is { } within)
+                yield return ToRow(Name("within hospitals"), within) with { Kind = "pooled" };
+            var slides = details.Find(FigureKind.SlidesAlone);
+            if (slides is not null)
+                yield return ToRow(Name("slides alone"), slides) with { Kind = "ensemble" };
+            if ((slides is null ? FindClinical(words.Scope) : details.Find(FigureKind.ClinicalModel)) is { } clinical)
+                yield return ToRow(Name("clinical data alone"), clinical) with { Kind = "local" };
         }
     }
 
@@ -197,19 +194,34 @@ internal sealed class SummaryPictures(ReportView view)
         return new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
     }
 
+    /// <summary>Draws what the slides gain for the held-out patients who answer; null without any.</summary>
+    private XElement? DrawHeldOutGain()
+    {
+        if (new HeldOutSlides([.. findings.Groups.Skip(1)], findings.Effects).Group is not { } group)
+            return null;
+
+        var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group.Group).Name), HeldOutSlides.FindGain(group)!);
+        return new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
+    }
+
     private XElement? DrawSlideEffect(ReportedFigure effect)
     {
         var isRatio = effect.Kind == FigureKind.SlideRatio;
-        var reference = isRatio ? 1 : 0;
         var name = isRatio ? ReportFormat.Capital(ReportFormat.RatioName(view.Protocol.Task)) : "Change of the outcome";
+        return new IntervalPanel($"{name} per standard deviation", GetNoEffect(effect)).Draw([ToEffectRow(JudgedPatients, effect)]);
+    }
+
+    private string CaptionSlideEffect(ReportedFigure effect)
+    {
         var caption = $"Adjusted for {new AdjustmentText(view.Protocol, dropped: []).Terms}{DescribeInterval(effect)}";
         if (view.Figures.SlideEffect?.Class is { } clearest)
             caption += $" Class: {clearest}.";
-        if (effect.High < reference)
+        if (effect.High < GetNoEffect(effect))
             caption += " The score points the wrong way.";
-        var panel = new IntervalPanel($"{name} per standard deviation", reference);
-        return Compose(caption + DescribeDissent(effect.Verdict), panel.Draw([ToEffectRow(JudgedPatients, effect)]));
+        return caption;
     }
+
+    private static int GetNoEffect(ReportedFigure effect) => effect.Kind == FigureKind.SlideRatio ? 1 : 0;
 
     public XElement? DrawHospitals()
     {

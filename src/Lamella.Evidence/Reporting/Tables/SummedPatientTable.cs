@@ -7,20 +7,12 @@ internal sealed class SummedPatientTable(ReportView view)
     public const string OnlyHead = "All hospitals";
 
     private readonly List<GroupFindings> heldOut = [.. view.Findings.Groups.Skip(1).Where(group => !group.Characteristics.IsEmpty)];
+    private readonly ImmutableArray<OutcomeColumn> byOutcome = view.Findings.Groups.FirstOrDefault()?.CharacteristicsByOutcome ?? [];
 
-    public string[] Heads
-    {
-        get
-        {
-            if (heldOut.Count == 0)
-                return ["", OnlyHead];
-            var groups = heldOut.Select(group => GroupWords.Of(group.Group)).Prepend(GroupWords.Development);
-            return ["", .. groups.Select(words => ReportFormat.Capital(words.Name))];
-        }
-    }
+    public string[] Heads => ListHeads(OnlyHead);
 
     /// <summary>Gets the heads on the page.</summary>
-    public string[] ShownHeads => heldOut.Count == 0 ? ["", view.Setting.PatientsHead] : Heads;
+    public string[] ShownHeads => ListHeads(view.Setting.PatientsHead);
 
     public string Caption
     {
@@ -38,11 +30,15 @@ internal sealed class SummedPatientTable(ReportView view)
 
     /// <summary>Gets the exact rows of each column; null for a group whose totals have noise.</summary>
     private IEnumerable<ImmutableArray<CharacteristicRow>?> Counted =>
-        heldOut.Prepend(view.Findings.Groups.FirstOrDefault()).Select(group => group?.CountedCharacteristics);
+    [
+        .. heldOut.Prepend(view.Findings.Groups.FirstOrDefault()).Select(group => group?.CountedCharacteristics),
+        .. byOutcome.Select(column => column.Rows),
+    ];
 
     public IEnumerable<string[]> ListRows()
     {
         List<ImmutableArray<TableRowSummary>> columns = [view.Model.SummedPatients, .. heldOut.Select(group => group.Characteristics)];
+        columns.AddRange(byOutcome.Select(column => column.Rows.Select(row => row.Summary).ToImmutableArray()));
         foreach (var label in MergeLabels(columns))
         {
             var cells = columns.ConvertAll(column => column.FirstOrDefault(row => row.Label == label));
@@ -65,6 +61,16 @@ internal sealed class SummedPatientTable(ReportView view)
             var isFew = Counted.Any(column => view.Setting.Marks(Find(column, row[0])?.Patients?.Value));
             yield return isFew ? [$"{row[0]} {SinglePatients.Mark}", .. row[1..]] : row;
         }
+    }
+
+    private string[] ListHeads(string ofOnlyGroup)
+    {
+        if (heldOut.Count == 0)
+            return ["", ofOnlyGroup, .. byOutcome.Select(column => column.Outcome)];
+
+        var groups = heldOut.Select(group => GroupWords.Of(group.Group)).Prepend(GroupWords.Development);
+        var outcomes = byOutcome.Select(column => $"Training, {column.Outcome}");
+        return ["", .. groups.Select(words => ReportFormat.Capital(words.Name)), .. outcomes];
     }
 
     private static CharacteristicRow? Find(ImmutableArray<CharacteristicRow>? rows, string label) =>

@@ -18,8 +18,6 @@ public readonly record struct CalibrationLine(double Intercept, double Slope, do
 /// <summary>Compares predicted probabilities with the observed share of positive patients.</summary>
 public static class Calibration
 {
-    private const double Z = Interval.Z95;
-
     /// <summary>
     /// Groups patients by probability into groups of nearly equal size: at most <paramref name="groups"/>, and at least five patients each
     /// if there are enough.
@@ -40,9 +38,8 @@ public static class Calibration
             }
 
             var share = positives / n;
-            var centre = (share + (Z * Z / (2 * n))) / (1 + (Z * Z / n));
-            var half = Z / (1 + (Z * Z / n)) * Math.Sqrt((share * (1 - share) / n) + (Z * Z / (4.0 * n * n)));
-            result.Add(new CalibrationGroup(predicted / n, share, Math.Max(0, centre - half), Math.Min(1, centre + half), n));
+            var interval = Interval.OfShare(share, n);
+            result.Add(new CalibrationGroup(predicted / n, share, Math.Max(0, interval.Low), Math.Min(1, interval.High), n));
         }
 
         return result.ToImmutable();

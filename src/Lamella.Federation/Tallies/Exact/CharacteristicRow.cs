@@ -45,3 +45,6 @@ internal sealed record CharacteristicRow(TableRowSummary Summary)
         return new CharacteristicRow(summary) { Quartiles = counted.Quartiles };
     }
 }
+
+/// <summary>The table of the patients who have one outcome.</summary>
+internal sealed record OutcomeColumn(string Outcome, ImmutableArray<CharacteristicRow> Rows);

@@ -15,16 +15,23 @@ internal sealed class LocalFigures(StudyProtocol model, LocalTally tally, Patien
 
     public override bool HasEnoughForCurves() => Overall is not null;
 
-    public override ImmutableArray<CharacteristicRow> ReadExactCharacteristics()
+    public override ImmutableArray<CharacteristicRow> ReadExactCharacteristics() => Describe(Members.Rows);
+
+    public override ImmutableArray<OutcomeColumn> ReadCharacteristicsByOutcome()
     {
-        var rows = new List<CharacteristicRow>();
-        foreach (var (column, variable) in new FirstTable(Model).Variables.Index())
+        var outcome = new FirstTable(Model).Variables[^1];
+        if (outcome.Type != VariableType.Code)
+            return [];
+
+        var columns = new List<OutcomeColumn>();
+        foreach (var (code, name) in outcome.Codes.Index())
         {
-            var known = Members.Rows.Select(row => row[column]).Where(double.IsFinite).Order().ToList();
-            rows.AddRange(CharacteristicRow.List(Count(variable, known), Patients, smallestCell: 1));
+            var patients = Members.Rows.Where(row => row[^1] == code).ToList();
+            if (patients.Count > 0)
+                columns.Add(new OutcomeColumn($"{outcome.Name}: {name}", Describe(patients)));
         }
 
-        return [.. rows];
+        return [.. columns];
     }
 
     protected override TallyTotals ReadTotals() => ((LocalTally)Tally).Groups[Group];
@@ -40,6 +47,18 @@ internal sealed class LocalFigures(StudyProtocol model, LocalTally tally, Patien
         Within = new PartEstimate(Overall, Hospitals, Patients);
         if (Members.Clinical is { } clinical && PatientMetric.Compare(Model.Task, Members.Scored, clinical) is { } difference)
             OverClinical = Within with { Figure = WithVarianceFactor(difference)! };
+    }
+
+    private ImmutableArray<CharacteristicRow> Describe(IReadOnlyList<double[]> patients)
+    {
+        var rows = new List<CharacteristicRow>();
+        foreach (var (column, variable) in new FirstTable(Model).Variables.Index())
+        {
+            var known = patients.Select(row => row[column]).Where(double.IsFinite).Order().ToList();
+            rows.AddRange(CharacteristicRow.List(Count(variable, known), patients.Count, smallestCell: 1));
+        }
+
+        return [.. rows];
     }
 
     private static CountedVariable Count(Variable variable, List<double> sorted)

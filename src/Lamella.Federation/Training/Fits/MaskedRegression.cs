@@ -22,6 +22,7 @@ internal class MaskedRegression(TrainingMethod method, double noise, int extra =
     private readonly Lbfgs optimiser = new(method.Regression!, pairs, MinChange * noise);
     private readonly ImmutableArray<string> columns = CovariateLayout.Columns(method.Model);
     private readonly StudyProtocol model = method.Model;
+    private readonly double tolerance = method.Regression!.Tolerance ?? 1;
     private readonly int width = method.Shape.Blocks[0].In.Width, outputs = method.Shape.Outputs;
 
     /// <summary>Cox's loss does not depend on the bias, whose gradient would be noise alone.</summary>
@@ -70,7 +71,8 @@ internal class MaskedRegression(TrainingMethod method, double noise, int extra =
             decrease += slope * slope / penalty.Curvature;
         }
 
-        if (Ends && (squares <= StopFactor * StopFactor * noise * noise * free || decrease <= Math.Max(1, gradient.Patients / 1000.0)))
+        var allowedDecrease = tolerance * Math.Max(1, gradient.Patients / 1000.0);
+        if (Ends && (squares <= StopFactor * StopFactor * noise * noise * free || decrease <= allowedDecrease))
             return false;
         optimiser.Apply(scaled, descent, [], Array.ConvertAll(remembered, vector => vector[..Parameters]), current[..Parameters]);
         for (var i = 0; i < Parameters; i++)

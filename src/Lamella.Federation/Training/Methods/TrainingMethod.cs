@@ -47,6 +47,9 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     /// <summary>Gets whether hospitals train one after the other.</summary>
     public bool TrainsInTurn => spec is CyclicSpec;
 
+    /// <summary>Gets whether it is FedAvg, which adds nothing to the hospitals' own steps but their mean.</summary>
+    public bool IsPlainAverage => spec is FedAvgSpec;
+
     /// <summary>Gets the strategy if it is a program's own; otherwise null.</summary>
     public CustomStrategySpec? Custom => spec as CustomStrategySpec;
 

@@ -47,5 +47,5 @@ internal static class NoiseSettings
 
     private static TrainingSpec WithSteps(TrainingSpec training) => training with { Rounds = PrivacySpec.Steps, EarlyStopping = null };
 
-    private static LbfgsSpec WithFixedRidge(LbfgsSpec fit) => fit with { ChooseRidge = null, BlendRidge = null };
+    private static LbfgsSpec WithFixedRidge(LbfgsSpec fit) => fit with { ChooseRidge = null, BlendRidge = null, Tolerance = null };
 }

@@ -12,6 +12,9 @@ internal sealed record KnownPatient(string Id, string Hospital, string Mark, boo
     /// <summary>Gets the patient's row of the table, by column.</summary>
     public IReadOnlyDictionary<string, string> Cells { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Gets how her outcome was drawn.</summary>
+    public TrueOutcome? Truth { get; init; }
+
     /// <summary>Gets whether the table has the patient again under another id, which a study must exclude.</summary>
     public bool HasCopy { get; init; }
 }

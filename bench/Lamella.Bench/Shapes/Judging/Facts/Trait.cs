@@ -39,4 +39,7 @@ internal enum Trait
     FixedTable, GrowingTable,
     UsualSize, SmallStudy,
     ExactTotals, NoisyTotals,
+
+    // Truths that tempt a summary to claim too much.
+    NoTwist, SlidesHelpInTraining, StrongPredictor, OtherPrevalence,
 }

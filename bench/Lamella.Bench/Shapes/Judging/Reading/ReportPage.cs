@@ -10,7 +10,9 @@ internal sealed class ReportPage(string file)
 
     public string Text => field ??= GetText(page.Descendants("body").Single());
 
-    /// <summary>Gets the sentence of each answer in the summary.</summary>
+    public SummaryText Summary => new(page.Descendants("section").First());
+
+    /// <summary>Gets the sentence of each answer, in the summary and in the main results.</summary>
     public List<string> Answers => [.. page.Descendants("p").Where(p => p.Attribute("class")?.Value == "headline").Select(GetText)];
 
     /// <summary>Gets the figures that the first of the main results gives in sentences; the first is the headline.</summary>
@@ -22,6 +24,9 @@ internal sealed class ReportPage(string file)
     /// <summary>Gives a page and a terminal the same spaces, minus signs and apostrophes.</summary>
     public static string Normalise(string text) =>
         Regex.Replace(text, @"\s+", " ").Replace('\u2212', '-').Replace('\u2019', '\'').Replace('\u00B2', '2').Trim();
+
+    public static string GetText(XElement element) =>
+        Normalise(string.Join(' ', element.DescendantNodes().OfType<XText>().Select(text => text.Value)));
 
     /// <summary>Finds the number that stands at the # of a pattern.</summary>
     public static double? FindNumber(string text, string pattern)
@@ -50,9 +55,6 @@ internal sealed class ReportPage(string file)
         from row in rows.Skip(1)
         from column in rows[0].Zip(row).Skip(1)
         select (row[0], column.First, column.Second);
-
-    private static string GetText(XElement element) =>
-        Normalise(string.Join(' ', element.DescendantNodes().OfType<XText>().Select(text => text.Value)));
 
     private static StatedFigure? ReadFigure(string sentence)
     {

@@ -8,9 +8,6 @@ internal sealed partial class InventoryRule : IShapeRule
     /// <summary>Gets whether a command warned of the ids, the exclusions or the bags. In a made-up study, that is always false.</summary>
     public static bool HasWarning(StudyTrail trail) => trail.Commands.Any(command => Doubt().IsMatch(command.Output));
 
-    /// <summary>Gets the count that is not significantly above 5 %, by the normal approximation with a one-sided level of 5 %.</summary>
-    public static double GetMaxWarnings(int studies) => (0.05 * studies) + (1.645 * Math.Sqrt(0.05 * 0.95 * studies));
-
     public IEnumerable<string> Judge(StudyTrail trail)
     {
         foreach (var stopped in trail.Commands.Where(command => command.Output.Contains("LML2009")))

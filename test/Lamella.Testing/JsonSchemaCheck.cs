@@ -1,13 +1,17 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Lamella.Evidence.Tests;
+namespace Lamella.Testing;
 
 /// <summary>
 /// Checks JSON against the part of JSON Schema that our schemas use; a keyword it does not know is a fault, so none passes unread.
 /// </summary>
-internal static class JsonSchemaCheck
+public static class JsonSchemaCheck
 {
+    /// <summary>Checks a file against a schema in the folder docs.</summary>
+    public static List<string> FindFaults(string schema, string file) => Faults(
+        JsonNode.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", schema)))!, JsonNode.Parse(File.ReadAllText(file)));
+
     public static List<string> Faults(JsonNode schema, JsonNode? value)
     {
         var faults = new List<string>();
@@ -21,10 +25,10 @@ internal static class JsonSchemaCheck
         {
             switch (keyword)
             {
-                case "$schema" or "title" or "description" or "$defs":
+                case "$schema" or "title" or "description" or "$defs" or "default":
                     break;
                 case "$ref":
-                    Check(root, root["$defs"]![argument!.GetValue<string>().Split('/')[^1]]!.AsObject(), value, at, faults);
+                    Check(root, Resolve(root, argument!.GetValue<string>()), value, at, faults);
                     break;
                 case "type":
                     var types = argument is JsonArray several ? several.Select(t => t!.GetValue<string>()) : [argument!.GetValue<string>()];
@@ -77,6 +81,9 @@ internal static class JsonSchemaCheck
             }
         }
     }
+
+    private static JsonObject Resolve(JsonNode root, string pointer) =>
+        pointer.Split('/').Skip(1).Aggregate(root, (node, key) => node[key]!).AsObject();
 
     private static bool Passes(JsonNode root, JsonObject schema, JsonNode? value)
     {

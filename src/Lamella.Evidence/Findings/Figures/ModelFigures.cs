@@ -5,9 +5,9 @@ namespace Lamella.Evidence;
 /// findings and every page read them here, and <see cref="ComparisonsExport"/> writes the older files from them.
 /// </summary>
 /// <param name="Metric">The task's first metric; higher is better.</param>
-internal sealed record StudyFigures(string Study, string ProtocolSha256, string Metric)
+internal sealed record ModelFigures(string Study, string ProtocolSha256, string Metric)
 {
-    public static StudyFigures None { get; } = new(Study: "", ProtocolSha256: "", Metric: "");
+    public static ModelFigures None { get; } = new(Study: "", ProtocolSha256: "", Metric: "");
 
     public ImmutableArray<ArmFigure> Arms { get; init; } = [];
 
@@ -15,6 +15,9 @@ internal sealed record StudyFigures(string Study, string ProtocolSha256, string 
 
     /// <summary>Gets what predicts the outcome without reading the tissue; null between real hospitals.</summary>
     public ImmutableArray<ArmFigure>? Shortcuts { get; init; }
+
+    /// <summary>Gets the figure of a regression on the slides alone for each group; empty unless a local study has one.</summary>
+    public ImmutableArray<ArmFigure> SlidesAlone { get; init; } = [];
 
     /// <summary>Gets the model that these figures are about; null in a study with one.</summary>
     public string? Model { get; init; }

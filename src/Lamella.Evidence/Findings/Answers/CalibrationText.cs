@@ -1,0 +1,105 @@
+namespace Lamella.Evidence;
+
+/// <summary>Says whether a group's predictions match its outcomes, and warns where they are clearly off.</summary>
+internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings group)
+{
+    /// <summary>Risks and slopes that are off by less than this factor mislead nobody much.</summary>
+    private const double MaxFactor = 1.5;
+
+    /// <summary>A mean number is off if it misses by this share of the outcome's declared spread.</summary>
+    private const double MaxShift = 0.5;
+
+    /// <summary>Widens a 95 % interval to 99 %, because a study compares several groups and classes.</summary>
+    private const double Widening = 2.576 / Interval.Z95;
+
+    private readonly PredictionCurves curves = group.Curves;
+
+    private bool IsNumber => protocol.Task is RegressionTask;
+
+    private string Predictions => IsNumber ? "predictions" : "predicted risks";
+
+    /// <summary>Gets whom a warning is about, after a space; empty in a study with one group.</summary>
+    private string Place => protocol.Plan.Groups.Further.IsEmpty ? "" : $" {GroupWords.Of(group.Group).Place}";
+
+    /// <summary>Gets the slope if it is far from 1. A model that ranks no better than chance has none worth a word.</summary>
+    private MeanInterval? OddSlope => curves.CalibrationSlope is { Low: > 0, Mean: > MaxFactor or < 1 / MaxFactor } slope ? slope : null;
+
+    /// <summary>Formats an observed or expected value: a share in per cent, or a number.</summary>
+    public static string Format(TaskSpec task, double? value) =>
+        task is RegressionTask ? $"{FirstTable.Short(value!.Value)}".Replace('-', '\u2212') : $"{100 * value:0} %";
+
+    /// <summary>Gives the comparisons and the slope as sentences.</summary>
+    public IEnumerable<string> Describe()
+    {
+        foreach (var compared in curves.ObservedExpected)
+            yield return Compare(compared);
+        if (curves.CalibrationSlope is { } slope)
+            yield return $"The calibration slope is {Show(slope)}; {Interpret(slope)}.";
+    }
+
+    public IEnumerable<ReportWarning> ListWarnings()
+    {
+        foreach (var compared in curves.ObservedExpected.Where(IsClearlyOff))
+        {
+            var ofClass = protocol.Task is MulticlassTask ? $" of {ReportFormat.Quote(compared.Name)}" : "";
+            var finding = $"The {Predictions}{ofClass} are too {(compared.Expected < compared.Observed.Mean ? "low" : "high")}{Place}.";
+            yield return Warn(finding, Compare(compared));
+        }
+
+        if (OddSlope is { } slope && IsClear(slope))
+            yield return Warn($"The {Predictions} are too {NameFault(slope)}{Place}.", $"The calibration slope is {Show(slope)}.");
+    }
+
+    /// <summary>Lists a slope that is far from 1, but too uncertain for a warning.</summary>
+    public IEnumerable<string> ListLimits()
+    {
+        if (OddSlope is not { } slope || IsClear(slope))
+            yield break;
+        yield return $"The {Predictions} may be too {NameFault(slope)}{Place}: the calibration slope is {Show(slope)}. Check them on "
+            + "further patients before you take them at face value.";
+    }
+
+    private static bool IsClear(MeanInterval slope) => slope.Low > 1 || slope.High < 1;
+
+    private static string NameFault(MeanInterval slope) => slope.Mean > 1 ? "cautious" : "extreme";
+
+    private static string Show(MeanInterval slope) => ReportFormat.WithInterval(slope, ReportFormat.Value);
+
+    private string Interpret(MeanInterval slope) =>
+        IsClear(slope) ? $"{(slope.Mean > 1 ? "above" : "below")} 1, the {Predictions} are too {NameFault(slope)}" : "1 is ideal";
+
+    private static ReportWarning Warn(string finding, string evidence)
+    {
+        var text = $"{finding} {evidence} Do not take them at face value before they are recalibrated.";
+        return new ReportWarning(WarningKind.Calibration, text) { Brief = finding };
+    }
+
+    private string Compare(ObservedExpected compared)
+    {
+        var expected = Format(protocol.Task, compared.Expected);
+        var observed = ReportFormat.WithInterval(compared.Observed, value => Format(protocol.Task, value));
+        if (IsNumber)
+            return $"The mean prediction is {expected}, and the observed mean is {observed}.";
+
+        var outcome = ReportFormat.Quote(compared.Name);
+        if (compared.Time is { } time)
+            outcome = $"the event within {OutcomeText.DescribeTime(protocol, time)}";
+        return $"The model expected {expected} of the patients to have {outcome}, and {observed} were observed.";
+    }
+
+    private bool IsClearlyOff(ObservedExpected compared)
+    {
+        var observed = compared.Observed.Mean;
+        var expected = compared.Expected;
+        var nearEnd = expected < observed ? compared.Observed.Low : compared.Observed.High;
+        if (!(Math.Abs(observed - expected) > Widening * Math.Abs(observed - nearEnd!.Value)))
+            return false;
+        if (IsNumber)
+            return Math.Abs(observed - expected) > MaxShift * TallyPlan.ScaleOf(protocol).Spread;
+
+        // A common outcome is judged by those who do not have it.
+        return DiffersMuch(observed, expected) || DiffersMuch(1 - observed, 1 - expected);
+
+        static bool DiffersMuch(double first, double second) => Math.Max(first, second) > MaxFactor * Math.Min(first, second);
+    }
+}

@@ -1,0 +1,40 @@
+namespace Lamella.Evidence;
+
+/// <summary>Shows what was observed in a group beside what the model expected, and its calibration slope.</summary>
+internal static class ExpectedTable
+{
+    /// <returns>Null if the group has no such comparison.</returns>
+    public static XElement? Build(StudyProtocol protocol, PredictionCurves curves)
+    {
+        if (curves.ObservedExpected.IsEmpty)
+            return null;
+
+        var isNumber = protocol.Task is RegressionTask;
+        var caption = isNumber ? "The mean predicted and measured number" : "Expected and observed events, as shares of the patients";
+        caption += ", with 95 % intervals.";
+        if (curves.CalibrationSlope is { } slope)
+            caption += $" The calibration slope is {ReportFormat.WithInterval(slope, ReportFormat.Value)}; 1 is ideal.";
+
+        List<string> heads = ["Outcome", "Expected", "Observed"];
+        if (!isNumber)
+            heads.Add("Observed / expected");
+        return Table(caption, heads, curves.ObservedExpected.Select(compared => BuildRow(protocol, compared)[..heads.Count]));
+    }
+
+    private static object?[] BuildRow(StudyProtocol protocol, ObservedExpected compared)
+    {
+        string Format(double? value) => CalibrationText.Format(protocol.Task, value);
+
+        var name = protocol.Task is RegressionTask ? new StudyWords(protocol).Outcome : compared.Name;
+        if (compared.Time is { } time)
+            name = $"Event within {OutcomeText.DescribeTime(protocol, time)}";
+        return [name, Format(compared.Expected), BuildCell(compared.Observed, Format), BuildCell(compared.Ratio, ratio => $"{ratio:0.00}")];
+    }
+
+    private static XElement BuildCell(MeanInterval? estimate, Func<double?, string> format)
+    {
+        if (estimate is null)
+            return El("td", ReportFormat.Dash);
+        return El("td", El("b", format(estimate.Mean)), El("span", Class("sub"), $"{format(estimate.Low)} to {format(estimate.High)}"));
+    }
+}

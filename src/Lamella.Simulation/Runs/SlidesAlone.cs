@@ -1,0 +1,88 @@
+namespace Lamella.Simulation;
+
+/// <summary>
+/// The regression on the slides alone, which a local study fits beside its models on slides and clinical data. It is no model of the
+/// protocol: it never becomes primary, and hospitals release no sums for it.
+/// </summary>
+/// <param name="folder">The study's results.</param>
+internal sealed class SlidesAlone(OutputFolder folder)
+{
+    private const string Name = "slides-alone";
+
+    /// <summary>Gets whether a model reads both slides and clinical data.</summary>
+    private static bool IsWantedBeside(StudyProtocol model) => model.Inputs is { Bags: not null, Clinical.IsEmpty: false };
+
+    /// <summary>Gets a regression on the mean of a network's tiles, with its other inputs.</summary>
+    private static StudyProtocol ToRegression(StudyProtocol network) => network with
+    {
+        Inputs = network.Inputs with { Bags = network.Inputs.Bags! with { Pool = [TileStatistic.Mean] }, Fusion = Fusion.Early },
+        Model = HeadPresets.Create("linear"),
+        Strategies = [new LbfgsSpec { Name = Name }],
+    };
+
+    /// <summary>Fits it in the study's folds under the first seed, and saves its predictions. Does nothing if it is not wanted.</summary>
+    public void Fit(List<SimulatedModel> models, CancellationToken cancellation)
+    {
+        var fused = models.FindAll(model => IsWantedBeside(model.Protocol));
+        if (fused.Count == 0)
+            return;
+
+        var regression = fused.Find(model => model.Protocol.Plan.HasRegression) ?? fused[0].With(ToRegression(fused[0].Protocol));
+        var (seed, data) = regression.First;
+        if (File.Exists(PathOf(seed)))
+            return;
+
+        var table = new PredictionTable(Name, Strategy: null, seed, [.. Predict(regression.Protocol, seed, data.Sites[0], cancellation)]);
+        PredictionsCsv.Write(Directory.CreateDirectory(folder.PathOf(Name)).FullName, table, regression.Protocol.Task);
+    }
+
+    /// <summary>Measures it on each group of a local study; empty if the folder does not have it.</summary>
+    public ImmutableArray<ArmFigure> Measure(StudyProtocol model, ulong seed)
+    {
+        if (!IsWantedBeside(model) || !File.Exists(PathOf(seed)))
+            return [];
+
+        var figures = new List<ArmFigure>();
+        foreach (var rows in PredictionsCsv.Read(PathOf(seed)).WithoutFolds().Rows.GroupBy(row => row.Split))
+        {
+            var group = rows.Key == PredictionTable.OutOfFold ? PatientGroup.Development : PatientGroup.TestSet;
+            if (PatientMetric.Measure(model.Task, PredictionTable.Score([.. rows])) is not { } measured)
+                continue;
+
+            var interval = (measured with { VarianceFactor = TalliedFigures.GetVarianceFactor(model, group) }).GetMetricInterval();
+            figures.Add(new ArmFigure(new ArmId(ArmKind.SlidesAlone), PatientScope.Of(group))
+            {
+                Value = measured.Value,
+                Low = interval.Low,
+                High = interval.High,
+                Seeds = 1,
+                Patients = rows.Count(),
+                Hospitals = 1,
+            });
+        }
+
+        return [.. figures];
+    }
+
+    /// <summary>A column that is 0 for everybody gets the weight 0, so the fit reads nothing but the slides.</summary>
+    private static IEnumerable<PredictionRow> Predict(StudyProtocol model, ulong seed, StudySite site, CancellationToken cancellation)
+    {
+        var shape = UpdateLayout.ShapeOf(model);
+        var training = new SiteExamples(TestScores.WithoutClinicalValues(site.Train), []);
+        var fit = new CentralTraining(model, shape, ArmNames.Pooled, seed, [training]);
+        var weights = fit.FitRegression(cancellation)!.Value.Weights;
+
+        using var trainer = new LocalTrainer(shape, model.Task, model.Training);
+        foreach (var (split, members) in new[] { (PredictionTable.OutOfFold, site.Test), (PredictionTable.Test, site.Patients.HeldOut) })
+        {
+            if (members.Count == 0)
+                continue;
+
+            var scores = FoldModels.Score(model, trainer, weights, TestScores.WithoutClinicalValues(members), cancellation);
+            foreach (var (patient, own) in members.Zip(scores.Chunk(model.Task.Outputs)))
+                yield return ArmContext.Row(model, site.Site.Id, split, patient, own);
+        }
+    }
+
+    private string PathOf(ulong seed) => Path.Combine(folder.FullName, Name, PredictionsCsv.FileName(Name, strategy: null, seed));
+}
