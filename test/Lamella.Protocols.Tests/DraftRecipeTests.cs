@@ -32,7 +32,7 @@ public sealed class DraftRecipeTests
     }
 
     [Theory]
-    [InlineData(60, 192, 21.4, 0.36)]
+    [InlineData(60, 192, 15, 0.36)]
     [InlineData(200, 192, 15, 0.25)]
     [InlineData(250, 64, 4, 0.2)]
     [InlineData(500, 1536, 12, 0.1)]

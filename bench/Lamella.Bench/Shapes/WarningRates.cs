@@ -1,3 +1,5 @@
+using MathNet.Numerics.Distributions;
+
 namespace Lamella.Bench;
 
 /// <summary>Counts how often a summary warns of nothing, and how often it names risks that are off by a factor of two.</summary>
@@ -17,8 +19,8 @@ internal sealed class WarningRates
     private readonly List<ulong> otherwiseWarned = [];
     private int studies;
 
-    /// <summary>Gets the count that is not significantly above 5 %, by the normal approximation with a one-sided level of 5 %.</summary>
-    public static double GetMaxFalse(int cases) => (0.05 * cases) + (1.645 * Math.Sqrt(0.05 * 0.95 * cases));
+    /// <summary>Gets the highest count that is not significantly above 5 %, by a one-sided binomial test at the level of 5 %.</summary>
+    public static int GetMaxFalse(int cases) => Enumerable.Range(0, cases + 1).First(count => Binomial.CDF(0.05, cases, count) >= 0.95);
 
     public void Add(StudyTrail trail)
     {

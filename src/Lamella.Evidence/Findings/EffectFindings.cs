@@ -112,6 +112,9 @@ internal sealed record RiskCurve(string Name, GroupSize Size, IReadOnlyList<Surv
 {
     /// <summary>Gets the median survival; null if the curve ends above one half.</summary>
     public double? Median => SurvivalSummary.FindMedian([this]);
+
+    /// <summary>Gets the time at which it ends. A curve that has reached 0 stays there.</summary>
+    internal double KnownUntil => Points[^1] is { Survival: > 0 } last ? last.Time : double.MaxValue;
 }
 
 /// <summary>The log-rank test, stratified by hospital.</summary>

@@ -23,6 +23,10 @@ internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospital
     /// <summary>Gets the calibration slope with its 95 % interval; of several classes, the mean of theirs.</summary>
     public MeanInterval? CalibrationSlope { get; init; }
 
+    /// <summary>Gets whether that slope rests on a few groups of patients, and is therefore coarse.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSlopeOfGroups { get; init; }
+
     /// <summary>Gets what was observed beside what the model expected: for the event, for each class, or for the number.</summary>
     public ImmutableArray<ObservedExpected> ObservedExpected { get; init; } = [];
 

@@ -141,7 +141,12 @@ public sealed record ModelPassport
         passport = model.Basis.AddOrigin(passport);
         if (model.Basis.WarnOfModel(protocol) is { } ofModel)
             passport = passport with { Privacy = passport.Privacy.Add(ofModel) };
-        var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin).Select(warning => warning.Text);
+
+        // The figures behind a warning of calibration can describe a few patients, which only a local report may.
+        var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin)
+            .Select(warning => warning.Kind == WarningKind.Calibration ? warning.Brief : warning.Text);
+        if (findings.Slides is { Verdict: VerdictKind.Worse } slides)
+            warnings = warnings.Append($"{slides.Question} {slides.Headline}");
         if (MethodsSection.DescribeDropped(model) is { } rare)
             warnings = warnings.Append(rare.Trim());
         return passport with { Limits = [.. warnings, .. passport.Limits] };

@@ -17,6 +17,8 @@ internal sealed class PublicFindings(StudyProtocol protocol, Withholding withhel
             CountedCharacteristics = findings.CountedCharacteristics?.Select(Hide).ToImmutableArray(),
             Flow = findings.Flow is { } flow && Hides(CountKind.Flow) ? Blank(flow) : findings.Flow,
         };
+        if (protocol.Task is RegressionTask && Hides(CountKind.Numbers))
+            result = result with { Curves = findings.Curves with { ObservedExpected = [] } };
         if (!HidesOutcomes)
             return result;
 

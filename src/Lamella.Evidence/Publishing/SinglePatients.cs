@@ -28,9 +28,10 @@ internal static class SinglePatients
 
     private static IEnumerable<string> ListCounts(GroupFindings group)
     {
-        var rows = (group.CountedCharacteristics ?? []).Concat((group.CharacteristicsByOutcome ?? []).SelectMany(column => column.Rows));
-        foreach (var row in rows.Where(row => IsFew(row.Patients?.Value)))
+        foreach (var row in (group.CountedCharacteristics ?? []).Where(row => IsFew(row.Patients?.Value)))
             yield return $"the row {ReportFormat.Quote(row.Summary.Label)} in the table of patients";
+        foreach (var column in (group.CharacteristicsByOutcome ?? []).Where(DescribesFew))
+            yield return $"the column {ReportFormat.Quote(column.Outcome)} in the table of patients";
         if (group.Flow is { } flow && flow.Excluded.Select(reason => reason.Patients).Concat(flow.Slides?.Values ?? []).Any(IsFew))
             yield return "the flow of patients";
 
@@ -39,6 +40,10 @@ internal static class SinglePatients
         if (cells.Any(count => IsFew(count)) || group.Curves.Confusion.SelectMany(row => row).Any(count => IsFew(count)))
             yield return "the tables of predicted against true outcomes";
     }
+
+    /// <summary>The mean and the quartiles of a number describe those who are not counted as missing.</summary>
+    private static bool DescribesFew(OutcomeColumn column) =>
+        column.Rows.Select(row => row.Patients?.Value).Any(count => IsFew(count) || IsFew(column.Patients - count));
 
     private static IEnumerable<string> ListSubgroups(ReportFindings findings)
     {

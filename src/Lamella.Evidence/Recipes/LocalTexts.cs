@@ -12,8 +12,13 @@ internal sealed class LocalTexts(StudyProtocol protocol) : MaskedTexts(protocol)
     public override string DescribeMissingValues() =>
         "A missing number was replaced by the median, and a missing code by the most frequent code, of the training patients.";
 
-    public override IEnumerable<string> DescribeTraining(ReportView view) =>
-        TrainingText.DescribeLocal(Protocol.ForOneComputer(Protocol.Strategies[0]));
+    public override IEnumerable<string> DescribeTraining(ReportView view)
+    {
+        foreach (var sentence in TrainingText.DescribeLocal(Protocol.ForOneComputer(Protocol.Strategies[0])))
+            yield return sentence;
+        foreach (var method in Plan.Methods.Where(method => !method.IsRegression && !method.IsPlainAverage))
+            yield return $"On one computer there were no updates to combine, so the strategy {method.Name} trained in plain steps.";
+    }
 
     public override IEnumerable<string> DescribeBaselines(BaselineSpec trained) =>
         [Plan.HasNetwork ? "A seed decides the folds, the initial weights, the batches and dropout." : "A seed decides the folds."];

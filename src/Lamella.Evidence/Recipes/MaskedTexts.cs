@@ -59,7 +59,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         if (SummariseRiskOfTotals(site) is not null)
             yield return "Knowing all other patients in a total is enough.";
         if (MayBeExact)
-            yield return $"If the counts are exact, holding her {NameInputs()} can be enough.";
+            yield return $"If the counts are exact, holding her {Protocol.Inputs.Name} can be enough.";
         yield return "A model that was built to single her out can reveal her outcome, and so can a test that is repeated after she "
             + "withdraws consent. No trial attack measures this.";
     }
@@ -76,7 +76,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
         if (trial?.Membership?.WorstOutcomes is { } read && AuditTexts.IsRevealing(read))
         {
-            var found = $"A member of the consortium who holds a patient's {NameInputs()} may read her outcome from the shared sums. "
+            var found = $"A member of the consortium who holds a patient's {Protocol.Inputs.Name} may read her outcome "
+                + "from the shared sums. "
                 + $"A trial attack was right for {read.OfMembers} % of the training patients, and for {read.OfOthers} % of others.";
             return new(found, IsGrave: true);
         }
@@ -91,7 +92,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             return "Whoever reads this hospital's updates may compute patients' data, tell who took part, and read their outcomes.";
         if (trial?.MinPatients < TallyRules.MinOwnPatients)
             return "So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.";
-        return $"A member of the consortium who holds a patient's {NameInputs()} may tell that she took part, and her outcome.";
+        return $"A member of the consortium who holds a patient's {Protocol.Inputs.Name} may tell that she took part, and her outcome.";
     }
 
     private static string SummariseTrial(MembershipRisk? risk) => risk switch
@@ -145,13 +146,6 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     }
 
     public override string SummariseModel(MembershipRisk? risk) => $"{WarnOfModel()} {ModelRiskTexts.SummariseTrial(risk)}";
-
-    private string NameInputs()
-    {
-        if (Protocol.Inputs.Bags is null)
-            return "clinical data";
-        return Protocol.Inputs.Clinical.IsEmpty ? "slides" : "slides and clinical data";
-    }
 
     /// <summary>Finds whether differential privacy could help, where a trial attack has succeeded.</summary>
     private static string? FindAlternative(MembershipRisk? risk, HospitalSituation situation)

@@ -20,14 +20,7 @@ public static class ModelWords
     }
 
     /// <summary>Names a model by what it reads, such as "model on slides and clinical data".</summary>
-    internal static string NameByInputs(StudyProtocol model) => $"model on {NameInputs(model)}";
-
-    internal static string NameInputs(StudyProtocol model)
-    {
-        if (model.Inputs.Bags is null)
-            return "clinical data";
-        return model.Inputs.Clinical.IsEmpty ? "slides" : "slides and clinical data";
-    }
+    internal static string NameByInputs(StudyProtocol model) => $"model on {model.Inputs.Name}";
 
     /// <summary>Also says what a training hospital sends for it.</summary>
     public static string DescribeRelease(StudyProtocol model)

@@ -22,17 +22,21 @@ internal sealed class ResultTables(TerminalTable terminal)
             Add(protocol.Setting.ModelName.ToLowerInvariant(), Find);
         foreach (var model in study.Models)
             Add(NameModel(model), model.Find);
+        if (study.Models.IsEmpty && findings.Figures.Find(FigureKind.ClinicalModel) is not null)
+            Add("clinical data alone", scope => FindOfOneInput(findings, FigureKind.ClinicalModel, scope));
         if (findings.Figures.Find(FigureKind.SlidesAlone) is not null)
-            Add("slides alone", scope => FindSlidesAlone(findings, scope));
+            Add("slides alone", scope => FindOfOneInput(findings, FigureKind.SlidesAlone, scope));
         WriteWithLevels(rows);
     }
 
-    private static ArmFigure? FindSlidesAlone(ReportFindings findings, PatientScope scope)
+    private static ArmFigure? FindOfOneInput(ReportFindings findings, FigureKind kind, PatientScope scope)
     {
         var group = findings.Groups.FirstOrDefault(one => PatientScope.Of(one.Group) == scope);
-        if (group?.Figures.Find(FigureKind.SlidesAlone) is not { } figure)
+        if (group?.Figures.Find(kind) is not { } figure)
             return null;
-        return new ArmFigure(new ArmId(ArmKind.SlidesAlone), scope) { Value = figure.Value, Low = figure.Low, High = figure.High };
+
+        var arm = new ArmId(kind == FigureKind.SlidesAlone ? ArmKind.SlidesAlone : ArmKind.ClinicalModel);
+        return new ArmFigure(arm, scope) { Value = figure.Value, Low = figure.Low, High = figure.High };
     }
 
     /// <summary>Writes the level of the intervals once for all rows, or below each row where they differ.</summary>

@@ -208,6 +208,11 @@ public sealed record InputSpec
     [JsonIgnore]
     public bool UsesSums => Standardise == Standardisation.Federated || Bags is { UsesSums: true };
 
+    internal bool HasSlidesAndClinical => Bags is not null && !Clinical.IsEmpty;
+
+    /// <inheritdoc cref="NameOf"/>
+    internal string Name => NameOf(hasSlides: Bags is not null, hasClinical: !Clinical.IsEmpty);
+
     /// <summary>Gets whether the sums of the bags have noise.</summary>
     internal bool HasNoisySums => Bags?.Standardise == Standardisation.Noisy;
 
@@ -220,4 +225,12 @@ public sealed record InputSpec
 
     /// <summary>Gets how bags and clinical variables are combined; <see cref="Fusion.None"/> unless there are both.</summary>
     public Fusion Fusion { get; init; } = Fusion.None;
+
+    /// <summary>Names the inputs, alike in a title, a question and a headline.</summary>
+    internal static string NameOf(bool hasSlides, bool hasClinical)
+    {
+        if (!hasSlides)
+            return "clinical data";
+        return hasClinical ? "slides and clinical data" : "slides";
+    }
 }

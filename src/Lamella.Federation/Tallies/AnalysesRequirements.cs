@@ -61,7 +61,7 @@ internal static class AnalysesRequirements
             new(Key, "Each further term tells more about a patient.",
                 $"at most {AnalysesSpec.MaxTerms} terms; a number is one, and so is each code but the first"));
 
-        var mixesInputs = protocol.Inputs is { Bags: not null, Clinical.IsEmpty: false, Fusion: not Fusion.Late };
+        var mixesInputs = protocol.Inputs is { HasSlidesAndClinical: true, Fusion: not Fusion.Late };
         yield return (analyses.AdjustFor is not null && mixesInputs && protocol.Plan.HasNetwork,
             new(Key, "A network that mixes slides and clinical values has no score of the slides.",
                 "with fusion: late; or set 'analyses.adjustFor=~'"));

@@ -31,17 +31,16 @@ internal static partial class DraftAnalyses
     /// </summary>
     public static ImmutableArray<double> ChooseThresholds(long positives, long patients)
     {
-        const double Lowest = 0.05, Step = 0.1;
-        if (patients == 0 || positives == 0)
+        if (positives == 0)
             return [UsualThreshold, 0.5];
 
         var prevalence = (double)positives / patients;
-        var other = Math.Clamp(Math.Round(prevalence, 1), Lowest, 1 - Step);
-        if (prevalence < (Lowest + Step) / 2)
-            other = Lowest;
-        if (other == UsualThreshold)
-            other = Math.Round(prevalence < UsualThreshold ? UsualThreshold - Step : UsualThreshold + Step, 1);
-        return [Math.Min(other, UsualThreshold), Math.Max(other, UsualThreshold)];
+        return prevalence switch
+        {
+            < 0.075 => [0.05, UsualThreshold],
+            < UsualThreshold => [0.1, UsualThreshold],
+            _ => [UsualThreshold, Math.Clamp(Math.Round(prevalence, 1), 0.3, 0.9)],
+        };
     }
 
     public static AnalysesSpec Build(DraftBasis basis, IReadOnlySet<SiteId> training, bool hasBags)

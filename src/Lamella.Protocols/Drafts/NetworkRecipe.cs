@@ -21,13 +21,16 @@ internal static class NetworkRecipe
     private const int ClinicalSteps = 16;
 
     /// <summary>The last weight decay, times the training patients. Like a prior, it matters less as patients are added.</summary>
-    private const double DecayOfAll = 2250;
+    private const double DecayOfAll = 3000;
 
     /// <summary>The penalty on clinical weights, times the training patients.</summary>
     private const double ClinicalPenaltyOfAll = 50;
 
-    /// <summary>Smaller studies get the penalties of this size, since stronger ones would leave nothing of the slides.</summary>
+    /// <summary>Smaller studies get the clinical penalty of this size.</summary>
     private const int MinPatients = 140;
+
+    /// <summary>Smaller studies get the weight decay of this size, since a stronger one makes the predicted risks too cautious.</summary>
+    private const int MinPatientsOfDecay = 200;
 
     /// <summary>Larger studies get the penalties of this size, since the number of steps then limits overfitting.</summary>
     private const int MaxPatients = 1000;
@@ -74,7 +77,7 @@ internal static class NetworkRecipe
         var recipe = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
         var size = Math.Clamp(patients, MinPatients, MaxPatients);
         var rate = draft.BagDimension <= FewFeatures ? recipe.RateForFew : recipe.Rate;
-        var optimiser = BuildOptimiser(rate, size, draft.BagDimension);
+        var optimiser = BuildOptimiser(rate, Math.Max(size, MinPatientsOfDecay), draft.BagDimension);
         var model = HeadPresets.Create(recipe.Head, recipe.Options) with
         {
             ClinicalSpeed = Math.Round(ClinicalRate / optimiser.LearningRate, 1),

@@ -32,7 +32,7 @@ internal static class TableBasis
     {
         var basis = Read(plan);
         var outcome = OneLine(plan.Outcome?.Name ?? VariableNames.NameEndpoint(plan.Time!.Name, plan.Event!.Name)).Replace('_', ' ');
-        var inputs = basis.Clinical.IsEmpty ? "slides" : "slides and clinical data";
+        var inputs = InputSpec.NameOf(hasSlides: true, hasClinical: !basis.Clinical.IsEmpty);
         return basis with
         {
             Heading = $"Drafted by 'pilot' from {OneLine(plan.File)}. Lines marked CHECK hold a guess. After an edit, repeat the command.",

@@ -9,9 +9,6 @@ internal sealed class SlidesAlone(OutputFolder folder)
 {
     private const string Name = "slides-alone";
 
-    /// <summary>Gets whether a model reads both slides and clinical data.</summary>
-    private static bool IsWantedBeside(StudyProtocol model) => model.Inputs is { Bags: not null, Clinical.IsEmpty: false };
-
     /// <summary>Gets a regression on the mean of a network's tiles, with its other inputs.</summary>
     private static StudyProtocol ToRegression(StudyProtocol network) => network with
     {
@@ -23,7 +20,7 @@ internal sealed class SlidesAlone(OutputFolder folder)
     /// <summary>Fits it in the study's folds under the first seed, and saves its predictions. Does nothing if it is not wanted.</summary>
     public void Fit(List<SimulatedModel> models, CancellationToken cancellation)
     {
-        var fused = models.FindAll(model => IsWantedBeside(model.Protocol));
+        var fused = models.FindAll(model => model.Protocol.Inputs.HasSlidesAndClinical);
         if (fused.Count == 0)
             return;
 
@@ -39,7 +36,7 @@ internal sealed class SlidesAlone(OutputFolder folder)
     /// <summary>Measures it on each group of a local study; empty if the folder does not have it.</summary>
     public ImmutableArray<ArmFigure> Measure(StudyProtocol model, ulong seed)
     {
-        if (!IsWantedBeside(model) || !File.Exists(PathOf(seed)))
+        if (!model.Inputs.HasSlidesAndClinical || !File.Exists(PathOf(seed)))
             return [];
 
         var figures = new List<ArmFigure>();

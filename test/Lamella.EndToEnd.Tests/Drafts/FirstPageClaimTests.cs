@@ -26,14 +26,15 @@ public sealed class FirstPageClaimTests : DraftTests
         Assert.InRange(findings.Figures.Find(FigureKind.ClinicalModel)!.Value!.Value, 0.8, 1);
         Assert.InRange(findings.Figures.Find(FigureKind.SlidesAlone)!.Value!.Value, 0.3, 0.62);
         Assert.NotEqual(VerdictKind.Better, findings.Slides!.Verdict);
-        Assert.Equal("Outcome: relapse.", ReadSummary(outcome).Element("p")!.Value);
+        Assert.Equal("Outcome: relapse (yes against no).", ReadSummary(outcome).Element("p")!.Value);
         Assert.Contains("Slides alone", ReadSummary(outcome).Value);
     }
 
     [Fact]
     public async Task A_new_hospital_refutes_the_slides_and_its_higher_risks_are_named()
     {
-        static double GetRisk(string hospital, double age, double lesion) => hospital == "new" ? age - lesion + 0.5 : age + (2 * lesion) - 2.5;
+        static double GetRisk(string hospital, double age, double lesion) =>
+            hospital == "new" ? age - lesion + 0.5 : age + (2 * lesion) - 2.5;
 
         var outcome = await RunAsync([("first", 90), ("second", 90), ("new", 130)], GetRisk, "--external", "new");
 
@@ -43,9 +44,24 @@ public sealed class FirstPageClaimTests : DraftTests
         Assert.StartsWith("No: at the external hospitals", findings.Slides!.Headline);
         Assert.Contains("The predicted risks are too low at the external hospitals.", ReadSummary(outcome).Value);
 
+        var limits = PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.Limits;
+        Assert.Contains("The predicted risks are too low at the external hospitals.", limits);
+        Assert.Contains(limits, limit => limit.EndsWith(findings.Slides.Headline));
+
         var relapses = File.ReadLines(PathOf("table.csv")).Count(row => row.Contains(",new,") && row.EndsWith("yes"));
         Assert.Equal(relapses / 130.0, findings.Groups[1].Curves.ObservedExpected[0].Observed.Mean, 1e-9);
         Assert.Empty(JsonSchemaCheck.FindFaults("findings.schema.json", Path.Combine(outcome.Folder, ReportFindings.FileName)));
+    }
+
+    [Fact]
+    public async Task Without_a_clinical_model_the_ratio_at_the_new_hospital_decides()
+    {
+        static double GetRisk(string hospital, double age, double lesion) => hospital == "new" ? age : age + (2 * lesion);
+
+        var outcome = await RunAsync([("first", 60), ("second", 60), ("new", 70)], GetRisk, "--external", "new", "--head", "linear");
+
+        Assert.StartsWith("Not confirmed at the external hospitals", outcome.Findings.Slides!.Headline);
+        Assert.Equal(VerdictKind.NotShown, outcome.Findings.Slides.Verdict);
     }
 
     private static XElement ReadSummary(StudyOutcome outcome)

@@ -40,7 +40,7 @@ public sealed class LocalStudyTests : DraftTests
         var responders = File.ReadLines(PathOf("table.csv")).Count(row => row.Contains(",yes,"));
         var table = File.ReadAllLines(Path.Combine(Results, "patients.csv"));
         Assert.EndsWith(",response: no,response: yes", table[0]);
-        Assert.EndsWith($",{Patients},{Patients - responders},{responders}", table[1]);
+        Assert.Contains(table, row => row.StartsWith("response: yes,") && row.EndsWith($",0,{responders} (100 %)"));
     }
 
     [Fact]

@@ -25,6 +25,8 @@ public sealed class CalibrationTests
     [Theory]
     [InlineData(1.9, 1.2, 2.6, "are too cautious", null)]
     [InlineData(0.5, 0.2, 0.8, "are too extreme", null)]
+    [InlineData(-0.2, -0.6, 0.3, "may be unrelated to the outcome", null)]
+    [InlineData(0.3, -0.6, 1.2, null, null)]
     [InlineData(1.9, 0.9, 2.9, null, "may be too cautious")]
     [InlineData(1.3, 1.1, 1.5, null, null)]
     public void A_slope_far_from_one_is_a_warning_if_it_is_sure_and_else_a_limit(double slope, double low, double high, string? warning,

@@ -60,7 +60,7 @@ internal sealed record CalibrationCheck(ulong Seed, string Group, double? Factor
     {
         if (warning.Contains("too cautious"))
             return slope > MinFault;
-        if (warning.Contains("too extreme"))
+        if (warning.Contains("too extreme") || warning.Contains("unrelated"))
             return slope < 1 / MinFault;
 
         var outcome = outcomes.Count == 1 ? outcomes[0] : outcomes.First(one => warning.Contains($"\u201C{one.Name}\u201D"));

@@ -5,7 +5,7 @@ namespace Lamella.Bench;
 /// <summary>The warnings that a summary can name. <see cref="CalibrationCheck"/> judges those about calibration.</summary>
 internal static class KnownWarnings
 {
-    private const string OfCalibration = "^The predict(ed risks|ions).* too (low|high|cautious|extreme)";
+    private const string OfCalibration = "^The predict(ed risks|ions).* (too (low|high|cautious|extreme)|may be unrelated)";
 
     /// <summary>Each other warning, with the shapes in which it can be true. Null for one about the study's own course.</summary>
     private static readonly (string Words, Trait[]? TrueWith)[] Others =

@@ -56,7 +56,7 @@ internal static class TripodChecklist
         new("18e", "data sharing", "", "whether and how others can get the data; the folder predictions has patients\u2019 ids and "
             + "outcomes"),
         new("19", "patient and public involvement", "", "how patients took part in planning, or that they did not"),
-        new("22", "the full model", "models (weights), protocol.yaml (structure); coefficients.csv of a clinical regression",
+        new("22", "the full model", "models (weights), protocol.yaml (structure)",
             (p.Task is SurvivalTask ? "a baseline hazard that varies over time; " : "") + "whether and how others may use the "
                 + "model"),
         new("24", "results of updating", p.Baselines.FineTuned is true ? "summary.csv (fine-tuned)" : "The model was not updated"),

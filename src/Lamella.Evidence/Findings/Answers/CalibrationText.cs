@@ -21,8 +21,10 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
     /// <summary>Gets whom a warning is about, after a space; empty in a study with one group.</summary>
     private string Place => protocol.Plan.Groups.Further.IsEmpty ? "" : $" {GroupWords.Of(group.Group).Place}";
 
-    /// <summary>Gets the slope if it is far from 1. A model that ranks no better than chance has none worth a word.</summary>
-    private MeanInterval? OddSlope => curves.CalibrationSlope is { Low: > 0, Mean: > MaxFactor or < 1 / MaxFactor } slope ? slope : null;
+    /// <summary>Gets the slope if it is far from 1.</summary>
+    private MeanInterval? OddSlope => curves.CalibrationSlope is { Mean: > MaxFactor or < 1 / MaxFactor } slope ? slope : null;
+
+    private string SlopeName => curves.IsSlopeOfGroups ? "calibration slope, estimated from groups of patients," : "calibration slope";
 
     /// <summary>Formats an observed or expected value: a share in per cent, or a number.</summary>
     public static string Format(TaskSpec task, double? value) =>
@@ -34,7 +36,7 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
         foreach (var compared in curves.ObservedExpected)
             yield return Compare(compared);
         if (curves.CalibrationSlope is { } slope)
-            yield return $"The calibration slope is {Show(slope)}; {Interpret(slope)}.";
+            yield return $"The {SlopeName} is {Show(slope)}; {Interpret(slope)}.";
     }
 
     public IEnumerable<ReportWarning> ListWarnings()
@@ -47,13 +49,13 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
         }
 
         if (OddSlope is { } slope && IsClear(slope))
-            yield return Warn($"The {Predictions} are too {NameFault(slope)}{Place}.", $"The calibration slope is {Show(slope)}.");
+            yield return Warn($"The {Predictions} {StateFault(slope)}{Place}.", $"The {SlopeName} is {Show(slope)}.");
     }
 
-    /// <summary>Lists a slope that is far from 1, but too uncertain for a warning.</summary>
+    /// <summary>Lists a slope that is far from 1, but too uncertain for a warning. One that may also be 0 is worth no word.</summary>
     public IEnumerable<string> ListLimits()
     {
-        if (OddSlope is not { } slope || IsClear(slope))
+        if (OddSlope is not { Low: > 0 } slope || IsClear(slope))
             yield break;
         yield return $"The {Predictions} may be too {NameFault(slope)}{Place}: the calibration slope is {Show(slope)}. Check them on "
             + "further patients before you take them at face value.";
@@ -63,10 +65,13 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
 
     private static string NameFault(MeanInterval slope) => slope.Mean > 1 ? "cautious" : "extreme";
 
+    private static string StateFault(MeanInterval slope) =>
+        slope.Low > 0 ? $"are too {NameFault(slope)}" : "may be unrelated to the outcome";
+
     private static string Show(MeanInterval slope) => ReportFormat.WithInterval(slope, ReportFormat.Value);
 
     private string Interpret(MeanInterval slope) =>
-        IsClear(slope) ? $"{(slope.Mean > 1 ? "above" : "below")} 1, the {Predictions} are too {NameFault(slope)}" : "1 is ideal";
+        IsClear(slope) ? $"{(slope.Mean > 1 ? "above" : "below")} 1, the {Predictions} {StateFault(slope)}" : "1 is ideal";
 
     private static ReportWarning Warn(string finding, string evidence)
     {

@@ -4,12 +4,12 @@ namespace Lamella.Evidence;
 /// Lets the held-out patients answer whether the slides add. They are the harder test, so the training patients' "Yes" stands only if
 /// they confirm it (docs/explanations/verdicts.md).
 /// </summary>
-/// <param name="groups">The held-out groups, the strictest test first.</param>
-internal sealed class HeldOutSlides(IReadOnlyList<GroupFindings> groups, ImmutableArray<EffectFindings> effects)
+/// <param name="groups">The main group, and then the held-out ones, the strictest test first.</param>
+internal sealed class HeldOutSlides(ImmutableArray<GroupFindings> groups, ImmutableArray<EffectFindings> effects)
 {
     /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a difference. Null for none.</summary>
-    public GroupFindings? Group { get; } = groups.FirstOrDefault(group => FindGain(group)?.High < 0)
-        ?? groups.FirstOrDefault(group => FindGain(group) is not null);
+    public GroupFindings? Group { get; } = groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
+        ?? groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null);
 
     /// <summary>Finds the figure of the model with slides minus that of the clinical data alone.</summary>
     public static ReportedFigure? FindGain(GroupFindings group) => group.Figures.Find(FigureKind.MinusClinicalModel);
@@ -18,23 +18,25 @@ internal sealed class HeldOutSlides(IReadOnlyList<GroupFindings> groups, Immutab
     /// <param name="claim">What a "Yes" claims, without a full stop.</param>
     public ReportAnswer Judge(ReportAnswer ofTraining, string claim)
     {
-        var isYes = ofTraining.Verdict == VerdictKind.Better;
         if (Group is null)
-            return isYes ? ofTraining with { Headline = $"Among the training patients {claim}; no held-out ones tested it." } : ofTraining;
+            return JudgeByRatio(ofTraining, claim);
 
+        var isYes = ofTraining.Verdict == VerdictKind.Better;
         var gain = FindGain(Group)!;
         var where = GroupWords.Of(Group.Group).Place;
         if (gain.High < 0)
-            return Answer($"No: {where}, the model with slides predicts worse than the clinical data alone.", VerdictKind.Worse);
-        if (isYes && IsConfirmed(gain))
-            return Answer($"Yes: {claim}, also {where}.", VerdictKind.Better);
-        if (isYes)
-            return Answer($"Not confirmed {where}: only the training patients show that the slides add.", VerdictKind.NotShown);
-        if (gain.Low > 0)
-            return Answer($"The slides improve the prediction {where}, but the training patients do not show it.", VerdictKind.NotShown);
-        return ofTraining;
+        {
+            var refuted = $"No: {where}, the model with slides predicts worse than the clinical data alone.";
+            return Restate(ofTraining, VerdictKind.Worse, refuted);
+        }
 
-        ReportAnswer Answer(string headline, VerdictKind verdict) => ofTraining with { Headline = headline, Verdict = verdict };
+        if (isYes)
+            return Confirm(ofTraining, claim, where, IsConfirmed(gain));
+        if (gain.Low is not > 0)
+            return ofTraining;
+
+        var onlyHeldOut = $"The slides improve the prediction {where}, but the training patients do not show it.";
+        return Restate(ofTraining, VerdictKind.NotShown, onlyHeldOut);
     }
 
     /// <summary>Finds the adjusted ratio of the slide score in a group; null without one.</summary>
@@ -42,6 +44,27 @@ internal sealed class HeldOutSlides(IReadOnlyList<GroupFindings> groups, Immutab
     {
         var ofGroup = effects.FirstOrDefault(one => one.Group == group.Group);
         return ofGroup is { HasSlideScore: true, Adjusted: [{ Ratio: not null } slides, ..] } ? slides : null;
+    }
+
+    private static ReportAnswer Restate(ReportAnswer answer, VerdictKind verdict, string headline) =>
+        answer with { Headline = headline, Verdict = verdict };
+
+    private static ReportAnswer Confirm(ReportAnswer yes, string claim, string where, bool isConfirmed) => isConfirmed
+        ? Restate(yes, VerdictKind.Better, $"Yes: {claim}, also {where}.")
+        : Restate(yes, VerdictKind.NotShown, $"Not confirmed {where}: only the training patients show that the slides add.");
+
+    /// <summary>Without a model on the clinical data alone, only a group's ratio can confirm the training patients.</summary>
+    private ReportAnswer JudgeByRatio(ReportAnswer ofTraining, string claim)
+    {
+        if (ofTraining.Verdict != VerdictKind.Better)
+            return ofTraining;
+        if (groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null) is { } tested)
+            return Confirm(ofTraining, claim, GroupWords.Of(tested.Group).Place, isConfirmed: FindRatio(tested)!.Low > 1);
+
+        const string Reason = "Held-out patients can test that only if they are enough, and if the study also has a model on the clinical "
+            + "data alone. A draft has one, unless its head is a regression.";
+        var untested = Restate(ofTraining, VerdictKind.NotShown, $"Among the training patients {claim}; no held-out ones tested it.");
+        return untested with { Sentences = [.. ofTraining.Sentences, Reason] };
     }
 
     /// <summary>The ratio is the more sensitive test, but it confirms nothing where the prediction does not gain.</summary>

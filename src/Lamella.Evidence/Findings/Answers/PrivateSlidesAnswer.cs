@@ -6,7 +6,7 @@ internal static class PrivateSlidesAnswer
     /// <returns>Null unless the model reads both slides and clinical data.</returns>
     public static ReportAnswer? Read(StudyProtocol protocol, ImmutableArray<GroupFindings> groups)
     {
-        if (protocol.Inputs.Bags is null || protocol.Inputs.Clinical.IsEmpty)
+        if (!protocol.Inputs.HasSlidesAndClinical)
             return null;
         var metric = ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
         var figures = new List<string>();

@@ -28,7 +28,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
 
     private bool HasHeldOut => !study.Plan.Groups.Further.IsEmpty;
 
-    private HeldOutSlides HeldOut => new([.. Groups.Skip(1)], Effects);
+    private HeldOutSlides HeldOut => new(Groups, Effects);
 
     private HospitalShare Hospitals => new(difference?.Hospitals, study);
 
@@ -111,8 +111,14 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
     {
         foreach (var group in Groups.Skip(1))
         {
+            var ratio = ShowRatio(group);
             if (HeldOutSlides.FindGain(group) is not { } gain)
+            {
+                if (ratio is not null)
+                    yield return $"For the {GroupWords.Of(group.Group).Name}, {ratio}";
                 continue;
+            }
+
             var interval = $"{ReportFormat.Level(gain.Level)} interval {ReportFormat.Range(gain.Low, gain.High, signed: true)}";
             var conclusion = gain switch
             {
@@ -121,19 +127,19 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
                 _ => "These patients alone do not show a difference.",
             };
             yield return $"For the {GroupWords.Of(group.Group).Name}, this difference is {ReportFormat.Difference(gain.Value)} "
-                + $"({interval}).{DescribeBothSides(group)} {conclusion}{DescribeRatio(group)}";
+                + $"({interval}).{DescribeBothSides(group)} {conclusion}" + (ratio is null ? "" : $" For them, {ratio}");
         }
     }
 
-    /// <summary>Gives a held-out group's ratio of the slide score, after a space; empty without one.</summary>
-    private string DescribeRatio(GroupFindings group)
+    /// <summary>Gives a held-out group's ratio of the slide score as the end of a sentence; null without one.</summary>
+    private string? ShowRatio(GroupFindings group)
     {
         if (HeldOut.FindRatio(group) is not { } ratio)
-            return "";
+            return null;
 
         var estimate = new MeanInterval(ratio.Ratio!.Value, ratio.Low, ratio.High);
         var shown = ReportFormat.WithInterval(estimate, value => ReportFormat.Ratio(value!.Value));
-        return $" Beside the terms of their table, the slide score has the {ReportFormat.RatioName(study.Task)} {shown}.";
+        return $"the slide score has the {ReportFormat.RatioName(study.Task)} {shown}, adjusted as in their table.";
     }
 
     private string? DescribeDifference()

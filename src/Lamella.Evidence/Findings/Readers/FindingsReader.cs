@@ -72,7 +72,8 @@ internal abstract class FindingsReader(ResultIndex results)
         ImmutableArray<EffectFindings> effects = [.. tallied.Zip(counted, ListEffects).SelectMany(ofGroup => ofGroup)];
         ImmutableArray<GroupFindings> groups = [.. tallied.Zip(counted, (sums, group) => SurvivalSummary.Add(group, sums, effects))];
         figures = figures.AddRange(ListSingleInputs(groups));
-        var calibrations = groups.Select(group => new CalibrationText(Protocol, group)).ToList();
+        var hardestFirst = groups.Skip(1).Concat(groups.Take(1));
+        var calibrations = hardestFirst.Select(group => new CalibrationText(Protocol, group)).ToList();
         return new ReportFindings
         {
             Model = list.Model,
@@ -100,6 +101,7 @@ internal abstract class FindingsReader(ResultIndex results)
                 .. StudyLimits.ListUntried(model, figures),
                 .. ListLimits(),
                 .. calibrations.SelectMany(text => text.ListLimits()),
+                .. ListPooledCalibration(tallied, groups),
                 StudyLimits.Research,
             ],
             Methods = [.. DescribeMethods(), .. TissueSection.DescribeMethod(model)],
@@ -108,6 +110,12 @@ internal abstract class FindingsReader(ResultIndex results)
             Effects = effects,
             AllFigures = model.Figures,
         };
+    }
+
+    private static IEnumerable<string> ListPooledCalibration(List<TalliedFigures> tallied, ImmutableArray<GroupFindings> groups)
+    {
+        if (tallied.Zip(groups).Any(group => group.First.Hospitals > 1 && !group.Second.Curves.ObservedExpected.IsEmpty))
+            yield return "Predictions and outcomes are compared over several hospitals, whose errors can cancel. Check them at your own.";
     }
 
     /// <summary>Lists the main group's figures of each input alone, where it has that of the slides.</summary>

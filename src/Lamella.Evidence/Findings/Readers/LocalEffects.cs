@@ -56,7 +56,11 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
         if (((SurvivalTask)model.Task).TypicalTime is not { } typical)
             return null;
 
-        var time = Math.Min(times[times.Length / 2], curves.Min(curve => curve.Points[^1].Time));
+        // Only the protocol's times count, because the end of a curve is one patient's time.
+        var end = curves.Min(curve => curve.KnownUntil);
+        if (times.Take((times.Length / 2) + 1).Where(stated => stated <= end).ToList() is not [.., var time])
+            return null;
+
         var compared = new List<CalibrationGroup>();
         foreach (var (members, curve) in groups.Zip(curves))
         {

@@ -16,6 +16,7 @@ internal static class SurvivalSummary
         var curves = group.Curves with
         {
             CalibrationSlope = patients is null ? ReadSlope(effects) : LocalEffects.FitSlope(patients, totals.VarianceFactor),
+            IsSlopeOfGroups = patients is null,
             ObservedExpected = effects.Calibration is { } calibration ? [CompareEvents(calibration)] : [],
         };
         var median = patients is null ? FindMedian(effects.Curves) : LocalEffects.FindMedian(patients.Time, patients.Outcome);
@@ -26,7 +27,7 @@ internal static class SurvivalSummary
     public static double? FindMedian(IReadOnlyList<RiskCurve> curves)
     {
         var patients = curves.Sum(curve => curve.Size.Patients);
-        var end = curves.Min(curve => curve.Points[^1] is { Survival: > 0 } last ? last.Time : double.MaxValue);
+        var end = curves.Min(curve => curve.KnownUntil);
         var times = curves.SelectMany(curve => curve.Points).Select(point => point.Time).Where(time => time <= end).Distinct().Order();
         double GetMean(Func<RiskCurve, double> survival) => curves.Sum(curve => curve.Size.Patients * survival(curve)) / patients;
 

@@ -44,6 +44,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
                 Rates = [.. rates.ReadClasses(task.Classes)],
                 Confusion = rates.ReadConfusion(task.Classes.Length),
                 CalibrationSlope = WithInterval(Calibration.ReadSlope(task.Classes.Length)),
+                IsSlopeOfGroups = totals.Patients is null,
                 ObservedExpected = [.. task.Classes.Select(Calibration.ReadShare).OfType<ObservedExpected>()],
             },
             RegressionTask => ReadNumber(TallyPlan.ScaleOf(model), empty),
@@ -105,6 +106,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     private PredictionCurves AddCalibration(PredictionCurves curves, NumberCalibration number) => curves with
     {
         CalibrationSlope = WithInterval(number.FitSlope()),
+        IsSlopeOfGroups = totals.Patients is null,
         ObservedExpected = [new ObservedExpected(Name: "", WithInterval(number.MeanMeasured)!, number.MeanPrediction)],
     };
 

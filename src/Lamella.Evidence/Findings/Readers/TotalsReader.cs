@@ -37,7 +37,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
                 continue;
             var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group.Group).Name}";
             var about = group.HasExactCounts ? "" : "about ";
-            small.Add(HidesOutcomes(group) ? $"fewer than {StudyLimits.EnoughEvents}{where}" : $"{about}{rarest:0}{where}");
+            var isHidden = HidesOutcomes(group) || SinglePatients.IsFew(rarest);
+            small.Add(isHidden ? $"fewer than {StudyLimits.EnoughEvents}{where}" : $"{about}{rarest:0}{where}");
         }
 
         foreach (var group in Results.Model.ListGroups().Where(group => group is { HasOnlySize: true, Patients: > 0 }))

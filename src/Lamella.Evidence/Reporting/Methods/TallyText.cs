@@ -13,7 +13,7 @@ internal static class TallyText
         var main = DescribeMainResult(protocol, metric);
         if (!protocol.Plan.Groups.Further.IsEmpty)
             main += ". Verdicts rest on the training patients";
-        if (!protocol.Plan.Groups.Further.IsEmpty && protocol.Inputs is { Bags: not null, Clinical.IsEmpty: false })
+        if (!protocol.Plan.Groups.Further.IsEmpty && protocol.Inputs.HasSlidesAndClinical)
             main += "; the slides are said to add only if the held-out patients confirm it";
 
         var seed = protocol.Seeds.Length > 1 ? $", under seed {protocol.Seeds.Min()}" : "";

@@ -34,10 +34,7 @@ internal static class TrainingText
         // Nothing is sent between two rounds, so the optimiser simply continues.
         var optimiser = protocol.Training.Optimiser with { KeepState = true };
         var training = protocol.Training with { Optimiser = optimiser, UpdatePrecision = UpdatePrecision.Float32 };
-        List<string> sentences = [.. DescribeSteps(training, protocol.Setting), .. DescribeStopping(protocol)];
-        if (!method.IsPlainAverage)
-            sentences.Add($"On one computer there were no updates to combine, so the strategy {method.Spec.Name} added nothing to that.");
-        return sentences;
+        return [.. DescribeSteps(training, protocol.Setting), .. DescribeStopping(protocol)];
     }
 
     public static string DescribeRound(TrainingSpec training) =>

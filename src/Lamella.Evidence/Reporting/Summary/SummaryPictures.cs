@@ -63,7 +63,8 @@ internal sealed class SummaryPictures(ReportView view)
     public XElement? DrawSlides()
     {
         var heldOut = DrawHeldOutGain();
-        var ofHeldOut = heldOut is null ? "" : "Held out: with minus without slides; 95 % interval. ";
+        var ofNumber = view.Protocol.Task is RegressionTask ? ", apart from the mean error" : "";
+        var ofHeldOut = heldOut is null ? "" : $"Held out: with minus without slides{ofNumber}; 95 % interval. ";
         if ((figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope)) is { } effect)
             return Compose(ofHeldOut + CaptionSlideEffect(effect), heldOut, DrawSlideEffect(effect));
         if (figures.Find(FigureKind.MinusClinicalModel) is { } difference)
@@ -159,7 +160,7 @@ internal sealed class SummaryPictures(ReportView view)
         {
             // The patients of a study with one group need no name, so its bar is named by what the model reads.
             var isOnly = asked.Count == 1 && view.Protocol.Sites.Length == 1;
-            var name = isOnly ? ModelWords.NameInputs(view.Protocol) : words.Name;
+            var name = isOnly ? view.Protocol.Inputs.Name : words.Name;
             yield return ToRow(ReportFormat.Capital(name), figures.Find(words.Kind));
             if (words != leading)
                 continue;
@@ -197,7 +198,7 @@ internal sealed class SummaryPictures(ReportView view)
     /// <summary>Draws what the slides gain for the held-out patients who answer; null without any.</summary>
     private XElement? DrawHeldOutGain()
     {
-        if (new HeldOutSlides([.. findings.Groups.Skip(1)], findings.Effects).Group is not { } group)
+        if (new HeldOutSlides(findings.Groups, findings.Effects).Group is not { } group)
             return null;
 
         var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group.Group).Name), HeldOutSlides.FindGain(group)!);

@@ -35,7 +35,7 @@ internal sealed class SlideGain
 
     /// <summary>Gets whether a model's output is the sum of a part from the slides and one from clinical data.</summary>
     public static bool AppliesTo(StudyProtocol model) =>
-        model.Inputs is { Bags: not null, Clinical.IsEmpty: false } && (!model.Plan.HasNetwork || model.Inputs.Fusion == Fusion.Late);
+        model.Inputs.HasSlidesAndClinical && (!model.Plan.HasNetwork || model.Inputs.Fusion == Fusion.Late);
 
     public IEnumerable<Tally> Declare() =>
         [.. scores.SelectMany(score => score.Declare()), .. Mirror.Declare(), .. Fits.SelectMany(fit => fit.Declare())];

@@ -47,4 +47,4 @@ internal sealed record CharacteristicRow(TableRowSummary Summary)
 }
 
 /// <summary>The table of the patients who have one outcome.</summary>
-internal sealed record OutcomeColumn(string Outcome, ImmutableArray<CharacteristicRow> Rows);
+internal sealed record OutcomeColumn(string Outcome, int Patients, ImmutableArray<CharacteristicRow> Rows);

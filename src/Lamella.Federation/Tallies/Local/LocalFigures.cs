@@ -28,7 +28,7 @@ internal sealed class LocalFigures(StudyProtocol model, LocalTally tally, Patien
         {
             var patients = Members.Rows.Where(row => row[^1] == code).ToList();
             if (patients.Count > 0)
-                columns.Add(new OutcomeColumn($"{outcome.Name}: {name}", Describe(patients)));
+                columns.Add(new OutcomeColumn($"{outcome.Name}: {name}", patients.Count, Describe(patients)));
         }
 
         return [.. columns];
