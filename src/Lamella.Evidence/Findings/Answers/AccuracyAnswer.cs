@@ -22,6 +22,15 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
         return [$"What the figure means{where}: {pair} in about {Math.Round(100 * value):0} of 100 pairs. Tossing a coin gives 50."];
     }
 
+    /// <summary>Gets a clause if a figure's interval reaches chance; otherwise an empty text.</summary>
+    public static string DescribeChance(StudyProtocol protocol, ReportedFigure figure)
+    {
+        var chance = ReportFormat.Chance(MetricSet.For(protocol.Task).Primary.Name);
+        if (figure.High < chance)
+            return ", which is worse than guessing";
+        return figure.Low <= chance ? ", so guessing may do as well" : "";
+    }
+
     /// <summary>Gets the answer; null if neither totals nor predictions give such a figure.</summary>
     public ReportAnswer? Read(FigureSource source, ImmutableArray<GroupFindings> groups)
     {
@@ -41,7 +50,8 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
 
         if (figures.Find(FigureKind.External) is { } external)
             sentences.Add($"On the {DescribeTested(external)} that did not train, the model reached {Show(external)}.");
-        var headline = $"Over all {DescribeTested(overall)}, the {ModelWords.NameByInputs(protocol)} reached {Show(overall)}.";
+        var result = $"{ModelWords.NameByInputs(protocol)} reached {Show(overall)}{DescribeChance(protocol, overall)}";
+        var headline = $"Over all {DescribeTested(overall)}, the {result}.";
         return new ReportAnswer(Question, headline, sentences, Verdict: null);
     }
 

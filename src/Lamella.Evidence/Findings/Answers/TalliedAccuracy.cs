@@ -68,7 +68,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         var forecast = isForecast ? ", the better forecast for a new hospital" : "";
         var ofDifference = isForecast ? $"; {clause}{forecast}" : "";
         if (figure.Low <= chance)
-            return (figure.High < chance ? ", which is worse than guessing" : ", so guessing may do as well") + ofDifference;
+            return AccuracyAnswer.DescribeChance(protocol, figure) + ofDifference;
         if (within is null)
             return "";
 
