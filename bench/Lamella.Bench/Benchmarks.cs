@@ -14,7 +14,7 @@ internal static class Benchmarks
         new AveragingBenchmark(16, new KrumSpec { Hostile = 2 }, "krum"),
         new AveragingBenchmark(16, new NormClipSpec(), "norm-clip"), new TcgaStudyBenchmark(),
         new UnitsBenchmark(200), new AnswersBenchmark(), new LargeTableBenchmark(),
-        new CopiesBenchmark(),
+        new CopiesBenchmark(), new AdjustmentBenchmark(),
         new InventoryBenchmark(), new TinyHospitalsBenchmark(), new ScaleLeakBenchmark(), new PassportLeakBenchmark(),
         new PoisoningBenchmark(), new VerdictBenchmark(10_000), new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
         new ExactBenchmark(800), new TotalsAttackBenchmark(), new DisclosureBenchmark(200), new MapsBenchmark(),

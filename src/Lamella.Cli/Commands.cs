@@ -12,7 +12,7 @@ internal static class Commands
         var study = StudyVerb.Create(StudyDraftVerbs.All());
         CommandGroup[] groups =
         [
-            new("Start here", [DemoVerb.Create(), PilotVerb.Create()]),
+            new("Start here", [DemoVerb.Create(), PilotVerb.Create(), ValidateVerb.Create()]),
             new("For researchers", [study, SimulateVerb.Create(), CompareVerb.Create(), EncoderVerb.Create(), BagsVerb.Create()]),
             new("For pathologists", [PredictVerb.Create(), ExplainVerb.Create(), ReviewTilesVerb.Create(), PassportVerb.Create()]),
             new("For a hospital's data steward and administrator", [site, SlidesVerb.Create()]),

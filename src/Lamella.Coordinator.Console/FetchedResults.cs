@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Xml.Linq;
 
 namespace Lamella.Coordinator.Console;
 
@@ -38,7 +39,7 @@ internal sealed class FetchedResults : IDisposable
             var address = $"{StudyPage.AddressOf(progress.Study.Study)}/results/{ReportWriter.FileName}";
             return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(findings))
             {
-                Summary = ReportSummary.Read(outcome.ReportFile, address),
+                Summary = WrittenSummary.Read(outcome.ReportFile, address).ToString(SaveOptions.DisableFormatting),
             };
         }
         finally

@@ -99,7 +99,7 @@ public static class Simulation
             await TrainAsync(model);
         }
 
-        if (folder.IsLocal)
+        if (folder.IsLocal && !protocol.IsEvaluation)
             new SlidesAlone(folder).Fit(models, cancellation);
         reporting.Remember(options);
         var reports = reporting.Describe(models, data);

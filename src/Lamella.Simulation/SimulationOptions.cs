@@ -39,5 +39,8 @@ public sealed record SimulationOptions
     /// <summary>Gets whether the caller has shown the warnings about ids, exclusions and bags.</summary>
     internal bool HasShownInventory { get; init; }
 
+    /// <summary>Gets what counts the studies that a pilot's project has tried, with this one.</summary>
+    internal Func<int> CountTried { get; init; } = () => 0;
+
     private sealed class SilentProgress : ISimulationProgress;
 }

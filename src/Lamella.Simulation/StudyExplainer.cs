@@ -20,14 +20,15 @@ public static class StudyExplainer
         var (protocol, drawn, hospital) = (study.Protocol, seed ?? SeedOf(study.Protocol, results), Locate(site, study.Sites[site]));
         var totals = study.ReadScaling() ?? ResultsModels.ReadTotals(results, protocol);
         var isComputed = protocol.Inputs.IsHarmonised || (protocol.Inputs.UsesSums && totals is null);
+        var root = OutputFolder.FindResults(results) ?? results;
         return new ArmsJob
         {
             Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, hospital.Secret, TriesLeak: false)
             {
                 Model = model,
-                Roster = SimulatedRosters.Read(OutputFolder.FindResults(results) ?? results, site),
+                Roster = SimulatedRosters.Read(root, site),
             },
-            Map = hospital.Map,
+            Map = hospital.Map with { Placed = Placement.Read(Path.GetFullPath(Path.Combine(root, "..")))?.Placed },
             MapFile = hospital.MapFile,
             Models = ModelsOf(study, Path.GetFullPath(results), drawn),
             Results = Path.GetFullPath(Path.Combine(results, ResultsFile.ResultsName)),

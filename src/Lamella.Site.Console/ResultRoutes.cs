@@ -69,6 +69,7 @@ internal static class ResultRoutes
             SlideColumn = columns.Slide,
             Contract = act.Find("contract"),
             MicronsPerPixel = act.Parse<double>("mpp", "a number, such as 0.5"),
+            Adjusts = act.Find("adjust") is not null,
         };
         await act.Client.PredictAsync(request, CancellationToken.None);
         return Started;

@@ -36,6 +36,7 @@ public sealed class JobRunner : IDisposable
                 SlideReportJob report => SlideReportJob.Answer.Write(job, SlideReport.Run(report)),
                 LinksJob links => LinksJob.Answer.Write(job, ExtractionInventory.Take(links, cancellation)),
                 MasksJob masks => MasksJob.Answer.Write(job, MaskLister.List(masks)),
+                PlacementJob placement => PlacementJob.Answer.Write(job, new SlidePlacer(placement).Run(progress, cancellation)),
                 CorrectionJob correction => CorrectionJob.Answer.Write(job, CorrectionHandler.Save(correction)),
                 TableJob table => JobAnswers.Table.Write(job, TableOutliner.Outline(table)),
                 ViewerJob { Question: SaveLists save } asked =>

@@ -78,6 +78,32 @@ public sealed partial class ResultTests : ConsoleTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
+    public async Task A_hospital_adjusts_the_risks_to_its_new_patients_and_later_predictions_get_a_further_column()
+    {
+        await FinishAsync();
+        var head = Coordinator.State.Head;
+        var rows = Enumerable.Range(1, 24).Select(i => $"N-{i};{40 + i};{1 + (i % 3)};{(i > 3 ? "ja" : "nein")}").ToList();
+        await File.WriteAllLinesAsync(PathOf("data", "few.csv"), ["Fallnummer;Alter;Grad;Ansprechen", .. rows[..19]]);
+        await File.WriteAllLinesAsync(PathOf("data", "new.csv"), ["Fallnummer;Alter;Grad;Ansprechen", .. rows]);
+        Task<string> AdjustAsync(string table) => SiteAsync("predict", "small", "--table", table, "--adjust");
+
+        var few = await Assert.ThrowsAsync<InvalidOperationException>(() => AdjustAsync("few.csv"));
+        var fitted = await AdjustAsync("new.csv");
+        var later = ResultsFile().Match(await SiteAsync("predict", "small", "--table", "export.csv")).Groups[1].Value;
+
+        Assert.Contains("needs 20 patients with an outcome", few.Message);
+        Assert.Contains("as fitted to 24 patients. Out of fold", fitted);
+        var lines = File.ReadLines(later).Select(line => line.Split(',')).ToList();
+        Assert.StartsWith("adjusted probability", lines[0][^1]);
+        Assert.All(lines[1..], cells => Assert.True(double.Parse(cells[^1]) > double.Parse(cells[1])));
+        Assert.Equal(head, Coordinator.State.Head);
+
+        await steward.SendAsync(Study, $"{Study}/purge");
+        Assert.Empty(Directory.GetFiles(Site.FullName, $"*{RiskAdjustment.FileName}", SearchOption.AllDirectories));
+    }
+
+    [Fact]
     public async Task A_token_reads_the_result_and_starts_and_deletes_a_prediction()
     {
         await FinishAsync();

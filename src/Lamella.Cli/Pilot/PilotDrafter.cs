@@ -28,8 +28,13 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     private static string Hash(IEnumerable<string> texts) =>
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(texts)));
 
-    private static string HashOptions(StudyDraftRequest request) =>
-        Hash([JsonSerializer.Serialize(request with { Force = false }), JsonSerializer.Serialize(request.Predictors)]);
+    private static string HashOptions(StudyDraftRequest request)
+    {
+        List<string> options = [JsonSerializer.Serialize(request with { Force = false }), JsonSerializer.Serialize(request.Predictors)];
+        if (request.HeldOut is not null)
+            options.Add(JsonSerializer.Serialize(request.HeldOut));
+        return Hash(options);
+    }
 
     private void Write(StudyDraftRequest request)
     {

@@ -29,6 +29,18 @@ internal sealed class PilotEncoder(PilotRequest request, PilotFolder folder, Pil
         return job with { Contract = folder.Contract };
     }
 
+    /// <summary>Finds the encoder that the options name, with its name; null if they name none.</summary>
+    /// <exception cref="LamellaException">The encoder is unknown or invalid.</exception>
+    public async Task<(string Id, string Name)?> FindNamedAsync(CancellationToken cancellation)
+    {
+        var wanted = request.Slides.Contract is { } file ? ExtractionContract.Read(file).Encoder : request.Draft.Encoder;
+        if (wanted.Length == 0)
+            return null;
+
+        var encoder = wanted == BuiltInEncoder.Id ? null : await FindAsync(wanted, cancellation);
+        return encoder is null ? (BuiltInEncoder.Id, StudyExtraction.BuiltInName) : (encoder.Sha256, encoder.Name);
+    }
+
     /// <summary>Describes a job's extraction as a protocol does, and shows it.</summary>
     public StudyExtraction Describe(SlidesJob job)
     {

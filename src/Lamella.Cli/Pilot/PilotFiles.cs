@@ -15,31 +15,24 @@ internal static class PilotFiles
         }
 
         if (pilot.HasHeatmaps)
-            await WriteHeatmapsAsync(pilot, site, output, cancellation);
+        {
+            await pilot.Explained.WriteAsync(site, pilot.Folder.Heatmaps, pilot.IsUnconfined, cancellation);
+            output.WriteLine($"Heatmaps: {Path.Combine(pilot.Folder.Heatmaps, CasesJob.Page)}");
+        }
         else
-            output.WriteLine("There are no heatmaps, because these features come without their slides.");
+        {
+            output.WriteLine("There are no heatmaps, because these features come without their slides. Name these with --slides.");
+        }
+
         if (pilot.HasReview)
             await WriteReviewAsync(pilot, site, output, cancellation);
 
         var table = pilot.Primary.Inputs.Clinical.IsEmpty ? "" : " --table TABLE";
         var model = ShellWord.Quote(pilot.Folder.FullName);
         output.WriteLine($"For new patients: ./lamella predict {model} --slides SLIDES{table} --out predictions");
+        output.WriteLine($"To test it on another cohort: {ValidateVerb.Suggest(pilot.Folder)}");
         output.WriteLine("To invite other hospitals: docs/guides/researcher/questions.md#from-a-pilot");
         output.WriteLine("To work in the browser, repeat the command with --open.");
-    }
-
-    private static async Task WriteHeatmapsAsync(PilotStudy pilot, SiteId site, TextWriter output, CancellationToken cancellation)
-    {
-        var folder = pilot.Folder.Heatmaps;
-        if (!Directory.Exists(folder))
-        {
-            var unfinished = folder + DurableFile.TemporaryExtension;
-            DurableFile.Delete(unfinished);
-            await ConfinedWorker.ApplyAsync(pilot.CreateHeatmapsJob(site) with { Output = unfinished }, pilot.IsUnconfined, cancellation);
-            DurableFile.PlaceFolder(unfinished, folder);
-        }
-
-        output.WriteLine($"Heatmaps: {Path.Combine(folder, CasesJob.Page)}");
     }
 
     private static async Task WriteReviewAsync(PilotStudy pilot, SiteId site, TextWriter output, CancellationToken cancellation)

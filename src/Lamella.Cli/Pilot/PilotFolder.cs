@@ -3,14 +3,21 @@ namespace Lamella.Cli;
 /// <summary>The folder of a pilot, which one process uses at a time. Only its owner can open it.</summary>
 internal sealed class PilotFolder : IDisposable
 {
-    private const string ResultsName = "results", StudyName = "study";
+    private const string ResultsName = ResultsPassport.ResultsFolderName, StudyName = "study";
 
-    private readonly FileStream reservation;
+    private readonly FileStream? reservation;
 
     /// <exception cref="LamellaException">The folder has other files or is in use, or the disk is full.</exception>
     public PilotFolder(string path)
+        : this(path, reserves: true)
+    {
+    }
+
+    private PilotFolder(string path, bool reserves)
     {
         FullName = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        if (!reserves)
+            return;
         if (!File.Exists(RecordFile))
             Create();
 
@@ -34,7 +41,8 @@ internal sealed class PilotFolder : IDisposable
     /// <summary>Gets the contract with which a new store begins.</summary>
     public string Contract => PathOf(PassportFolder.Extraction);
 
-    public string Store => PathOf("store");
+    /// <summary>Gets the store of its slides, which another study of the project may own.</summary>
+    public string Store => Path.GetFullPath(Read().Store ?? PilotMap.StoreName, FullName);
 
     public string Results => PathOf(ResultsName);
 
@@ -44,14 +52,35 @@ internal sealed class PilotFolder : IDisposable
 
     public string Predictions => PathOf("predictions");
 
+    /// <summary>Gets the folder with a validation for each external cohort.</summary>
+    public string Cohorts => PathOf("cohorts");
+
+    public bool IsFinished => File.Exists(Path.Combine(Results, ResultsFile.ResultsName));
+
     /// <summary>Gets the folder for what the pages compute, which can be computed again.</summary>
     public string Pages => PathOf("pages");
 
     private string RecordFile => PathOf(SlideStoreFolder.PilotName);
 
-    /// <summary>Gets the results of a pilot's folder, and any other folder as it is.</summary>
-    public static string FindResults(string folder) =>
-        File.Exists(Path.Combine(folder, SlideStoreFolder.PilotName)) ? Path.Combine(folder, ResultsName) : folder;
+    /// <summary>Opens a pilot's folder without reserving it; null if the path is no such folder.</summary>
+    public static PilotFolder? Find(string path) =>
+        File.Exists(Path.Combine(path, SlideStoreFolder.PilotName)) ? new PilotFolder(path, reserves: false) : null;
+
+    /// <summary>Gets the folder at which the paths of a finished study's maps start.</summary>
+    /// <exception cref="LamellaException">Its table has been moved.</exception>
+    public string FindData()
+    {
+        var answers = Read().Answers;
+        if (answers is not null && answers.Tables.All(File.Exists))
+            return StudyDrafter.DataFolder(answers);
+
+        throw new LamellaException(ErrorCodes.FileMissing, $"The table of the pilot in '{FullName}' is no longer where it was.",
+            "Repeat the pilot's command with the table's new path.");
+    }
+
+    /// <summary>Lists the results that later ones have replaced, the oldest first.</summary>
+    public IEnumerable<string> ListReplaced() =>
+        Enumerable.Range(1, int.MaxValue).Select(number => Path.Combine(EarlierOf(number), ResultsName)).TakeWhile(Directory.Exists);
 
     public string PathOf(string name) => Path.Combine(FullName, name);
 
@@ -64,8 +93,7 @@ internal sealed class PilotFolder : IDisposable
     /// <returns>That folder.</returns>
     public string SetAside()
     {
-        var place = Enumerable.Range(1, int.MaxValue).Select(number => PathOf($"earlier/{number}"))
-            .First(earlier => !Directory.Exists(Path.Combine(earlier, ResultsName)));
+        var place = EarlierOf(ListReplaced().Count() + 1);
         DurableFile.CreateFolder(place);
         DurableFile.Delete(Pages);
 
@@ -75,7 +103,16 @@ internal sealed class PilotFolder : IDisposable
         return place;
     }
 
-    public void Dispose() => reservation.Dispose();
+    /// <summary>Deletes the pages that show other slides than those that are now known.</summary>
+    public void ForgetPictures()
+    {
+        DurableFile.Delete(Heatmaps);
+        DurableFile.Delete(Pages);
+    }
+
+    public void Dispose() => reservation?.Dispose();
+
+    private string EarlierOf(int number) => PathOf($"earlier/{number}");
 
     private void Create()
     {

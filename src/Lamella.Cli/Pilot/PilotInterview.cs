@@ -19,19 +19,23 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         return [.. written.SelectMany(text => Has(text) ? [text] : text.Split(',', Tidy)).Where(name => name != None)];
     }
 
+    /// <param name="external">The words of <c>--external</c>; null if it is not given.</param>
     /// <exception cref="LamellaException">Nobody can say which column has the patient's id.</exception>
-    public async Task<StudyDraftRequest> CompleteAsync(StudyDraftRequest request)
+    public async Task<StudyDraftRequest> CompleteAsync(StudyDraftRequest request, string[]? external)
     {
         if (OutcomeBesideTime.IsEvent(request.Outcome, request.Time, request.Event + request.Censored))
             request = request with { Outcome = "", Event = request.Outcome };
 
         request = Recall(request);
         var patient = await FindPatientAsync(request.Patients.FirstOrDefault(""));
-        request = request with { Patients = [patient], Site = FindHospitals(request.Site) };
+        var site = request.Site.Length == 0 && earlier.IsPooled ? None : request.Site;
+        request = request with { Patients = [patient], HeldOut = FindHeldOut(external) };
+        request = request with { Site = FindHospitals(site, request.HeldOut) };
         if (!terminal.CanAsk || request.Outcome.Length > 0)
             return request;
 
         var candidates = columns.FindAll(column => column.Name != patient && column.Name != request.Site);
+        candidates.RemoveAll(column => column.Name == request.HeldOut?.Column);
         if (NamesOutcome(request))
             return await AskSurvivalAsync(request, candidates);
 
@@ -44,7 +48,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         return request with { Outcome = outcome };
     }
 
-    private static bool NamesOutcome(StudyDraftRequest request) =>
+    public static bool NamesOutcome(StudyDraftRequest request) =>
         $"{request.Outcome}{request.Time}{request.Event}{request.Censored}" != "";
 
     private static List<string> Names(IEnumerable<DraftColumn> some) => [.. some.Select(column => column.Name)];
@@ -96,14 +100,31 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         return await terminal.ChooseAsync("Which column has the patient's id?", "--id COLUMN", Names(sheets.Table.Columns));
     }
 
+    /// <summary>Only a new pilot guesses, so that a finished one keeps its patients.</summary>
+    private HeldOutRows? FindHeldOut(string[]? external)
+    {
+        if (external is [None])
+            return null;
+        if (external is not null)
+            return HeldOutRows.Parse(external, columns);
+        if (earlier.Answers is not null)
+            return earlier.HeldOut is { } known && Has(known.Column) ? known : null;
+
+        var guessed = HeldOutRows.Guess(columns);
+        if (guessed is not null)
+            terminal.Say($"Column '{guessed.Column}' marks external patients, so they only test. To train on them: --external {None}");
+        return guessed;
+    }
+
     /// <returns>The column that names several hospitals; empty for none.</returns>
-    private string FindHospitals(string named)
+    private string FindHospitals(string named, HeldOutRows? heldOut)
     {
         if (named.Length > 0)
             return named == None ? "" : named;
 
         var found = columns.Find(column => HospitalName().IsMatch(ColumnName.ToWords(column.Name)));
-        if (found is null || DraftGuess.Spellings(found).Count < 2 || !DraftGuess.HasFewPatients(found))
+        var external = found?.Name == heldOut?.Column ? heldOut?.Values.Length ?? 0 : 0;
+        if (found is null || DraftGuess.Spellings(found).Count - external < 2 || !DraftGuess.HasFewPatients(found))
             return "";
 
         terminal.Say($"Column '{found.Name}' names several hospitals, so they are simulated as a consortium. To pool them: --site {None}");

@@ -27,6 +27,8 @@ internal sealed class PilotPatients
 
     public Inventory Inventory { get; }
 
+    public IEnumerable<string> Ids => patients.Select(own => own.Patient.Id);
+
     /// <summary>Gets the hospitals that have patients, the largest first.</summary>
     public List<SiteId> Hospitals =>
         [.. patients.CountBy(own => own.Site).OrderByDescending(count => count.Value).Select(count => count.Key)];
@@ -78,6 +80,10 @@ internal sealed class PilotPatients
     private static LamellaException TooFew(string fault) =>
         new(ErrorCodes.CohortEmpty, fault, "Add patients with their slides, or correct what is listed above. Then repeat the command.");
 
-    private Cohort Read(SiteId site, SiteSource source, KnownPatients known) =>
-        CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known);
+    private Cohort Read(SiteId site, SiteSource source, KnownPatients known)
+    {
+        if (source.Trained is { } trained)
+            known = known with { IsTrained = trained.Contains, TrainedSlides = trained.Slides ?? [] };
+        return CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known);
+    }
 }

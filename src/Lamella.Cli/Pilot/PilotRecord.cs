@@ -26,4 +26,19 @@ internal sealed record PilotRecord
 
     /// <summary>Gets whether its drafts have only the used columns and the included patients' codes; false in a pilot of 0.5.0.</summary>
     public bool OmitsUnused { get; init; }
+
+    /// <summary>Gets how many studies its project had when it was begun.</summary>
+    public int Number { get; init; }
+
+    /// <summary>Gets the path from this folder to the store of another study, which it shares; null if it has its own, or none.</summary>
+    public string? Store { get; init; }
+
+    /// <summary>Gets the patients of the table who only test; null for none.</summary>
+    public HeldOutRows? HeldOut { get; init; }
+
+    /// <summary>Gets whether a person has pooled the hospitals of the table.</summary>
+    public bool IsPooled { get; init; }
+
+    /// <summary>Gets the folder of the slides from which another program has made the features; null if it is unknown.</summary>
+    public string? SlidesOfFeatures { get; init; }
 }

@@ -5,4 +5,14 @@ namespace Lamella.Cli;
 /// <param name="AddDevice">Gives the extraction the graphics card, once its encoder is known.</param>
 /// <param name="Licence">The licence of an encoder's weights; null if it is not given.</param>
 internal sealed record PilotRequest(
-    StudyDraftRequest Draft, SlidesJob Slides, Func<SlidesJob, SlidesJob> AddDevice, string? Licence, bool IsUnconfined);
+    StudyDraftRequest Draft, SlidesJob Slides, Func<SlidesJob, SlidesJob> AddDevice, string? Licence, bool IsUnconfined)
+{
+    /// <summary>Gets the words of <c>--external</c>; null if it is not given.</summary>
+    public string[]? External { get; init; }
+
+    /// <inheritdoc cref="PilotRecord.SlidesOfFeatures"/>
+    public string? SlidesOfFeatures { get; init; }
+
+    /// <inheritdoc cref="SimulationOptions.CountTried"/>
+    public Func<int> CountTried { get; init; } = () => 1;
+}

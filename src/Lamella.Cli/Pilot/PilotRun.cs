@@ -12,6 +12,9 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     /// <summary>The inventory of the folder of slides; null for features.</summary>
     private Inventory? slides;
 
+    /// <summary>The files of another program's features that have a row; null for slides and for a store.</summary>
+    private ImmutableArray<string>? bagFiles;
+
     private string Data => StudyDrafter.DataFolder(draft);
 
     private string InventoryFile => folder.PathOf(Inventory.FileName);
@@ -22,6 +25,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         var (interview, patients) = await CheckAsync();
         await EstimateAsync();
         await ConfirmAsync(interview);
+        await PlaceTilesAsync();
 
         terminal.Say(hasFeatures ? "\n2/4  The features exist, so nothing is extracted" : "\n2/4  Extracting features from the slides");
         if (extraction is not null)
@@ -36,6 +40,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         terminal.Say("\n3/4  Training and testing the models");
         await TrainAsync();
+        if (draft.HeldOut is { } heldOut)
+            await new HeldOutCohorts(folder, terminal, request.IsUnconfined).TestAsync(heldOut, cancellation);
         return new PilotStudy(folder, Data, patients.Hospitals) { Extraction = extraction, IsUnconfined = request.IsUnconfined };
     }
 
@@ -44,6 +50,9 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     public async Task<(PilotInterview Interview, PilotPatients Patients)> CheckAsync()
     {
         terminal.Say("1/4  Checking the table");
+        if (request.SlidesOfFeatures is not null && (!hasFeatures || SlideStoreFolder.IsStore(request.Slides.Slides)))
+            throw new LamellaException(ErrorCodes.UsageWrong, "--slides is for the features of another program.", "Leave out --slides.");
+
         draft = draft with
         {
             Bags = [hasFeatures ? request.Slides.Slides : folder.Store],
@@ -54,7 +63,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         var interview = new PilotInterview(new PatientSheets(draft), ReadAnswers(), terminal);
         if (draft.Predictors is { } written)
             draft = draft with { Predictors = interview.ReadPredictors(written) };
-        draft = await interview.CompleteAsync(draft);
+        draft = await interview.CompleteAsync(draft, request.External);
 
         var doubts = new PilotDoubts(terminal);
         var patients = await LinkAndDraftAsync(doubts);
@@ -122,7 +131,26 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         var bags = new LinkedBags(SlideStoreFolder.BagsIn(source), sheets.ToMaps(patient), draft.SlideColumn, draft.Owners);
         bags.RequireAny();
-        return bags.TakeInventory();
+        var inventory = bags.TakeInventory();
+        bagFiles = [.. inventory.Files.Where(file => file.IsUsedSlide).Select(file => file.Path)];
+        return inventory;
+    }
+
+    /// <summary>Finds the slides of another program's features, if a person has named their folder.</summary>
+    private async Task PlaceTilesAsync()
+    {
+        var source = request.SlidesOfFeatures ?? folder.Read().SlidesOfFeatures;
+        if (bagFiles is not { } files || !Directory.Exists(source))
+        {
+            Placement.Delete(folder.FullName);
+            return;
+        }
+
+        var bags = SlideStoreFolder.BagsIn(request.Slides.Slides);
+        var placer = new TilePlacer(folder.FullName, terminal, request.IsUnconfined);
+        if (await placer.PlaceAsync(bags, files, source, request.Slides.MicronsPerPixel, cancellation))
+            folder.ForgetPictures();
+        folder.Save(folder.Read() with { SlidesOfFeatures = source });
     }
 
     /// <summary>Chooses the encoder once, and describes the store that the extraction will give.</summary>
@@ -147,6 +175,9 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     /// <summary>Writes an inventory's list, and shows it unless a person has seen the same.</summary>
     private void Show(Inventory inventory, Inventory? shown)
     {
+        var external = draft.HeldOut?.ListIds(new PatientSheets(draft).Table, draft.Patients[0]) ?? [];
+        inventory = inventory.ExplainFilter(InventoryReasons.External, external.Contains);
+        shown = shown?.ExplainFilter(InventoryReasons.External, external.Contains);
         inventory.Write(InventoryFile);
         if (shown is null || !Describe(shown).SequenceEqual(Describe(inventory)))
             InventoryWriter.Write(inventory, InventoryFile, hasMap: drafter.IsEdited, terminal.Output);
@@ -197,7 +228,14 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         if (!drafter.IsEdited)
             earlier = folder.Read() with { Predictors = ReadPredictors(), ArePredictorsChosen = draft.Predictors is not null };
-        folder.Save(earlier with { Answers = draft, Owners = draft.Owners, Confirmed = [.. draft.Confirmed] });
+        folder.Save(earlier with
+        {
+            Answers = draft,
+            Owners = draft.Owners,
+            Confirmed = [.. draft.Confirmed],
+            HeldOut = draft.HeldOut,
+            IsPooled = request.Draft.Site.Length == 0 ? earlier.IsPooled : request.Draft.Site == PilotInterview.None,
+        });
     }
 
     private ImmutableArray<string> ReadPredictors() =>
@@ -254,6 +292,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
                 Parallel = Environment.ProcessorCount,
                 Progress = progress,
                 HasShownInventory = true,
+                CountTried = request.CountTried,
                 Command = SimulateVerb.CommandLine(["simulate", Relative(folder.Protocol), "--data", Relative(Data), "--out", "RESULTS"]),
                 SetAside = () => progress.WriteNote("The study or its data have changed, and the new model needs its own tissue review. "
                     + $"The earlier results are in {folder.SetAside()}."),

@@ -22,7 +22,7 @@ internal sealed class PilotStudy
     /// <inheritdoc cref="PilotPatients.Hospitals"/>
     public IReadOnlyList<SiteId> Hospitals { get; }
 
-    /// <summary>Gets the store of its slides; null for the features of another program, which come without pictures.</summary>
+    /// <summary>Gets the store of its slides; null for the features of another program.</summary>
     public string? Store { get; }
 
     /// <summary>Gets the job that has filled its store; null if it was given features.</summary>
@@ -35,39 +35,31 @@ internal sealed class PilotStudy
     /// <summary>Gets the protocol of the model that answers the study.</summary>
     public StudyProtocol Primary { get; }
 
-    public bool HasHeatmaps => Store is not null && TissueQuestion.ReadsTiles(Primary);
+    public ExplainedResults Explained => new(study, Folder.Results);
+
+    public bool HasHeatmaps => (Store is not null || Placement.Read(Folder.FullName) is not null) && TissueQuestion.ReadsTiles(Primary);
 
     /// <summary>Gets whether tiles can be reviewed, which needs a model with one result.</summary>
     public bool HasReview => HasHeatmaps && Protocol.Task is not MulticlassTask;
 
     public string ReviewOf(SiteId site) => Hospitals.Count == 1 ? Folder.Tissue : Path.Combine(Folder.Tissue, site.Value);
 
-    /// <summary>Creates the job that writes a page with the heatmaps of all models.</summary>
-    public ExplainJob CreateHeatmapsJob(SiteId site)
+    public ReportFindings ReadFindings() => ReportFindings.Read(Folder.Results, Protocol);
+
+    /// <summary>Lists the validations of this model on external cohorts.</summary>
+    public List<ValidationFolder> ListCohorts()
     {
-        var arms = StudyExplainer.CreateJob(study, Folder.Results, site, seed: null, Folder.Heatmaps);
-        var choices = new PageChoices { Class = (Protocol.Task as MulticlassTask)?.Classes[^1] };
-        var job = ExplainJobBuilder.From(arms).WithPage(PageArguments.UsualCases, regions: null, choices).Build();
-        return job with { Siblings = ListSiblings(arms) };
+        var names = CohortPredictions.List(Folder.Results).Select(name => Path.Combine(Folder.Cohorts, name.Value));
+        return [.. names.Select(ValidationFolder.Find).OfType<ValidationFolder>()];
     }
 
-    /// <summary>Creates the job that serves the same.</summary>
-    public ViewerJob CreateViewerJob(SiteId site)
+    /// <summary>Lists the validations with a table of their own that the report lacks, such as those of a replaced model.</summary>
+    public List<ValidationFolder> ListMissingCohorts()
     {
-        var arms = StudyExplainer.CreateJob(study, Folder.Results, site, seed: null, Path.Combine(Folder.Pages, "studies", site.Value));
-        return new ViewerJob
-        {
-            Study = arms.Study,
-            Map = arms.Map,
-            MapFile = arms.MapFile,
-            Slides = SlideFolders.Find(arms),
-            Output = arms.Output,
-            Seed = arms.Seed,
-            Model = arms.Models[0].File,
-            Totals = FindScaling(Folder.Results),
-            Results = arms.Results,
-            Siblings = ListSiblings(arms),
-        };
+        var folders = Directory.Exists(Folder.Cohorts) ? Directory.GetDirectories(Folder.Cohorts) : [];
+        var all = folders.Order(StringComparer.Ordinal).Select(ValidationFolder.Find).OfType<ValidationFolder>();
+        var reported = CohortPredictions.List(Folder.Results);
+        return [.. all.Where(cohort => cohort.Request.Rows is null && !reported.Contains(cohort.Name))];
     }
 
     /// <summary>Begins a hospital's tissue review, and creates the job that draws its tiles.</summary>
@@ -89,24 +81,5 @@ internal sealed class PilotStudy
     {
         foreach (var site in Hospitals.Where(site => CountUnnamed(site) == 0))
             SimulatedTissue.AddToReport(ReviewOf(site));
-    }
-
-    private static string? FindScaling(string results)
-    {
-        var file = ResultsModels.ScalingOf(results);
-        return File.Exists(file) ? file : null;
-    }
-
-    private List<SiblingModel> ListSiblings(ArmsJob main)
-    {
-        var siblings = new List<SiblingModel>();
-        foreach (var name in (Protocol.Models ?? []).Select(model => model.Name))
-        {
-            var results = Path.Combine(Folder.Results, StudyFiles.ByModelName, name);
-            if (name != main.Study.Model && TissueQuestion.ReadsTiles(Protocol.ForModel(name)))
-                siblings.Add(new(name, ResultsModels.FileOf(results, ArmNames.Federated, name, main.Seed), FindScaling(results)));
-        }
-
-        return siblings;
     }
 }

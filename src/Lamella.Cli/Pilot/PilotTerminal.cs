@@ -8,6 +8,18 @@ internal sealed class PilotTerminal(TextReader? input, TextWriter output, Cancel
 
     public TextWriter Output => output;
 
+    /// <summary>Gets whether a person sits at a real terminal, whether or not she is asked.</summary>
+    public bool IsLive { get; private init; }
+
+    /// <param name="person">The answers to questions; null for those that are typed in the terminal, if there is one.</param>
+    /// <param name="asksNothing">Whether <c>--yes</c> is given.</param>
+    public static PilotTerminal Open(TextWriter output, TextReader? person, bool asksNothing, CancellationToken cancellation)
+    {
+        var isLive = output == Console.Out && !Console.IsInputRedirected && !Console.IsOutputRedirected;
+        var answers = isLive ? Console.In : person;
+        return new PilotTerminal(asksNothing ? null : answers, output, cancellation) { IsLive = isLive };
+    }
+
     /// <summary>Writes a line that may quote a table or a file's name.</summary>
     public void Say(string text) => output.WriteLine(EventDescriber.PlainLines(text));
 

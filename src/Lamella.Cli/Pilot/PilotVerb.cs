@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Lamella.Cli;
 
 /// <summary><c>pilot SLIDES TABLE</c>: takes one researcher from her folder and sheet to the answer.</summary>
@@ -12,7 +14,8 @@ internal sealed class PilotVerb
 
     private readonly Option<string> output = new("--out")
     {
-        Description = "Folder for protocol, features and results. Repeat the command to resume, or to take in new slides.",
+        Description = "Folder for protocol, features and results. Repeat the command to resume, to take in new slides, or to add "
+            + "another outcome or encoder.",
         DefaultValueFactory = _ => "pilot",
     };
 
@@ -37,6 +40,19 @@ internal sealed class PilotVerb
         Description = "Serve the pages to a browser until Ctrl-C. With 'false' they are written as files. Default: true in a terminal.",
     };
 
+    private readonly Option<int?> port = new("--port") { Description = "Port of the pages, for a tunnel to a server. Default: any." };
+
+    private readonly Option<string[]> external = new("--external")
+    {
+        Description = $"COLUMN=VALUE: the patients who only test the models, or '{PilotInterview.None}'. Each value is a cohort.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    private readonly Option<string?> ofFeatures = new("--slides")
+    {
+        Description = "With features of TRIDENT, STAMP or CLAM: the folder of their slides, for heatmaps. Nothing is encoded.",
+    };
+
     private readonly SlideArguments slides = new("slides");
     private readonly TableOptions columns;
     private readonly TextReader? person;
@@ -44,7 +60,7 @@ internal sealed class PilotVerb
     private PilotVerb(TextReader? person)
     {
         this.person = person;
-        foreach (var option in new Option[] { output, yes, open, predictors, encoder, licence })
+        foreach (var option in new Option[] { output, yes, open, port, predictors, external, encoder, licence, ofFeatures })
             command.Add(option);
         columns = new TableOptions(command);
         slides.Folder.Description = "Folder with the slides, or with their features. Read only.";
@@ -59,29 +75,43 @@ internal sealed class PilotVerb
 
     private async Task RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        var writer = parsed.InvocationConfiguration.Output;
-        var hasTerminal = writer == Console.Out && !Console.IsInputRedirected && !Console.IsOutputRedirected;
-        var input = hasTerminal ? Console.In : person;
-        var terminal = new PilotTerminal(parsed.GetValue(yes) ? null : input, writer, cancellation);
+        var terminal = PilotTerminal.Open(parsed.InvocationConfiguration.Output, person, parsed.GetValue(yes), cancellation);
         var request = Read(parsed);
 
-        using var folder = new PilotFolder(parsed.GetRequiredValue(output));
-        request = request with { Slides = request.Slides with { Store = folder.Store } };
+        using var named = new PilotFolder(parsed.GetRequiredValue(output));
+        var project = PilotProject.Of(named);
+        using var further = project.First == named ? await new StudyChooser(project, request, terminal).OpenAsync(cancellation) : null;
+        var folder = further ?? named;
+        request = request with { Slides = request.Slides with { Store = folder.Store }, CountTried = () => project.CountTried(folder) };
         var pilot = await new PilotRun(request, folder, terminal, cancellation).RunAsync();
-        var findings = ReportFindings.Read(folder.Results, pilot.Protocol);
-        if (findings.Tissue is null)
+        if (pilot.ReadFindings().Tissue is null)
             pilot.ReportTissue();
+        project.UpdateReports(terminal);
 
-        writer.WriteLine();
-        ResultText.Write(writer, pilot.Protocol, findings);
-        writer.WriteLine("\n4/4  Preparing the pages");
-        writer.WriteLine($"Report: {Path.Combine(folder.Results, ReportWriter.FileName)}");
-        writer.WriteLine(SharingNote.PointTo(folder.Results));
-        writer.WriteLine($"The model: {ModelRiskTexts.WarnResearcher(pilot.Protocol)}");
-        if (parsed.GetValue(open) ?? hasTerminal)
-            await PilotServer.ServeAsync(pilot, writer, startsBrowser: hasTerminal, cancellation);
+        WriteResults(pilot, project, terminal.Output);
+        if (parsed.GetValue(open) ?? (terminal.IsLive || parsed.GetValue(port) is not null))
+            await PilotServer.ServeAsync(pilot, terminal, parsed.GetValue(port), cancellation);
         else
-            await PilotFiles.WriteAsync(pilot, writer, cancellation);
+            await PilotFiles.WriteAsync(pilot, terminal.Output, cancellation);
+    }
+
+    private static void WriteResults(PilotStudy pilot, PilotProject project, TextWriter writer)
+    {
+        var results = pilot.Folder.Results;
+        writer.WriteLine();
+        ResultText.Write(writer, pilot.Protocol, pilot.ReadFindings());
+        foreach (var cohort in pilot.ListMissingCohorts())
+            writer.WriteLine($"The report lacks the cohort '{cohort.Name}'. To test this model on it: {cohort.Command}");
+        if (new StudyTable(project) is { Rows.Count: > 1 } studies)
+        {
+            writer.WriteLine();
+            studies.Write(writer);
+        }
+
+        writer.WriteLine("\n4/4  Preparing the pages");
+        writer.WriteLine($"Report: {Path.Combine(results, ReportWriter.FileName)}");
+        writer.WriteLine(SharingNote.PointTo(results));
+        writer.WriteLine($"The model: {ModelRiskTexts.WarnResearcher(pilot.Protocol)}");
     }
 
     /// <exception cref="LamellaException">The file is neither a slide nor a list of DICOM files.</exception>
@@ -105,6 +135,9 @@ internal sealed class PilotVerb
         if (File.Exists(parsed.GetRequiredValue(slides.Folder)))
             RefuseTableOfVectors(parsed.GetRequiredValue(slides.Folder));
 
+        if (parsed.GetValue(port) is < 1 or > IPEndPoint.MaxPort)
+            throw new LamellaException(ErrorCodes.UsageWrong, "The port is out of range.", "Choose one like this: --port 8080");
+
         var draft = columns.Read(parsed) with
         {
             Tables = [Path.GetFullPath(parsed.GetRequiredValue(table))],
@@ -113,6 +146,10 @@ internal sealed class PilotVerb
             Force = parsed.GetValue(force),
         };
         return new PilotRequest(draft, slides.ReadForProcessor(parsed, store: null), job => slides.AddDevice(job, parsed),
-            parsed.GetValue(licence), parsed.GetValue(slides.Unconfined));
+            parsed.GetValue(licence), parsed.GetValue(slides.Unconfined))
+        {
+            External = parsed.GetResult(external) is null ? null : parsed.GetValue(external),
+            SlidesOfFeatures = TilePlacer.RequireFolder(parsed.GetValue(ofFeatures)),
+        };
     }
 }

@@ -17,6 +17,9 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     /// <summary>Gets what receives the inventory before any slide is encoded, with the file that lists it.</summary>
     public Action<Inventory, string> OnInventory { get; init; } = (_, _) => { };
 
+    /// <summary>Gets what adapts the study's map to the new table's columns and codes; null if they must be the study's.</summary>
+    public Func<SiteMap, Task<SiteMap>>? Match { get; init; }
+
     /// <exception cref="LamellaException">Something that the model reads is missing or invalid.</exception>
     public async Task<SiteMap> MapAsync(NewPatientFiles files, CancellationToken cancellation)
     {
@@ -28,6 +31,8 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         var known = sheets is null ? null : CommonColumns.Find(sheets.Table, study.Tables[0].Patient);
         var patient = sheets?.FindPatientColumn(files.PatientColumn ?? known?.Name ?? "") ?? "";
         var map = PredictionMap.Create(study, sheets?.ToMaps(patient) ?? []);
+        if (Match is not null)
+            map = await Match(map);
         if (protocol.Inputs.Bags is null)
             return map;
 
@@ -86,7 +91,7 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         inventory.RequireNoStop(hasMap: false);
     }
 
-    /// <summary>Reads the map of a simulation whose hospitals share one table. Other tables must be in the study's terms.</summary>
+    /// <summary>Reads the map of a validation, or of a simulation with one table. Other tables must be in the study's terms.</summary>
     private SiteMap ReadStudyMap(StudyProtocol protocol)
     {
         var plain = new SiteMap
@@ -95,6 +100,9 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
             DeclaredContract = PassportFolder.Open(passport).Passport.Features is { Declared: true } features ? features : null,
         };
         var results = Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(passport))!;
+        if (ValidationFolder.Find(results) is { } validated && !IsInStudyTerms)
+            return MapReader.ReadOrThrow(validated.Map);
+
         var files = protocol.Sites.Select(site => Path.Combine(results, SiteMapLocator.Beside(protocol.Study, site.Id))).ToList();
         if (IsInStudyTerms || !files.TrueForAll(File.Exists))
             return plain;

@@ -5,15 +5,16 @@ internal static class PredictVerb
 {
     public static Command Create()
     {
-        var model = new Argument<string>("model") { Description = "Folder of a model with its passport, a study's results, or a pilot." };
+        var model = new Argument<string>("model") { Description = "Folder of a passport, a study's results, a pilot, or a validation." };
         var command = new Command("predict", "Apply a trained model to patients. Research only.") { model };
         var patients = new NewPatientOptions(command);
         var arguments = new ModelArguments();
         arguments.AddTo(command);
         command.SetAction(async (parsed, cancellation) =>
         {
-            var folder = PilotFolder.FindResults(parsed.GetRequiredValue(model));
-            var job = (await StartJobAsync(folder, patients.Read(parsed), arguments, parsed, cancellation)).Build();
+            var passport = ResultsPassport.Find(parsed.GetRequiredValue(model));
+            var job = (await StartJobAsync(passport, patients.Read(parsed), arguments, parsed, cancellation)).Build();
+            job = job with { Adjustment = AdjustmentFile.Read(AdjustmentFile.Beside(passport), passport) };
             var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
             ModelSummary.Write(applied, job.Output, Console.Out);
         });

@@ -5,11 +5,14 @@ internal static class CompareVerb
 {
     private const int MaxValueLength = 40;
 
+    /// <summary>A longer value, such as an encoder's reference features, is cut.</summary>
+    private const int MaxLineLength = 160;
+
     public static Command Create()
     {
         var folders = new Argument<string[]>("folders")
         {
-            Description = "Output folders of finished studies.",
+            Description = "Folders of finished studies or pilots. One pilot lists all studies of its project.",
             Arity = ArgumentArity.OneOrMore,
         };
         var command = new Command("compare", "Compare finished studies and their protocols.") { folders };
@@ -19,6 +22,13 @@ internal static class CompareVerb
 
     private static void Write(string[] folders, TextWriter output)
     {
+        if (folders is [var only] && PilotFolder.Find(only) is { IsFinished: true } pilot)
+        {
+            new StudyTable(PilotProject.Of(pilot)).Write(output);
+            return;
+        }
+
+        folders = Array.ConvertAll(folders, ResultsPassport.FindResults);
         if (folders.Length < 2)
             throw new LamellaException(ErrorCodes.UsageWrong, "Only one folder is given.",
                 "Give two folders or more.");
@@ -39,9 +49,10 @@ internal static class CompareVerb
         var compared = folders.Select((folder, i) => ComparedStudy.Read($"[{i + 1}]", folder, protocols[i])).ToList();
         WriteLikeModels(new TerminalTable(output), compared);
 
-        // The table of arms is about each study's primary model, so it needs these to be alike.
-        if (compared.DistinctBy(study => study.Primary.Kind).Count() == 1)
-            ResultText.Write(output, folders.Zip(protocols, ReportFindings.Read).ToList());
+        // The table of arms is about each study's primary model, so it needs these to be alike. On one computer, all arms are one.
+        var findings = folders.Zip(protocols, ReportFindings.Read).ToList();
+        if (compared.DistinctBy(study => study.Primary.Kind).Count() == 1 && !findings.TrueForAll(study => study.IsLocal))
+            ResultText.Write(output, findings);
         var differences = ProtocolDifferences.List(protocols)
             .ConvertAll(found => (found.Key, Values: found.Values.Select(value => value?.ToJsonString() ?? "not set")));
         var seeds = Array.ConvertAll(finished, f => string.Join(", ", f.Results.Runs.Select(r => r.Seed).Distinct().Order()));
@@ -56,9 +67,11 @@ internal static class CompareVerb
             if (all.TrueForAll(v => v.Length <= MaxValueLength))
                 output.WriteLine($"  {key}: {string.Join(" | ", all)}");
             else
-                output.WriteLine($"  {key}:\n{string.Join('\n', all.Select((v, i) => $"    [{i + 1}] {v}"))}");
+                output.WriteLine($"  {key}:\n{string.Join('\n', all.Select((v, i) => $"    [{i + 1}] {Cut(v)}"))}");
         }
     }
+
+    private static string Cut(string value) => value.Length <= MaxLineLength ? value : $"{value[..MaxLineLength]} ...";
 
     private static void WriteLikeModels(TerminalTable terminal, List<ComparedStudy> studies)
     {

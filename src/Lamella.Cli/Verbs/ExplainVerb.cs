@@ -10,7 +10,7 @@ internal static class ExplainVerb
     {
         var results = new Argument<string>("model")
         {
-            Description = "Folder of a model with its passport, or the output folder of a finished 'simulate'."
+            Description = "Folder of a model with its passport, of a pilot, or of a finished 'simulate'."
         };
         var arguments = new ModelArguments();
         var site = new Option<string?>("--site") { Description = "After 'simulate': the hospital whose test patients are shown." };
@@ -22,8 +22,9 @@ internal static class ExplainVerb
         arguments.AddTo(command);
         command.SetAction((parsed, cancellation) => Task.Run(async () =>
         {
-            var folder = parsed.GetRequiredValue(results);
-            var (data, hospital) = (parsed.GetValue(arguments.Data), parsed.GetValue(site));
+            var named = new FinishedPatients(parsed.GetRequiredValue(results), parsed.GetValue(arguments.Data), parsed.GetValue(site));
+            var hasOtherPatients = arguments.HasMap(parsed) || arguments.ReadBags(parsed) is not null;
+            var (folder, data, hospital) = hasOtherPatients ? named : FinishedPatients.Find(named.Results, named.Data, named.Site);
             if (hospital is null ? data is not null && !arguments.HasMap(parsed) : data is null)
                 throw new LamellaException(ErrorCodes.UsageWrong, "Only one of --data and --site is given.",
                     "For the test patients of a simulation give both; for other patients, --map FILE or --bags FOLDER.");

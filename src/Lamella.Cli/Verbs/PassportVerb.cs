@@ -5,7 +5,7 @@ internal static class PassportVerb
 {
     public static Command Create()
     {
-        var model = new Argument<string>("model") { Description = "Folder of a model with its passport, or of a study's results." };
+        var model = new Argument<string>("model") { Description = "Folder of a model with its passport, a study's results, or a pilot." };
         var map = new Option<string?>("--map") { Description = "Map of patients on whom to compare the ONNX file. Default: made-up ones." };
         var data = new ModelArguments().Data;
         var check = new Command("check", "Check that a model is as it was signed, and that its ONNX file gives the same results.")

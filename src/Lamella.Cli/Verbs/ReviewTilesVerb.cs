@@ -13,7 +13,7 @@ internal static class ReviewTilesVerb
 
     private static Command Make()
     {
-        var results = new Argument<string>("results") { Description = "Output folder of a finished 'simulate' or 'study fetch'." };
+        var results = new Argument<string>("results") { Description = "Folder of a pilot, or of a finished 'simulate' or 'study fetch'." };
         var data = new Option<string?>("--data") { Description = "After 'simulate': folder with the sites' data." };
         var site = new Option<string?>("--site") { Description = "After 'simulate': the hospital whose test patients are drawn from." };
         var deployed = new Option<string?>("--site-folder") { Description = "After 'study fetch': folder of this hospital's site." };
@@ -37,8 +37,8 @@ internal static class ReviewTilesVerb
             if (Directory.Exists(place) && Directory.EnumerateFileSystemEntries(place).Any())
                 throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{place}' contains other files.",
                     "Choose an empty folder with --out.");
-            var source = new StudyTiles(Path.GetFullPath(parsed.GetRequiredValue(results)), FullPath(data), parsed.GetValue(site),
-                FullPath(deployed));
+            var named = FinishedPatients.Find(parsed.GetRequiredValue(results), FullPath(data), parsed.GetValue(site));
+            var source = new StudyTiles(Path.GetFullPath(named.Results), named.Data, named.Site, FullPath(deployed));
             var job = await source.CreateJobAsync(Path.GetFullPath(place), cancellation) with
             {
                 Patients = parsed.GetValue(patients),

@@ -9,14 +9,17 @@ internal static class SlideFolders
     /// <summary>Gets the folders of the slides that a job's bags were made from.</summary>
     public static ImmutableArray<string> Find(PatientsJob job)
     {
+        if (job.Map.Placed is { } placed)
+            return CoverSlides(placed.Values.Select(slide => slide.File));
         if (job.Store is not { } folder)
             return [];
         using var store = SlideStore.OpenForReading(folder);
-
-        // A worker wrote the catalogue, so its word alone opens no folder.
-        return Cover(store.Catalogue.Slides().Select(s => s.File).GroupBy(Path.GetDirectoryName)
-            .SelectMany(files => files.Where(SlideSearch.LooksLikeSlide).Take(1)));
+        return CoverSlides(store.Catalogue.Slides().Select(slide => slide.File));
     }
+
+    /// <summary>A worker has named these files, so its word alone opens no folder.</summary>
+    private static ImmutableArray<string> CoverSlides(IEnumerable<string> files) =>
+        Cover(files.GroupBy(Path.GetDirectoryName).SelectMany(ofFolder => ofFolder.Where(SlideSearch.LooksLikeSlide).Take(1)));
 
     /// <summary>Gets the folders of files. While there are too many, the deepest ones are replaced by their parents.</summary>
     public static ImmutableArray<string> Cover(IEnumerable<string> files)

@@ -7,7 +7,7 @@ internal static class StudyEvaluateVerb
     {
         var model = new Argument<string>("model")
         {
-            Description = "Folder of a model with its passport; or a safetensors file of weights, with --protocol."
+            Description = "Folder of a model with its passport, or of a pilot; or a safetensors file of weights, with --protocol."
         };
         var sites = new Option<string[]>("--sites")
         {

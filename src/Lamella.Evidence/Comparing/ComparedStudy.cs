@@ -6,6 +6,9 @@ internal sealed record ComparedStudy(string Name, StudyProtocol Protocol, string
 {
     public ComparedModel Primary => Models[0];
 
+    /// <summary>Gets the folder of its results; null if its predictions are not on this computer.</summary>
+    public string? Folder { get; init; }
+
     /// <summary>Reads a results folder. That of one model under <c>by-model</c> gives only this model.</summary>
     /// <exception cref="LamellaException">A file is missing or damaged.</exception>
     public static ComparedStudy Read(string name, string folder, StudyProtocol protocol)
@@ -17,7 +20,7 @@ internal sealed record ComparedStudy(string Name, StudyProtocol Protocol, string
             .Where(Directory.Exists)
             .Select(own => ReportFindings.Read(own, protocol));
         var models = others.Prepend(primary).Select(findings => ComparedModel.Of(protocol, findings));
-        return new ComparedStudy(name, protocol, primary.Metric, [.. models]);
+        return new ComparedStudy(name, protocol, primary.Metric, [.. models]) { Folder = folder };
     }
 }
 

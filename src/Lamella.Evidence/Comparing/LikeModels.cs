@@ -28,7 +28,7 @@ internal sealed record LikeModels(string Model, FigureKind Kind, ImmutableArray<
         FigureKind.Overall => "over all patients",
         FigureKind.WithinHospitals => "within hospitals",
         FigureKind.MeanOfHospitals => "mean of hospitals",
-        FigureKind.External => "at external hospitals",
+        FigureKind.External => "on external patients",
         FigureKind.TestSet => "on the test set",
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
@@ -50,8 +50,8 @@ internal sealed record LikeModels(string Model, FigureKind Kind, ImmutableArray<
         var rows = new List<ComparedFigure>();
         foreach (var (study, model) in members)
         {
-            rows.Add(new ComparedFigure(study, model.Figures.Find(main) ?? model.Main));
-            rows.AddRange(model.HeldOut.Select(figure => new ComparedFigure(study, figure)));
+            rows.Add(new ComparedFigure(study, model.Figures.Find(main) ?? model.Main) { Model = model.Name });
+            rows.AddRange(model.HeldOut.Select(figure => new ComparedFigure(study, figure) { Model = model.Name }));
         }
 
         // A withheld figure cannot be the one that the others are compared with.
@@ -68,6 +68,9 @@ internal sealed record LikeModels(string Model, FigureKind Kind, ImmutableArray<
 
 internal sealed record ComparedFigure(ComparedStudy Study, ReportedFigure Figure)
 {
+    /// <inheritdoc cref="ComparedModel.Name"/>
+    public string? Model { get; init; }
+
     /// <summary>Gets its difference from the first of the like models; null for the first, and for a withheld figure.</summary>
     public StudyDifference? Difference { get; init; }
 

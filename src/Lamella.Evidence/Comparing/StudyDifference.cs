@@ -6,11 +6,15 @@ namespace Lamella.Evidence;
 /// <param name="Range">Its interval; null if a figure has none, or the two measure different things.</param>
 internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, Interval? Range)
 {
-    public const string Method = "The intervals of all differences together have a level of 95 %. They treat the studies as independent, "
-        + "which is cautious where the patients are the same. A difference within chance does not show that two models are equally good.";
+    public const string Method = "The intervals of all differences together have a level of 95 %. A difference is paired where both "
+        + "studies have predictions for the same patients. Otherwise the studies count as independent, which is cautious. A difference "
+        + "within chance does not show that two models are equally good.";
 
     /// <summary>By how many patients two counts with noise can differ, if they are about the same patients.</summary>
     private const int CountTolerance = 8;
+
+    /// <summary>Gets the number of patients on whom it is paired; null if the studies count as independent.</summary>
+    public int? PairedPatients { get; init; }
 
     public bool ExceedsChance => Range?.Low > 0 || Range?.High < 0;
 
@@ -24,6 +28,8 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
             return new StudyDifference(DifferenceMeaning.OtherMetric, value, Range: null);
         if (DescribeOutcome(first.Study.Protocol) != DescribeOutcome(second.Study.Protocol))
             return new StudyDifference(DifferenceMeaning.OtherOutcome, value, Range: null);
+        if (Pair(first, second, count) is { } paired)
+            return paired;
 
         var meaning = HaveSamePatients(first, second) ? DifferenceMeaning.Comparable : DifferenceMeaning.OtherPatients;
         return new StudyDifference(meaning, value, GetInterval(value, first.Figure, second.Figure, count));
@@ -45,10 +51,30 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
         if (Range is not { } range)
             return $"The difference from {first} is {size}. An interval is missing, so it may be chance.";
         size += $" ({ReportFormat.Range(range.Low, range.High, signed: true)})";
+        if (PairedPatients is { } patients)
+            size += $", paired on {ReportFormat.Count(patients, "patient")}";
         if (!ExceedsChance)
             return $"The difference from {first} is within chance: {size}.";
         return $"It is {(Value > 0 ? "higher" : "lower")} than {first} by more than chance: {size}.";
     }
+
+    /// <summary>Subtracts the figures patient by patient; null without predictions for the same patients.</summary>
+    private static StudyDifference? Pair(ComparedFigure first, ComparedFigure second, int count)
+    {
+        if (PairedPredictions.Find(first, second) is not { } pairs)
+            return null;
+
+        var group = first.Figure.Kind == FigureKind.Overall ? PatientGroup.Development : PatientGroup.External;
+        var factor = new[] { first, second }.Max(compared => TalliedFigures.GetVarianceFactor(compared.Study.Protocol, group));
+        if (pairs.Subtract(first.Study.Protocol.Task, factor) is not { } difference)
+            return null;
+
+        var range = difference.GetInterval(GetCorrectedQuantile(count));
+        return new StudyDifference(DifferenceMeaning.Comparable, difference.Value, range) { PairedPatients = pairs.First.Count };
+    }
+
+    /// <summary>Applies Bonferroni's correction, because one of many differences would stand out by chance.</summary>
+    private static double GetCorrectedQuantile(int count) => GetQuantile(1 - ((1 - ReportFormat.UsualLevel) / count));
 
     /// <summary>
     /// Uses the method of variance estimates recovery (Zou and Donner 2008), which keeps the skew of an AUC's interval: the lower margin
@@ -61,8 +87,7 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
         if (!haveIntervals)
             return null;
 
-        // Bonferroni's correction, because one of many differences would stand out by chance.
-        var z = GetQuantile(1 - ((1 - ReportFormat.UsualLevel) / count));
+        var z = GetCorrectedQuantile(count);
         var below = double.Hypot(GetStandardError(second, second.Low), GetStandardError(first, first.High));
         var above = double.Hypot(GetStandardError(second, second.High), GetStandardError(first, first.Low));
         return new Interval(difference - (z * below), difference + (z * above));
@@ -74,7 +99,7 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
     private static double GetQuantile(double twoSidedLevel) => Normal.InvCDF(0, 1, (1 + twoSidedLevel) / 2);
 
     /// <summary>Leaves out the loss of a survival model, which is a way to train.</summary>
-    private static string DescribeOutcome(StudyProtocol study) =>
+    public static string DescribeOutcome(StudyProtocol study) =>
         ProtocolEncoding.EncodeText(study.Task is SurvivalTask task ? new SurvivalTask(task.Time, task.Event) : study.Task);
 
     /// <summary>Results name no patient, so this goes by the hospitals, the criteria and the numbers.</summary>

@@ -98,7 +98,7 @@ internal static class PdfDrawing
                     + Line($"{x - r} {y - c} {x - c} {y - r} {x} {y - r} c {x + c} {y - r} {x + r} {y - c} {x + r} {y} c h");
             default:
                 // Paths consist of M, L and Z.
-                return string.Concat(shape.Attribute("d")!.Value.Split(' ').Chunk(2)
+                return string.Concat(shape.Attribute("d")!.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries).Chunk(2)
                     .Select(p => p[0] == "Z" ? "h\n" : $"{p[0][1..]} {p[1]} {(p[0][0] == 'M' ? "m" : "l")}\n"));
         }
     }

@@ -5,6 +5,10 @@ namespace Lamella.Evidence;
 /// <summary>What the totals say about one group of patients, besides its main figure and its ratios.</summary>
 internal sealed record GroupFindings(PatientGroup Group)
 {
+    /// <summary>Gets whether its patients are those of cohorts that tested the finished model on the same computer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfAddedCohorts { get; init; }
+
     /// <summary>Gets the figure within hospitals, and those about the clinical model, as far as they have a value.</summary>
     public ImmutableArray<ReportedFigure> Figures { get; init; } = [];
 

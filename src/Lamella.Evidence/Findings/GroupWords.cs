@@ -17,10 +17,13 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
 
     public static GroupWords Development { get; } = new(PatientGroup.Development, FigureKind.Overall, "training", "training patients");
 
+    /// <summary>Gets the external group where it consists of added cohorts, which need not come from other hospitals.</summary>
+    private static GroupWords Cohort { get; } = HeldOut[0] with { Name = "external cohort" };
+
     /// <summary>Gets where a result was found, such as "at the external hospitals".</summary>
     public string Place => Group switch
     {
-        PatientGroup.External => $"at the {Name}",
+        PatientGroup.External => this == Cohort ? $"in the {Name}" : $"at the {Name}",
         PatientGroup.TestSet => $"on the {Name}",
         _ => $"among the {Name}",
     };
@@ -29,12 +32,20 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
 
     public static GroupWords Of(PatientGroup group) => HeldOut.FirstOrDefault(words => words.Group == group) ?? Development;
 
+    public static GroupWords Of(GroupFindings group) => group.IsOfAddedCohorts ? Cohort : Of(group.Group);
+
+    public static GroupWords Of(TalliedFigures group) => group.IsOfAddedCohorts ? Cohort : Of(group.Group);
+
+    /// <summary>Lists the held-out groups under the names that they have in a study.</summary>
+    public static IEnumerable<GroupWords> ListHeldOut(StudyProtocol protocol) =>
+        protocol.AddedCohorts.IsEmpty ? HeldOut : HeldOut.Skip(1).Prepend(Cohort);
+
     /// <summary>Lists the scopes of a study with totals with their names, in the order of every table.</summary>
     public static List<(PatientScope Scope, string Name)> ListScopes(StudyProtocol protocol)
     {
         var main = NameMain(protocol);
         var within = main == Everybody ? "within hospitals" : "same, within hospitals";
-        var heldOut = HeldOut.Select(words => (words.Scope, words.Name));
+        var heldOut = ListHeldOut(protocol).Select(words => (words.Scope, words.Name));
         return [.. heldOut, (PatientScope.Overall, main), (PatientScope.WithinHospitals, within)];
     }
 

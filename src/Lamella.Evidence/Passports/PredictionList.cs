@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>A model's results for new patients. It names them, so only worker and viewer read it.</summary>
@@ -9,15 +11,35 @@ namespace Lamella.Evidence;
 internal sealed record PredictionList(string Title, string Predicts, ImmutableArray<string> Columns,
     ImmutableArray<PredictedPatient> Patients, ImmutableArray<string> Cautions, bool HasMaps)
 {
-    public PredictionCounts CountPatients() => new(Patients.Count(p => !p.Scores.IsEmpty),
-        Patients.Count(p => !p.Scores.IsEmpty && !p.Warnings.IsEmpty), Patients.Count(p => p.Scores.IsEmpty));
+    /// <summary>Gets whether the last score is an adjusted risk.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAdjusted { get; init; }
+
+    /// <summary>Gets the adjustment that was fitted to these patients; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RiskAdjustment? Fitted { get; init; }
+
+    /// <summary>Joins a row of a table of predictions. An adjusted risk goes last, so that the other columns keep their places.</summary>
+    /// <param name="adjusted">The place of that cell; null for none.</param>
+    public static string WriteLine(List<string> cells, int? adjusted)
+    {
+        var ordered = adjusted is { } place ? [.. cells[..place], .. cells[(place + 1)..], cells[place]] : cells;
+        return string.Join(',', ordered.Select(CsvCell.Write));
+    }
+
+    public PredictionCounts CountPatients()
+    {
+        var predicted = Patients.Count(patient => !patient.Scores.IsEmpty);
+        var warned = Patients.Count(patient => !patient.Scores.IsEmpty && !patient.Warnings.IsEmpty);
+        return new PredictionCounts(predicted, warned, Patients.Length - predicted) { Fitted = Fitted };
+    }
 
     public string ToCsv()
     {
         return Line(["patient", .. Columns, "warnings"]) + string.Concat(Patients.Select(p =>
             Line([p.Name, .. Columns.Select((_, i) => p.Scores.IsEmpty ? "" : $"{p.Scores[i]:0.######}"), string.Join(' ', p.Warnings)])));
 
-        static string Line(IEnumerable<string> cells) => string.Join(',', cells.Select(CsvCell.Write)) + "\n";
+        string Line(List<string> cells) => WriteLine(cells, IsAdjusted ? Columns.Length : null) + "\n";
     }
 }
 
@@ -30,6 +52,10 @@ internal sealed record PredictionCounts(int Predicted, int Warned, int WithoutSl
 {
     /// <summary>Gets the answer to <see cref="SaveLists"/>.</summary>
     public static JobAnswer<PredictionCounts> Answer { get; } = new(JsonSerializerOptions.Web);
+
+    /// <inheritdoc cref="PredictionList.Fitted"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RiskAdjustment? Fitted { get; init; }
 
     public string Describe() => $"Predicted {Readable.Counted(Predicted, "patient")}, {Warned:N0} with a warning."
         + (WithoutSlides > 0 ? $" No slides, and so no result, for {Readable.Counted(WithoutSlides, "other patient")}." : "");

@@ -9,13 +9,37 @@ public static class ResultsPassport
     /// <summary>Name of the file that says why a simulated study has no model.</summary>
     public const string ReasonName = "no-passport.txt";
 
-    /// <summary>Gets the model's folder if <paramref name="folder"/> contains a study's results; otherwise the folder itself.</summary>
+    /// <summary>Name of the results within the folder of a pilot or a validation.</summary>
+    internal const string ResultsFolderName = "results";
+
+    /// <summary>Gets the model's folder within a study's results, a pilot or a validation; otherwise the folder itself.</summary>
     /// <exception cref="LamellaException">The results have no model (<see cref="ErrorCodes.FileMissing"/>).</exception>
-    public static string Find(string folder) =>
-        !File.Exists(Path.Combine(folder, ResultsFile.ResultsName)) || File.Exists(Path.Combine(folder, PassportFolder.Facts)) ? folder
-        : GetMissingReason(folder) is { } reason
-            ? throw new LamellaException(ErrorCodes.FileMissing, $"The results in '{folder}' have no model with a passport.", reason)
-        : Path.Combine(folder, FolderName);
+    public static string Find(string folder)
+    {
+        if (File.Exists(Path.Combine(folder, PassportFolder.Facts)))
+            return folder;
+
+        var own = Path.Combine(folder, FolderName);
+        if (HasResults(folder))
+        {
+            if (GetMissingReason(folder) is { } reason)
+                throw new LamellaException(ErrorCodes.FileMissing, $"The results in '{folder}' have no model with a passport.", reason);
+            return own;
+        }
+
+        // A validation has a copy of the passport that it tested.
+        if (File.Exists(Path.Combine(own, PassportFolder.Facts)))
+            return own;
+        var results = FindResults(folder);
+        return results == folder ? folder : Find(results);
+    }
+
+    /// <summary>Gets the finished results within the folder of a pilot or a validation; otherwise the folder itself.</summary>
+    internal static string FindResults(string folder)
+    {
+        var inner = Path.Combine(folder, ResultsFolderName);
+        return !HasResults(folder) && HasResults(inner) ? inner : folder;
+    }
 
     /// <summary>Says where the model of a simulated study is, or why it is missing.</summary>
     public static string Describe(string results) => Describe(results, StudySetting.Consortium);
@@ -47,6 +71,8 @@ public static class ResultsPassport
             return File.Exists(Path.Combine(folder, StartSpec.ScalingName)) ? ExactSums : null;
         }
     }
+
+    private static bool HasResults(string folder) => File.Exists(Path.Combine(folder, ResultsFile.ResultsName));
 
     private static string? GetMissingReason(string results)
     {

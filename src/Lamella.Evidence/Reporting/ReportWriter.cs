@@ -53,7 +53,7 @@ public static class ReportWriter
         }
 
         foreach (var heldOut in view.Protocol.Texts.Findings.SelectDetailed(findings.Groups))
-            yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
+            yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
         foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
             yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
         foreach (var section in view.Setting.ListHospitalSections(view))
@@ -102,6 +102,8 @@ public static class ReportWriter
         if (view.Setting.CountHospitals(view.Protocol) is { } hospitals)
             yield return hospitals;
         yield return view.Basis.DescribeSize(view);
+        if (!view.Model.Cohorts.IsEmpty)
+            yield return ReportFormat.Count(view.Model.Cohorts.Sum(cohort => cohort.Patients), "external patient");
         if (view.Protocol.Seeds.Length > 1)
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
         if (view.Model.Written.Length > 0)

@@ -98,7 +98,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
     private ArmFigure? FindExactFigure(PatientScope scope, ImmutableArray<TalliedHospital> hospitals)
     {
-        if (protocol.Plan.Recipe.WithholdsScores(trains: false))
+        if (figures is LocalFigures || protocol.Plan.Recipe.WithholdsScores(trains: false))
             return null;
         if (!figures.IsJoint || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;

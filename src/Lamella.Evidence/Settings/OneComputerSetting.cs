@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>A researcher analyses her own patients on her own computer. Nothing is exchanged, has noise, or is withheld.</summary>
-internal sealed class OneComputerSetting : OneHospitalSetting
+internal class OneComputerSetting : OneHospitalSetting
 {
     public OneComputerSetting()
     {
@@ -46,7 +46,9 @@ internal sealed class OneComputerSetting : OneHospitalSetting
     public override string? WarnOfTraining(ResultIndex results) => TrainingAdvice.ForUntrainedRegression(results.Model, results.Main!);
 
     public override IEnumerable<string> ListLimitsOfHospitals(ResultIndex results) =>
-        ["All patients come from one source. How well the model works elsewhere was not measured."];
+        WasTestedElsewhere(results)
+            ? ["All training patients come from one source. The external cohort shows how the model works there, and not everywhere."]
+            : ["All patients come from one source. How well the model works elsewhere was not measured."];
 
     public override IEnumerable<string> ListLimitsOfSums(ResultIndex results) => [];
 

@@ -35,6 +35,9 @@ internal partial class StudySetting
     /// <summary>Warns of a training that has not come to its end; null if it has, or if the answer about the hospitals says so.</summary>
     public virtual string? WarnOfTraining(ResultIndex results) => null;
 
+    /// <summary>Warns that a finished model may have been trained on the tested patients; null for no warning.</summary>
+    public virtual string? WarnOfOverlap(ReportModel report) => null;
+
     public virtual bool WasTestedElsewhere(ResultIndex results) => MeasuredLimits.HasResultElsewhere(results);
 
     public virtual IEnumerable<string> ListLimitsOfHospitals(ResultIndex results) => MeasuredLimits.OfHospitals(results);

@@ -2,8 +2,8 @@ namespace Lamella.Evidence;
 
 /// <summary>
 /// Where a study takes place and what it is for. A setting is chosen once, and supplies the report's answers, sections and words. This
-/// class is the consortium; <see cref="OneHospitalSetting"/>, <see cref="OneComputerSetting"/> and <see cref="ValidationSetting"/>
-/// override what differs. Its parts are in a file each: words, findings, sections, methods and sharing.
+/// class is the consortium; the classes that derive from it override what differs. Its parts are in a file each: words, findings,
+/// sections, methods and sharing.
 /// </summary>
 internal partial class StudySetting
 {
@@ -13,8 +13,9 @@ internal partial class StudySetting
 
     public static StudySetting Consortium { get; } = new();
 
-    /// <summary>Gets the setting of a simulation with one hospital that nobody has asked to protect.</summary>
-    public static StudySetting OneComputer { get; } = new OneComputerSetting();
+    private static StudySetting OneComputer { get; } = new OneComputerSetting();
+
+    private static StudySetting OwnValidation { get; } = new OwnValidationSetting();
 
     private static StudySetting OneHospital { get; } = new OneHospitalSetting();
 
@@ -24,9 +25,12 @@ internal partial class StudySetting
     public static StudySetting Of(StudyProtocol protocol)
     {
         if (protocol.IsEvaluation)
-            return Validation;
+            return protocol.IsOwnValidation ? OwnValidation : Validation;
         return protocol.Sites.Length == 1 ? OneHospital : Consortium;
     }
+
+    /// <summary>Chooses the setting of a simulation with one hospital that nobody has asked to protect.</summary>
+    public static StudySetting OfOneComputer(StudyProtocol protocol) => protocol.IsEvaluation ? OwnValidation : OneComputer;
 
     /// <summary>Gets the texts about what was done.</summary>
     public virtual RecipeTexts GetTexts(StudyProtocol protocol) => protocol.Texts;

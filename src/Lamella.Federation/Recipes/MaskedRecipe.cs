@@ -16,13 +16,15 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
     public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
 
-    /// <summary>That needs one hospital whose own model would be the study's model: no baseline may set them apart.</summary>
-    public override bool CanRunLocally => Study is
+    public override bool CanRunLocally =>
+        Study is { Sites.Length: 1, Analyses.Version: AnalysesSpec.NewestVersion, Inputs.SmallestGroup: null }
+        && (Study.IsEvaluation || TrainsOwnModel);
+
+    /// <summary>Gets whether one hospital's own model would be the study's model: no baseline may set them apart.</summary>
+    private bool TrainsOwnModel => Study is
     {
         Sites: [{ Role: SiteRole.Train }],
         Split: CrossValidation,
-        Analyses.Version: AnalysesSpec.NewestVersion,
-        Inputs.SmallestGroup: null,
         Baselines: { Epochs: 0, Batch: 0, Optimiser: null, FineTuned: not true },
     };
 

@@ -68,6 +68,11 @@ public sealed record SiteMap
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal ImmutableDictionary<string, string>? Owners { get; init; }
 
+    /// <summary>Gets the slides of another program's bags, by the bags' names. Null outside a job that shows tiles.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableSortedDictionary<string, PlacedSlide>? Placed { get; init; }
+
     /// <summary>Gets the contract of bags whose files do not contain one (CLAM, TRIDENT, STAMP); null: such bags are rejected.</summary>
     public FeatureContract? DeclaredContract { get; init; }
 

@@ -111,6 +111,12 @@ public sealed record StudyProtocol
     /// </summary>
     public string? Updates { get; init; }
 
+    /// <summary>Gets the cohorts that have tested the finished models on the same computer. Only a report's copy has any.</summary>
+    internal ImmutableArray<SiteId> AddedCohorts { get; init; } = [];
+
+    /// <summary>Gets whether this copy is that of a report about a validation on one computer.</summary>
+    internal bool IsOwnValidation { get; init; }
+
     /// <summary>Gets how the study trains, and what leaves its hospitals.</summary>
     internal TrainingPlan Plan => TrainingPlan.Of(this);
 

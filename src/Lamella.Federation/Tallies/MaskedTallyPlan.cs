@@ -35,6 +35,9 @@ internal sealed class MaskedTallyPlan : TallyPlan
 
     public override TalliedFigures ReadFigures(StudyTally tally, PatientGroup group) => new TalliedFigures(Model, tally, group).Read();
 
+    /// <summary>Lists the tallies of the main group as they are before any limit for small groups.</summary>
+    public IEnumerable<Tally> ListPlain() => Declare(Model.Plan.Groups.Main).OrderBy(tally => tally.Round);
+
     protected override IEnumerable<Tally> Declare()
     {
         var tallies = Model.IsEvaluation ? [] : Declare(PatientGroup.Development);

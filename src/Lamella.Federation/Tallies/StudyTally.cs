@@ -24,6 +24,10 @@ internal record StudyTally(
     [JsonIgnore]
     public ImmutableDictionary<PatientGroup, (double With, double Without)[]> AssumedShares { get; init; } = [];
 
+    /// <summary>Gets the plain sums of each group whose patients are on this computer, with these patients.</summary>
+    [JsonIgnore]
+    public ImmutableDictionary<PatientGroup, TallyTotals> AtHand { get; init; } = [];
+
     /// <summary>Gets whether a rule has made its model the primary one during the tally (<see cref="PrimaryChoice"/>).</summary>
     [JsonIgnore]
     public bool IsChosen { get; init; }
@@ -73,8 +77,12 @@ internal record StudyTally(
         return this with { Hospitals = Hospitals.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients)) };
     }
 
-    protected virtual TalliedFigures ReadFigures(StudyProtocol model, PatientGroup group) =>
-        model.Plan.Methods[0].Tally!.ReadFigures(this, group);
+    private TalliedFigures ReadFigures(StudyProtocol model, PatientGroup group)
+    {
+        if (AtHand.ContainsKey(group))
+            return new LocalFigures(model, this, group).Read();
+        return model.Plan.Methods[0].Tally!.ReadFigures(this, group);
+    }
 
     private static GroupMembers ReadMembers(StudyState study, RunState run, PatientGroup group)
     {

@@ -9,6 +9,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     public bool IsHeldOut => Group != PatientGroup.Development;
 
+    /// <summary>Gets whether the group consists of the protocol's <see cref="StudyProtocol.AddedCohorts"/>.</summary>
+    public bool IsOfAddedCohorts => Group == PatientGroup.External && !model.AddedCohorts.IsEmpty;
+
     /// <summary>Gets whether the group is too small for any other totals.</summary>
     public virtual bool HasOnlySize => IsHeldOut && IsCountExact && Patients < Federation.Tally.MinGroup;
 

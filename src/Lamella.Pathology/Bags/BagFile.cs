@@ -93,6 +93,10 @@ public static class BagFile
     internal static List<KeyValuePair<string, string>> ReadStatements(string path) =>
         Open(path, options: null, source => source.ReadStatements());
 
+    /// <summary>Reads where a bag's tiles are on their slide; null if its file does not say.</summary>
+    internal static TileSquares? ReadSquares(string path, BagReadOptions options) =>
+        Open(path, options, source => (source as BagSource)?.ReadSquares());
+
     private static T Open<T>(string path, BagReadOptions? options, Func<IOpenBag, T> use)
     {
         if (!File.Exists(path))

@@ -15,12 +15,26 @@ public sealed record BagReadOptions
     /// <summary>Gets the um/px of the slide's level 0, for converting micrometres into pixels; null if unknown.</summary>
     public double? LevelZeroMicronsPerPixel { get; init; }
 
+    /// <inheritdoc cref="SiteMap.Placed"/>
+    internal ImmutableSortedDictionary<string, PlacedSlide>? Placed { get; init; }
+
     /// <summary>Gets the patient of a file that does not state one; null to use the file's name.</summary>
     public string? PatientId { get; init; }
 
     /// <summary>
     /// Gets the options of a site's map. A cohort of 0.1.0 keeps its own name for the encoder, because another would end its approvals.
     /// </summary>
-    public static BagReadOptions Of(SiteMap map) =>
-        new() { Declared = map.DeclaredContract, AllowsOwnEncoderName = map.Tables.Any(table => table.IsLiteral) };
+    public static BagReadOptions Of(SiteMap map) => new()
+    {
+        Declared = map.DeclaredContract,
+        AllowsOwnEncoderName = map.Tables.Any(table => table.IsLiteral),
+        Placed = map.Placed,
+    };
+
+    /// <summary>Gets the options for one bag, with the resolution of its slide if that is known.</summary>
+    internal BagReadOptions For(string file)
+    {
+        var slide = Placed?.GetValueOrDefault(Path.GetFileNameWithoutExtension(file));
+        return slide is null ? this : this with { LevelZeroMicronsPerPixel = slide.MicronsPerPixel };
+    }
 }

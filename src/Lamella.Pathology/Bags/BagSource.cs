@@ -16,7 +16,7 @@ internal sealed class BagSource : IOpenBag
 
     public BagSource(NativeFile file, FiniteStream stream, string path, BagReadOptions options)
     {
-        (this.file, this.stream, this.path, this.options) = (file, stream, path, options);
+        (this.file, this.stream, this.path, this.options) = (file, stream, path, options.For(path));
         var layout = LayoutOf();
         features = Dataset(layout is BagLayout.Stamp ? "feats" : "features");
         var (count, dimension) = FeatureShape();
@@ -99,6 +99,17 @@ internal sealed class BagSource : IOpenBag
         if (stated?.Mpp is null && Header.HasPlaces && TileStride.Find(ReadCoordinates(scale: 1)) is { } stride)
             statements.Add(KeyValuePair.Create(ForeignComparison.Stride, $"{stride}"));
         return statements;
+    }
+
+    /// <summary>Reads where the tiles are in level-0 pixels; null if that is unknown.</summary>
+    public TileSquares? ReadSquares()
+    {
+        if (ReadCoordinates() is not { } corners)
+            return null;
+
+        var coords = Dataset("coords");
+        var side = ForeignCoordinates.FindSide(Header.Layout, file, coords, options) ?? TileStride.FindOrGuess(corners);
+        return new TileSquares(corners, side) { SlideWidth = BagAttributes.Number(coords, "level0_width") };
     }
 
     private int[]? ReadCoordinates() => Header.HasCoordinates ? ReadCoordinates(PixelsPerUnit(Header.Layout)!.Value) : null;

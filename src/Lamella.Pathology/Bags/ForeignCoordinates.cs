@@ -26,6 +26,17 @@ internal static class ForeignCoordinates
         };
     }
 
+    /// <summary>Gets the side of a tile in level-0 pixels; null if the file does not state it, as CLAM's bags do not.</summary>
+    public static double? FindSide(BagLayout layout, IH5Object file, IH5Object coords, BagReadOptions options)
+    {
+        if (layout is not BagLayout.Stamp)
+            return BagAttributes.Number(coords, "patch_size_level0");
+
+        // STAMP 2.0 calls the side in micrometres 'tile_size'.
+        var stated = InMicrometres(file) ? BagAttributes.Number(file, "tile_size_um") ?? BagAttributes.Number(file, "tile_size") : null;
+        return (stated ?? StampTileMicrons) / options.LevelZeroMicronsPerPixel;
+    }
+
     private static bool InMicrometres(IH5Object file) =>
         BagAttributes.Text(file, "unit") is "um" || BagAttributes.Number(file, "tile_size_um") is not null || Version(file) >= 2;
 

@@ -32,6 +32,13 @@ internal static class TileStride
         return gaps.Contains(step) ? step : null;
     }
 
+    /// <summary>Gets that distance, or else the smallest one in a row or column, or else CLAM's default.</summary>
+    public static long FindOrGuess(int[] places)
+    {
+        const long UsualSide = 256;
+        return Find(places) ?? ListGaps(places, axis: 0).Concat(ListGaps(places, axis: 1)).DefaultIfEmpty(UsualSide).Min();
+    }
+
     /// <summary>Gets the greatest common divisor of all distances from the first tile, along both axes.</summary>
     private static long FindCommonStep(int[] places)
     {

@@ -14,8 +14,7 @@ internal static class DraftMap
         text.AppendJoin("", Decisions(table, plan).Select(line => line + "\n"));
         foreach (var line in DataDoubt.ListChanges(plan.DoubtsOf(table, cell)))
             text.Append($"# {line}   # CHECK: these columns seem to have another unit or meaning than the study's\n");
-        if (plan.Site is not null)
-            text.Append($"where: {{{YamlText.Of(plan.Site.Name)}: {YamlText.ListOf([cell])}}}\n");
+        text.Append(WriteFilter(table, plan, cell));
         if (plan.Split is not null)
             text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, "
                 + $"train: {YamlText.ListOf(SplitMarks.ListTraining(plan.Split))}, test: test}}\n");
@@ -36,6 +35,16 @@ internal static class DraftMap
                 + $"{(made.EncoderSha256 == FeatureContract.EncoderToName ? "WRITE" : "CHECK")}: "
                 + "all hospitals must write the same here\n");
         return text.ToString();
+    }
+
+    private static string WriteFilter(DraftTable table, DraftPlan plan, string cell)
+    {
+        var filters = new List<string>();
+        if (plan.Site is not null)
+            filters.Add($"{YamlText.Of(plan.Site.Name)}: {YamlText.ListOf([cell])}");
+        if (table.Filter is var (column, values))
+            filters.Add($"{YamlText.Of(column)}: {YamlText.ListOf(values)}");
+        return filters.Count == 0 ? "" : $"where: {{{string.Join(", ", filters)}}}\n";
     }
 
     private static string Columns(DraftTable table, DraftPlan plan)
@@ -87,8 +96,7 @@ internal static class DraftMap
             .. Section("codes", "CHECK: own cell, and what it is read as", table.Decisions.Codes,
                 codes => $"{{{string.Join(", ", codes.Select(c => $"{YamlText.Of(c.Key)}: {YamlText.Of(c.Value)}"))}}}"),
             .. Section("missingIn", $"CHECK: {ExplainMissing(table, plan)}", table.Decisions.Missing, YamlText.ListOf),
-            .. Section("times", "CHECK: the first known column of 'to' counts", table.Decisions.Times,
-                time => $"{{{(time.From.Length > 0 ? $"from: {YamlText.Of(time.From)}, " : "")}to: {YamlText.ListOf(time.To)}}}"),
+            .. Section("times", "CHECK: the first known column of 'to' counts", table.Decisions.Times, MapWriter.WriteTime),
         ];
 
         IEnumerable<string> Section<T>(string key, string remark, Dictionary<string, T> decisions, Func<T, string> write) =>

@@ -48,6 +48,9 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
     /// <summary>Gets the names of the bags without their ending, or as the table spells them.</summary>
     public IReadOnlySet<string> BagNames { get; init; } = FrozenSet<string>.Empty;
 
+    /// <summary>Gets a column that the draft does not see, with those of its values that these rows have; null for none.</summary>
+    internal KeyValuePair<string, List<string>>? Filter { get; init; }
+
     /// <summary>Gets the table with some of its rows, which may repeat.</summary>
     internal DraftTable WithRows(List<int> rows)
     {

@@ -85,7 +85,12 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var started = context.Options.Time.GetTimestamp();
         var (status, outcomes) = (RunStatus.Completed, ImmutableArray<RoundOutcome>.Empty);
         ArmModel model;
-        if (strategy is null)
+        if (strategy is null && protocol.IsEvaluation)
+        {
+            var weights = Worker.ModelFile.Read(context.Shape, context.Study.ModelFiles[0], isShared: true, seed);
+            model = new ArmModel(Units: 0, _ => weights, Curve: []);
+        }
+        else if (strategy is null)
         {
             model = await context.Gate.RunAsync(() => Central(key).Run(cancellation), cancellation);
         }

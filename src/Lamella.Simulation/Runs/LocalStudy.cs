@@ -2,7 +2,7 @@ namespace Lamella.Simulation;
 
 /// <summary>
 /// A simulation with one hospital. Its patients need no protection from the researcher who has their table, so each model is fitted
-/// once and directly, and the figures follow from its predictions.
+/// or tested directly, and the figures follow from its predictions.
 /// </summary>
 internal static class LocalStudy
 {
@@ -29,25 +29,27 @@ internal static class LocalStudy
     /// <param name="clinical">The predictions of the study's model on clinical variables; null without one.</param>
     public static StudyTally TakeTally(StudyProtocol model, StudySite site, PredictionTable predictions, PredictionTable? clinical)
     {
-        var statistics = new LocalStatistics(model.Plan.Methods[0], site.Data);
         var groups = new SortedList<PatientGroup, TalliedPatients>();
-        foreach (var group in model.Plan.Groups.Further.Prepend(PatientGroup.Development))
-        {
-            var isTestSet = group == PatientGroup.TestSet;
-            var members = isTestSet ? site.Patients.HeldOut : site.Test;
-            var patients = members.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
-            var rows = SelectRows(predictions, patients);
-            var tested = new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows));
-            groups[group] = statistics.Describe(tested, isTestSet) with
-            {
-                Clinical = clinical is null ? null : PredictionTable.Score(SelectRows(clinical, patients)).Scores,
-                OfSlides = [.. rows.SelectMany(row => row.SlideScores)],
-                Covariates = patients.ConvertAll(patient => patient.Covariates.ToArray()),
-                Tiles = model.Inputs.Bags is null ? null : [.. patients.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
-            };
-        }
-
+        foreach (var group in model.Plan.Groups.Further.Prepend(model.Plan.Groups.Main))
+            groups[group] = Describe(model, site, predictions, clinical, isTestSet: group == PatientGroup.TestSet);
         return LocalTally.Take(model, groups);
+    }
+
+    /// <summary>Gets one group of a site's patients as the tallies read them, in the order of their ids.</summary>
+    public static TalliedPatients Describe(StudyProtocol model, StudySite site, PredictionTable predictions, PredictionTable? clinical,
+        bool isTestSet)
+    {
+        var members = isTestSet ? site.Patients.HeldOut : site.Test;
+        var patients = members.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
+        var rows = SelectRows(predictions, patients);
+        var tested = new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows));
+        return new LocalStatistics(model.Plan.Methods[0], site.Data).Describe(tested, isTestSet) with
+        {
+            Clinical = clinical is null ? null : PredictionTable.Score(SelectRows(clinical, patients)).Scores,
+            OfSlides = [.. rows.SelectMany(row => row.SlideScores)],
+            Covariates = patients.ConvertAll(patient => patient.Covariates.ToArray()),
+            Tiles = model.Inputs.Bags is null ? null : [.. patients.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
+        };
     }
 
     private static List<PredictionRow> SelectRows(PredictionTable predictions, List<Example> patients)

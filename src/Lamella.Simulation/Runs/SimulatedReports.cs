@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Simulation;
 
 /// <summary>Describes all models of a simulation from the finished arms in its folder.</summary>
@@ -17,14 +19,26 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
     public static SimulationOptions Recall(string results, string data)
     {
         if (JsonFile.Read<Origin>(Path.Combine(results, OriginFile)) is { } origin)
-            return new() { Output = results, Command = origin.Command, SyntheticData = origin.SyntheticData, Parallel = origin.Parallel };
+        {
+            return new()
+            {
+                Output = results,
+                Command = origin.Command,
+                SyntheticData = origin.SyntheticData,
+                Parallel = origin.Parallel,
+                CountTried = () => origin.Tried,
+            };
+        }
 
         string[] words = ["simulate", Path.Combine(results, ProtocolYaml.FileName), "--data", data, "--out", results];
         return new() { Output = results, Command = $"./lamella {string.Join(' ', words.Select(ShellWord.Quote))}" };
     }
 
-    public void Remember(SimulationOptions options) =>
-        JsonFile.Replace(folder.PathOf(OriginFile), new Origin(options.Command, options.SyntheticData, options.Parallel));
+    public void Remember(SimulationOptions options)
+    {
+        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.CountTried() };
+        JsonFile.Replace(folder.PathOf(OriginFile), origin);
+    }
 
     /// <summary>Finds what reads the predictions of a model's clinical baseline under a seed; null without one.</summary>
     public Func<ulong, PredictionTable>? FindClinical(StudyProtocol model)
@@ -44,10 +58,16 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
             return described with { Report = described.Report with { Figures = figures } };
         }
 
-        return SimulatedTissue.AddAnswers(folder, ModelComparer.Compare(protocol, models.ConvertAll(DescribeOne)));
+        var cohorts = new AddedCohorts(folder.FullName, protocol);
+        var reports = models.ConvertAll(model => cohorts.AddTo(DescribeOne(model)));
+        return SimulatedTissue.AddAnswers(folder, ModelComparer.Compare(cohorts.Extend(protocol), reports));
     }
 
     private OutputFolder Enter(StudyProtocol model) => folder.Enter(PlaceOf(protocol, model));
 
-    private sealed record Origin(string Command, bool SyntheticData, int Parallel);
+    private sealed record Origin(string Command, bool SyntheticData, int Parallel)
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public int Tried { get; init; }
+    }
 }

@@ -16,14 +16,9 @@ internal static class SimulatedTissue
         if (source.Data is null || !tiles.HasAnswers || OutputFolder.FindResults(source.Results) is not { } results)
             return null;
 
-        TorchEngine.UseThreads(LearningOptions.Default.Threads);
-        var study = Study.LoadResults(results, source.Data);
-        var protocol = study.Protocol;
-        var options = SimulatedReports.Recall(results, source.Data);
-        var seeds = OutputFolder.SeedsIn(Path.Combine(results, SimulatedReports.PlaceOf(protocol, protocol))).Distinct().Order().ToList();
-        var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
-        var data = SimulatedReports.FindWidest(models).Fingerprint();
-        using var folder = OutputFolder.Open(results, new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data));
+        using var finished = new FinishedSimulation(results, source.Data);
+        var folder = finished.Folder;
+        var protocol = finished.Protocol;
 
         var reading = tiles.Read();
         RequireSameModel(source, reading.Key, review);
@@ -33,7 +28,7 @@ internal static class SimulatedTissue
         var name = StudyFiles.ModelOf(source.Results, protocol) ?? protocol.Strategies[0].Name;
         var others = ReadCounts(folder).Where(counted => counted.Model != name || counted.Site != reading.Key.Site);
         JsonFile.Replace(folder.PathOf(CountsFile), others.Append(new Counted(name, reading.Key.Site, reading.Key.Categories, counts)));
-        return StudyFiles.Write(results, new SimulatedReports(protocol, folder).Describe(models, data)).ReportFile;
+        return finished.WriteReport();
     }
 
     /// <summary>Gives each model its reviews. A primary model without any shows those of the model that was reviewed last.</summary>

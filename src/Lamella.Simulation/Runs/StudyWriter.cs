@@ -42,7 +42,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         // A local study withholds nothing, and takes its folds together in every figure.
         if (folder.IsLocal)
         {
-            protocol = protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 } };
+            protocol = protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 }, IsOwnValidation = protocol.IsEvaluation };
             predictions = [.. predictions.Select(table => table.WithoutFolds())];
         }
 
@@ -96,6 +96,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
             Tally = tally,
+            TriedStudies = options.CountTried(),
+            IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
             HasUncentredTotals = protocol.Task is RegressionTask && tally is not null && folder.StartedBy is null,
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
@@ -114,7 +116,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             folder.Write(SiteMapLocator.Beside(protocol.Study, site), stream => stream.Write(File.ReadAllBytes(source.MapFile)));
         if (data.Values.First().Totals is { } totals)
             folder.Write(Path.Combine("models", StartSpec.ScalingName), totals.Write);
-        foreach (var file in study.ModelFiles.Append(TrainedSlidesFile.Find(study.File, protocol)).OfType<string>())
+        foreach (var file in study.ModelFiles.Concat(TrainedSlidesFile.List(study.File, protocol)))
             folder.Write(Path.Combine(protocol.Study, Path.GetFileName(file)), stream => stream.Write(File.ReadAllBytes(file)));
         new SimulatedPassport(study, folder, data).Write(model);
     }

@@ -8,6 +8,9 @@ internal static class TrainedSlidesFile
 {
     public const string Name = "trained-slides.txt";
 
+    /// <summary>Name of a file beside it, with the ids of further patients who trained the model.</summary>
+    private const string PatientsName = "trained-patients.txt";
+
     /// <summary>The deepest passport of a study's results is in <c>by-model/NAME/passport</c>.</summary>
     private const int MaxDepth = 3;
 
@@ -18,6 +21,7 @@ internal static class TrainedSlidesFile
     {
         var file = Path.Combine(folder, Name);
         File.Delete(file);
+        File.Delete(Path.Combine(folder, PatientsName));
         if (!Directory.Exists(model))
             return;
         var passport = new DirectoryInfo(ResultsPassport.Find(model));
@@ -27,16 +31,33 @@ internal static class TrainedSlidesFile
             DurableFile.ReplaceText(file, string.Join('\n', signatures));
     }
 
-    /// <summary>Finds the file of a validation; null without one, and for a protocol that keeps copies.</summary>
-    public static string? Find(string protocolFile, StudyProtocol protocol)
+    /// <summary>Names patients of a validation who trained its model with other slides.</summary>
+    /// <param name="folder">The folder of the validation's files.</param>
+    public static void AddPatients(string folder, IEnumerable<string> ids) =>
+        DurableFile.ReplaceText(Path.Combine(folder, PatientsName), string.Join('\n', ids));
+
+    /// <summary>Lists the files that a validation has; none for a protocol that keeps copies.</summary>
+    public static IEnumerable<string> List(string protocolFile, StudyProtocol protocol)
     {
-        var file = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(protocolFile))!, protocol.Study, Name);
-        return protocol is { IsEvaluation: true, Stain: not null } && File.Exists(file) ? file : null;
+        if (protocol is not { IsEvaluation: true, Stain: not null })
+            return [];
+
+        var folder = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(protocolFile))!, protocol.Study);
+        return new[] { Name, PatientsName }.Select(name => Path.Combine(folder, name)).Where(File.Exists);
     }
 
-    /// <inheritdoc cref="Find"/>
-    public static TrainedPatients? Read(string protocolFile, StudyProtocol protocol) =>
-        Find(protocolFile, protocol) is { } file ? new TrainedPatients([], []) { Slides = [.. File.ReadLines(file)] } : null;
+    /// <summary>Reads those files; null without any.</summary>
+    public static TrainedPatients? Read(string protocolFile, StudyProtocol protocol)
+    {
+        var lines = List(protocolFile, protocol).ToDictionary(file => Path.GetFileName(file), File.ReadAllLines);
+        if (lines.Count == 0)
+            return null;
+
+        // The ids are on this computer anyway, so the key of their pseudonyms needs no secret.
+        var key = SHA256.HashData([]);
+        var names = lines.GetValueOrDefault(PatientsName, []).Select(id => PatientPseudonym.Of(key, id));
+        return new TrainedPatients([key], [.. names]) { Slides = [.. lines.GetValueOrDefault(Name, [])] };
+    }
 
     private static IEnumerable<Roster> FindRosters(DirectoryInfo passport)
     {

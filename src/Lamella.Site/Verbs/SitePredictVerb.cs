@@ -16,9 +16,13 @@ internal static class SitePredictVerb
         var column = new Option<string?>("--slide-column") { Description = "The table's column with the slide's file." };
         var contract = new Option<string?>("--contract") { Description = "Name of a contract in the data folder. Default: the study's." };
         var resolution = new Option<double?>("--mpp") { Description = "Micrometres per pixel of slides that do not state them." };
+        var adjust = new Option<bool>("--adjust")
+        {
+            Description = $"Adjust the risks to this hospital, by the outcomes of {RiskAdjustment.MinPatients} or more new patients.",
+        };
         var command = new Command("predict", "Apply a finished study's model to new patients. Research only; nothing leaves the hospital.")
         {
-            folder, study, model, table, slides, column, contract, resolution,
+            folder, study, model, table, slides, column, contract, resolution, adjust,
         };
         command.SetAction(async (parsed, cancellation) =>
         {
@@ -31,6 +35,7 @@ internal static class SitePredictVerb
                 SlideColumn = parsed.GetValue(column),
                 Contract = parsed.GetValue(contract),
                 MicronsPerPixel = parsed.GetValue(resolution),
+                Adjusts = parsed.GetValue(adjust),
             };
             var job = await client.PredictAsync(request, cancellation);
             await FollowAsync(client, job.Id, parsed.InvocationConfiguration.Output, cancellation);

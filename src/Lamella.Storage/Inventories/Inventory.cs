@@ -11,7 +11,7 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
     public const string FileName = "inventory.csv";
 
     /// <summary>Gets the rows. A patient who has withdrawn consent is not named.</summary>
-    public ImmutableArray<FoundRow> Rows { get; } = [.. Rows.Select(Conceal)];
+    public ImmutableArray<FoundRow> Rows { get; private init; } = [.. Rows.Select(Conceal)];
 
     /// <summary>Gets the files. Those of such a patient are only numbered, because their names may have her id.</summary>
     public ImmutableArray<FoundFile> Files { get; init; } = [.. Files.Select(Conceal)];
@@ -31,6 +31,16 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
     /// <summary>Gets the warnings that a report repeats.</summary>
     [JsonIgnore]
     public IEnumerable<string> ReportWarnings => Doubts.Select(doubt => doubt.ForReport).OfType<string>().Distinct();
+
+    /// <summary>Says more plainly why a map's filter leaves out some patients.</summary>
+    public Inventory ExplainFilter(string reason, Func<string, bool> isAbout)
+    {
+        bool IsMeant(string usual, string patient) => usual == InventoryReasons.Filtered && isAbout(patient);
+
+        var rows = Rows.Select(row => IsMeant(row.Reason, row.Patient) ? row with { Reason = reason } : row);
+        var files = Files.Select(file => IsMeant(file.Reason, file.Patient) ? file with { Reason = reason } : file);
+        return this with { Rows = [.. rows], Files = [.. files] };
+    }
 
     /// <summary>Lists the doubts that stop nothing, each with its remedy.</summary>
     /// <inheritdoc cref="InventoryDoubt.DescribeRemedy" path="/param"/>

@@ -5,6 +5,8 @@ internal static class InventoryReasons
 {
     public const string NoId = "no patient's id";
     public const string Filtered = "not selected by the map's filter";
+    public const string External = "external, and only for testing";
+    public const string OtherCohort = "of another cohort";
     public const string OtherRow = "only other rows of the patient meet the criteria";
     public const string NotInFirstTable = "not in the first table";
     public const string Withdrawn = "consent withdrawn";

@@ -14,6 +14,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(SlideReportJob), "slide-report")]
 [JsonDerivedType(typeof(LinksJob), "links")]
 [JsonDerivedType(typeof(MasksJob), "masks")]
+[JsonDerivedType(typeof(PlacementJob), "placement")]
 [JsonDerivedType(typeof(CorrectionJob), "correction")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
 [JsonDerivedType(typeof(InspectJob), "inspect")]

@@ -22,6 +22,14 @@ public abstract record PatientsJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<SiblingModel>? Siblings { get; init; }
 
+    /// <summary>Gets the hospital's adjustment of a passport's risks; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal RiskAdjustment? Adjustment { get; init; }
+
+    /// <summary>Gets whether tiles can be shown, because a store or a pilot knows their slides.</summary>
+    internal bool HasPictures => Store is not null || Map.Placed is not null;
+
     [JsonIgnore]
     public override IEnumerable<string> Reads =>
     [

@@ -66,7 +66,7 @@ public sealed record TilesJob : PatientsJob
         if (Study.ReadProtocol().Task is MulticlassTask && Question?.Class is null)
             throw new LamellaException(ErrorCodes.UsageWrong, "Tiles are reviewed for one result, and this model has one for each class.",
                 "Choose a study that predicts one class against the others.");
-        return Store is not null ? this : throw new LamellaException(ErrorCodes.UsageWrong,
+        return HasPictures ? this : throw new LamellaException(ErrorCodes.UsageWrong,
             "There is nothing to show: the tiles come without slides.",
             new NextStep("Extract them from slides", "slides extract", "SLIDES --out STORE"));
     }

@@ -38,6 +38,16 @@ public sealed record ViewerJob : PatientsJob
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? Results { get; init; }
 
+    /// <summary>Gets whether the passport's risks are adjusted to these patients' outcomes.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool FitsAdjustment { get; init; }
+
+    /// <summary>Gets the class that the heatmaps explain, of more than two; null for the last.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Class { get; init; }
+
     [JsonIgnore]
     public override IEnumerable<string> Reads =>
     [

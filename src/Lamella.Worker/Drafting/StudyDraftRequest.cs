@@ -50,6 +50,9 @@ public sealed record StudyDraftRequest(
     /// <inheritdoc cref="DraftOptions.Confirmed"/>
     internal IReadOnlyList<string> Confirmed { get; init; } = [];
 
+    /// <summary>Gets the patients of a pilot's table whom the draft leaves out; null for none.</summary>
+    internal HeldOutRows? HeldOut { get; init; }
+
     /// <summary>Gets what the one store of <see cref="Bags"/> will contain; null if the bags exist.</summary>
     internal PlannedStore? Planned { get; init; }
 }

@@ -24,6 +24,12 @@ public static class StudyDrafter
         var read = new DraftTables(request, data, onNote).Read();
         var tables = WithFeatures([.. read.Select((table, i) => WithBags(table, i, data, request))], data, request);
 
+        if (request.HeldOut is { } heldOut)
+        {
+            var namesHospitals = heldOut.Column.Equals(request.Site, StringComparison.OrdinalIgnoreCase);
+            tables = [heldOut.RemoveFrom(tables[0], request.Patients[0], namesHospitals)];
+        }
+
         // Behind an = stand the values that mean the event, unless it is part of a column's name.
         var seen = request.Event.Contains('=') && !tables[0].Columns.Any(c => c.Name == request.Event) ? request.Event.Split('=', 2)
             : [request.Event];
@@ -173,10 +179,14 @@ public static class StudyDrafter
         foreach (var table in request.Tables.Where(t => !File.Exists(t)))
             throw new LamellaException(ErrorCodes.FileMissing, $"The table '{table}' does not exist.",
                 "Check the path.");
-        var folder = Path.GetDirectoryName(Path.GetFullPath(request.Tables[0]))!;
-        while (request.Tables.Concat(request.Bags).Concat(request.Join.Where(File.Exists))
-            .Any(p => DraftTables.Relative(folder, p).Split('/')[0] == "..")
-            && Path.GetDirectoryName(folder) is { } above)
+        return FindCommonFolder([.. request.Tables, .. request.Bags, .. request.Join.Where(File.Exists)]);
+    }
+
+    /// <summary>Finds the innermost folder that contains all paths, of which the first is a file.</summary>
+    internal static string FindCommonFolder(IReadOnlyList<string> paths)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(paths[0]))!;
+        while (paths.Any(path => DraftTables.Relative(folder, path).Split('/')[0] == "..") && Path.GetDirectoryName(folder) is { } above)
             folder = above;
         return folder;
     }

@@ -10,7 +10,6 @@ namespace Lamella.Worker;
 public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedModel> models, SlideStore? store, string folder,
     PageChoices choices)
 {
-    private readonly Dictionary<string, SlideRecord> slides = store?.Catalogue.SlidesByName() ?? [];
     private readonly ExplainedOutcome outcome = new(protocol, choices.Class);
 
     /// <summary>Gets whose patients these are, as a sentence for readers.</summary>
@@ -34,7 +33,10 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
     /// <summary>Gets what finds the slides' files.</summary>
     internal SlideLocator Locator { get; init; } = SlideLocator.OnDisk;
 
-    private SlideFiles Files => field ??= new(slides) { Locator = Locator };
+    /// <inheritdoc cref="SiteMap.Placed"/>
+    internal IReadOnlyDictionary<string, PlacedSlide>? Placed { get; init; }
+
+    private SlideFiles Files => field ??= SlideFiles.Of(store, Placed, Locator);
 
     /// <summary>Checks that a folder is empty, or has an earlier case book.</summary>
     /// <exception cref="LamellaException">It has other files.</exception>

@@ -36,6 +36,7 @@ internal static class CasePage
             Regions = job.Regions,
             Archive = patients.All,
             Locator = locator,
+            Placed = job.Map.Placed,
         };
         book.Write(book.Choose(test, count), done => progress(new JobProgress(done, count)), cancellation);
         if (book.UnusedRegions is [var first, ..] unused)

@@ -31,7 +31,9 @@ internal static class ExplainHandler
         // Until everything is replaced, the folder may also contain files of other studies.
         files.MarkFor(files.ReadStudies().Union(job.PurgedWith));
         var predicted = job.Study is null ? patients.Predicted : ExtractionCautions.AddTo(patients.Predicted, job.Map.Bags, cautions);
-        var unlike = PredictionsFile.Write(job.Output, model, predicted, cancellation);
+        var unlike = PredictionsFile.Write(job, model, predicted, cancellation);
+        if (job.Adjustment is { } adjustment)
+            cautions.Add(adjustment.Describe());
         var hasPage = job.Cases > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         if (hasPage)
         {

@@ -30,6 +30,24 @@ internal sealed class SlideFiles
     /// <summary>Gets what finds the slides' files.</summary>
     public SlideLocator Locator { get; init; } = SlideLocator.OnDisk;
 
+    /// <summary>Gets the side of each slide's tiles where no contract tells it.</summary>
+    private Dictionary<string, double> Sides { get; init; } = [];
+
+    /// <summary>Knows the slides of a store, or else those that were found for another program's bags.</summary>
+    public static SlideFiles Of(SlideStore? store, IReadOnlyDictionary<string, PlacedSlide>? placed, SlideLocator locator)
+    {
+        if (placed is null)
+            return new SlideFiles(store?.Catalogue.SlidesByName() ?? []) { Locator = locator };
+
+        var records = placed.ToDictionary(slide => slide.Key, slide => new SlideRecord
+        {
+            File = slide.Value.File,
+            Slide = slide.Key,
+            Measures = new SlideMeasures { MicronsPerPixel = slide.Value.MicronsPerPixel },
+        });
+        return new SlideFiles(records) { Sides = placed.ToDictionary(slide => slide.Key, slide => slide.Value.TileSide) };
+    }
+
     /// <summary>Gets a slide's record; null if the store has none.</summary>
     public SlideRecord? Find(string slide) => slides.GetValueOrDefault(slide);
 
@@ -45,8 +63,12 @@ internal sealed class SlideFiles
 
     /// <summary>Gets the side of a slide's tiles in level-0 pixels.</summary>
     /// <param name="contract">How tiles were cut.</param>
-    public double SideOf(string slide, FeatureContract contract) =>
-        contract.TileSize * contract.MicronsPerPixel / (Find(slide)?.Measures.MicronsPerPixel ?? 1);
+    public double SideOf(string slide, FeatureContract contract)
+    {
+        if (Sides.TryGetValue(slide, out var side))
+            return side;
+        return contract.TileSize * contract.MicronsPerPixel / (Find(slide)?.Measures.MicronsPerPixel ?? 1);
+    }
 
     /// <summary>Gets the same for a slide of a bag. Without the slide, its resolution is unknown, and the grid of tiles tells.</summary>
     /// <param name="slide">Number of the slide in the bag.</param>

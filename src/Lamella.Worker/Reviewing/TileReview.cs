@@ -8,10 +8,10 @@ namespace Lamella.Worker;
 /// Readers are blinded, because whoever knows the decisive tiles sees in them what she expects. A model that looks for tumour gives
 /// fat the lowest scores, although all patients have fat. So random tiles replace a direction that hardly explains the predictions.
 /// </remarks>
-/// <param name="store">The store of the patients' slides.</param>
+/// <param name="store">The store of the patients' slides; null for the bags of another program.</param>
 /// <param name="folder">The folder for page and key.</param>
 /// <param name="nameKey">Key for the patients' pseudonyms.</param>
-public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, SlideStore store, TileReviewFolder folder,
+public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, SlideStore? store, TileReviewFolder folder,
     byte[] nameKey)
 {
     /// <summary>Gets the hash of the study, which may have more models than this one.</summary>
@@ -38,7 +38,10 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// <summary>Sides of a tile across the picture of its surroundings.</summary>
     private const int Surroundings = 6;
 
-    private readonly SlideFiles slides = new(store.Catalogue.SlidesByName());
+    /// <inheritdoc cref="SiteMap.Placed"/>
+    internal IReadOnlyDictionary<string, PlacedSlide>? Placed { get; init; }
+
+    private SlideFiles Slides => field ??= SlideFiles.Of(store, Placed, Locator);
 
     /// <summary>Writes the folder.</summary>
     /// <param name="modelSha256">SHA-256 of the model's file.</param>
@@ -103,12 +106,12 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
         DrawnTile Tile(int tile, TileKind kind)
         {
             var name = tiles.SlideNames[tiles.SlideIndex?[tile] ?? 0];
-            if (tiles.Coordinates is null || slides.Find(name) is not { } slide || !Locator.CanLocate(slide))
+            if (tiles.Coordinates is null || Slides.Find(name) is not { } slide || !Locator.CanLocate(slide))
                 throw new LamellaException(ErrorCodes.FileMissing, "A slide of a patient is missing, so its tiles cannot be shown.",
                     "The slides must be where they were extracted, and the viewer sees only the site's data folder. "
                     + "For an archive, the policy must name it.");
             return new DrawnTile(number, kind, tiles.Row(tile).ToArray(), slide, tiles.Coordinates[2 * tile],
-                tiles.Coordinates[(2 * tile) + 1], slides.SideOf(name, tiles.Contract));
+                tiles.Coordinates[(2 * tile) + 1], Slides.SideOf(name, tiles.Contract));
         }
     }
 

@@ -13,6 +13,8 @@ internal static class TilesHandler
         var totals = job.Totals ?? SimulatedTotals.Compute(protocol, job.Seed, job.Study.Site, job.ScaledBy);
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, totals, changes).Test;
+        if (job.Map.Placed is { } placed)
+            patients = [.. patients.Where(patient => ListSlides(patient).All(placed.ContainsKey))];
         var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model, isShared: true, job.Seed);
         var count = job.HasAnswers ? Math.Min(MaxTested, patients.Count) : patients.Count;
         void Report(int done) => progress(new JobProgress(done, count));
@@ -22,12 +24,13 @@ internal static class TilesHandler
             return new TilesRead(count) { Cautions = [.. changes] };
         }
 
-        using var store = SlideStore.OpenForReading(job.Store!);
+        using var store = job.Store is { } place ? SlideStore.OpenForReading(place) : null;
         using var locator = new SlideLocator(job.Scratch);
         var review = new TileReview(protocol, new ExplainedModel("Federated", weights), store, folder, job.NameKey)
         {
             Study = ProtocolEncoding.Hash(job.Study.ReadProtocol()),
             Locator = locator,
+            Placed = job.Map.Placed,
             Kinds = job.Question?.Kinds ?? TissueKinds.Offer(protocol),
             Output = job.GetOutput(),
             Counted = job.Counted,
@@ -38,6 +41,9 @@ internal static class TilesHandler
             BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))), Report, cancellation);
         return new TilesRead(folder.ReadKey().Patients.Length) { Cautions = [.. changes] };
     }
+
+    private static IEnumerable<string> ListSlides(Example patient) =>
+        ((StoredBag)((PatientBag)patient.Bag!).Tiles).Files.Select(file => Path.GetFileNameWithoutExtension(file));
 
     private static Example[] Draw(IReadOnlyList<Example> patients, TilesJob job)
     {

@@ -5,7 +5,7 @@ internal sealed class NewPatients
 {
     private const string NoSlides = "No usable slide was found for this patient.";
 
-    private readonly bool hasPictures;
+    private readonly ViewerJob job;
     private readonly TrainedModel model;
     private readonly string predicts;
     private readonly List<string> withoutSlides = [], cautions = [];
@@ -13,7 +13,7 @@ internal sealed class NewPatients
     /// <exception cref="LamellaException">The passport or the patients' data are invalid.</exception>
     public NewPatients(ViewerJob job)
     {
-        hasPictures = SlideStoreFolder.FindStoreOf(job.Map.Bags) is not null;
+        this.job = job;
         var passport = PassportFolder.Open(job.Passport!);
         (model, predicts) = (TrainedModel.Open(passport), passport.Passport.Predicts);
         (All, var inputs) = model.ReadWithCautions(job.Map, job.MapFile, withoutSlides, cautions);
@@ -26,15 +26,29 @@ internal sealed class NewPatients
     /// <summary>Gets the warnings about each patient's clinical values and slides.</summary>
     public Dictionary<string, ImmutableArray<string>> Warnings { get; }
 
+    /// <exception cref="LamellaException">An adjustment is wanted, and too few patients have an outcome.</exception>
     public PredictionList Predict(CancellationToken cancellation)
     {
-        var (protocol, results) = (model.Protocol, model.Predict(All, cancellation));
+        var protocol = model.Protocol;
+        var results = model.Predict(All, cancellation);
+        var adjustment = job.FitsAdjustment ? FitAdjustment(results) : job.Adjustment;
         var patients = results
-            .Select(p => new PredictedPatient(p.Patient, p.Scores, p.Warnings))
+            .Select(result => new PredictedPatient(result.Patient, PredictionsFile.ListScores(result, adjustment), result.Warnings))
             .Concat(withoutSlides.Select(name => new PredictedPatient(name, [], [NoSlides])));
         var ofSlides = results.Exists(p => p.IsUnlike is null) ? ModelSummary.SlidesUnchecked : "";
-        string[] general = [protocol.Caution, .. cautions, ofSlides, CasePage.MaybeTrained];
-        return new PredictionList(protocol.Title, predicts, PredictionsFile.NameScores(protocol.Task), [.. patients],
-            [.. general.Where(caution => caution.Length > 0)], HasMaps: hasPictures && protocol.Inputs.Bags is { Kind: BagKind.Tiles });
+        string[] general = [protocol.Caution, .. cautions, ofSlides, adjustment?.Describe() ?? "", CasePage.MaybeTrained];
+        var hasMaps = job.HasPictures && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
+        return new PredictionList(protocol.Title, predicts, PredictionsFile.NameScores(protocol.Task, adjustment), [.. patients],
+            [.. general.Where(caution => caution.Length > 0)], hasMaps)
+        {
+            IsAdjusted = adjustment is not null,
+            Fitted = job.FitsAdjustment ? adjustment : null,
+        };
+    }
+
+    private RiskAdjustment FitAdjustment(List<Prediction> results)
+    {
+        var patients = results.Zip(All, (result, patient) => (result.Scores[0], patient.Outcome.Value));
+        return RiskAdjustment.Fit(AdjustmentFile.Identify(job.Passport!), patients);
     }
 }

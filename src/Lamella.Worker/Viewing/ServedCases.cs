@@ -31,7 +31,7 @@ internal sealed class ServedCases : IDisposable
         if (job.OwnModel is { } own)
             models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own, isShared: false, job.Seed)));
         models = SiblingModels.AddTo(models, job, job.Study, job.Seed);
-        outcome = new ExplainedOutcome(protocol, (protocol.Task as MulticlassTask)?.Classes[^1]);
+        outcome = new ExplainedOutcome(protocol, job.Class ?? (protocol.Task as MulticlassTask)?.Classes[^1]);
         using var totals = job.Totals is { } file ? File.OpenRead(file) : null;
         patients = others is not null ? new SiteExamples([], []) { Test = others.All }
             : StudyPatients.Read(job, job.Study, protocol, job.Seed,

@@ -10,7 +10,7 @@ internal sealed class ViewerSession : IDisposable
     public ViewerSession(ViewerJob job)
     {
         using var store = job.Store is { } place ? SlideStore.OpenForReading(place) : null;
-        var files = new SlideFiles(store?.Catalogue.SlidesByName() ?? []) { Locator = new SlideLocator(job.Scratch) };
+        var files = SlideFiles.Of(store, job.Map.Placed, new SlideLocator(job.Scratch));
         (Name, slides) = (job.Session, new ServedSlides(files));
         others = new(() => new NewPatients(job), LazyThreadSafetyMode.PublicationOnly);
         cases = new(() => new ServedCases(job, job.Passport is null ? null : others.Value, files, slides),

@@ -212,15 +212,11 @@ public sealed class PilotInventoryTests : FolderTests
     /// <param name="factor">Multiplies a patient's features.</param>
     private void WriteBags(Func<int, string> name, Func<int, float>? factor = null)
     {
-        Directory.CreateDirectory(Features);
-        var header = $"{{'descr': '<f4', 'fortran_order': False, 'shape': ({Tiles}, {Dimension}), }}".PadRight(117) + "\n";
         for (var i = 0; i < Patients; i++)
         {
             var random = new RandomStream(1, "", "features", (ulong)i);
-            using var file = new BinaryWriter(File.Create(Path.Combine(Features, $"{name(i)}.npy")));
-            file.Write([0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0, .. Encoding.ASCII.GetBytes(header)]);
-            for (var value = 0; value < Tiles * Dimension; value++)
-                file.Write((factor?.Invoke(i) ?? 1) * (float)(3 + random.NextGaussian()));
+            var values = Enumerable.Range(0, Tiles * Dimension).Select(_ => (factor?.Invoke(i) ?? 1) * (float)(3 + random.NextGaussian()));
+            NpyFile.Write(Path.Combine(Features, $"{name(i)}.npy"), Dimension, [.. values]);
         }
     }
 

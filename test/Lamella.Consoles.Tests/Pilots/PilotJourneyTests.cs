@@ -32,11 +32,11 @@ public sealed class PilotJourneyTests : PilotTests
         var late = Paint();
         WriteTable(Patients + 2);
 
-        using var interrupted = new Watcher("3/4");
+        using var interrupted = new OutputWatcher("3/4");
         interrupted.OnSeen = interrupted.Stop.Cancel;
         Assert.Equal(2, await StartAsync("Result\ngood\n\n", interrupted, [], interrupted.Stop.Token));
 
-        using var output = new Watcher("Open http");
+        using var output = new OutputWatcher("Open http");
         var running = StartAsync(typed: "", output, ["--open"], output.Stop.Token);
         Assert.True(await Task.WhenAny(running, output.Seen.Task) != running, $"{output}");
         var address = new Uri((await output.Seen.Task)["Open ".Length..]);
@@ -164,22 +164,5 @@ public sealed class PilotJourneyTests : PilotTests
     {
         var rows = File.ReadLines(file).Select(line => line.Split(',')).ToList();
         return rows.Skip(1).ToDictionary(row => row[0], row => double.Parse(row[rows[0].IndexOf(column)]));
-    }
-
-    /// <summary>Keeps a command's output, and notices the line with some words.</summary>
-    private sealed class Watcher(string words) : StringWriter
-    {
-        public CancellationTokenSource Stop { get; } = new();
-
-        public TaskCompletionSource<string> Seen { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public Action? OnSeen { get; set; }
-
-        public override void WriteLine(string? value)
-        {
-            base.WriteLine(value);
-            if (value?.Contains(words) is true && Seen.TrySetResult(value))
-                OnSeen?.Invoke();
-        }
     }
 }

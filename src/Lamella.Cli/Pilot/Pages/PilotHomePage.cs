@@ -3,9 +3,11 @@ using static Lamella.Evidence.Html;
 
 namespace Lamella.Cli;
 
-/// <summary>Shows a pilot's answers, and leads to its other pages in the order in which they are useful.</summary>
+/// <summary>The home of a project: the summary of one study, the table of all, and what to do next.</summary>
 internal sealed class PilotHomePage(PilotStudy pilot)
 {
+    private readonly List<ValidationFolder> cohorts = pilot.ListCohorts();
+
     /// <param name="notice">Why the report is not up to date; null if it is.</param>
     public TablePage Build(string? notice) => new(pilot.Protocol.Title, El(
         "main",
@@ -16,24 +18,30 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         BuildAnswers(),
         El("section", Class("card"), El("h2", "Next steps"), El("ul", Class("items tasks"), ListSteps())),
         BuildHospitals(),
+        BuildCohorts(),
+        BuildStudies(),
+        El("section", Class("card"), El("h2", "Files"), El("ul", Class("items tasks"), ListFiles())),
         BuildInvitation()));
 
-    private static XElement Step(string words, string button, string address) =>
-        El("li", El("span", words), El("a", Class("button"), At("href", address), button));
+    private static XElement Step(string words, params IEnumerable<XElement?> links) =>
+        El("li", El("span", words), El("span", Class("links"), links));
 
-    private static XElement BuildAnswer(ReportAnswer answer) =>
-        El("div", Class("answer"), El("h3", answer.Question), El("p", Class("headline"), answer.Headline));
+    /// <param name="whose">What tells the link from others with the same words; null if there are none.</param>
+    private static XElement Link(string words, string address, string? whose = null) =>
+        El("a", Class("button"), At("href", address), whose is null ? null : At("aria-label", $"{words} of {whose}"), words);
+
+    private static XElement Command(string text) => El("p", El("code", text));
 
     private XElement BuildAnswers()
     {
-        var report = ReportAnswers.Read(File.ReadAllBytes(Path.Combine(pilot.Folder.Results, ReportFindings.FileName)));
         var link = El("a", Class("button main"), At("href", ReportWriter.FileName), "Open the report");
+        var warnings = pilot.ReadFindings().Warnings.Where(warning => warning.Kind == WarningKind.Origin);
         return El(
             "section",
             Class("card"),
             El("div", Class("split"), El("h2", "Answers"), link),
-            report.Warnings.Select(warning => El("p", Class("notice"), warning)),
-            report.Answers.Select(BuildAnswer));
+            warnings.Select(warning => El("p", Class("notice"), warning.Text)),
+            WrittenSummary.Read(Path.Combine(pilot.Folder.Results, ReportWriter.FileName), ReportWriter.FileName));
     }
 
     private IEnumerable<XElement> ListSteps()
@@ -41,18 +49,34 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         var site = pilot.Hospitals[0];
         var isAlone = pilot.Hospitals.Count == 1;
         if (pilot.Store is not null)
-            yield return Step("See what was read of each slide, and correct it.", MasksPage.Title, "stores/pilot/slides");
+            yield return Step("See what was read of each slide, and correct it.", Link(MasksPage.Title, "stores/pilot/slides"));
         if (pilot.HasReview && isAlone)
-            yield return Step(DescribeReview(site), "Review the tissue", $"studies/{site}/review");
+            yield return Step(DescribeReview(site), Link("Review the tissue", $"studies/{site}/review"));
         if (pilot.HasHeatmaps && isAlone)
-            yield return Step("See which tiles each model relies on.", "See the heatmaps", $"studies/{site}/cases");
-        yield return Step("Apply the model to a new patient, for research only.", "Predict", "predict");
+            yield return Step("See which tiles each model relies on.", LinkHeatmaps(new ViewedPatients(site), whose: null));
+        if (cohorts.Count == 0)
+            yield return Step("Test the model on patients from elsewhere. A paper needs that.", Link("Add a cohort", "#cohorts"));
+        yield return Step("Apply the model to a new patient, for research only.", Link("Predict", "predict"));
 
         if (!pilot.HasHeatmaps)
-            yield return El("li", Class("soft"), "Heatmaps and a tissue review need the slides, which these features come without.");
+        {
+            yield return El("li", Class("soft"), El("span", "Heatmaps and a tissue review need the slides of these features. Repeat the "
+                + "command with ", El("code", "--slides FOLDER"), "."));
+        }
         else if (!pilot.HasReview)
-            yield return El("li", Class("soft"), "A tissue review needs a model that predicts one class against the others. "
-                + "Repeat the command with ", El("code", "--positive CLASS"), ".");
+        {
+            yield return El("li", Class("soft"), El("span", "A tissue review needs a model that predicts one class against the others. "
+                + "Repeat the command with ", El("code", "--positive CLASS"), "."));
+        }
+    }
+
+    /// <summary>A heatmap explains one class, so a model with several gets a link for each.</summary>
+    private IEnumerable<XElement> LinkHeatmaps(ViewedPatients patients, string? whose)
+    {
+        var classes = pilot.Explained.Classes;
+        if (classes.IsEmpty)
+            return [Link("See the heatmaps", $"studies/{patients}/cases", whose)];
+        return classes.Select((name, place) => Link($"Heatmaps for {name}", $"studies/{patients with { Class = place }}/cases", whose));
     }
 
     private string DescribeReview(SiteId site) => pilot.CountUnnamed(site) switch
@@ -71,10 +95,73 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         XElement BuildRow(SiteId site)
         {
             var name = CasePage.NameOf(pilot.Protocol, site);
-            XElement Link(string words, string page) =>
-                El("a", Class("button"), At("href", $"studies/{site}/{page}"), At("aria-label", $"{words} of {name}"), words);
-            var review = pilot.HasReview ? Link("Review the tissue", "review") : null;
-            return El("li", El("b", name), El("span", Class("links"), review, Link("See the heatmaps", "cases")));
+            var review = pilot.HasReview ? Link("Review the tissue", $"studies/{site}/review", name) : null;
+            return El("li", El("b", name), El("span", Class("links"), review, LinkHeatmaps(new ViewedPatients(site), name)));
+        }
+    }
+
+    private XElement BuildCohorts() => El(
+        "section",
+        Class("card"),
+        At("id", "cohorts"),
+        El("h2", "External cohorts"),
+        cohorts.Count == 0 ? null : El("ul", Class("items tasks"), cohorts.Select(BuildCohort)),
+        El("p", "This command tests the model on another cohort, and adds the result to the report. Then reload this page."),
+        Command(ValidateVerb.Suggest(pilot.Folder)));
+
+    private XElement BuildCohort(ValidationFolder cohort)
+    {
+        var name = cohort.Name.Value;
+        var findings = cohort.ReadFindings();
+        var figure = findings.Headline is { } headline
+            ? $"{ReportFormat.Metric(findings.Metric)} {ReportFormat.ValueWithInterval(headline)}, {headline.Patients:N0} patients."
+            : "No figure.";
+        var adjustment = cohort.ReadAdjustment()?.Describe() ?? cohort.OfferAdjustment();
+        var heatmaps = cohort.HasHeatmaps ? LinkHeatmaps(new ViewedPatients(cohort.Name, IsCohort: true), name) : [];
+        return El(
+            "li",
+            El("span", El("b", name), $" {figure} {adjustment}".TrimEnd()),
+            El("span", Class("links"), Link("Report", PilotDocuments.ReportOfCohort(cohort.Name), name), heatmaps));
+    }
+
+    private XElement BuildStudies()
+    {
+        var rows = new StudyTable(PilotProject.Of(pilot.Folder)).Rows;
+        string[] heads = ["Study", "Outcome", "Inputs", "Cross-validation", "Held out"];
+        return El(
+            "section",
+            Class("card"),
+            El("h2", "All studies of this project"),
+            El("table", Class("rows"), At("aria-label", "Studies"),
+                El("thead", El("tr", heads.Select(head => El("th", At("scope", "col"), head)))),
+                El("tbody", rows.Select(BuildRow))),
+            rows.Count > 1 ? El("p", Class("soft"), StudyTable.Caution) : null,
+            El("p", "To add a study, stop this pilot with Ctrl-C, and repeat its command with another ", El("code", "--outcome"), " or ",
+                El("code", "--encoder"), ". No finished model is lost."));
+
+        XElement BuildRow(StudyRow row, int place)
+        {
+            XElement Cell(int column, params object?[] content) => El("td", At("data-label", heads[column]), content);
+            var isShown = row.Study.Results == pilot.Folder.Results;
+            return El(
+                "tr",
+                El("th", At("scope", "row"), El("a", At("href", PilotDocuments.ReportOfRow(place)), row.Name), isShown ? " (above)" : null),
+                Cell(1, row.Outcome),
+                Cell(2, row.Inputs),
+                Cell(3, row.Figure, row.Remark.Length == 0 ? null : El("p", Class("soft"), row.Remark)),
+                Cell(4, row.HeldOut.Length == 0 ? "none" : row.HeldOut));
+        }
+    }
+
+    private IEnumerable<XElement> ListFiles()
+    {
+        var risk = ModelRiskTexts.WarnResearcher(pilot.Protocol);
+        yield return Step($"The model with its passport and ONNX file. {risk}", Link("Download the model", PilotDocuments.Model));
+        if (pilot.HasHeatmaps)
+        {
+            var words = $"The heatmaps of up to {PageArguments.UsualCases} patients, with a script that shows them in QuPath. "
+                + "Preparing them can take minutes.";
+            yield return Step(words, Link("Download for QuPath", PilotDocuments.QuPath));
         }
     }
 
@@ -83,6 +170,6 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         Class("card"),
         El("h2", "Invite other hospitals"),
         El("p", "In a consortium's console, choose this file under \u201CAsk\u201D. It has your question, and no value of your table."),
-        El("p", El("code", pilot.Folder.PathOf(PilotQuestion.FileName))),
+        Command(pilot.Folder.PathOf(PilotQuestion.FileName)),
         El("p", Class("soft"), "Your hospital then answers with this pilot, so nothing is extracted or matched again."));
 }

@@ -12,24 +12,39 @@ namespace Lamella.Cli;
 /// <summary>Serves a pilot's pages on loopback: the viewer's own, the report, and a first page that leads to them.</summary>
 internal static class PilotServer
 {
-    public static async Task ServeAsync(PilotStudy pilot, TextWriter output, bool startsBrowser, CancellationToken cancellation)
+    /// <param name="port">Null to let the system choose a free one.</param>
+    /// <exception cref="LamellaException">The port is in use.</exception>
+    public static async Task ServeAsync(PilotStudy pilot, PilotTerminal terminal, int? port, CancellationToken cancellation)
     {
         var entrance = new PilotEntrance();
-        await using var app = Build(pilot, entrance, cancellation);
+        await using var app = Build(pilot, entrance, port ?? 0, cancellation);
         await app.ListenAsync(cancellation);
 
+        var output = terminal.Output;
         var address = $"{app.Urls.Single()}/{entrance.Secret}/";
         output.WriteLine($"Open {address}");
         output.WriteLine("Keep this address to yourself. Ctrl-C ends it, and the same command opens the pilot again.");
-        if (startsBrowser)
+        if (port is not null || !HasScreen())
+            output.WriteLine($"From another computer, first run there: {DescribeTunnel(new Uri(address).Port)}");
+        if (terminal.IsLive && HasScreen())
             StartBrowser(Path.Combine(pilot.Folder.Pages, "open.html"), address);
         await app.ServeAsync(cancellation);
     }
 
-    private static WebApplication Build(PilotStudy pilot, PilotEntrance entrance, CancellationToken cancellation)
+    private static bool HasScreen()
     {
-        // The system chooses a free port. Nobody signs in, so no session lasts.
-        var address = new WebAddress(new IPEndPoint(IPAddress.Loopback, 0), new Uri($"http://{IPAddress.Loopback}:0"));
+        var display = Environment.GetEnvironmentVariable("DISPLAY") + Environment.GetEnvironmentVariable("WAYLAND_DISPLAY");
+        return !OperatingSystem.IsLinux() || display.Length > 0;
+    }
+
+    /// <summary>The tunnel has the same port at both ends, so that the printed address holds there too.</summary>
+    private static string DescribeTunnel(int port) =>
+        $"ssh -N -L {port}:{IPAddress.Loopback}:{port} {ShellWord.Quote($"{Environment.UserName}@{Dns.GetHostName()}")}";
+
+    private static WebApplication Build(PilotStudy pilot, PilotEntrance entrance, int port, CancellationToken cancellation)
+    {
+        // Nobody signs in, so no session lasts.
+        var address = new WebAddress(new IPEndPoint(IPAddress.Loopback, port), new Uri($"http://{IPAddress.Loopback}:{port}"));
         var builder = WebProgram.CreateBuilder(address, "pilot", Path.Combine(pilot.Folder.Pages, "state"), session: TimeSpan.Zero);
         var predictions = new PilotPredictions(pilot, cancellation);
         var source = new PilotViewerSource(pilot, predictions, cancellation);
@@ -41,9 +56,7 @@ internal static class PilotServer
         app.MapPathology();
         var pages = app.MapGroup("").Allow(ViewerVisit.Pathologist);
         pages.MapGet("/", () => new PilotHomePage(pilot).Build(source.Notice));
-        pages.MapGet($"/{ReportWriter.FileName}", (HttpContext call) => ShowReport(call, pilot.Folder.Results));
-        pages.MapGet($"/{StudyFiles.ByModelName}/{{model}}/{ReportWriter.FileName}", (HttpContext call, string model) =>
-            ShowReport(call, FindResults(pilot, model)));
+        new PilotDocuments(pilot, cancellation).Map(pages);
         pages.MapGet("/predict", () => new PilotPredictPage(pilot).Build(predictions.List()));
         pages.MapPut("/predictions/{id:guid}/files/{name}", (Guid id, string name, HttpRequest upload) =>
             predictions.ReceiveAsync(id, name, upload.Body)).WithMetadata(new DisableRequestSizeLimitAttribute());
@@ -52,23 +65,9 @@ internal static class PilotServer
         return app;
     }
 
-    private static string FindResults(PilotStudy pilot, string model)
-    {
-        if (pilot.Protocol.Models?.Any(known => known.Name == model) is not true)
-            throw Problems.CreateNotFound();
-        return Path.Combine(pilot.Folder.Results, StudyFiles.ByModelName, model);
-    }
-
-    private static DocumentResult ShowReport(HttpContext call, string results) =>
-        DocumentResult.Read(Path.Combine(results, ReportWriter.FileName), call.GetHome());
-
     /// <summary>Other users can read a browser's command line, so it gets a private file that leads to the address.</summary>
     private static void StartBrowser(string file, string address)
     {
-        var display = Environment.GetEnvironmentVariable("DISPLAY") + Environment.GetEnvironmentVariable("WAYLAND_DISPLAY");
-        if (OperatingSystem.IsLinux() && display.Length == 0)
-            return;
-
         var page = $"<!DOCTYPE html><title>Lamella</title><meta http-equiv=\"refresh\" content=\"0; url={address}\">";
         DurableFile.ReplacePrivate(file, stream => stream.Write(Encoding.UTF8.GetBytes(page)));
         try

@@ -3,12 +3,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace Lamella.Cli;
 
-/// <summary>Connects the viewer's pages with a pilot. Their "study" is one of its hospitals.</summary>
+/// <summary>Connects the viewer's pages with a pilot. Their "study" names <see cref="ViewedPatients"/>.</summary>
 internal sealed class PilotViewerSource(PilotStudy pilot, PilotPredictions predictions, CancellationToken stop) : IViewerSource
 {
     private const string TrainAgain = "To train again, stop the pilot with Ctrl-C, and repeat its command.";
 
-    private readonly ConcurrentDictionary<SiteId, ViewerWork> hospitals = new();
+    private readonly ConcurrentDictionary<ViewedPatients, ViewerWork> viewed = new();
     private readonly Lock reporting = new();
 
     public string HomeName => "Pilot";
@@ -18,7 +18,8 @@ internal sealed class PilotViewerSource(PilotStudy pilot, PilotPredictions predi
     /// <summary>Gets why the report is not up to date; null if it is.</summary>
     public string? Notice { get; private set; }
 
-    public Task<ViewerWork> FindStudyAsync(HttpContext call, string study) => Task.FromResult(hospitals.GetOrAdd(Find(study), CreateWork));
+    public Task<ViewerWork> FindStudyAsync(HttpContext call, string study) =>
+        Task.FromResult(viewed.GetOrAdd(ViewedPatients.Parse(study) ?? throw Problems.CreateNotFound(), CreateWork));
 
     public Task<ViewerWork> FindPredictionAsync(HttpContext call, string id) => Task.FromResult(predictions.Find(id));
 
@@ -68,10 +69,20 @@ internal sealed class PilotViewerSource(PilotStudy pilot, PilotPredictions predi
     private SiteId Find(string name) =>
         pilot.Hospitals.Any(site => site.Value == name) ? new SiteId(name) : throw Problems.CreateNotFound();
 
-    private ViewerWork CreateWork(SiteId site)
+    private ViewerWork CreateWork(ViewedPatients patients)
     {
-        var job = pilot.CreateViewerJob(site);
+        var cohort = patients.IsCohort ? pilot.ListCohorts().Find(known => known.Name == patients.Site) : null;
+        if (patients.IsCohort && cohort is null)
+            throw Problems.CreateNotFound();
+
+        var site = cohort?.Name ?? Find(patients.Site.Value);
+        var results = cohort?.Explained ?? pilot.Explained;
+        if (patients.Class >= results.Classes.Length)
+            throw Problems.CreateNotFound();
+
+        var output = Path.Combine(pilot.Folder.Pages, "studies", $"{patients}");
+        var job = results.CreateViewerJob(site, output, patients.Class is { } place ? results.Classes[place] : null);
         DurableFile.CreatePrivateFolder(job.Output);
-        return new ViewerWork(site.Value, job, pilot.IsUnconfined) { Review = pilot.ReviewOf(site) };
+        return new ViewerWork($"{patients}", job, pilot.IsUnconfined) { Review = pilot.ReviewOf(site) };
     }
 }

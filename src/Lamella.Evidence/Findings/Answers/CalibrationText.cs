@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Says whether a group's predictions match its outcomes, and warns where they are clearly off.</summary>
 internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings group)
 {
+    /// <summary>Ends a warning that a hospital's own intercept can mend.</summary>
+    public const string AdjustmentOffer = "A hospital can adjust them to its own patients, with the option --adjust.";
+
     /// <summary>Risks and slopes that are off by less than this factor mislead nobody much.</summary>
     private const double MaxFactor = 1.5;
 
@@ -19,7 +22,7 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
     private string Predictions => IsNumber ? "predictions" : "predicted risks";
 
     /// <summary>Gets whom a warning is about, after a space; empty in a study with one group.</summary>
-    private string Place => protocol.Plan.Groups.Further.IsEmpty ? "" : $" {GroupWords.Of(group.Group).Place}";
+    private string Place => protocol.Plan.Groups.Further.IsEmpty ? "" : $" {GroupWords.Of(group).Place}";
 
     /// <summary>Gets the slope if it is far from 1.</summary>
     private MeanInterval? OddSlope => curves.CalibrationSlope is { Mean: > MaxFactor or < 1 / MaxFactor } slope ? slope : null;
@@ -45,7 +48,8 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
         {
             var ofClass = protocol.Task is MulticlassTask ? $" of {ReportFormat.Quote(compared.Name)}" : "";
             var finding = $"The {Predictions}{ofClass} are too {(compared.Expected < compared.Observed.Mean ? "low" : "high")}{Place}.";
-            yield return Warn(finding, Compare(compared));
+            var warning = Warn(finding, Compare(compared));
+            yield return protocol.Task is BinaryTask ? warning with { Text = $"{warning.Text} {AdjustmentOffer}" } : warning;
         }
 
         if (OddSlope is { } slope && IsClear(slope))

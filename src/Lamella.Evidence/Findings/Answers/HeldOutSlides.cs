@@ -23,7 +23,7 @@ internal sealed class HeldOutSlides(ImmutableArray<GroupFindings> groups, Immuta
 
         var isYes = ofTraining.Verdict == VerdictKind.Better;
         var gain = FindGain(Group)!;
-        var where = GroupWords.Of(Group.Group).Place;
+        var where = GroupWords.Of(Group).Place;
         if (gain.High < 0)
         {
             var refuted = $"No: {where}, the model with slides predicts worse than the clinical data alone.";
@@ -59,7 +59,7 @@ internal sealed class HeldOutSlides(ImmutableArray<GroupFindings> groups, Immuta
         if (ofTraining.Verdict != VerdictKind.Better)
             return ofTraining;
         if (groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null) is { } tested)
-            return Confirm(ofTraining, claim, GroupWords.Of(tested.Group).Place, isConfirmed: FindRatio(tested)!.Low > 1);
+            return Confirm(ofTraining, claim, GroupWords.Of(tested).Place, isConfirmed: FindRatio(tested)!.Low > 1);
 
         const string Reason = "Held-out patients can test that only if they are enough, and if the study also has a model on the clinical "
             + "data alone. A draft has one, unless its head is a regression.";

@@ -13,7 +13,7 @@ internal static class PrivateSlidesAnswer
         foreach (var group in groups)
         {
             if (group.Figures.Find(FigureKind.ClinicalModel) is { } figure)
-                figures.Add($"{ReportFormat.ValueWithInterval(figure)} on the {GroupWords.Of(group.Group).Name}");
+                figures.Add($"{ReportFormat.ValueWithInterval(figure)} on the {GroupWords.Of(group).Name}");
         }
 
         var alone = figures.Count == 0

@@ -115,7 +115,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
             if (HeldOutSlides.FindGain(group) is not { } gain)
             {
                 if (ratio is not null)
-                    yield return $"For the {GroupWords.Of(group.Group).Name}, {ratio}";
+                    yield return $"For the {GroupWords.Of(group).Name}, {ratio}";
                 continue;
             }
 
@@ -126,7 +126,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
                 { High: < 0 } => "The model with slides predicts worse there.",
                 _ => "These patients alone do not show a difference.",
             };
-            yield return $"For the {GroupWords.Of(group.Group).Name}, this difference is {ReportFormat.Difference(gain.Value)} "
+            yield return $"For the {GroupWords.Of(group).Name}, this difference is {ReportFormat.Difference(gain.Value)} "
                 + $"({interval}).{DescribeBothSides(group)} {conclusion}" + (ratio is null ? "" : $" For them, {ratio}");
         }
     }

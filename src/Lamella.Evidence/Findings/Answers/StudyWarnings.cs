@@ -27,6 +27,11 @@ internal static class StudyWarnings
             yield return new(WarningKind.Origin, "The outcomes were shuffled before training.", "Negative control.");
         if (model.Protocol.Caution.Length > 0)
             yield return new(WarningKind.Origin, model.Protocol.Caution, "Caution.");
+        if (model.TriedStudies > 1)
+        {
+            var text = $"This project has tried {model.TriedStudies} studies. The best of several flatters, so report all of them.";
+            yield return new(WarningKind.Origin, text, "One of several.");
+        }
     }
 
     private static IEnumerable<ReportWarning> ListData(ResultIndex results)
@@ -34,6 +39,8 @@ internal static class StudyWarnings
         var leak = results.Figures.LeakWarning ?? LeakWarning.Of(results.Model);
         if (leak is not null)
             yield return new(WarningKind.Leak, leak) { Brief = "A predictor may give away the outcome." };
+        if (results.Setting.WarnOfOverlap(results.Model) is { } overlap)
+            yield return new(WarningKind.Data, overlap) { Brief = "Overlap with the training patients was not checked." };
         foreach (var warning in results.Model.InventoryWarnings)
             yield return new(WarningKind.Data, warning) { Brief = "The choice of patients or slides may distort the result." };
         foreach (var doubt in results.Model.Doubts)
@@ -42,7 +49,7 @@ internal static class StudyWarnings
             yield return new(WarningKind.MissingHospitals, missing) { Brief = LacksHospitals };
         foreach (var group in results.Model.ListGroups().Where(group => group.UnhiddenPatients > 0 && !group.HasOnlySize))
         {
-            var text = $"The figures of the {GroupWords.Of(group.Group).Name} lack a hospital with "
+            var text = $"The figures of the {GroupWords.Of(group).Name} lack a hospital with "
                 + $"fewer than {results.Protocol.Reporting.MinimumCell} patients, because a sum over two hospitals cannot hide it.";
             yield return new(WarningKind.MissingHospitals, text) { Brief = LacksHospitals };
         }
@@ -59,7 +66,7 @@ internal static class StudyWarnings
 
         foreach (var group in results.Model.ListGroups().Where(group => group.HasOutliers))
         {
-            var text = $"The R\u00B2 of the {GroupWords.Of(group.Group).Name} is withheld, because the outcome "
+            var text = $"The R\u00B2 of the {GroupWords.Of(group).Name} is withheld, because the outcome "
                 + "is skewed or has outliers. Differential privacy limits their influence, which would distort R\u00B2. Put the "
                 + "logarithm of the outcome into the tables, and predict that.";
             yield return new(WarningKind.Model, text) { Brief = "The outcome is skewed." };

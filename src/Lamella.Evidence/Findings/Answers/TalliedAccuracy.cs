@@ -44,10 +44,12 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     {
         var patients = recipe.CountPatients(figure.Patients);
         var reached = $"reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}";
-        var result = $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeDoubt(figure)}.";
+        var result = $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeClasses(figure)}{DescribeDoubt(figure)}.";
         var whose = protocol.Setting.IfSeveral($" of {ReportFormat.Count(figure.Hospitals, "hospital")}");
         if (figure.Kind == FigureKind.TestSet)
             return $"On the test set of {patients}{whose}, the released {result}";
+        if (figure.Kind == FigureKind.External && !protocol.AddedCohorts.IsEmpty)
+            return $"On the {patients} of the external cohort, the released {result}";
         if (figure.Kind == FigureKind.External)
             return $"On the {patients} of {new HospitalShare(figure.Hospitals, CountExternal())} that did not train, the released {result}";
 
@@ -57,6 +59,15 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     }
 
     private int CountExternal() => FigureList.ListExternalSites(protocol).Count;
+
+    /// <summary>Gets a clause if the patients lack some of the model's classes, which the figure then does not test.</summary>
+    private string DescribeClasses(ReportedFigure figure)
+    {
+        var tested = FindGroup(figure.Kind)?.Curves.Classes.Length ?? 0;
+        if (protocol.Task is not MulticlassTask task || tested == 0 || tested == task.Classes.Length)
+            return "";
+        return $" for the {tested} of its {task.Classes.Length} classes that these patients have";
+    }
 
     /// <summary>Gets a clause if a figure does not beat chance, or if hospitals differ enough to change it.</summary>
     private string DescribeDoubt(ReportedFigure figure)
@@ -145,7 +156,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     {
         if (kind == FigureKind.Overall)
             return groups.FirstOrDefault();
-        return groups.FirstOrDefault(group => GroupWords.Of(group.Group).Kind == kind);
+        return groups.FirstOrDefault(group => GroupWords.Of(group).Kind == kind);
     }
 
     private ReportedFigure? FindWithin(FigureKind kind)

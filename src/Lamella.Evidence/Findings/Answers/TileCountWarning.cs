@@ -4,6 +4,7 @@ namespace Lamella.Evidence;
 internal static class TileCountWarning
 {
     private const double Chance = ShortcutCheck.Chance;
+    private const int MinOfOutcome = 5;
 
     /// <summary>Reads the clearest association of any class, whether more or fewer tiles go with it; null without one.</summary>
     public static ReportedFigure? Read(TalliedFigures totals, StudySetting setting)
@@ -12,7 +13,8 @@ internal static class TileCountWarning
             return null;
 
         // No model was fitted to the number of tiles, so the patients are independent.
-        var parts = check.Figures.Select(figure => figure.ReadPart(totals.Totals, varianceFactor: 1)).OfType<PartEstimate>();
+        var figures = check.Figures.Where((_, output) => !IsRare(totals, output, check.Figures.Length));
+        var parts = figures.Select(figure => figure.ReadPart(totals.Totals, varianceFactor: 1)).OfType<PartEstimate>();
         var clearest = parts.MaxBy(part => Math.Abs(part.Figure.Value - Chance) / part.Figure.StandardError);
         if (clearest is null)
             return null;
@@ -36,5 +38,13 @@ internal static class TileCountWarning
             return null;
         var concordance = ReportFormat.ValueWithInterval(tiles);
         return SlideShortcutText.Describe(SlideTrait.TileCount, hospital: null, concordance, isOneHospital: tiles.Hospitals == 1);
+    }
+
+    /// <summary>The variance of a figure is far too small if only a few patients have its outcome, and is nearly 0 for one.</summary>
+    private static bool IsRare(TalliedFigures totals, int output, int outputs)
+    {
+        if (totals.Totals.Patients is null || totals.Outcomes is not { } outcomes)
+            return false;
+        return (outputs > 1 ? outcomes[output] : outcomes[1]) < MinOfOutcome;
     }
 }

@@ -55,6 +55,7 @@ internal class FigureNotes(StudyProtocol protocol, FigureSource source)
         return kind switch
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {Pooling}.",
+            FigureKind.External when !protocol.AddedCohorts.IsEmpty => $"{Metric} of the external cohort, from its predictions.",
             FigureKind.External when IsTallied && hospitals == 1 && recipe.FindOmission(FigureKind.Hospital) is null =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",

@@ -78,11 +78,11 @@ internal abstract class FindingsReader(ResultIndex results)
         {
             Model = list.Model,
             Source = model.Source,
-            IsLocal = results.Setting == StudySetting.OneComputer,
+            IsLocal = results.Setting is OneComputerSetting,
             SampleSize = results.Setting.AnswerSampleSize(results),
             Figures = figures,
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
-            Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
+            Accuracy = CohortText.AddTo(new AccuracyAnswer(Protocol, figures).Read(model.Source, groups), model),
             Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
             Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Figures, figures)
             {

@@ -11,7 +11,11 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var isMain = totals.Group == protocol.Plan.Groups.Main;
         var overall = studyFigures.Find(isMain ? FigureKind.Overall : GroupWords.Of(totals.Group).Kind);
         var curves = protocol.Texts.Findings.ReadCurves(totals);
-        var group = new GroupFindings(totals.Group) { Curves = curves with { Auc = AucOf(overall?.Value) } };
+        var group = new GroupFindings(totals.Group)
+        {
+            IsOfAddedCohorts = totals.IsOfAddedCohorts,
+            Curves = curves with { Auc = AucOf(overall?.Value) },
+        };
         if (totals.Clinical is { } alone)
         {
             var part = new PartEstimate(alone, totals.Hospitals, totals.Patients);

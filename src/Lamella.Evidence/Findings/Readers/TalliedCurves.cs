@@ -40,7 +40,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
             BinaryTask task => ReadTwoClasses(model, task, empty),
             MulticlassTask task => empty with
             {
-                Classes = [.. task.Classes.Select(ReadClass)],
+                Classes = [.. task.Classes.Select(ReadClass).Where((_, output) => HasPatients(output))],
                 Rates = [.. rates.ReadClasses(task.Classes)],
                 Confusion = rates.ReadConfusion(task.Classes.Length),
                 CalibrationSlope = WithInterval(Calibration.ReadSlope(task.Classes.Length)),
@@ -109,6 +109,9 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         IsSlopeOfGroups = totals.Patients is null,
         ObservedExpected = [new ObservedExpected(Name: "", WithInterval(number.MeanMeasured)!, number.MeanPrediction)],
     };
+
+    /// <summary>Another cohort may lack a class of the model. Totals between hospitals have no curves then.</summary>
+    private bool HasPatients(int output) => totals.Patients?.Scored.Outcome.Contains(output) ?? true;
 
     private ClassCurves ReadClass(string name, int output) => new(name, Points.GetRoc(output), [.. Points.ReadCalibration(output)]);
 }

@@ -35,14 +35,14 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
             var rarest = CountRarest(group);
             if (rarest is not < StudyLimits.EnoughEvents)
                 continue;
-            var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group.Group).Name}";
+            var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group).Name}";
             var about = group.HasExactCounts ? "" : "about ";
             var isHidden = HidesOutcomes(group) || SinglePatients.IsFew(rarest);
             small.Add(isHidden ? $"fewer than {StudyLimits.EnoughEvents}{where}" : $"{about}{rarest:0}{where}");
         }
 
         foreach (var group in Results.Model.ListGroups().Where(group => group is { HasOnlySize: true, Patients: > 0 }))
-            yield return $"With {ShowSize(group)} patients, little can be concluded from the {GroupWords.Of(group.Group).Name}.";
+            yield return $"With {ShowSize(group)} patients, little can be concluded from the {GroupWords.Of(group).Name}.";
         if (small.Count > 0)
         {
             var counted = Protocol.Task is SurvivalTask ? "Patients with the event" : "Patients of the rarest class";

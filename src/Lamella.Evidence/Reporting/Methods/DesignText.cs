@@ -49,8 +49,9 @@ internal sealed class DesignText(StudyProtocol protocol)
                 + "and each fold was tested with a model of the others. The released model was trained on these patients alone.";
         }
 
+        var where = protocol.AddedCohorts.IsEmpty ? protocol.Setting.IfSeveral(" at these hospitals") : " on these patients";
         return $"{DescribeFolds(folds)}, {repeated}and tested each fold with a model of the others{FoldResult}. The released model "
-            + $"{released}, and was not tested itself{protocol.Setting.IfSeveral(" at these hospitals")}.";
+            + $"{released}, and was not tested itself{where}.";
     }
 
     private string DescribeFolds(int folds) =>

@@ -6,7 +6,7 @@ internal static class ExactText
     /// <summary>Describes the counts for the methods; null if no group has exact ones.</summary>
     public static string? DescribeCounts(ImmutableArray<GroupFindings> groups)
     {
-        var exact = groups.Where(group => group.IsExact).Select(group => $"the {GroupWords.Of(group.Group).Name}").ToList();
+        var exact = groups.Where(group => group.IsExact).Select(group => $"the {GroupWords.Of(group).Name}").ToList();
         if (exact.Count == 0)
             return null;
 
@@ -27,7 +27,7 @@ internal static class ExactText
     {
         foreach (var alike in groups.Where(group => group.Objection is not null).GroupBy(group => group.Objection))
         {
-            var names = alike.Select(group => $"the {GroupWords.Of(group.Group).Name}").ToList();
+            var names = alike.Select(group => $"the {GroupWords.Of(group).Name}").ToList();
             var where = names.Count == groups.Count ? "" : $" of {ReportFormat.List(names)}";
             var reason = alike.Key switch
             {

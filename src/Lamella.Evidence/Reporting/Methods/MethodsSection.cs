@@ -40,7 +40,7 @@ internal static class MethodsSection
                 + "one of these was unknown were excluded.";
         }
 
-        foreach (var sentence in view.Setting.DescribeDesign(protocol))
+        foreach (var sentence in view.Setting.DescribeDesign(protocol).Concat(CohortText.DescribeDesign(view.Model)))
             yield return sentence;
     }
 
@@ -77,7 +77,10 @@ internal static class MethodsSection
     {
         var protocol = view.Protocol;
         var sites = view.Model.Sites;
-        var patients = view.Findings.Patients is { } count ? $"{count:#,0} patients" : view.Basis.DescribePatients(view);
+
+        // Added cohorts are counted where their test is described.
+        var added = protocol.AddedCohorts.IsEmpty ? 0 : view.Model.Cohorts.Sum(cohort => cohort.Patients);
+        var patients = view.Findings.Patients is { } count ? $"{count - added:#,0} patients" : view.Basis.DescribePatients(view);
         var text = $"The study included {patients}";
         if (view.Setting.CountHospitals(protocol) is { } hospitals)
             text += $" of {hospitals}";

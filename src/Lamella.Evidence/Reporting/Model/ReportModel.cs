@@ -96,7 +96,16 @@ public sealed partial record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
-    internal StudySetting Setting => Tally is LocalTally ? StudySetting.OneComputer : Protocol.Setting;
+    /// <summary>Gets the cohorts that have tested the finished model on the same computer.</summary>
+    internal ImmutableArray<TestedCohort> Cohorts { get; init; } = [];
+
+    /// <summary>Gets how many different studies the project of a pilot has run; 0 outside a pilot.</summary>
+    internal int TriedStudies { get; init; }
+
+    /// <summary>Gets whether a simulated validation knew the slides that trained its model, and so could leave them out.</summary>
+    internal bool IsOverlapChecked { get; init; }
+
+    internal StudySetting Setting => Tally is LocalTally ? StudySetting.OfOneComputer(Protocol) : Protocol.Setting;
 
     /// <summary>Gets what stands behind the figures: a ledger, or a simulation.</summary>
     internal ReportBasis Basis => Deployment is { } ledger ? new SignedBasis(ledger) : Setting.GetUnsignedBasis(this);

@@ -26,7 +26,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         group.Group == PatientGroup.Development ? $"the {view.Protocol.Setting.Federated}model" : "the released model";
 
     /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
-    private string ModelName => view.Protocol.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group.Group).Name}");
+    private string ModelName => view.Protocol.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group).Name}");
 
     public XElement Build() => Section("predictions", Heading, ListContent());
 

@@ -5,12 +5,13 @@ internal static class HeldOutSection
 {
     public static XElement Build(ReportView view, GroupFindings group)
     {
-        var words = GroupWords.Of(group.Group);
+        var words = GroupWords.Of(group);
         var heading = $"The released model on the {words.Name}";
         if (group.Flow is not { } flow)
             return Section(words.Key, heading, El("p", Class("withheld"), view.Findings.Figures.FindAbsence(words.Kind)));
 
-        var whose = view.Protocol.Setting.IfSeveral($" of {ReportFormat.Count(flow.Hospitals, "hospital")}");
+        var hospitals = view.Protocol.Setting.IfSeveral($" of {ReportFormat.Count(flow.Hospitals, "hospital")}");
+        var whose = group.IsOfAddedCohorts ? "" : hospitals;
         var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")}{whose} took "
             + "no part in training, or in the choice of a model.";
         var curves = new CurvesSection(view, group);

@@ -21,13 +21,13 @@ internal static class TalliedArms
     /// <summary>Shows the figures of a held-out group.</summary>
     public static XElement BuildFigures(ReportView view, GroupFindings group)
     {
-        var words = GroupWords.Of(group.Group);
+        var words = GroupWords.Of(group);
         return BuildTable(view, [(words.Kind, words.Name)], group.Figures);
     }
 
     private static XElement BuildFigures(ReportView view)
     {
-        var heldOut = GroupWords.HeldOut.Select(words => (words.Kind, words.Name));
+        var heldOut = GroupWords.ListHeldOut(view.Protocol).Select(words => (words.Kind, words.Name));
         return BuildTable(view, [.. heldOut, (FigureKind.Overall, GroupWords.NameMain(view.Protocol))], view.Findings.Figures);
     }
 

@@ -30,7 +30,7 @@ internal sealed class SummaryPictures(ReportView view)
         var curve = panel?.Draw();
         var caption = $"{ReportFormat.Capital(ModelWords.Describe(view.Protocol))}.";
         if (curve is not null)
-            caption += findings.Groups.Length > 1 ? $" {panel!.Name}: {GroupWords.Of(group!.Group).Name}." : $" {panel!.Name}.";
+            caption += findings.Groups.Length > 1 ? $" {panel!.Name}: {GroupWords.Of(group!).Name}." : $" {panel!.Name}.";
         caption += DescribeEvents(group);
         ForestRow[] rows = [.. ListAccuracies()];
         return Compose($"{caption} Bars: {DescribeLevel(rows)}.", curve, DrawMetric(rows));
@@ -77,7 +77,7 @@ internal sealed class SummaryPictures(ReportView view)
         var group = LeadingGroup;
         if (group?.Figures.Find(FigureKind.ClinicalModel) is not { } clinical)
             return null;
-        var words = GroupWords.Of(group.Group);
+        var words = GroupWords.Of(group);
         ForestRow[] rows = [ToRow("With slides", figures.Find(words.Kind)), ToRow("Clinical data alone", clinical) with { Kind = "local" }];
         return Compose($"{ReportFormat.Capital(words.Name)}; {DescribeLevel(rows)}.", DrawMetric(rows));
     }
@@ -154,7 +154,9 @@ internal sealed class SummaryPictures(ReportView view)
     private IEnumerable<ForestRow> ListAccuracies()
     {
         var main = GroupWords.Development with { Name = GroupWords.NameMain(view.Protocol) };
-        var asked = GroupWords.HeldOut.Append(main).Where(words => figures.Any(figure => figure.Kind == words.Kind)).ToList();
+        var asked = GroupWords.ListHeldOut(view.Protocol).Append(main)
+            .Where(words => figures.Any(figure => figure.Kind == words.Kind))
+            .ToList();
         var leading = asked.Find(words => figures.Find(words.Kind) is not null) ?? main;
         foreach (var words in asked)
         {
@@ -201,7 +203,7 @@ internal sealed class SummaryPictures(ReportView view)
         if (new HeldOutSlides(findings.Groups, findings.Effects).Group is not { } group)
             return null;
 
-        var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group.Group).Name), HeldOutSlides.FindGain(group)!);
+        var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group).Name), HeldOutSlides.FindGain(group)!);
         return new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
     }
 

@@ -121,13 +121,16 @@ internal static class PatientFlow
         var found = new ShownCount(parts.Sum(part => part.Low), parts.Sum(part => part.High));
         var role = groups[0].Group == PatientGroup.External ? "external hospital" : "training hospital";
         var hospitals = groups.Count == 1 ? ReportFormat.Count(flow.Hospitals, role) : "the hospitals";
-        List<Box> boxes = [new(0, $"Patients found: {found}", "in the tables" + protocol.Setting.IfSeveral($" of {hospitals}"))];
+        var source = groups[0].IsOfAddedCohorts ? " of the external cohort" : protocol.Setting.IfSeveral($" of {hospitals}");
+        List<Box> boxes = [new(0, $"Patients found: {found}", $"in the tables{source}")];
 
         var criteria = ExclusionReasons.ListCriteria(protocol.Include, protocol.RequireSlides is true);
         foreach (var (reason, patients) in flow.Excluded.Where(group => group.Patients != 0 || criteria.Contains(group.Reason)))
             boxes.Add(new Box(Indent, $"Excluded: {Show(patients)}", ExclusionReasons.Describe(protocol, reason)));
 
         var use = groups is [{ Group: PatientGroup.Development }] ? CrossValidated : string.Join("; ", groups.Select(DescribeGroup));
+        if (protocol.IsOwnValidation || groups[0].IsOfAddedCohorts)
+            use = "each tested the finished model";
         var remark = found.Value is null ? $" A range hides a count below {smallestCell}." : "";
         if (flow.Slides is { } slides)
         {
@@ -171,5 +174,5 @@ internal static class PatientFlow
         CountNoise = double.Hypot(first.CountNoise, second.CountNoise),
     };
 
-    private static string DescribeGroup(GroupFindings group) => $"{GroupWords.Of(group.Group).Name}: {group.Flow!.Analysed:#,0}";
+    private static string DescribeGroup(GroupFindings group) => $"{GroupWords.Of(group).Name}: {group.Flow!.Analysed:#,0}";
 }

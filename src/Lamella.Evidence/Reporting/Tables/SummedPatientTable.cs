@@ -68,7 +68,7 @@ internal sealed class SummedPatientTable(ReportView view)
         if (heldOut.Count == 0)
             return ["", ofOnlyGroup, .. byOutcome.Select(column => column.Outcome)];
 
-        var groups = heldOut.Select(group => GroupWords.Of(group.Group)).Prepend(GroupWords.Development);
+        var groups = heldOut.Select(group => GroupWords.Of(group)).Prepend(GroupWords.Development);
         var outcomes = byOutcome.Select(column => $"Training, {column.Outcome}");
         return ["", .. groups.Select(words => ReportFormat.Capital(words.Name)), .. outcomes];
     }

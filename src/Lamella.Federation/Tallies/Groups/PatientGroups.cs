@@ -12,7 +12,9 @@ internal sealed class PatientGroups
     public PatientGroups(StudyProtocol study)
     {
         this.study = study;
-        HeldOut = [.. study.Sites.Select(study.Plan.Recipe.FindHeldOut).OfType<PatientGroup>().Distinct().OrderDescending()];
+        var ofSites = study.Sites.Select(study.Plan.Recipe.FindHeldOut).OfType<PatientGroup>();
+        var ofCohorts = study.AddedCohorts.Select(_ => PatientGroup.External);
+        HeldOut = [.. ofSites.Union(ofCohorts).OrderDescending()];
     }
 
     /// <summary>Gets the groups that test the released model, the strictest test first.</summary>
@@ -29,6 +31,8 @@ internal sealed class PatientGroups
     {
         if (group == Main)
             return study.MainSites;
+        if (group == PatientGroup.External && !study.AddedCohorts.IsEmpty)
+            return study.AddedCohorts;
         if (group == PatientGroup.New)
             return study.Plan.Recipe.SummingSites;
         return [.. study.Sites.Where(site => study.Plan.Recipe.FindHeldOut(site) == group).Select(site => site.Id).Order()];

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
-/// <summary>The figures of a local study. They follow from each patient's prediction, and none is withheld.</summary>
-internal sealed class LocalFigures(StudyProtocol model, LocalTally tally, PatientGroup group) : TalliedFigures(model, tally, group)
+/// <summary>The figures of patients who are on this computer. They follow from each patient's prediction, and none is withheld.</summary>
+internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, PatientGroup group) : TalliedFigures(model, tally, group)
 {
     private static readonly double[] QuartileShares = [0.25, 0.5, 0.75];
 
@@ -34,7 +34,7 @@ internal sealed class LocalFigures(StudyProtocol model, LocalTally tally, Patien
         return [.. columns];
     }
 
-    protected override TallyTotals ReadTotals() => ((LocalTally)Tally).Groups[Group];
+    protected override TallyTotals ReadTotals() => Tally.AtHand[Group];
 
     protected override void ReadEstimates()
     {

@@ -24,6 +24,9 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
     /// <summary>Gets the folder with a prediction's model, features and results.</summary>
     public string PlaceOf(string study, string id) => Path.Combine(folder.ViewerOf(study), "predictions", id);
 
+    /// <summary>Gets the file with the hospital's adjustment of a model's risks. A purge deletes it with the predictions.</summary>
+    public string AdjustmentOf(string study, string model) => Path.Combine(folder.ViewerOf(study), $"{model}-{RiskAdjustment.FileName}");
+
     /// <summary>Saves a prediction, and runs it unless it has ended.</summary>
     /// <exception cref="LamellaException">It is running already, or too many jobs are.</exception>
     public SiteJob Add(SavedPrediction prediction) => jobs.Add(NameOf(prediction), prediction.Job,
@@ -90,7 +93,12 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
                 jobs.Begin(prediction.Job.Id, "Step 2 of 2: predictions and heatmaps");
             }
 
-            return slides + (await PredictAsync(GetWork(prediction), progress, cancellation)).Describe();
+            var counts = await PredictAsync(GetWork(prediction), progress, cancellation);
+            if (counts.Fitted is not { } adjustment)
+                return slides + counts.Describe();
+
+            AdjustmentFile.Write(AdjustmentOf(prediction.Study, prediction.Viewing.Study.Model!), adjustment);
+            return $"{slides}{counts.Describe()} {adjustment.Describe()} Later predictions with this model also get adjusted risks.";
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ColumnUnknown)
         {

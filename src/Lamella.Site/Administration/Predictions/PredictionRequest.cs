@@ -21,4 +21,7 @@ internal sealed record PredictionRequest(string Study)
 
     /// <summary>Gets the resolution of slides that do not state theirs; null: they are refused.</summary>
     public double? MicronsPerPixel { get; init; }
+
+    /// <summary>Gets whether the model's risks are adjusted to the outcomes in the table, also for later predictions.</summary>
+    public bool Adjusts { get; init; }
 }

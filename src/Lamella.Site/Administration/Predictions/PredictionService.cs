@@ -22,6 +22,9 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         var study = await archives.FindAsync(request.Study);
         var (model, protocol, map) = (study.RequireModel(request.Model), study.State.Protocol, ReadMap(study));
         request = UsableModel.Of(model, protocol.ForModel(model), map).Select(request);
+        if (request.Adjusts)
+            RiskAdjustment.RequireTwoClasses(protocol.Task);
+
         var patients = string.Join(" and ", new[] { request.Slides, request.Table }.OfType<string>().Select(name => $"'{name}'"));
         var which = protocol.Models is null ? "the model" : $"model '{model}'";
         var job = predictions.Create($"Predict {patients} with {which} of \u201C{protocol.Title}\u201D", account);
@@ -39,10 +42,13 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
             MapFile = "the study's map",
             Slides = request.Slides is not null && data.Root is { } root ? [root] : [],
             Output = place,
+            FitsAdjustment = request.Adjusts,
         };
         try
         {
             PassportArchive.Extract(await archives.GetPassportAsync(study, model, cancellation), passport, protocol);
+            if (!request.Adjusts)
+                viewing = viewing with { Adjustment = AdjustmentFile.Read(predictions.AdjustmentOf(study.State.Study, model), passport) };
             predictions.Add(new SavedPrediction(job, study.State.Study, extraction, viewing));
         }
         catch (LamellaException)

@@ -6,9 +6,15 @@ internal sealed record UsableModel(string Name, string Description, bool NeedsSl
 {
     public bool NeedsTable => Columns.Count > 1;
 
+    /// <summary>Gets whether it predicts one of two classes, so that a hospital can adjust its risks.</summary>
+    public bool CanAdjust { get; init; }
+
     /// <param name="map">The hospital's map in the model's study.</param>
     public static UsableModel Of(string name, StudyProtocol model, SiteMap map) => new(name, ModelWords.Describe(model),
-        model.Inputs.Bags is not null, [map.Tables[0].Patient, .. model.Inputs.Clinical.SelectMany(input => ColumnsOf(input, map))]);
+        model.Inputs.Bags is not null, [map.Tables[0].Patient, .. model.Inputs.Clinical.SelectMany(input => ColumnsOf(input, map))])
+    {
+        CanAdjust = model.Task is BinaryTask,
+    };
 
     /// <summary>Gets a request without slides that the model does not read.</summary>
     /// <exception cref="LamellaException">The request lacks something that the model reads.</exception>
@@ -16,6 +22,8 @@ internal sealed record UsableModel(string Name, string Description, bool NeedsSl
     {
         { Table: null } when NeedsTable =>
             throw Lacks("clinical values", $"a table with the columns {string.Join(", ", Columns)}", "table"),
+        { Table: null, Adjusts: true } => throw new LamellaException(ErrorCodes.UsageWrong, "An adjustment needs the patients' outcomes.",
+            new NextStep("Name a table with them: add --table NAME") { OnPage = "Choose a table with them." }),
         { Slides: null } when NeedsSlides => throw Lacks("slides", "a folder of slides", "slides"),
         _ => NeedsSlides ? request : request with { Slides = null },
     };

@@ -1,0 +1,55 @@
+namespace Lamella.Cli;
+
+/// <summary>Matches the columns and codes of a new table with a model's variables: by options, by spelling, or by asking.</summary>
+/// <param name="given">The words of <c>--match</c>: VARIABLE=COLUMN, or VARIABLE:CELL=CODE. A later one counts.</param>
+internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal, IEnumerable<string> given)
+{
+    private readonly MatchAnswers answers = new(terminal, given);
+
+    /// <summary>Gets whether the table is that of the model's study, so that a new code is only one that no training patient had.</summary>
+    public bool IsOfStudyTable { get; init; }
+
+    /// <summary>Gets the given matches, and those that a person has typed.</summary>
+    public IEnumerable<string> Matches => answers.All;
+
+    /// <param name="map">The map of the model's study, with the new tables.</param>
+    /// <exception cref="LamellaException">Something has no match, and nobody can be asked.</exception>
+    public async Task<SiteMap> MatchAsync(SiteMap map)
+    {
+        var used = UsedVariables.List(model);
+        var variables = model.Dictionary.Where(variable => used.Contains(variable.Name)).ToList();
+        answers.RequireKnown(variables);
+
+        var tables = map.Tables.Select(table => DelimitedTable.Read(folder: "/", table)).ToList();
+        map = WithoutAbsentColumns(map, tables);
+        var columns = new ColumnMatcher(model.Task, tables, answers, terminal);
+        foreach (var variable in variables)
+            map = await columns.MatchAsync(map, variable);
+        answers.RequireAll();
+
+        var codes = new CodeMatcher(model.Task, tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable };
+        foreach (var variable in variables.Where(variable => !map.HasNoColumnFor(variable.Name)))
+            map = await codes.MatchAsync(map, variable);
+        answers.RequireAll();
+        return map;
+    }
+
+    /// <summary>Drops what the study's map says about further columns that these tables lack, and finds the order of their dates.</summary>
+    private static SiteMap WithoutAbsentColumns(SiteMap map, List<DelimitedTable> tables)
+    {
+        bool IsAbsent(string column) => !tables.Exists(table => table.Has(column));
+
+        var cells = tables.SelectMany(table => table.Columns.Where(table.Has).SelectMany(table.DistinctCells));
+        var order = DateCell.FindOrder(cells.Where(DateCell.IsWritten));
+        var lacksStains = map.Columns.TryGetValue(Stains.Column, out var stains) && IsAbsent(stains);
+        return map with
+        {
+            Tables = order.Length == 0 ? map.Tables : [.. map.Tables.Select(table => table with { Dates = order })],
+            Where = map.Where.RemoveRange(map.Where.Keys.Where(IsAbsent)),
+            Columns = lacksStains ? map.Columns.Remove(Stains.Column) : map.Columns,
+
+            // What a person has confirmed was about the study's own table.
+            Confirmed = [],
+        };
+    }
+}

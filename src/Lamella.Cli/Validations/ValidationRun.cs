@@ -1,0 +1,260 @@
+namespace Lamella.Cli;
+
+/// <summary>
+/// Tests a finished model on one cohort: (1) match and account for its data, (2) leave out who trained the model, (3) run the study that
+/// <c>study evaluate</c> drafts, (4) test the pilot's other models too, and (5) adjust the risks if that is wanted.
+/// </summary>
+internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal terminal, bool isUnconfined, CancellationToken cancellation)
+{
+    private readonly PilotFolder? pilot = PilotFolder.Find(folder.Request.Model);
+    private readonly string passport = ResultsPassport.Find(folder.Request.Model);
+    private ValidationRequest request = folder.Request;
+
+    /// <summary>The inventory of the folder of slides; null for features.</summary>
+    private Inventory? slides;
+
+    private string InventoryFile => folder.PathOf(Inventory.FileName);
+
+    /// <summary>Writes a pilot's report again if its cohorts have changed since.</summary>
+    /// <returns>Whether the report is up to date.</returns>
+    public static bool WriteReport(PilotFolder pilot, PilotTerminal terminal)
+    {
+        var report = Path.Combine(pilot.Results, ReportWriter.FileName);
+        if (CohortPredictions.FindLastChange(pilot.Results) < File.GetLastWriteTimeUtc(report))
+            return true;
+
+        try
+        {
+            using var finished = new FinishedSimulation(pilot.Results, pilot.FindData());
+            finished.WriteReport();
+            return true;
+        }
+        catch (LamellaException fault)
+        {
+            terminal.Say($"The pilot's report lacks this result, because its own data are not as they were. {fault.Fault}");
+            return false;
+        }
+    }
+
+    /// <exception cref="LamellaException">An error that the user can fix. Extracted slides are kept.</exception>
+    public async Task TestAsync()
+    {
+        var model = PassportFolder.Open(passport).ReadProtocol();
+        if (request.Adjusts)
+            RiskAdjustment.RequireTwoClasses(model.Task);
+
+        var map = await MapAsync(model);                                                                  // (1)
+        var study = Draft(map, sameIds: []);
+        var patients = new PilotPatients(study, slides, isPlanned: false, hasBegun: false);
+        if (await ListSamePeopleAsync(patients) is [_, ..] same)                                          // (2)
+        {
+            study = Draft(map, same);
+            patients = new PilotPatients(study, slides, isPlanned: false, hasBegun: false);
+        }
+
+        Show(patients.Inventory);
+        await PlaceTilesAsync(map, patients.Inventory);
+        var isNew = await RunAsync(study);                                                                // (3)
+        CopyPassport();
+        AddToPilot(study, isNew);                                                                         // (4)
+        if (request.Adjusts)                                                                              // (5)
+            Adjust();
+    }
+
+    /// <summary>Fits the adjustment to the tested patients, and saves it.</summary>
+    /// <exception cref="LamellaException">They are too few.</exception>
+    public void Adjust()
+    {
+        var protocol = ResultsProtocol.Read(folder.Results);
+        var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
+        var rows = PredictionsCsv.Read(Path.Combine(folder.Results, PredictionsCsv.FolderName, file)).Rows;
+        var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(folder.Passport), rows.Select(row => (row.Scores[0], row.Outcome)));
+        AdjustmentFile.Write(AdjustmentFile.Beside(folder.Passport), adjustment);
+        folder.Save(request = request with { Adjusts = true });
+    }
+
+    private static IEnumerable<string> ListTrainedIds(string results)
+    {
+        var file = Directory.GetFiles(Path.Combine(results, PredictionsCsv.FolderName), $"{ArmNames.Federated}-*.csv").Order().First();
+        return PredictionsCsv.Read(file).Rows.Select(row => row.Id);
+    }
+
+    private async Task<SiteMap> MapAsync(StudyProtocol model)
+    {
+        var matcher = new CohortMatcher(model, terminal, request.Matches) { IsOfStudyTable = request.Rows is not null };
+        async Task<SiteMap> MatchAsync(SiteMap unmatched)
+        {
+            try
+            {
+                return await matcher.MatchAsync(unmatched);
+            }
+            finally
+            {
+                folder.Save(request = request with { Matches = [.. matcher.Matches] });
+            }
+        }
+
+        if (request.Rows is { } rows)
+            return await MatchAsync(SelectRows(rows));
+
+        var map = await JobProgressBar.ShowAsync("slides", progress =>
+        {
+            var mapper = new NewPatientMapper(passport, folder.FullName, ConfinedWorker.CreateJobs(isUnconfined), progress)
+            {
+                Match = MatchAsync,
+                OnInventory = ShowBeforeEncoding,
+            };
+            return mapper.MapAsync(request.Files!, cancellation);
+        });
+        if (slides is not null)
+        {
+            var stored = SlideStore.ReadRows(SlideStoreFolder.FindStoreOf(map.Bags)!);
+            slides = slides with { Files = StoredFiles.Complete(slides.Files, request.Files!.Slides!, stored) };
+        }
+
+        return map;
+    }
+
+    /// <summary>Gets the pilot's own map with the filter of the external patients.</summary>
+    private SiteMap SelectRows(HeldOutRows rows)
+    {
+        var trained = Study.LoadResults(pilot!.Results, pilot.FindData()).Sites.Values.First();
+        var map = MapReader.WithFullPaths(trained.Map, trained.Folder);
+        var hospitals = pilot.Read().Answers!.Site;
+        var ofHospital = map.Where.Keys.Where(column => column.Equals(hospitals, StringComparison.OrdinalIgnoreCase));
+        return map with { Where = map.Where.RemoveRange(ofHospital).SetItem(rows.Column, rows.Values), Split = null };
+    }
+
+    /// <summary>Features need no waiting, so they are shown once, with their outcomes.</summary>
+    private void ShowBeforeEncoding(Inventory inventory, string file)
+    {
+        if (PatientSheets.HasFeatures(request.Files!.Slides!))
+            return;
+
+        slides = inventory;
+        InventoryWriter.Write(inventory, file, hasMap: false, terminal.Output);
+        terminal.Say("\nExtracting features as for the model's study");
+    }
+
+    /// <param name="sameIds">The patients who trained the model with other slides.</param>
+    private Study Draft(SiteMap map, List<string> sameIds)
+    {
+        EvaluationDrafter.Draft(passport, protocolFile: null, [request.Name.Value], folder.Protocol, replaces: true);
+        TrainedSlidesFile.Write(passport, folder.Files);
+        string?[] paths = [.. map.Tables.Select(table => table.File), map.Slides?.File, map.Bags.Length > 0 ? map.Bags : null];
+        folder.Save(request = request with { Data = StudyDrafter.FindCommonFolder([.. paths.OfType<string>()]) });
+        var text = MapWriter.WriteWhole(map with { Confirmed = [.. map.Confirmed.Union(request.Confirmed)] }, folder.Data);
+        if (sameIds.Count > 0)
+        {
+            TrainedSlidesFile.AddPatients(folder.Files, sameIds);
+
+            // Results belong to their map, so this line also outdates them if the answer changes.
+            text += $"# Left out, because they trained the model with other slides: {Readable.Counted(sameIds.Count, "patient")}\n";
+        }
+
+        DurableFile.ReplaceText(folder.Map, text);
+        var title = PassportFolder.Open(passport).Passport.Title;
+        return Study.Load(folder.Protocol, folder.Data).With(protocol => protocol with
+        {
+            Title = $"External validation: {title}",
+            Question = $"How well does the model work for the patients of {ReportFormat.Quote(request.Name.Value)}?",
+        });
+    }
+
+    /// <summary>Lists the remaining patients whose ids the pilot has too, if a person says that these are the same people.</summary>
+    /// <exception cref="LamellaException">Nobody has said so.</exception>
+    private async Task<List<string>> ListSamePeopleAsync(PilotPatients patients)
+    {
+        if (pilot is null || request.Rows is not null)
+            return [];
+
+        var trained = ListTrainedIds(pilot.Results).Select(CodeNormaliser.KeyOfId).ToHashSet();
+        var equal = patients.Ids.Where(id => trained.Contains(CodeNormaliser.KeyOfId(id))).ToList();
+        if (equal.Count == 0)
+            return [];
+
+        if (request.AreEqualIdsSame is null)
+        {
+            var question = $"{Readable.Counted(equal.Count, "patient has", "patients have")} the id of one who trained the model, such "
+                + $"as '{equal[0]}', but other slides. Are these the same people, who are then left out, or other ones?";
+            var option = $"--equal-ids {ValidateVerb.Same}, or: --equal-ids {ValidateVerb.Other}";
+            var answer = await terminal.ChooseAsync(question, option, [ValidateVerb.Same, ValidateVerb.Other]);
+            folder.Save(request = request with { AreEqualIdsSame = answer == ValidateVerb.Same });
+        }
+
+        return request.AreEqualIdsSame is true ? equal : [];
+    }
+
+    /// <exception cref="LamellaException">The data would give a false result.</exception>
+    private void Show(Inventory inventory)
+    {
+        if (request.Rows is not null)
+            inventory = inventory.ExplainFilter(InventoryReasons.OtherCohort, _ => true);
+        inventory.Write(InventoryFile);
+        InventoryWriter.Write(inventory, InventoryFile, hasMap: false, terminal.Output);
+        inventory.RequireNoStop(hasMap: false);
+    }
+
+    private async Task PlaceTilesAsync(SiteMap map, Inventory inventory)
+    {
+        var ofPilot = request.Rows is null ? null : Placement.Read(pilot!.FullName);
+        if (ofPilot is not null)
+        {
+            ofPilot.Write(folder.FullName);
+            return;
+        }
+
+        if (request.SlidesOfFeatures is not { } source)
+        {
+            Placement.Delete(folder.FullName);
+            return;
+        }
+
+        ImmutableArray<string> files = [.. inventory.Files.Where(file => file.IsUsedSlide).Select(file => file.Path)];
+        var placer = new TilePlacer(folder.FullName, terminal, isUnconfined);
+        if (await placer.PlaceAsync(map.Bags, files, source, request.Files!.MicronsPerPixel, cancellation))
+            DurableFile.Delete(folder.Heatmaps);
+    }
+
+    /// <returns>Whether the results are new.</returns>
+    private async Task<bool> RunAsync(Study study)
+    {
+        var isNew = !File.Exists(Path.Combine(folder.Results, ResultsFile.ResultsName));
+        var options = new SimulationOptions
+        {
+            Output = folder.Results,
+            HasShownInventory = true,
+            Command = SimulateVerb.CommandLine(["validate", folder.FullName]),
+            SetAside = () =>
+            {
+                folder.SetAside();
+                isNew = true;
+            },
+        };
+        await Lamella.Simulation.Simulation.RunAsync(study, options, cancellation);
+        return isNew;
+    }
+
+    private void AddToPilot(Study study, bool isNew)
+    {
+        if (pilot is null || (!isNew && CohortPredictions.List(pilot.Results).Contains(request.Name)))
+            return;
+
+        var cohorts = new AddedCohorts(pilot.Results, ResultsProtocol.Read(pilot.Results));
+        if (cohorts.Test(request.Name, study.Sites[request.Name], cancellation) is not { } other)
+            return;
+
+        terminal.Say($"Warning: the pilot's report leaves this cohort out, because some of its slides are in the cohort '{other}' too.");
+        var place = ShellWord.Quote(Path.Combine(pilot.Cohorts, other.Value));
+        if (request.Rows is null)
+            terminal.Say($"To let it replace that cohort, repeat the command with: --out {place}");
+    }
+
+    private void CopyPassport()
+    {
+        PassportFolder.Clear(folder.Passport);
+        DurableFile.CreateFolder(folder.Passport);
+        foreach (var name in PassportFolder.FileNames.Where(name => File.Exists(Path.Combine(passport, name))))
+            File.Copy(Path.Combine(passport, name), Path.Combine(folder.Passport, name), overwrite: true);
+    }
+}

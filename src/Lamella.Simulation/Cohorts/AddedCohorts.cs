@@ -1,0 +1,113 @@
+namespace Lamella.Simulation;
+
+/// <summary>
+/// The cohorts that have tested a simulation's finished models on the same computer. Together they are the external group of its report.
+/// They change neither its protocol, nor a model, nor a passport.
+/// </summary>
+/// <param name="results">The simulation's folder.</param>
+/// <param name="study">Its protocol, with all models.</param>
+internal sealed class AddedCohorts(string results, StudyProtocol study)
+{
+    /// <summary>Name of a cohort's file with the signatures of its bags.</summary>
+    private const string SlidesName = "slides.txt";
+
+    private ImmutableArray<SiteId> Names => CohortPredictions.List(results);
+
+    /// <summary>Gets whether the report has room for them as a group. One with external hospitals only states their figures.</summary>
+    private bool AreGroup => study.Plan.Recipe.PermitsExactTotals && !study.Plan.Groups.HeldOut.Contains(PatientGroup.External);
+
+    /// <summary>Tests every model on a cohort, and stores the results in place of those with the same name.</summary>
+    /// <param name="source">The cohort's data, with the patients to leave out.</param>
+    /// <returns>Another cohort that has some of its slides; null for none. Nothing is then stored, so that nobody counts twice.</returns>
+    /// <exception cref="LamellaException">The data are invalid, or a model has no passport.</exception>
+    public SiteId? Test(SiteId name, SiteSource source, CancellationToken cancellation)
+    {
+        var place = CohortPredictions.FolderOf(results, name);
+        var unfinished = place + DurableFile.TemporaryExtension;
+        DurableFile.Delete(unfinished);
+        DurableFile.CreatePrivateFolder(unfinished);
+        var shared = source.Shared();
+        var cohorts = study.EachModel().Select(model => Test(model, name, shared, unfinished, cancellation)).ToList();
+        var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile);
+        var signatures = slides.Select(slide => slide.ReadSignature().Hash).OfType<string>().ToHashSet();
+        DurableFile.ReplaceText(Path.Combine(unfinished, SlidesName), string.Join('\n', signatures.Order(StringComparer.Ordinal)));
+
+        DurableFile.Delete(place);
+        foreach (var other in Names)
+        {
+            if (!signatures.Overlaps(File.ReadLines(Path.Combine(CohortPredictions.FolderOf(results, other), SlidesName))))
+                continue;
+
+            DurableFile.Delete(unfinished);
+            return other;
+        }
+
+        DurableFile.PlaceFolder(unfinished, place);
+        return null;
+    }
+
+    /// <summary>Gets a protocol whose report has the cohorts as its external group.</summary>
+    public StudyProtocol Extend(StudyProtocol protocol) => AreGroup ? protocol with { AddedCohorts = Names } : protocol;
+
+    /// <summary>Gives a model's report the cohorts' figures and patients.</summary>
+    public ModelReport AddTo(ModelReport model)
+    {
+        if (Names.IsEmpty)
+            return model;
+
+        var report = model.Report;
+        var tested = Names.Select(name => Measure(name, report.Protocol));
+        report = report with { Cohorts = [.. tested] };
+        if (!AreGroup || report.Tally is null)
+            return model with { Report = report };
+
+        var protocol = Extend(report.Protocol);
+        var members = report.Cohorts.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients, Totals: []));
+        var tally = LocalTally.AddCohorts(report.Tally, protocol, [.. members], Pool(model.Name));
+        report = report with { Protocol = protocol, DeclaredProtocol = Extend(report.DeclaredProtocol!), Tally = tally };
+        return model with { Report = report };
+    }
+
+    private static string ValuesName(string model) => $"values-{model}.json";
+
+    /// <summary>Reads and scores the patients as a validation of the model's passport does.</summary>
+    private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, string folder, CancellationToken cancellation)
+    {
+        var strategy = model.Strategies[0].Name;
+        var trained = TrainedModel.Open(Path.Combine(results, SimulatedReports.PlaceOf(study, model)));
+        var start = new StartSpec(Model: "", Scaling: trained.Totals is null ? null : "");
+        var test = EvaluationProtocol.Create(trained.Protocol, strategy, name.Value, [name.Value], start);
+        var data = new SiteDataLoader(test, test.Sites[0], source).Load(trained.Seed);
+        var site = new StudySite(data.Cohort!, data, data.WithTotals(trained.Totals));
+
+        var patients = site.Test.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
+        var scores = trained.Predict(patients, cancellation);
+        var ofSlides = model.Inputs.Bags is null ? null : trained.Predict(TestScores.WithoutClinicalValues(patients), cancellation);
+        var rows = patients.Select((patient, i) => ArmContext.Row(test, name, PredictionTable.Test, patient, [.. scores[i].Scores]) with
+        {
+            SlideScores = ofSlides?[i].Scores ?? [],
+        });
+        var predictions = new PredictionTable(ArmNames.Federated, strategy, trained.Seed, [.. rows]);
+        PredictionsCsv.Write(folder, predictions, model.Task);
+
+        var described = LocalStudy.Describe(test, site, predictions, clinical: null, isTestSet: false);
+        JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), CohortValues.Of(described), CohortValues.Format);
+        return data.Cohort!;
+    }
+
+    private TestedCohort Measure(SiteId name, StudyProtocol model)
+    {
+        var rows = CohortPredictions.Read(results, name, model.Strategies[0].Name);
+        return new TestedCohort(name, rows.Length, PatientMetric.Measure(model.Task, PredictionTable.Score(rows)));
+    }
+
+    private TalliedPatients Pool(string model)
+    {
+        var files = Names.Select(name => Path.Combine(CohortPredictions.FolderOf(results, name), ValuesName(model)));
+        var values = files.Select(file => JsonFile.Read<CohortValues>(file, CohortValues.Format)!).ToList();
+        var patients = CohortValues.Pool(values, CohortPredictions.ReadAll(results, model));
+        if (study.ClinicalBaselineOf(model) is not { } clinical)
+            return patients;
+        return patients with { Clinical = PredictionTable.Score(CohortPredictions.ReadAll(results, clinical)).Scores };
+    }
+}

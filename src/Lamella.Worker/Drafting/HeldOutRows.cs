@@ -1,0 +1,97 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Worker;
+
+/// <summary>The patients of a pilot's table who only test its models. Each value of the column is a cohort.</summary>
+internal sealed partial record HeldOutRows(string Column, ImmutableArray<string> Values)
+{
+    /// <summary>Reads the words of <c>--external</c>: COLUMN=VALUE, with further values after commas or in further words.</summary>
+    /// <param name="columns">The columns of all sheets.</param>
+    /// <exception cref="LamellaException">The column or a value does not exist.</exception>
+    public static HeldOutRows Parse(IReadOnlyList<string> words, List<DraftColumn> columns)
+    {
+        var parts = words.Select(word => word.Split('=', 2, StringSplitOptions.TrimEntries)).ToList();
+        var name = parts[0][0];
+        if (parts[0].Length < 2 || parts.Exists(part => part.Length == 2 && part[0] != name))
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, "--external names one column, with the values of the external patients.",
+                "Write it like this: --external cohort=external");
+        }
+
+        var column = columns.Find(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?? throw new LamellaException(ErrorCodes.ColumnUnknown, $"The table has no column '{name}'.",
+                $"Name one of these behind --external: {string.Join(", ", columns.Select(one => one.Name))}.");
+
+        // A hospital's name may contain a comma.
+        var written = parts.SelectMany(part => Find(column, part[^1]) is null ? part[^1].Split(',') : [part[^1]]);
+        var values = written.Select(value => Find(column, value) ?? throw CreateUnknown(column, value));
+        return new HeldOutRows(column.Name, [.. values.Distinct()]);
+    }
+
+    /// <summary>Finds a column that calls some patients external, and the others something else; null if there is none.</summary>
+    public static HeldOutRows? Guess(List<DraftColumn> columns)
+    {
+        foreach (var column in columns.Where(column => CohortName().IsMatch(ColumnName.ToWords(column.Name))))
+        {
+            var values = column.Cells.DistinctBy(CodeNormaliser.KeyOf).ToList();
+            var external = values.FindAll(value => ExternalValue().IsMatch(value));
+            if (external.Count > 0 && external.Count < values.Count)
+                return new HeldOutRows(column.Name, [.. external]);
+        }
+
+        return null;
+    }
+
+    /// <param name="patient">The table's column of ids.</param>
+    public HashSet<string> ListIds(DraftTable table, string patient)
+    {
+        var joined = TableJoin.Apply(table, patient);
+        var marks = CommonColumns.Named(joined, Column)!.Cells;
+        return [.. CommonColumns.Named(joined, patient)!.Cells.Where((_, row) => IsExternal(marks[row]))];
+    }
+
+    /// <summary>Gets a table without these patients, so that nothing of a draft depends on them.</summary>
+    /// <param name="patient">The table's column of ids.</param>
+    /// <param name="namesHospitals">Whether the column also divides the other patients into hospitals. Otherwise it is dropped.</param>
+    /// <exception cref="LamellaException">No other patient remains.</exception>
+    public DraftTable RemoveFrom(DraftTable table, string patient, bool namesHospitals)
+    {
+        var marks = CommonColumns.Named(TableJoin.Apply(table, patient), Column)!.Cells;
+        var external = ListIds(table, patient);
+        var kept = CommonColumns.Named(table, patient)!.Cells.Index().Where(id => !external.Contains(id.Item)).Select(id => id.Index);
+        var rest = table.WithRows([.. kept]);
+        if (rest.Columns[0].Cells.IsEmpty)
+            throw new LamellaException(ErrorCodes.CohortEmpty, "All patients are external, so nobody trains.", "Correct --external.");
+        if (namesHospitals)
+            return rest;
+
+        return WithoutColumn(rest) with
+        {
+            Joined = [.. rest.Joined.Select(sheet => sheet with { Table = WithoutColumn(sheet.Table) })],
+            Filter = KeyValuePair.Create(Column, marks.Where(mark => !IsExternal(mark)).Distinct().Order(StringComparer.Ordinal).ToList()),
+        };
+    }
+
+    private static string? Find(DraftColumn column, string value) =>
+        column.Cells.FirstOrDefault(cell => cell.Length > 0 && CodeNormaliser.KeyOf(cell) == CodeNormaliser.KeyOf(value.Trim()));
+
+    private static LamellaException CreateUnknown(DraftColumn column, string value)
+    {
+        const int MaxNamed = 10;
+        var known = column.Cells.Where(cell => cell.Length > 0).CountBy(cell => cell).OrderByDescending(count => count.Value);
+        var frequent = string.Join("; ", known.Take(MaxNamed).Select(count => count.Key));
+        return new LamellaException(ErrorCodes.UsageWrong, $"No patient has '{value}' in column '{column.Name}'.",
+            $"Name values of that column behind --external. The most frequent are: {frequent}.");
+    }
+
+    private bool IsExternal(string cell) => Values.Any(value => CodeNormaliser.KeyOf(value) == CodeNormaliser.KeyOf(cell));
+
+    private DraftTable WithoutColumn(DraftTable table) => table with { Columns = table.Columns.RemoveAll(one => one.Name == Column) };
+
+    /// <summary>Other columns say "external" of a radiotherapy, or of where a biopsy was taken.</summary>
+    [GeneratedRegex(@"^(study |patient )?(cohort|kohorte|cohorte|set|data ?set|split|group)\z")]
+    private static partial Regex CohortName();
+
+    [GeneratedRegex(@"^extern(al|e)?([ _-]?(validation|test|cohort|set))*\z", RegexOptions.IgnoreCase)]
+    private static partial Regex ExternalValue();
+}

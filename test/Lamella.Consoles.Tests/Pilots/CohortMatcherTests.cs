@@ -1,0 +1,90 @@
+namespace Lamella.Consoles.Tests;
+
+/// <summary>How <c>validate</c> reads a new table in the terms of a model.</summary>
+public sealed class CohortMatcherTests : FolderTests
+{
+    private static readonly StudyProtocol Model = ProtocolReader.ParseOrThrow("""
+        study: first
+        title: A first study
+        seeds: [1]
+        sites: [{id: home}]
+        dictionary:
+          - {name: grade, type: code, codes: [G1, G2, G3], knownAt: diagnosis}
+          - {name: months, type: number, unit: months, knownAt: later}
+          - {name: died, type: code, codes: ["0", "1"], knownAt: later}
+        task: {kind: survival, time: months, event: died}
+        inputs: {clinical: [grade]}
+        split: {kind: cross-validation, folds: 5}
+        model: {head: linear}
+        training: {rounds: 2, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+        strategies: [{kind: fedavg}]
+        """, "the model");
+
+    private SiteMap study = new() { Tables = [] };
+
+    [Fact]
+    public async Task Plain_spellings_need_no_answer()
+    {
+        var map = await MatchAsync("id,Grade,months,died\nA,1,3,yes\nB,g2,5,no\nC,3,8,no", typed: null);
+
+        Assert.Equal(("G1", "G3"), (map.Codes["grade"]["1"], map.Codes["grade"]["3"]));
+        Assert.Equal(("1", "0"), (map.Codes["died"]["yes"], map.Codes["died"]["no"]));
+    }
+
+    [Fact]
+    public async Task A_script_gets_all_open_questions_at_once()
+    {
+        var fault = await Assert.ThrowsAsync<LamellaException>(() => MatchAsync("id,x,y,z\nA,G1,3,1\nB,G2,5,0", typed: null));
+
+        Assert.Contains("--match grade=COLUMN --match months=COLUMN --match died=COLUMN", fault.Remedy);
+    }
+
+    [Fact]
+    public async Task Dates_give_the_time_in_the_unit_of_the_model()
+    {
+        const string Table = "id,grade,start,death,seen,died\nA,G1,2020-01-01,2021-01-01,,1\nB,G2,2020-01-01,,2022-01-01,0";
+
+        var map = await MatchAsync(Table, typed: null, "months=start..death,seen");
+
+        Assert.Equal("start", map.Times["months"].From);
+        Assert.Equal(["death", "seen"], map.Times["months"].To);
+        Assert.Equal(12, 365.25 * map.Convert["months"].MultiplyBy, 0.01);
+    }
+
+    [Fact]
+    public async Task A_person_is_asked_for_a_code_and_may_leave_out_a_predictor_but_no_outcome()
+    {
+        const string Table = "id,months,died\nA,3,DOD\nB,5,0";
+
+        var map = await MatchAsync(Table, typed: "none\n1\n");
+
+        Assert.Equal(["grade"], map.Absent);
+        Assert.Equal("1", map.Codes["died"]["DOD"]);
+        await Assert.ThrowsCodeAsync(ErrorCodes.UsageWrong, () => MatchAsync(Table, typed: null, "grade=none", "died=none"));
+    }
+
+    [Fact]
+    public async Task A_column_of_censoring_is_read_as_in_the_study_whatever_the_spelling_unless_a_person_differs()
+    {
+        const string Table = "id,grade,months,censored\nA,G1,3,1.0\nB,G2,5,0.0";
+        study = MapReader.ParseOrThrow("""
+            tables: [{file: first.csv, patient: id}]
+            columns: {died: censored}
+            codes: {died: {0: 1, 1: 0}}
+            """, "the map");
+
+        var asInStudy = await MatchAsync(Table, typed: null);
+        var corrected = await MatchAsync(Table, typed: null, "died:1.0=1", "died:0.0=0");
+
+        Assert.Equal(study.Codes["died"], asInStudy.Codes["died"]);
+        Assert.Equal(["0.0=0", "1.0=1"], corrected.Codes["died"].Select(code => $"{code.Key}={code.Value}").Order());
+    }
+
+    private async Task<SiteMap> MatchAsync(string table, string? typed, params string[] given)
+    {
+        await File.WriteAllTextAsync(PathOf("new.csv"), table);
+        using var person = typed is null ? null : new StringReader(typed);
+        var matcher = new CohortMatcher(Model, new PilotTerminal(person, TextWriter.Null, default), given);
+        return await matcher.MatchAsync(study with { Tables = [new TableMap(PathOf("new.csv"), "id")] });
+    }
+}

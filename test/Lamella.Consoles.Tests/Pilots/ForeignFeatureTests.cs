@@ -1,0 +1,120 @@
+using Lamella.Pathology;
+using PureHDF;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>Pilots on the files of other programs, whose features are the colours of painted slides.</summary>
+[Trait("Tier", "long")]
+public sealed class ForeignFeatureTests : ProjectTests
+{
+    private const int Slides = 20, SlideMicrons = 512, TileMicrons = 32, Shades = 8;
+
+    [Theory]
+    [InlineData(0.5)]
+    [InlineData(0.25)]
+    public async Task The_most_decisive_tile_lies_on_the_planted_lesion_for_each_program(double resolution)
+    {
+        var slides = Paint(resolution);
+        foreach (var program in new[] { "trident", "stamp", "clam" })
+        {
+            slides.ForEach(slide => WriteBag(program, slide, resolution, shrinking: 1));
+
+            var output = await RunAsync(program);
+
+            Assert.Matches($"(?s)tiles of {Slides} slides lie on tissue.*Tissue review: ", output);
+            foreach (var slide in slides.Where(slide => slide.Positive))
+            {
+                var marks = PathOf($"of-{program}", "heatmaps", CaseBookFiles.QuPath, $"{Path.GetFileName(slide.File)}.geojson");
+                var tile = ReadRings(marks)[0];
+                Assert.Equal(TileMicrons / resolution, tile[2].X - tile[0].X);
+                Assert.True(IsInside(ReadRings(slide.TruthFile), (tile[0].X + tile[2].X) / 2, (tile[0].Y + tile[2].Y) / 2), marks);
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Coordinates_of_a_coarser_level_are_refused()
+    {
+        Paint(resolution: 1).ForEach(slide => WriteBag("clam", slide, resolution: 1, shrinking: 2));
+
+        Assert.Matches("(?s)features do not fit the slides.*leave out --slides", await RunAsync("clam"));
+    }
+
+    private static List<List<(double X, double Y)>> ReadRings(string file)
+    {
+        var features = JsonElement.Parse(File.ReadAllText(file)).GetProperty("features").EnumerateArray();
+        var rings = features.SelectMany(feature => feature.GetProperty("geometry").GetProperty("coordinates").EnumerateArray());
+        return [.. rings.Select(ring => ring.EnumerateArray().Select(point => (point[0].GetDouble(), point[1].GetDouble())).ToList())];
+    }
+
+    /// <summary>The outlines have only level and upright edges. A ray from a point inside crosses an odd number of them.</summary>
+    private static bool IsInside(List<List<(double X, double Y)>> rings, double x, double y)
+    {
+        var edges = rings.SelectMany(ring => ring.Zip(ring.Skip(1)));
+        return edges.Count(edge => edge.First.X > x && (edge.First.Y > y) != (edge.Second.Y > y)) % 2 == 1;
+    }
+
+    /// <summary>Cuts the tissue into tiles, and describes each by the shares of its shades of green.</summary>
+    private static (int[] Corners, float[] Features) Encode(string file, int side)
+    {
+        const int Glass = 220;
+        using var slide = SlideOpener.Open(file);
+        var pixels = new byte[4 * side * side];
+        List<int> corners = [];
+        List<float> features = [];
+        for (var y = 0; y + side <= slide.Info.Height; y += side)
+        {
+            for (var x = 0; x + side <= slide.Info.Width; x += side)
+            {
+                slide.Read(level: 0, x, y, side, side, pixels);
+                var greens = pixels.Where((_, place) => place % 4 == 1).ToList();
+                if (greens.Count(green => green > Glass) > greens.Count / 3)
+                    continue;
+
+                var counts = greens.CountBy(green => green * Shades / 256).ToDictionary();
+                corners.AddRange(x, y);
+                features.AddRange(Enumerable.Range(0, Shades).Select(shade => counts.GetValueOrDefault(shade) / (float)greens.Count));
+            }
+        }
+
+        return ([.. corners], [.. features]);
+    }
+
+    private List<BuiltSlide> Paint(double resolution) => [.. PaintedSlideBuilder.Build(new PaintedSlideOptions
+    {
+        OutputFolder = PathOf("painted"),
+        Slides = Slides,
+        Width = (int)(SlideMicrons / resolution),
+        MicronsPerPixel = resolution,
+    })];
+
+    /// <param name="shrinking">What the coordinates are divided by.</param>
+    private void WriteBag(string program, BuiltSlide slide, double resolution, int shrinking)
+    {
+        var side = (int)(TileMicrons / resolution);
+        var (corners, features) = Encode(slide.File, side);
+        var tiles = (ulong)corners.Length / 2;
+        var values = new H5Dataset(features, fileDims: [tiles, Shades]);
+        var file = new H5File();
+        if (program == "stamp")
+        {
+            file["feats"] = values;
+            file["coords"] = new H5Dataset(Array.ConvertAll(corners, pixels => (float)(pixels * resolution)), fileDims: [tiles, 2]);
+            file.Attributes = new() { ["stamp_version"] = "2.3.0", ["unit"] = "um", ["tile_size_um"] = (double)TileMicrons };
+        }
+        else
+        {
+            var coords = new H5Dataset(Array.ConvertAll(corners, pixels => (long)pixels / shrinking), fileDims: [tiles, 2]);
+            if (program == "trident")
+                coords.Attributes = new() { ["patch_size"] = 64L, ["patch_size_level0"] = (long)side, ["target_magnification"] = 20L };
+            file["features"] = values;
+            file["coords"] = coords;
+        }
+
+        Directory.CreateDirectory(PathOf(program));
+        file.Write(PathOf(program, $"{slide.Patient}.h5"));
+    }
+
+    private Task<string> RunAsync(string program) => RunAsync(typed: null, "pilot", PathOf(program), PathOf("painted", "slides.csv"),
+        "--outcome", "label", "--slides", PathOf("painted", "slides"), "--encoder", "shades", "--out", PathOf($"of-{program}"));
+}
