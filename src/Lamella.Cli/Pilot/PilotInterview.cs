@@ -27,7 +27,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
             request = request with { Outcome = "", Event = request.Outcome };
 
         request = Recall(request);
-        var patient = await FindPatientAsync(request.Patients.FirstOrDefault(""));
+        var patient = await sheets.AskForPatientColumnAsync(request.Patients.FirstOrDefault(""), terminal);
         var site = request.Site.Length == 0 && earlier.IsPooled ? None : request.Site;
         request = request with { Patients = [patient], HeldOut = FindHeldOut(external) };
         request = request with { Site = FindHospitals(site, request.HeldOut) };
@@ -91,13 +91,6 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         var ids = CommonColumns.Find(sheets.Table, idColumn)?.Cells ?? [];
         var gone = owners.Where(owner => owner.Value != SlidePatients.Nobody && !ids.Contains(owner.Value));
         return owners.RemoveRange(gone.Select(owner => owner.Key));
-    }
-
-    private async Task<string> FindPatientAsync(string named)
-    {
-        if (named.Length > 0 || !terminal.CanAsk || DraftGuess.Patient(sheets.Table) is not null)
-            return sheets.FindPatientColumn(named);
-        return await terminal.ChooseAsync("Which column has the patient's id?", "--id COLUMN", Names(sheets.Table.Columns));
     }
 
     /// <summary>Only a new pilot guesses, so that a finished one keeps its patients.</summary>

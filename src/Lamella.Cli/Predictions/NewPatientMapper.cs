@@ -17,6 +17,9 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     /// <summary>Gets what receives the inventory before any slide is encoded, with the file that lists it.</summary>
     public Action<Inventory, string> OnInventory { get; init; } = (_, _) => { };
 
+    /// <summary>Gets where the column of ids can be asked for; null if it cannot.</summary>
+    public PilotTerminal? Terminal { get; init; }
+
     /// <summary>Gets what adapts the study's map to the new table's columns and codes; null if they must be the study's.</summary>
     public Func<SiteMap, Task<SiteMap>>? Match { get; init; }
 
@@ -29,7 +32,7 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
 
         var sheets = files.Table is null ? null : new PatientSheets(TableOptions.None with { Tables = [files.Table] });
         var known = sheets is null ? null : CommonColumns.Find(sheets.Table, study.Tables[0].Patient);
-        var patient = sheets?.FindPatientColumn(files.PatientColumn ?? known?.Name ?? "") ?? "";
+        var patient = sheets is null ? "" : await sheets.AskForPatientColumnAsync(files.PatientColumn ?? known?.Name ?? "", Terminal);
         var map = PredictionMap.Create(study, sheets?.ToMaps(patient) ?? []);
         if (Match is not null)
             map = await Match(map);

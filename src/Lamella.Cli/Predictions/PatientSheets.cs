@@ -39,6 +39,17 @@ internal sealed class PatientSheets
     /// <exception cref="LamellaException">There is no such column.</exception>
     public string FindPatientColumn(string named) => DraftPlan.FindPatients([Table], new DraftOptions { Patients = [named] })[0].Name;
 
+    /// <summary>Finds that column, and asks for it if there is no guess.</summary>
+    /// <inheritdoc cref="FindPatientColumn"/>
+    public async Task<string> AskForPatientColumnAsync(string named, PilotTerminal? terminal)
+    {
+        if (named.Length > 0 || terminal is not { CanAsk: true } || DraftGuess.Patient(Table) is not null)
+            return FindPatientColumn(named);
+
+        List<string> names = [.. Table.Columns.Select(column => column.Name)];
+        return await terminal.ChooseAsync("Which column has the patient's id?", "--id COLUMN", names);
+    }
+
     /// <summary>Lists the sheets as a map names them, with paths in full.</summary>
     public ImmutableArray<TableMap> ToMaps(string patient) => DraftTables.ToMaps(Table, patient, data);
 

@@ -84,6 +84,9 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         var matcher = new CohortMatcher(model, terminal, request.Matches) { IsOfStudyTable = request.Rows is not null };
         async Task<SiteMap> MatchAsync(SiteMap unmatched)
         {
+            if (request.Files is { } files)
+                request = request with { Files = files with { PatientColumn = unmatched.Tables[0].Patient } };
+
             try
             {
                 return await matcher.MatchAsync(unmatched);
@@ -101,6 +104,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         {
             var mapper = new NewPatientMapper(passport, folder.FullName, ConfinedWorker.CreateJobs(isUnconfined), progress)
             {
+                Terminal = terminal,
                 Match = MatchAsync,
                 OnInventory = ShowBeforeEncoding,
             };

@@ -14,7 +14,7 @@ public sealed class CohortMatcherTests : FolderTests
           - {name: died, type: code, codes: ["0", "1"], knownAt: later}
         task: {kind: survival, time: months, event: died}
         inputs: {clinical: [grade]}
-        split: {kind: cross-validation, folds: 5}
+        split: {kind: seeded, testShare: 0.3}
         model: {head: linear}
         training: {rounds: 2, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
         strategies: [{kind: fedavg}]

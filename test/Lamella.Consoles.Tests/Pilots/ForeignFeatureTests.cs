@@ -1,4 +1,5 @@
 using Lamella.Pathology;
+using Microsoft.Playwright;
 using PureHDF;
 
 namespace Lamella.Consoles.Tests;
@@ -12,7 +13,7 @@ public sealed class ForeignFeatureTests : ProjectTests
     [Theory]
     [InlineData(0.5)]
     [InlineData(0.25)]
-    public async Task The_most_decisive_tile_lies_on_the_planted_lesion_for_each_program(double resolution)
+    public async Task The_most_decisive_tiles_lie_on_the_planted_lesion_for_each_program(double resolution)
     {
         var slides = Paint(resolution);
         foreach (var program in new[] { "trident", "stamp", "clam" })
@@ -22,14 +23,43 @@ public sealed class ForeignFeatureTests : ProjectTests
             var output = await RunAsync(program);
 
             Assert.Matches($"(?s)tiles of {Slides} slides lie on tissue.*Tissue review: ", output);
-            foreach (var slide in slides.Where(slide => slide.Positive))
-            {
-                var marks = PathOf($"of-{program}", "heatmaps", CaseBookFiles.QuPath, $"{Path.GetFileName(slide.File)}.geojson");
-                var tile = ReadRings(marks)[0];
-                Assert.Equal(TileMicrons / resolution, tile[2].X - tile[0].X);
-                Assert.True(IsInside(ReadRings(slide.TruthFile), (tile[0].X + tile[2].X) / 2, (tile[0].Y + tile[2].Y) / 2), marks);
-            }
+            var hits = slides.Where(slide => slide.Positive).SelectMany(slide => ListHits(program, slide, resolution)).ToList();
+            TestContext.Current.TestOutputHelper!.WriteLine($"{program}: {hits.Count(isHit => isHit)} of {hits.Count} on a lesion");
+
+            // A lesion has a quarter of the tissue.
+            Assert.InRange(hits.Average(isHit => isHit ? 1 : 0), 0.8, 1);
         }
+    }
+
+    [Fact]
+    public async Task With_several_classes_she_chooses_the_one_that_the_viewer_explains()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await BrowserPerson.LaunchAsync(playwright);
+        var slides = Paint(resolution: 0.5);
+        slides.ForEach(slide => WriteBag("stamp", slide, resolution: 0.5, shrinking: 1));
+        string KindOf(int place) => slides[place].Positive ? "tumour" : place % 2 == 0 ? "normal" : "scar";
+        WriteTable(Table, "patient,kind", Enumerable.Range(0, Slides), place => $"{slides[place].Patient},{KindOf(place)}");
+
+        using var output = new OutputWatcher("Open http");
+        string[] words = ["pilot", PathOf("stamp"), Table, "--outcome", "kind", "--slides", PathOf("painted", "slides"), "--out", Pilot,
+            "--open", "--unconfined"];
+        var running = CommandRunner.RunAsync([PilotVerb.Create()], words, output, output, output.Stop.Token);
+        Assert.True(await Task.WhenAny(running, output.Seen.Task) != running, $"{output}");
+        var person = await BrowserPerson.OpenAsync(browser, (await output.Seen.Task)["Open ".Length..]);
+        await person.InspectAsync("pilot-classes");
+        foreach (var kind in new[] { "normal", "tumour" })
+        {
+            await person.ClickAsync($"Heatmaps for {kind}");
+            await person.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").First.WaitForAsync();
+            Assert.Contains($"probability of {kind}", await person.Page.InnerTextAsync("main"), StringComparison.OrdinalIgnoreCase);
+            await person.InspectAsync("pilot-foreign-heatmaps");
+            await person.ClickAsync("Pilot");
+        }
+
+        Assert.Empty(await person.LeaveAsync());
+        await output.Stop.CancelAsync();
+        Assert.Equal(0, await running);
     }
 
     [Fact]
@@ -78,6 +108,17 @@ public sealed class ForeignFeatureTests : ProjectTests
         }
 
         return ([.. corners], [.. features]);
+    }
+
+    /// <summary>Tells of each of a slide's most decisive tiles whether its centre is in a lesion.</summary>
+    private IEnumerable<bool> ListHits(string program, BuiltSlide slide, double resolution)
+    {
+        var marks = PathOf($"of-{program}", "heatmaps", CaseBookFiles.QuPath, $"{Path.GetFileName(slide.File)}.geojson");
+        foreach (var tile in ReadRings(marks).Take(3))
+        {
+            Assert.Equal(TileMicrons / resolution, tile[2].X - tile[0].X);
+            yield return IsInside(ReadRings(slide.TruthFile), (tile[0].X + tile[2].X) / 2, (tile[0].Y + tile[2].Y) / 2);
+        }
     }
 
     private List<BuiltSlide> Paint(double resolution) => [.. PaintedSlideBuilder.Build(new PaintedSlideOptions

@@ -54,7 +54,7 @@ public sealed class FurtherStudyTests : ProjectTests
         using (var model = await ZipFile.OpenReadAsync(await person.DownloadAsync("Download the model")))
             Assert.NotNull(model.GetEntry($"passport/{PassportFolder.Facts}"));
 
-        await person.ClickAsync("Report of external");
+        await person.Page.GetByLabel("Report of external").ClickAsync();
         await person.SeeAsync("Over all 24 patients");
         await person.InspectAsync("pilot-cohort");
         await person.ClickAsync("Back to");

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Net;
 using Microsoft.Playwright;
 
@@ -44,6 +45,7 @@ public sealed class PilotJourneyTests : PilotTests
         person = await BrowserPerson.OpenAsync(browser, $"{address}");
         await ReviewTissueAsync();
         await CompareHeatmapsAsync();
+        await DownloadForQuPathAsync();
         await PredictAsync(late[0]);
         await ExcludeSlideAsync();
         Assert.Empty(await person.LeaveAsync());
@@ -123,6 +125,12 @@ public sealed class PilotJourneyTests : PilotTests
         Assert.Equal(reported.GetProperty("low").GetDouble(), inStudy.GetProperty("interval").GetProperty("low").GetDouble(), 1e-3);
 
         await person.ClickAsync("Pilot");
+    }
+
+    private async Task DownloadForQuPathAsync()
+    {
+        using var files = await ZipFile.OpenReadAsync(await person.DownloadAsync("Download for QuPath"));
+        Assert.NotNull(files.GetEntry($"{CaseBookFiles.QuPath}/{CaseBookFiles.QuPathScript}"));
     }
 
     private async Task PredictAsync(string slide)

@@ -52,8 +52,8 @@ public sealed class ValidationTests : ProjectTests
         WriteBags("second", Others);
         string[] output = ["--out", PathOf("mine")];
 
-        Assert.Contains("--match age=COLUMN --match response=COLUMN", await ValidateAsync(typed: null, passport, Second, output));
-        var asked = await ValidateAsync(typed: "Alter\nAnsprechen\nyes\nno\nno\n", passport, Second, output);
+        Assert.Contains("--id", await ValidateAsync(typed: null, passport, Second, output));
+        var asked = await ValidateAsync(typed: "Nr\nAlter\nAnsprechen\nyes\nno\nno\n", passport, Second, output);
         Assert.Matches("(?s)risks are too low.*validate .*mine --adjust", asked);
         Assert.Contains("Overlap with the training patients was not checked", ReadReport(PathOf("mine")));
         Assert.Contains("Out of fold", await RunAsync(typed: null, "validate", PathOf("mine"), "--adjust"));

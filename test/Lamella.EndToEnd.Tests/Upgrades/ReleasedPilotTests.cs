@@ -38,6 +38,26 @@ public sealed class ReleasedPilotTests : IDisposable
 
     [Fact]
     [Trait("Tier", "long")]
+    public async Task It_takes_a_further_outcome_and_a_cohort_and_keeps_its_models()
+    {
+        var models = folders.HashFiles("piloted", "pilot", "results", "models");
+        var lines = await File.ReadAllLinesAsync(PathOf("patients.csv"));
+        var rows = lines.Select((line, place) => $"{line},{(place == 0 ? "relapse" : place % 3 == 0 ? "yes" : "no")}");
+        await File.WriteAllLinesAsync(PathOf("relapses.csv"), rows);
+
+        var further = await DeployedConsortium.DoAsync("pilot", PathOf("slides"), PathOf("relapses.csv"), "--outcome", "relapse",
+            "--include", "consent=yes", "--yes", "--out", PathOf("pilot"), LamellaCommand.Unconfined);
+        var (_, output, errors) = await LamellaCommand.RunAsync("validate", PathOf("pilot"), "--slides", PathOf("slides"),
+            "--table", PathOf("patients.csv"), "--match", "history:porphyria=none", "--yes", LamellaCommand.Unconfined);
+
+        Assert.Matches("(?s)Slides encoded: 0;.*has run 2 studies", further);
+        Assert.Contains("trained the model", output + errors);
+        Assert.Empty(models.Except(folders.HashFiles("piloted", "pilot", "results", "models")));
+        Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
     public async Task Its_advice_for_the_earlier_report_gives_a_note_on_sharing()
     {
         var findings = PathOf("pilot", "results", "findings.json");

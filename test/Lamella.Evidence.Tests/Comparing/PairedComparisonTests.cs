@@ -3,7 +3,7 @@ namespace Lamella.Evidence.Tests;
 /// <summary>Made-up studies of two encoders on the same patients, each with a cross-validated linear discriminant.</summary>
 public sealed class PairedComparisonTests : FolderTests
 {
-    private const int Folds = 5, Features = 16;
+    private const int Draws = 1000, Folds = 5, Features = 16;
 
     /// <summary>The correlation of the two encoders' features of a patient, given her outcome.</summary>
     private const double Shared = 0.7;
@@ -22,8 +22,13 @@ public sealed class PairedComparisonTests : FolderTests
     [InlineData(150, 1.5, 1.5)]
     [InlineData(300, 1.0, 1.0)]
     [Trait("Tier", "long")]
-    public void Of_equally_good_encoders_one_is_called_better_at_most_once_in_twenty(int patients, double first, double second) =>
-        Assert.InRange(MeasureAlarms(patients, first, second, draws: 1000).Paired, 0, 0.05);
+    public void Equal_encoders_are_not_told_apart_significantly_more_than_once_in_twenty(int patients, double first, double second)
+    {
+        // The upper end of a one-sided 95 % range for the share among the draws, if the true one is 5 %.
+        var limit = 0.05 + (1.645 * Math.Sqrt(0.05 * 0.95 / Draws));
+
+        Assert.InRange(MeasureAlarms(patients, first, second).Paired, 0, limit);
+    }
 
     [Theory]
     [InlineData(60, 1.0, 1.5)]
@@ -32,7 +37,7 @@ public sealed class PairedComparisonTests : FolderTests
     [Trait("Tier", "long")]
     public void Pairing_finds_a_better_encoder_more_often(int patients, double first, double second)
     {
-        var (paired, unpaired) = MeasureAlarms(patients, first, second, draws: 1000);
+        var (paired, unpaired) = MeasureAlarms(patients, first, second);
 
         Assert.True(paired > 2 * unpaired);
     }
@@ -110,12 +115,12 @@ public sealed class PairedComparisonTests : FolderTests
     }
 
     /// <summary>Gets the shares of the draws in which either encoder is called better.</summary>
-    private (double Paired, double Unpaired) MeasureAlarms(int patients, double first, double second, int draws)
+    private (double Paired, double Unpaired) MeasureAlarms(int patients, double first, double second)
     {
-        var studies = Enumerable.Range(1, draws).Select(draw => Draw(patients, first, second, draw)).ToList();
+        var studies = Enumerable.Range(1, Draws).Select(draw => Draw(patients, first, second, draw)).ToList();
         var paired = studies.ConvertAll(both => Subtract(both.First, both.Second));
         var unpaired = studies.ConvertAll(both => StudyDifference.Between(Describe(both.First, null), Describe(both.Second, null), 1)!);
-        double GetShare(List<StudyDifference> differences) => differences.Count(one => one.ExceedsChance) / (double)draws;
+        double GetShare(List<StudyDifference> differences) => differences.Count(one => one.ExceedsChance) / (double)Draws;
 
         Assert.All(paired, difference => Assert.Equal(patients, difference.PairedPatients));
         TestContext.Current.TestOutputHelper!.WriteLine($"{patients} patients, signals {first} and {second}: "

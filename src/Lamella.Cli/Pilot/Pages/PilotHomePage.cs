@@ -120,7 +120,7 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         var heatmaps = cohort.HasHeatmaps ? LinkHeatmaps(new ViewedPatients(cohort.Name, IsCohort: true), name) : [];
         return El(
             "li",
-            El("span", El("b", name), $" {figure} {adjustment}".TrimEnd()),
+            El("span", El("b", $"{name}:"), $" {figure} {adjustment}".TrimEnd()),
             El("span", Class("links"), Link("Report", PilotDocuments.ReportOfCohort(cohort.Name), name), heatmaps));
     }
 
@@ -137,7 +137,7 @@ internal sealed class PilotHomePage(PilotStudy pilot)
                 El("tbody", rows.Select(BuildRow))),
             rows.Count > 1 ? El("p", Class("soft"), StudyTable.Caution) : null,
             El("p", "To add a study, stop this pilot with Ctrl-C, and repeat its command with another ", El("code", "--outcome"), " or ",
-                El("code", "--encoder"), ". No finished model is lost."));
+                El("code", "--encoder"), ", or with other features. No model is lost, and a study\u2019s command opens it again."));
 
         XElement BuildRow(StudyRow row, int place)
         {

@@ -75,7 +75,7 @@ internal sealed class StudyTable
     {
         var inputs = study.Protocol.Inputs;
         var folder = study.Folder.Read().Answers?.Bags[0];
-        var features = $"the features in {Path.GetFileName(Path.TrimEndingDirectorySeparator(folder ?? "a folder"))}";
+        var features = folder is null ? "features" : $"the features in '{Path.GetFileName(Path.TrimEndingDirectorySeparator(folder))}'";
         if (inputs.Bags?.Extraction is { } extraction)
             features = extraction.IsBuiltIn ? "the built-in encoder" : $"the encoder {extraction.Encoder}";
         return inputs.Clinical.IsEmpty ? features : $"{features}, with {string.Join(", ", inputs.Clinical)}";
