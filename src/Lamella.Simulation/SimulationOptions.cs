@@ -42,5 +42,8 @@ public sealed record SimulationOptions
     /// <summary>Gets what counts the studies that a pilot's project has tried, with this one.</summary>
     internal Func<int> CountTried { get; init; } = () => 0;
 
+    /// <summary>Gets further doubts about the data, which the report repeats.</summary>
+    internal ImmutableArray<string> Doubts { get; init; } = [];
+
     private sealed class SilentProgress : ISimulationProgress;
 }

@@ -68,7 +68,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
 
         var isSameOutcome = !NamesOutcome(request) || (request.Outcome == answers.Outcome && request.Time == answers.Time);
         if (!isSameOutcome)
-            return request;
+            return earlier.Number > 0 ? InheritPredictors(request) : request;
 
         if (request.Patients.SequenceEqual(answers.Patients))
             request = request with { Confirmed = [.. earlier.Confirmed.Union(request.Confirmed)] };
@@ -83,6 +83,14 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (request.Predictors is null && earlier.ArePredictorsChosen)
             request = request with { Predictors = earlier.Predictors };
         return request;
+    }
+
+    /// <summary>Gives a further study the project's predictors, so that the first outcome does not become one.</summary>
+    private StudyDraftRequest InheritPredictors(StudyDraftRequest request)
+    {
+        string[] outcome = [request.Outcome, request.Time, (request.Event + request.Censored).Split('=')[0], .. request.FurtherTimes];
+        var usable = earlier.Predictors.Where(Has).Except(outcome, StringComparer.OrdinalIgnoreCase);
+        return request with { Predictors = request.Predictors ?? [.. usable] };
     }
 
     /// <summary>Drops the owners who are no longer in the table.</summary>

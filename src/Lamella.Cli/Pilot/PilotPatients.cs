@@ -29,6 +29,9 @@ internal sealed class PilotPatients
 
     public IEnumerable<string> Ids => patients.Select(own => own.Patient.Id);
 
+    /// <summary>Gets the signs that a column means something else than its variable.</summary>
+    public List<DataDoubt> Doubts => [.. cohorts.SelectMany(own => own.Cohort.Doubts).DistinctBy(doubt => doubt.Variable)];
+
     /// <summary>Gets the hospitals that have patients, the largest first.</summary>
     public List<SiteId> Hospitals =>
         [.. patients.CountBy(own => own.Site).OrderByDescending(count => count.Value).Select(count => count.Key)];

@@ -131,7 +131,14 @@ internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, 
         var parts = Find(answer) is null ? answer.Split(Until, 2) : [answer];
         var ends = Find(parts[^1]) is null ? parts[^1].Split(',') : [parts[^1]];
         var source = new TimeColumns([.. ends.Select(Require)], parts.Length > 1 ? Require(parts[0]) : "");
-        if (source.From.Length == 0 && DraftGuess.HoldsDates(Find(source.To[0])!))
+        var holdsDates = DraftGuess.HoldsDates(Find(source.To[0])!);
+        if (holdsDates && (task as SurvivalTask)?.Event == variable.Name)
+        {
+            throw answers.Refuse(variable.Name, $"Column '{source.To[0]}' has dates, and '{variable.Name}' says if the event happened.",
+                $"Add a column '{variable.Name}' to the table, with 1 for the event and 0 for no event.");
+        }
+
+        if (source.From.Length == 0 && holdsDates)
         {
             throw answers.Refuse(variable.Name, $"Column '{source.To[0]}' has dates, so '{variable.Name}' also needs the first date.",
                 $"Name its column in place of START: --match {ShellWord.Quote($"{variable.Name}=START{Until}{answer}")}");

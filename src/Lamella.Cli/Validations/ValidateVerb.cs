@@ -38,7 +38,11 @@ internal sealed class ValidateVerb
         Description = $"Adjust the risks of a model for two classes to this cohort, which needs {RiskAdjustment.MinPatients} patients.",
     };
 
-    private readonly Option<string[]> confirmed = TableOptions.CreateConfirmOption();
+    private readonly Option<string[]> confirmed = new("--confirm")
+    {
+        Description = "A check or a variable that has stopped the command, although the data are right as they are.",
+    };
+
     private readonly Option<bool> yes = new("--yes") { Description = "Ask nothing, and accept the guesses." };
     private readonly Option<bool> unconfined = ConfinedWorker.CreateOption();
     private readonly NewPatientOptions patients;
@@ -130,20 +134,36 @@ internal sealed class ValidateVerb
         var files = patients.Read(parsed);
         var earlier = ValidationFolder.Find(source);
         if (earlier is not null && files.Table is null)
+        {
+            RequireFitting(parsed, earlier.Request.Model);
             return ValidationFolder.Open(source, AddAnswers(earlier.Request, parsed));
+        }
 
         source = earlier?.Request.Model ?? source;
         if (!Directory.Exists(source))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{source}' does not exist.", "Check the path of the model.");
 
+        RequireFitting(parsed, source);
         var pilot = PilotFolder.Find(source);
-        if (pilot is { IsFinished: false })
-            throw new LamellaException(ErrorCodes.FileMissing, $"The pilot in '{source}' is not finished.", "Repeat its command.");
-
-        _ = PassportFolder.Open(ResultsPassport.Find(source));
         var request = ReadRequest(source, files, pilot, parsed);
         var usual = pilot is null ? "validation" : Path.Combine(pilot.Cohorts, request.Name.Value);
         return ValidationFolder.Open(parsed.GetValue(output) ?? usual, AddAnswers(request, parsed));
+    }
+
+    /// <summary>Checks the options that a folder remembers, so that a wrong one does not stop later runs.</summary>
+    /// <exception cref="LamellaException">The model is invalid, or an option does not fit it.</exception>
+    private void RequireFitting(ParseResult parsed, string source)
+    {
+        var tested = PassportFolder.Open(ResultsPassport.Find(source)).ReadProtocol();
+        if (parsed.GetValue(adjust))
+            RiskAdjustment.RequireTwoClasses(tested.Task);
+
+        List<string> known = [.. DataChecks.All, .. UsedVariables.List(tested)];
+        if ((parsed.GetValue(confirmed) ?? []).Except(known).FirstOrDefault() is { } unknown)
+        {
+            var remedy = $"Write one of these: {string.Join(", ", known)}.";
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid value: --confirm {unknown}.", remedy);
+        }
     }
 
     private ValidationRequest ReadRequest(string source, NewPatientFiles files, PilotFolder? pilot, ParseResult parsed)

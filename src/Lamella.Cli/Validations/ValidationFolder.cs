@@ -9,8 +9,14 @@ internal sealed class ValidationFolder
 
     public string FullName { get; }
 
-    public ValidationRequest Request =>
-        JsonFile.Read<Saved>(PathOf(RecordName), JsonSerializerOptions.Web, "Delete the folder, and repeat the command.")!.Request;
+    public ValidationRequest Request
+    {
+        get
+        {
+            var saved = JsonFile.Read<Saved>(PathOf(RecordName), JsonSerializerOptions.Web, "Delete the folder, and repeat the command.")!;
+            return saved.Request with { Model = Path.GetFullPath(saved.Request.Model, FullName) };
+        }
+    }
 
     public SiteId Name => Request.Name;
 
@@ -65,7 +71,13 @@ internal sealed class ValidationFolder
 
     public string PathOf(string name) => Path.Combine(FullName, name);
 
-    public void Save(ValidationRequest request) => JsonFile.Replace(PathOf(RecordName), new Saved(request), JsonSerializerOptions.Web);
+    /// <summary>A folder within its pilot names that by a relative path, so that it tests the right model in a copy too.</summary>
+    public void Save(ValidationRequest request)
+    {
+        if (FullName.StartsWith(request.Model + Path.DirectorySeparatorChar, StringComparison.Ordinal))
+            request = request with { Model = Path.GetRelativePath(FullName, request.Model) };
+        JsonFile.Replace(PathOf(RecordName), new Saved(request), JsonSerializerOptions.Web);
+    }
 
     public ReportFindings ReadFindings() => ReportFindings.Read(Results, ResultsProtocol.Read(Results));
 
@@ -82,12 +94,14 @@ internal sealed class ValidationFolder
     }
 
     /// <summary>Moves results that are about another model or other data into the folder <c>earlier</c>.</summary>
-    public void SetAside()
+    /// <returns>Their new place.</returns>
+    public string SetAside()
     {
         var place = Enumerable.Range(1, int.MaxValue).Select(number => PathOf($"earlier/{number}")).First(path => !Path.Exists(path));
         DurableFile.CreateFolder(Path.GetDirectoryName(place)!);
         DurableFile.Delete(Heatmaps);
         DurableFile.PlaceFolder(Results, place);
+        return place;
     }
 
     private sealed record Saved(ValidationRequest Request)

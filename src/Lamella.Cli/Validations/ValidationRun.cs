@@ -40,9 +40,6 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
     public async Task TestAsync()
     {
         var model = PassportFolder.Open(passport).ReadProtocol();
-        if (request.Adjusts)
-            RiskAdjustment.RequireTwoClasses(model.Task);
-
         var map = await MapAsync(model);                                                                  // (1)
         var study = Draft(map, sameIds: []);
         var patients = new PilotPatients(study, slides, isPlanned: false, hasBegun: false);
@@ -53,11 +50,12 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         }
 
         Show(patients.Inventory);
+        var doubts = new CohortDoubts(request, terminal).Check(study, patients, passport);
         await PlaceTilesAsync(map, patients.Inventory);
-        var isNew = await RunAsync(study);                                                                // (3)
+        var isNew = await RunAsync(study, doubts);                                                        // (3)
         CopyPassport();
         AddToPilot(study, isNew);                                                                         // (4)
-        if (request.Adjusts)                                                                              // (5)
+        if (request.Adjusts && model.Task is BinaryTask)                                                  // (5)
             Adjust();
     }
 
@@ -68,6 +66,10 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         var protocol = ResultsProtocol.Read(folder.Results);
         var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
         var rows = PredictionsCsv.Read(Path.Combine(folder.Results, PredictionsCsv.FolderName, file)).Rows;
+
+        // If the patients are too few, the next run must not stop again, and no adjustment of other data may stay.
+        folder.Save(request = request with { Adjusts = false });
+        File.Delete(AdjustmentFile.Beside(folder.Passport));
         var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(folder.Passport), rows.Select(row => (row.Scores[0], row.Outcome)));
         AdjustmentFile.Write(AdjustmentFile.Beside(folder.Passport), adjustment);
         folder.Save(request = request with { Adjusts = true });
@@ -169,13 +171,16 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
     /// <exception cref="LamellaException">Nobody has said so.</exception>
     private async Task<List<string>> ListSamePeopleAsync(PilotPatients patients)
     {
-        if (pilot is null || request.Rows is not null)
+        if (pilot is null)
             return [];
 
-        var trained = ListTrainedIds(pilot.Results).Select(CodeNormaliser.KeyOfId).ToHashSet();
-        var equal = patients.Ids.Where(id => trained.Contains(CodeNormaliser.KeyOfId(id))).ToList();
-        if (equal.Count == 0)
-            return [];
+        string KeyOf(string id) => request.Rows is null ? CodeNormaliser.KeyOfId(id) : id;
+        var trained = ListTrainedIds(pilot.Results).Select(KeyOf).ToHashSet();
+        var equal = patients.Ids.Where(id => trained.Contains(KeyOf(id))).ToList();
+
+        // Within one table, an id is one person.
+        if (equal.Count == 0 || request.Rows is not null)
+            return equal;
 
         if (request.AreEqualIdsSame is null)
         {
@@ -221,17 +226,18 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
     }
 
     /// <returns>Whether the results are new.</returns>
-    private async Task<bool> RunAsync(Study study)
+    private async Task<bool> RunAsync(Study study, ImmutableArray<string> doubts)
     {
         var isNew = !File.Exists(Path.Combine(folder.Results, ResultsFile.ResultsName));
         var options = new SimulationOptions
         {
             Output = folder.Results,
             HasShownInventory = true,
+            Doubts = doubts,
             Command = SimulateVerb.CommandLine(["validate", folder.FullName]),
             SetAside = () =>
             {
-                folder.SetAside();
+                terminal.Say($"The model or the data of '{request.Name}' have changed. Its earlier results are in {folder.SetAside()}.");
                 isNew = true;
             },
         };
@@ -245,7 +251,8 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
             return;
 
         var cohorts = new AddedCohorts(pilot.Results, ResultsProtocol.Read(pilot.Results));
-        if (cohorts.Test(request.Name, study.Sites[request.Name], cancellation) is not { } other)
+        var warnings = folder.ReadFindings().Warnings.Where(warning => warning.Kind == WarningKind.Data).Select(warning => warning.Text);
+        if (cohorts.Test(request.Name, study.Sites[request.Name], [.. warnings], cancellation) is not { } other)
             return;
 
         terminal.Say($"Warning: the pilot's report leaves this cohort out, because some of its slides are in the cohort '{other}' too.");

@@ -62,10 +62,14 @@ internal sealed class TableOptions
 
     private readonly OwnerOption owners = new();
 
-    private readonly Option<string[]> confirmed = CreateConfirmOption();
+    private readonly Option<string[]> confirmed = new("--confirm")
+    {
+        Description = "A check that has stopped the command, although the data are right as they are. It then only warns.",
+    };
 
     public TableOptions(Command command)
     {
+        confirmed.AcceptOnlyFromAmong([.. DataChecks.All]);
         Option[] all =
             [outcome, positive, asNumber, time, start, seen, censored, patient, site, include, sheet, join, header, owners, confirmed];
         foreach (var option in all)
@@ -75,16 +79,6 @@ internal sealed class TableOptions
     /// <summary>Gets a request that says nothing.</summary>
     public static StudyDraftRequest None { get; } =
         new(Tables: [], Bags: [], Output: "", Outcome: "", Time: "", Event: "", Patients: [], Site: "", Force: false);
-
-    public static Option<string[]> CreateConfirmOption()
-    {
-        var option = new Option<string[]>("--confirm")
-        {
-            Description = "A check that has stopped the command, although the data are right as they are. It then only warns.",
-        };
-        option.AcceptOnlyFromAmong([.. DataChecks.All]);
-        return option;
-    }
 
     /// <summary>Reads a request that names no files yet.</summary>
     public StudyDraftRequest Read(ParseResult parsed) => None with

@@ -99,7 +99,7 @@ public sealed partial record ReportFindings
     /// <summary>Gets <see cref="Together"/> where pages show it; null in a local study.</summary>
     internal ReportAnswer? ShownTogether => IsLocal ? null : Together;
 
-    internal StudySetting GetSetting(StudyProtocol protocol) => IsLocal ? StudySetting.OfOneComputer(protocol) : protocol.Setting;
+    internal StudySetting GetSetting(StudyProtocol protocol) => IsLocal ? protocol.Setting.OnOneComputer : protocol.Setting;
 
     /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
     internal static ReportFindings Read(string folder, StudyProtocol protocol)

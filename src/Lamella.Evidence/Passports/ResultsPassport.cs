@@ -35,10 +35,19 @@ public static class ResultsPassport
     }
 
     /// <summary>Gets the finished results within the folder of a pilot or a validation; otherwise the folder itself.</summary>
+    /// <exception cref="LamellaException">It is a pilot whose training has not ended.</exception>
     internal static string FindResults(string folder)
     {
         var inner = Path.Combine(folder, ResultsFolderName);
-        return !HasResults(folder) && HasResults(inner) ? inner : folder;
+        if (HasResults(folder))
+            return folder;
+        if (HasResults(inner))
+            return inner;
+        if (!File.Exists(Path.Combine(folder, SlideStoreFolder.PilotName)))
+            return folder;
+
+        throw new LamellaException(ErrorCodes.FileMissing, $"The pilot in '{folder}' is not finished.",
+            "Repeat its command. If it had results before, they are in its folder 'earlier'.");
     }
 
     /// <summary>Says where the model of a simulated study is, or why it is missing.</summary>

@@ -12,6 +12,8 @@ internal sealed class OwnValidationSetting : OneComputerSetting
         ModelName = validation.ModelName;
     }
 
+    public override StudySetting OnOneComputer => OwnValidation;
+
     public override bool TestsEveryPatient(StudyProtocol protocol) => true;
 
     public override string? FindRetrainedStudy(StudyProtocol protocol) => null;

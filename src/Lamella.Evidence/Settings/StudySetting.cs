@@ -13,9 +13,12 @@ internal partial class StudySetting
 
     public static StudySetting Consortium { get; } = new();
 
-    private static StudySetting OneComputer { get; } = new OneComputerSetting();
+    /// <summary>Gets the setting of the same study if it is simulated with one hospital, and nobody has asked to protect it.</summary>
+    public virtual StudySetting OnOneComputer => OneComputer;
 
-    private static StudySetting OwnValidation { get; } = new OwnValidationSetting();
+    protected static StudySetting OwnValidation { get; } = new OwnValidationSetting();
+
+    private static StudySetting OneComputer { get; } = new OneComputerSetting();
 
     private static StudySetting OneHospital { get; } = new OneHospitalSetting();
 
@@ -28,9 +31,6 @@ internal partial class StudySetting
             return protocol.IsOwnValidation ? OwnValidation : Validation;
         return protocol.Sites.Length == 1 ? OneHospital : Consortium;
     }
-
-    /// <summary>Chooses the setting of a simulation with one hospital that nobody has asked to protect.</summary>
-    public static StudySetting OfOneComputer(StudyProtocol protocol) => protocol.IsEvaluation ? OwnValidation : OneComputer;
 
     /// <summary>Gets the texts about what was done.</summary>
     public virtual RecipeTexts GetTexts(StudyProtocol protocol) => protocol.Texts;

@@ -16,6 +16,8 @@ internal sealed class ValidationSetting : StudySetting
         MaskedFiles = "totals";
     }
 
+    public override StudySetting OnOneComputer => OwnValidation;
+
     public override bool TestsEveryPatient(StudyProtocol protocol) => true;
 
     public override string? FindRetrainedStudy(StudyProtocol protocol) => null;

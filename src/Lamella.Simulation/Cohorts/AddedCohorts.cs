@@ -11,6 +11,8 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     /// <summary>Name of a cohort's file with the signatures of its bags.</summary>
     private const string SlidesName = "slides.txt";
 
+    private const string WarningsName = "warnings.json";
+
     private ImmutableArray<SiteId> Names => CohortPredictions.List(results);
 
     /// <summary>Gets whether the report has room for them as a group. One with external hospitals only states their figures.</summary>
@@ -18,9 +20,10 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
 
     /// <summary>Tests every model on a cohort, and stores the results in place of those with the same name.</summary>
     /// <param name="source">The cohort's data, with the patients to leave out.</param>
+    /// <param name="warnings">What its own report says about its data.</param>
     /// <returns>Another cohort that has some of its slides; null for none. Nothing is then stored, so that nobody counts twice.</returns>
     /// <exception cref="LamellaException">The data are invalid, or a model has no passport.</exception>
-    public SiteId? Test(SiteId name, SiteSource source, CancellationToken cancellation)
+    public SiteId? Test(SiteId name, SiteSource source, List<string> warnings, CancellationToken cancellation)
     {
         var place = CohortPredictions.FolderOf(results, name);
         var unfinished = place + DurableFile.TemporaryExtension;
@@ -31,6 +34,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile);
         var signatures = slides.Select(slide => slide.ReadSignature().Hash).OfType<string>().ToHashSet();
         DurableFile.ReplaceText(Path.Combine(unfinished, SlidesName), string.Join('\n', signatures.Order(StringComparer.Ordinal)));
+        JsonFile.Replace(Path.Combine(unfinished, WarningsName), new Doubted(warnings), JsonSerializerOptions.Web);
 
         DurableFile.Delete(place);
         foreach (var other in Names)
@@ -57,7 +61,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
 
         var report = model.Report;
         var tested = Names.Select(name => Measure(name, report.Protocol));
-        report = report with { Cohorts = [.. tested] };
+        report = report with { Cohorts = [.. tested], Doubts = [.. report.Doubts, .. Names.SelectMany(ListWarnings)] };
         if (!AreGroup || report.Tally is null)
             return model with { Report = report };
 
@@ -70,17 +74,13 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
 
     private static string ValuesName(string model) => $"values-{model}.json";
 
-    /// <summary>Reads and scores the patients as a validation of the model's passport does.</summary>
     private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, string folder, CancellationToken cancellation)
     {
         var strategy = model.Strategies[0].Name;
-        var trained = TrainedModel.Open(Path.Combine(results, SimulatedReports.PlaceOf(study, model)));
-        var start = new StartSpec(Model: "", Scaling: trained.Totals is null ? null : "");
-        var test = EvaluationProtocol.Create(trained.Protocol, strategy, name.Value, [name.Value], start);
-        var data = new SiteDataLoader(test, test.Sites[0], source).Load(trained.Seed);
-        var site = new StudySite(data.Cohort!, data, data.WithTotals(trained.Totals));
-
-        var patients = site.Test.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
+        var tested = new CohortExamples(Path.Combine(results, SimulatedReports.PlaceOf(study, model)), name, source);
+        var trained = tested.Model;
+        var test = tested.Protocol;
+        var patients = tested.Site.Test.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
         var scores = trained.Predict(patients, cancellation);
         var ofSlides = model.Inputs.Bags is null ? null : trained.Predict(TestScores.WithoutClinicalValues(patients), cancellation);
         var rows = patients.Select((patient, i) => ArmContext.Row(test, name, PredictionTable.Test, patient, [.. scores[i].Scores]) with
@@ -90,15 +90,22 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         var predictions = new PredictionTable(ArmNames.Federated, strategy, trained.Seed, [.. rows]);
         PredictionsCsv.Write(folder, predictions, model.Task);
 
-        var described = LocalStudy.Describe(test, site, predictions, clinical: null, isTestSet: false);
+        var described = LocalStudy.Describe(test, tested.Site, predictions, clinical: null, isTestSet: false);
         JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), CohortValues.Of(described), CohortValues.Format);
-        return data.Cohort!;
+        return tested.Site.Cohort;
     }
 
     private TestedCohort Measure(SiteId name, StudyProtocol model)
     {
         var rows = CohortPredictions.Read(results, name, model.Strategies[0].Name);
         return new TestedCohort(name, rows.Length, PatientMetric.Measure(model.Task, PredictionTable.Score(rows)));
+    }
+
+    private IEnumerable<string> ListWarnings(SiteId name)
+    {
+        var file = Path.Combine(CohortPredictions.FolderOf(results, name), WarningsName);
+        var warnings = JsonFile.Read<Doubted>(file, JsonSerializerOptions.Web)?.Warnings ?? [];
+        return warnings.Select(warning => $"This is about the external cohort {ReportFormat.Quote(name.Value)}. {warning}");
     }
 
     private TalliedPatients Pool(string model)
@@ -110,4 +117,6 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
             return patients;
         return patients with { Clinical = PredictionTable.Score(CohortPredictions.ReadAll(results, clinical)).Scores };
     }
+
+    private sealed record Doubted(List<string> Warnings);
 }

@@ -76,7 +76,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Figures = figures,
             Predictions = predictions,
             Sites = sites,
-            Doubts = [.. SiteDoubts.ListForReport(cohorts)],
+            Doubts = [.. SiteDoubts.ListForReport(cohorts), .. options.Doubts],
             InventoryWarnings = [.. data.Values.First().TakeInventory(study).ReportWarnings],
 
             // The report judges the number of tiles from its totals, as it does between hospitals.

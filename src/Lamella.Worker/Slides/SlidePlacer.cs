@@ -72,7 +72,7 @@ internal sealed class SlidePlacer(PlacementJob job)
         return (new PlacedSlide(file, resolution?.Mean, tiles.Side, stamp), "");
     }
 
-    /// <summary>A picture's tags often state the resolution of a screen, which is none of a scanner.</summary>
+    /// <summary>A picture's tags often state the resolution of a screen, which no scanner has.</summary>
     private Resolution? FindResolution(SlideInfo slide)
     {
         var bounds = new QualityOptions();

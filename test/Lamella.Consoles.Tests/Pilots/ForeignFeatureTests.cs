@@ -4,16 +4,16 @@ using PureHDF;
 
 namespace Lamella.Consoles.Tests;
 
-/// <summary>Pilots on the files of other programs, whose features are the colours of painted slides.</summary>
+/// <summary>Pilots on the files of other programs for painted slides. A tile's first feature shows whether it lies on a lesion.</summary>
 [Trait("Tier", "long")]
 public sealed class ForeignFeatureTests : ProjectTests
 {
-    private const int Slides = 20, SlideMicrons = 512, TileMicrons = 32, Shades = 8;
+    private const int Slides = 20, SlideMicrons = 512, TileMicrons = 32, Dimension = 4;
 
     [Theory]
     [InlineData(0.5)]
     [InlineData(0.25)]
-    public async Task The_most_decisive_tiles_lie_on_the_planted_lesion_for_each_program(double resolution)
+    public async Task The_most_decisive_tile_lies_on_the_planted_lesion_for_each_program(double resolution)
     {
         var slides = Paint(resolution);
         foreach (var program in new[] { "trident", "stamp", "clam" })
@@ -23,11 +23,13 @@ public sealed class ForeignFeatureTests : ProjectTests
             var output = await RunAsync(program);
 
             Assert.Matches($"(?s)tiles of {Slides} slides lie on tissue.*Tissue review: ", output);
-            var hits = slides.Where(slide => slide.Positive).SelectMany(slide => ListHits(program, slide, resolution)).ToList();
-            TestContext.Current.TestOutputHelper!.WriteLine($"{program}: {hits.Count(isHit => isHit)} of {hits.Count} on a lesion");
-
-            // A lesion has a quarter of the tissue.
-            Assert.InRange(hits.Average(isHit => isHit ? 1 : 0), 0.8, 1);
+            foreach (var slide in slides.Where(slide => slide.Positive))
+            {
+                var marks = PathOf($"of-{program}", "heatmaps", CaseBookFiles.QuPath, $"{Path.GetFileName(slide.File)}.geojson");
+                var tile = ReadRings(marks)[0];
+                Assert.Equal(TileMicrons / resolution, tile[2].X - tile[0].X);
+                Assert.True(IsInside(ReadRings(slide.TruthFile), (tile[0].X + tile[2].X) / 2, (tile[0].Y + tile[2].Y) / 2), marks);
+            }
         }
     }
 
@@ -52,7 +54,8 @@ public sealed class ForeignFeatureTests : ProjectTests
         {
             await person.ClickAsync($"Heatmaps for {kind}");
             await person.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").First.WaitForAsync();
-            Assert.Contains($"probability of {kind}", await person.Page.InnerTextAsync("main"), StringComparison.OrdinalIgnoreCase);
+            var index = await person.Page.EvaluateAsync<JsonElement>("fetch('cases.json').then(response => response.json())");
+            Assert.Equal($"kind = {kind}", $"{index.GetProperty("output")}");
             await person.InspectAsync("pilot-foreign-heatmaps");
             await person.ClickAsync("Pilot");
         }
@@ -84,11 +87,12 @@ public sealed class ForeignFeatureTests : ProjectTests
         return edges.Count(edge => edge.First.X > x && (edge.First.Y > y) != (edge.Second.Y > y)) % 2 == 1;
     }
 
-    /// <summary>Cuts the tissue into tiles, and describes each by the shares of its shades of green.</summary>
-    private static (int[] Corners, float[] Features) Encode(string file, int side)
+    private static (int[] Corners, float[] Features) Encode(BuiltSlide built, int side)
     {
-        const int Glass = 220;
-        using var slide = SlideOpener.Open(file);
+        const int Glass = 220, Signal = 8;
+        var lesions = ReadRings(built.TruthFile);
+        var random = new RandomStream(1, built.Patient, "features", 0);
+        using var slide = SlideOpener.Open(built.File);
         var pixels = new byte[4 * side * side];
         List<int> corners = [];
         List<float> features = [];
@@ -101,24 +105,13 @@ public sealed class ForeignFeatureTests : ProjectTests
                 if (greens.Count(green => green > Glass) > greens.Count / 3)
                     continue;
 
-                var counts = greens.CountBy(green => green * Shades / 256).ToDictionary();
                 corners.AddRange(x, y);
-                features.AddRange(Enumerable.Range(0, Shades).Select(shade => counts.GetValueOrDefault(shade) / (float)greens.Count));
+                features.Add((float)random.NextGaussian() + (IsInside(lesions, x + (side / 2), y + (side / 2)) ? Signal : 0));
+                features.AddRange(Enumerable.Range(1, Dimension - 1).Select(_ => (float)random.NextGaussian()));
             }
         }
 
         return ([.. corners], [.. features]);
-    }
-
-    /// <summary>Tells of each of a slide's most decisive tiles whether its centre is in a lesion.</summary>
-    private IEnumerable<bool> ListHits(string program, BuiltSlide slide, double resolution)
-    {
-        var marks = PathOf($"of-{program}", "heatmaps", CaseBookFiles.QuPath, $"{Path.GetFileName(slide.File)}.geojson");
-        foreach (var tile in ReadRings(marks).Take(3))
-        {
-            Assert.Equal(TileMicrons / resolution, tile[2].X - tile[0].X);
-            yield return IsInside(ReadRings(slide.TruthFile), (tile[0].X + tile[2].X) / 2, (tile[0].Y + tile[2].Y) / 2);
-        }
     }
 
     private List<BuiltSlide> Paint(double resolution) => [.. PaintedSlideBuilder.Build(new PaintedSlideOptions
@@ -133,9 +126,9 @@ public sealed class ForeignFeatureTests : ProjectTests
     private void WriteBag(string program, BuiltSlide slide, double resolution, int shrinking)
     {
         var side = (int)(TileMicrons / resolution);
-        var (corners, features) = Encode(slide.File, side);
+        var (corners, features) = Encode(slide, side);
         var tiles = (ulong)corners.Length / 2;
-        var values = new H5Dataset(features, fileDims: [tiles, Shades]);
+        var values = new H5Dataset(features, fileDims: [tiles, Dimension]);
         var file = new H5File();
         if (program == "stamp")
         {
@@ -157,5 +150,5 @@ public sealed class ForeignFeatureTests : ProjectTests
     }
 
     private Task<string> RunAsync(string program) => RunAsync(typed: null, "pilot", PathOf(program), PathOf("painted", "slides.csv"),
-        "--outcome", "label", "--slides", PathOf("painted", "slides"), "--encoder", "shades", "--out", PathOf($"of-{program}"));
+        "--outcome", "label", "--slides", PathOf("painted", "slides"), "--encoder", "made-up", "--out", PathOf($"of-{program}"));
 }

@@ -23,6 +23,7 @@ public sealed class FurtherStudyTests : ProjectTests
         var difference = ReadFigure(second, "overall").GetProperty("value").GetDouble()
             - ReadFigure(Pilot, "overall").GetProperty("value").GetDouble();
         Assert.Contains($"{Math.Abs(difference):0.000} (", third[third.IndexOf("The difference from pilot", StringComparison.Ordinal)..]);
+        Assert.Equal(["age"], ProtocolReader.ReadOrThrow(Path.Combine(Pilot, "studies", "relapse", "study.yaml")).Inputs.Clinical);
         Assert.Contains($"paired on {Patients} patients", third);
         Assert.Contains("paired on", await Terminal.DoAsync("compare", Pilot, second));
         Assert.Matches("(?s)already finished.*has run 3 studies", repeated);

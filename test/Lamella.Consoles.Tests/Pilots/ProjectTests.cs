@@ -63,12 +63,13 @@ public abstract class ProjectTests : FolderTests
 
     /// <param name="encoder">Encoders differ in their noise.</param>
     /// <param name="name">Names a patient's file; null for her id.</param>
-    protected void WriteBags(string folder, IEnumerable<int> patients, ulong encoder = 1, Func<int, string>? name = null)
+    /// <param name="shift">What is added to all features.</param>
+    protected void WriteBags(string folder, IEnumerable<int> patients, ulong encoder = 1, Func<int, string>? name = null, float shift = 0)
     {
         foreach (var patient in patients)
         {
             var random = new RandomStream(encoder, "", "features", (ulong)patient);
-            float Draw(int place) => (float)random.NextGaussian() + (place % Dimension == 0 && patient % 2 == 0 ? 1.5f : 0);
+            float Draw(int place) => shift + (float)random.NextGaussian() + (place % Dimension == 0 && patient % 2 == 0 ? 1.5f : 0);
             var file = PathOf(folder, $"{(name ?? IdOf)(patient)}.npy");
             NpyFile.Write(file, Dimension, [.. Enumerable.Range(0, Tiles * Dimension).Select(Draw)]);
         }

@@ -69,6 +69,24 @@ public sealed class ValidationTests : ProjectTests
     }
 
     [Fact]
+    public async Task Another_unit_stops_and_unlike_slides_warn_also_in_a_pilot_that_has_moved()
+    {
+        await RunFirstStudyAsync();
+        WriteTable(Second, "patient,age,response", Others, i => $"{IdOf(i)},{12 * (i - 55)},{Answer(i % 2 == 0)}");
+        WriteBags("second", Others, shift: 6);
+        Assert.Matches("(?s)another unit.*--confirm age", await ValidateAsync(typed: null, Pilot, Second, "--adjust"));
+
+        var moved = PathOf("moved");
+        var cohort = Path.Combine(moved, "cohorts", "second");
+        Directory.Move(Pilot, moved);
+        WriteTable(Second, "patient,age,response", Others, i => $"{IdOf(i)},{i - 55},{Answer(i % 2 == 0)}");
+        var output = await RunAsync(typed: null, "validate", cohort);
+
+        const string Unlike = "The slides of 30 of 30 patients are unlike";
+        Assert.All([output, ReadReport(moved), ReadReport(cohort)], text => Assert.Contains(Unlike, text));
+    }
+
+    [Fact]
     public async Task A_column_marks_cohorts_that_lack_classes()
     {
         string[] grades = ["low", "middle", "high"];

@@ -44,8 +44,12 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
         var study = new PilotFolder(places.First(place => PilotFolder.Find(place) is not { IsFinished: true }));
         if (!File.Exists(study.Protocol))
         {
-            study.Save(like.Read() with
+            // A column that the project has used as a time of survival is not known at diagnosis.
+            var record = like.Read();
+            var later = finished.Select(one => ReadProtocol(one).Task).OfType<SurvivalTask>().SelectMany(task => task.OutcomeVariables);
+            study.Save(record with
             {
+                Predictors = HasOutcome(like) ? record.Predictors : record.Predictors.RemoveRange(later),
                 DraftSha256 = null,
                 OptionsSha256 = null,
                 Number = finished.Count,

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Says whether a group's predictions match its outcomes, and warns where they are clearly off.</summary>
 internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings group)
 {
-    /// <summary>Ends a warning that a hospital's own intercept can mend.</summary>
+    /// <summary>Ends a warning that a hospital's own intercept can correct.</summary>
     public const string AdjustmentOffer = "A hospital can adjust them to its own patients, with the option --adjust.";
 
     /// <summary>Risks and slopes that are off by less than this factor mislead nobody much.</summary>

@@ -105,7 +105,7 @@ public sealed partial record ReportModel
     /// <summary>Gets whether a simulated validation knew the slides that trained its model, and so could leave them out.</summary>
     internal bool IsOverlapChecked { get; init; }
 
-    internal StudySetting Setting => Tally is LocalTally ? StudySetting.OfOneComputer(Protocol) : Protocol.Setting;
+    internal StudySetting Setting => Tally is LocalTally ? Protocol.Setting.OnOneComputer : Protocol.Setting;
 
     /// <summary>Gets what stands behind the figures: a ledger, or a simulation.</summary>
     internal ReportBasis Basis => Deployment is { } ledger ? new SignedBasis(ledger) : Setting.GetUnsignedBasis(this);
