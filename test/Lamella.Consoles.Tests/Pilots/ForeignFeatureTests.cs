@@ -4,7 +4,7 @@ using PureHDF;
 
 namespace Lamella.Consoles.Tests;
 
-/// <summary>Pilots on the files of other programs for painted slides. A tile's first feature shows whether it lies on a lesion.</summary>
+/// <summary>Pilots on the files of other programs for painted slides. A tile's features show whether it lies on a lesion.</summary>
 [Trait("Tier", "long")]
 public sealed class ForeignFeatureTests : ProjectTests
 {
@@ -106,8 +106,8 @@ public sealed class ForeignFeatureTests : ProjectTests
                     continue;
 
                 corners.AddRange(x, y);
-                features.Add((float)random.NextGaussian() + (IsInside(lesions, x + (side / 2), y + (side / 2)) ? Signal : 0));
-                features.AddRange(Enumerable.Range(1, Dimension - 1).Select(_ => (float)random.NextGaussian()));
+                var signal = IsInside(lesions, x + (side / 2), y + (side / 2)) ? Signal : 0;
+                features.AddRange(Enumerable.Range(0, Dimension).Select(_ => signal + (float)random.NextGaussian()));
             }
         }
 
