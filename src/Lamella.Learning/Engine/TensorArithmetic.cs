@@ -26,4 +26,11 @@ internal static class TensorArithmetic
         using var scalar = factor.ToScalar();
         return a.mul(scalar);
     }
+
+    /// <summary>Keeps positive values, and multiplies negative ones by a slope.</summary>
+    public static Tensor LeakyRelu(this Tensor a, double slope)
+    {
+        using var scalar = slope.ToScalar();
+        return a.leaky_relu(scalar);
+    }
 }
