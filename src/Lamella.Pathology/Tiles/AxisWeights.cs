@@ -30,6 +30,9 @@ internal sealed class AxisWeights
     /// <summary>Weights per output pixel.</summary>
     public int Taps { get; }
 
+    /// <summary>Gets the same weights in the form that resamples fastest.</summary>
+    public WeightPairs Pairs => field ??= new(First, Weights, Taps);
+
     /// <summary>Whether every output pixel is one input pixel, in order.</summary>
     public bool IsCopy { get; private init; }
 

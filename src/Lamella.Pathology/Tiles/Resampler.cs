@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -22,8 +23,11 @@ internal sealed class Resampler
     public void Run(ReadOnlySpan<byte> bgrx, int width, AxisWeights across, AxisWeights down, Span<byte> rgb)
     {
         int columnsOut = across.First.Length, rowsOut = down.First.Length, stride = width * 4;
-        if (columns.Length < stride)
-            columns = new short[stride];
+
+        // The last pairs may reach beyond the row, with weights of zero.
+        var padded = stride + (4 * (across.Taps + 1));
+        if (columns.Length < padded)
+            columns = new short[padded];
         for (var row = 0; row < rowsOut; row++)
         {
             var target = rgb.Slice(row * columnsOut * 3, columnsOut * 3);
@@ -33,8 +37,9 @@ internal sealed class Resampler
                 continue;
             }
 
-            Down(bgrx[(down.First[row] * stride)..], stride, down.Weights.AsSpan(row * down.Taps, down.Taps));
-            Across(across, target);
+            var pairs = down.Pairs;
+            Down(bgrx[(pairs.First[row] * stride)..], stride, pairs.Values.AsSpan(row * pairs.Count, pairs.Count).TrimEnd(0));
+            Across(across.Pairs, target);
         }
     }
 
@@ -49,59 +54,76 @@ internal sealed class Resampler
     }
 
     /// <summary>One row of weighted sums, held with 6 bits behind the point.</summary>
-    private void Down(ReadOnlySpan<byte> rows, int stride, ReadOnlySpan<int> weights)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Down(ReadOnlySpan<byte> rows, int stride, ReadOnlySpan<int> pairs)
     {
-        const int shift = 14 - HeldBits;
-        ref var first = ref MemoryMarshal.GetReference(rows);
+        const int Shift = 14 - HeldBits;
+        const int Half = 1 << (Shift - 1);
+
+        // If the last weight is zero, its row may not exist. Any other row does in its place.
+        var lastRow = ((2 * pairs.Length) - (pairs[^1] >> 16 == 0 ? 2 : 1)) * stride;
+        ref var first = ref MemoryMarshal.GetReference(rows[..(lastRow + stride)]);
         ref var into = ref MemoryMarshal.GetArrayDataReference(columns);
-        var half = Vector256.Create(1 << (shift - 1));
+        var lowHalves = Vector256.Create(0xFFFF);
         var at = 0;
         for (; at + 16 <= stride; at += 16)
         {
-            Vector256<int> low = half, high = half;
-            for (var tap = 0; tap < weights.Length; tap++)
+            var even = Vector256.Create(Half);
+            var odd = even;
+            for (int pair = 0, row = 0; pair < pairs.Length; pair++, row += 2 * stride)
             {
-                if (weights[tap] == 0)
-                    continue;
-                var wide = Vector256.WidenLower(Vector128.LoadUnsafe(ref first, (nuint)((tap * stride) + at)).ToVector256Unsafe());
-                var weight = Vector256.Create(weights[tap]);
-                low += Vector256.WidenLower(wide.AsInt16()) * weight;
-                high += Vector256.WidenUpper(wide.AsInt16()) * weight;
+                var upper = LoadWide(ref first, row + at);
+                var lower = LoadWide(ref first, Math.Min(row + stride, lastRow) + at);
+                var weights = Vector256.Create(pairs[pair]);
+                even += WeightPairs.Multiply((upper & lowHalves) | (lower << 16), weights);
+                odd += WeightPairs.Multiply((upper >>> 16) | Vector256.AndNot(lower, lowHalves), weights);
             }
 
-            Vector256.Narrow(low >> shift, high >> shift).StoreUnsafe(ref into, (nuint)at);
+            var sums = ((even >> Shift) & lowHalves) | ((odd >> Shift) << 16);
+            sums.AsInt16().StoreUnsafe(ref into, (nuint)at);
         }
 
         for (; at < stride; at++)
         {
-            var sum = 1 << (shift - 1);
-            for (var tap = 0; tap < weights.Length; tap++)
-                sum += rows[(tap * stride) + at] * weights[tap];
-            columns[at] = (short)(sum >> shift);
+            var sum = Half;
+            for (int pair = 0, row = 0; pair < pairs.Length; pair++, row += 2 * stride)
+                sum += (rows[row + at] * (short)pairs[pair]) + (rows[Math.Min(row + stride, lastRow) + at] * (pairs[pair] >> 16));
+            columns[at] = (short)(sum >> Shift);
         }
     }
 
-    private void Across(AxisWeights across, Span<byte> rgb)
-    {
-        const int shift = 14 + HeldBits;
+    /// <summary>Reads 16 bytes into 16 bits each.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<int> LoadWide(ref byte first, int at) =>
+        Vector256.WidenLower(Vector128.LoadUnsafe(ref first, (nuint)at).ToVector256Unsafe()).AsInt32();
 
-        // The four channels of a pixel are read as one number, because x64 processors only emulate vectors of 64 bits.
-        var pixels = MemoryMarshal.Cast<short, long>(columns.AsSpan());
-        var half = Vector128.Create(1 << (shift - 1));
-        var taps = across.Taps;
-        for (int i = 0, to = 0; to < rgb.Length; i++, to += 3)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Across(WeightPairs across, Span<byte> rgb)
+    {
+        const int Shift = 14 + HeldBits;
+        ref var channels = ref MemoryMarshal.GetArrayDataReference(columns);
+        var half = Vector128.Create(1 << (Shift - 1));
+        var white = Vector128.Create(255);
+        var firsts = across.First;
+        var pairs = across.Values;
+        var count = across.Count;
+        for (int i = 0, pair = 0; i < firsts.Length; i++)
         {
             var sum = half;
-            var weights = across.Weights.AsSpan(i * taps, taps);
-            var sources = pixels.Slice(across.First[i], taps);
-            for (var tap = 0; tap < weights.Length; tap++)
+            for (int end = pair + count, at = 4 * firsts[i]; pair < end; pair++, at += 8)
             {
-                var channels = Vector128.CreateScalar(sources[tap]).AsInt16();
-                sum += Vector128.WidenLower(channels) * weights[tap];
+                // Each channel of a pixel goes beside that of its neighbour, red first.
+                var neighbours = Vector128.LoadUnsafe(ref channels, (nuint)at).AsByte();
+                var paired = Vector128.Shuffle(neighbours, Vector128.Create((byte)4, 5, 12, 13, 2, 3, 10, 11, 0, 1, 8, 9, 6, 7, 14, 15));
+                sum += WeightPairs.Multiply(paired.AsInt32(), Vector128.Create(pairs[pair]));
             }
 
-            sum = Vector128.Min(Vector128.Max(sum >> shift, Vector128<int>.Zero), Vector128.Create(255));
-            (rgb[to], rgb[to + 1], rgb[to + 2]) = ((byte)sum[2], (byte)sum[1], (byte)sum[0]);
+            var levels = Vector128.Min(Vector128.Max(sum >> Shift, Vector128<int>.Zero), white).AsByte();
+            var pixel = Vector128.Shuffle(levels, Vector128.Create((byte)0, 4, 8, 12, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+            var colour = pixel.AsInt32().ToScalar();
+            var target = rgb.Slice(3 * i, 3);
+            MemoryMarshal.Write(target, (ushort)colour);
+            target[2] = (byte)(colour >> 16);
         }
     }
 }

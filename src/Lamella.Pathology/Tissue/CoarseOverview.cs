@@ -27,21 +27,27 @@ internal sealed class CoarseOverview
     public double Microns { get; }
 
     /// <summary>Gets a cell's mean red, green and blue; null if it contains ink, or a pixel that is excluded or was not scanned.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vector3? ColourOf(int column, int row, PixelKind[] kinds)
     {
-        var (sum, count, pixels) = (Vector3.Zero, 0, overview.Pixels);
-        for (var y = row * side; y < Math.Min(overview.Height, (row + 1) * side); y++)
+        var pixels = overview.Pixels;
+        var width = overview.Width;
+        var right = Math.Min(width, (column + 1) * side);
+        var bottom = Math.Min(overview.Height, (row + 1) * side);
+        int red = 0, green = 0, blue = 0, count = 0;
+        for (var y = row * side; y < bottom; y++)
         {
-            for (var x = column * side; x < Math.Min(overview.Width, (column + 1) * side); x++, count++)
+            for (var i = (y * width) + (column * side); i < (y * width) + right; i++, count++)
             {
-                var i = (y * overview.Width) + x;
                 if (kinds[i] is not (PixelKind.Usable or PixelKind.White))
                     return null;
-                sum += new Vector3(pixels[3 * i], pixels[(3 * i) + 1], pixels[(3 * i) + 2]);
+                red += pixels[3 * i];
+                green += pixels[(3 * i) + 1];
+                blue += pixels[(3 * i) + 2];
             }
         }
 
-        return sum / count;
+        return new Vector3(red, green, blue) / count;
     }
 
     /// <summary>Gets the mean colour of every cell.</summary>

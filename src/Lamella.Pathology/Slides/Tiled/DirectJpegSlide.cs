@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Reads the finest level of an SVS or TIFF slide by decoding its JPEG tiles directly, because OpenSlide spends most of its time putting
 /// them together. The pixels are OpenSlide's: the first tiles are compared with it, and it reads whatever is unusual or damaged.
 /// </summary>
-internal sealed class DirectJpegSlide : ISlide, ITileLevel
+internal sealed class DirectJpegSlide : ISlide
 {
     /// <summary>Tiles that must agree with OpenSlide; those of one colour do not count.</summary>
     private const int Proofs = 3;
@@ -14,12 +14,17 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
     private readonly ISlide openSlide;
     private readonly TiffImage image;
     private readonly ThreadLocal<LibTiffReader> readers;
-    private readonly TileCache cache = new();
+    private readonly TileRing tiles;
     private int proven;
     private volatile bool isDifferent, isDisposed;
 
-    private DirectJpegSlide(ISlide openSlide, TiffImage image, string path) =>
-        (this.openSlide, this.image, readers) = (openSlide, image, new(() => new LibTiffReader(path), trackAllValues: true));
+    private DirectJpegSlide(ISlide openSlide, TiffImage image, string path)
+    {
+        this.openSlide = openSlide;
+        this.image = image;
+        readers = new(() => new LibTiffReader(path), trackAllValues: true);
+        tiles = new(TileWidth, TileHeight, Decode);
+    }
 
     public SlideInfo Info => openSlide.Info;
 
@@ -27,16 +32,18 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
 
     public IReadOnlyList<IdentifyingInfo> Identifying => openSlide.Identifying;
 
-    public long Width => image.Width;
-
-    public long Height => image.Height;
-
-    public int TileWidth => image.TileWidth;
-
-    public int TileHeight => image.TileHeight;
-
     /// <summary>Gets whether tiles have been compared, and are decoded directly.</summary>
     internal bool IsDirect => !isDifferent && proven >= Proofs;
+
+    private long Width => image.Width;
+
+    private long Height => image.Height;
+
+    private int TileWidth => image.TileWidth;
+
+    private int TileHeight => image.TileHeight;
+
+    private long Columns => (Width + TileWidth - 1) / TileWidth;
 
     /// <summary>Wraps a slide that OpenSlide has opened; returns it as it is if its tiles are of another kind.</summary>
     public static ISlide Wrap(ISlide openSlide, string path)
@@ -63,21 +70,12 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
         {
             for (var column = x / TileWidth; column * TileWidth < x + width; column++)
             {
-                if (cache.Get(this, column, row) is not { } tile)
+                if (!tiles.TryCopy((row * Columns) + column, (column * TileWidth) - x, (row * TileHeight) - y, width, height, bgrx))
                     return openSlide.Read(level, x, y, width, height, bgrx);
-                TiledSlide.Copy(tile, (column * TileWidth) - x, (row * TileHeight) - y, width, height, bgrx);
             }
         }
 
         return (x, y);
-    }
-
-    /// <summary>Decodes a tile; null if OpenSlide must read it.</summary>
-    public RgbImage? Decode(long column, long row)
-    {
-        var tile = new RgbImage(TileWidth, TileHeight, GC.AllocateUninitializedArray<byte>(TileWidth * TileHeight * 3));
-        var index = (row * ((Width + TileWidth - 1) / TileWidth)) + column;
-        return readers.Value!.TryRead(index, tile.Pixels) && (IsDirect || Agrees(tile, column, row)) ? tile : null;
     }
 
     public void Dispose()
@@ -92,6 +90,10 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
         readers.Dispose();
         openSlide.Dispose();
     }
+
+    /// <summary>Decodes a tile; false if OpenSlide must read it.</summary>
+    private bool Decode(long number, RgbImage tile) =>
+        readers.Value!.TryRead(number, tile.Pixels) && (IsDirect || Agrees(tile, number % Columns, number / Columns));
 
     private bool Agrees(RgbImage tile, long column, long row)
     {

@@ -13,6 +13,13 @@ internal sealed class TileCache
     private readonly Lock gate = new();
     private long bytes;
 
+    /// <summary>Counts the tiles of a size that are worth keeping.</summary>
+    public static long CountKept(int tileWidth, int tileHeight)
+    {
+        var tileBytes = 3L * tileWidth * tileHeight;
+        return GetAllowedBytes(tileBytes) / tileBytes;
+    }
+
     /// <summary>Gets a tile, and decodes it if it is not kept. Two threads may decode the same tile at once.</summary>
     public RgbImage? Get(ITileLevel level, long column, long row)
     {
@@ -24,7 +31,7 @@ internal sealed class TileCache
         }
 
         var tile = level.Decode(column, row);
-        var allowed = level.TileWidth >= level.Width ? MaxBytes : Math.Clamp(MinTiles * BytesOf(level), UsualBytes, MaxBytes);
+        var allowed = level.TileWidth >= level.Width ? MaxBytes : GetAllowedBytes(BytesOf(level));
         lock (gate)
         {
             if (tiles.TryAdd(place, tile))
@@ -39,6 +46,8 @@ internal sealed class TileCache
 
         return tile;
     }
+
+    private static long GetAllowedBytes(long tileBytes) => Math.Clamp(MinTiles * tileBytes, UsualBytes, MaxBytes);
 
     private static long BytesOf(ITileLevel level) => 3L * level.TileWidth * level.TileHeight;
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace Lamella.Pathology;
@@ -83,13 +85,22 @@ internal sealed class TiledSlide : ISlide
     }
 
     /// <summary>Converts RGB to opaque BGRX, four pixels at a time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Widen(ReadOnlySpan<byte> rgb, Span<byte> bgrx)
     {
         var opaque = Vector128.Create(0xFF000000).AsByte();
-        for (; rgb.Length >= Vector128<byte>.Count; rgb = rgb[12..], bgrx = bgrx[16..])
-            (Vector128.Shuffle(Vector128.Create(rgb), Vector128.Create((byte)2, 1, 0, 0, 5, 4, 3, 0, 8, 7, 6, 0, 11, 10, 9, 0)) | opaque)
-                .CopyTo(bgrx);
-        for (; !rgb.IsEmpty; rgb = rgb[3..], bgrx = bgrx[4..])
-            (bgrx[0], bgrx[1], bgrx[2], bgrx[3]) = (rgb[2], rgb[1], rgb[0], 255);
+        var order = Vector128.Create((byte)2, 1, 0, 0, 5, 4, 3, 0, 8, 7, 6, 0, 11, 10, 9, 0);
+        ref var source = ref MemoryMarshal.GetReference(rgb);
+        ref var target = ref MemoryMarshal.GetReference(bgrx[..(rgb.Length / 3 * 4)]);
+        var from = 0;
+        var to = 0;
+        for (; from + Vector128<byte>.Count <= rgb.Length; from += 12, to += 16)
+        {
+            var pixels = Vector128.LoadUnsafe(ref source, (nuint)from);
+            (Vector128.Shuffle(pixels, order) | opaque).StoreUnsafe(ref target, (nuint)to);
+        }
+
+        for (; from < rgb.Length; from += 3, to += 4)
+            (bgrx[to], bgrx[to + 1], bgrx[to + 2], bgrx[to + 3]) = (rgb[from + 2], rgb[from + 1], rgb[from], 255);
     }
 }
