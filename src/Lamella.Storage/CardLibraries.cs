@@ -11,7 +11,7 @@ public sealed record CardLibraries(string Name, string Folder, string Library, F
 {
     /// <summary>Gets the runtime of encoders on NVIDIA cards.</summary>
     internal static CardLibraries CudaEncoders { get; } = new("The runtime for NVIDIA GPUs", "cuda", "libonnxruntime.so",
-        _ => " as docs/guides/administrator/gpu.md describes.");
+        _ => ": ./lamella encoder gpu");
 
     /// <summary>Gets whether this machine has an NVIDIA card with its driver, which under WSL comes from Windows.</summary>
     public static bool HasNvidiaCard => File.Exists("/dev/nvidiactl") || File.Exists("/usr/lib/wsl/lib/libcuda.so.1");

@@ -7,8 +7,17 @@ internal static class PrintableText
 
     public static string Of(string text)
     {
-        var line = string.Concat(text.ReplaceLineEndings(" ").Select(
-            c => char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? '?' : c)).Trim();
+        var line = ToLine(text);
         return line.Length <= MaxLength ? line : line[..MaxLength] + "...";
     }
+
+    /// <summary>Keeps the end of a text that is too long.</summary>
+    public static string OfEnd(string text)
+    {
+        var line = ToLine(text);
+        return line.Length <= MaxLength ? line : "..." + line[^MaxLength..];
+    }
+
+    private static string ToLine(string text) => string.Concat(text.ReplaceLineEndings(" ").Select(
+        c => char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? '?' : c)).Trim();
 }

@@ -44,6 +44,7 @@ public sealed class JobRunner : IDisposable
 
                 // No program reads these answers: the viewer passes them on to the browser.
                 ViewerJob asked => new JobResult(job) { Slides = ViewerFor(asked).Answer(asked.Question, progress, cancellation) },
+                GpuTrialJob trial => GpuTrialJob.Answer.Write(job, TryGpu(trial)),
                 SelfTestJob test => new JobResult(job) { SelfTest = Test(test) },
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
             };
@@ -96,6 +97,12 @@ public sealed class JobRunner : IDisposable
         viewer?.Dispose();
         viewer = null;
         return viewer = new ViewerSession(job);
+    }
+
+    private static GpuTrialPassed TryGpu(GpuTrialJob job)
+    {
+        ProbeEncoder.RequireCard(job.CudaRuntime!);
+        return new GpuTrialPassed();
     }
 
     private static SelfTest Test(SelfTestJob job)

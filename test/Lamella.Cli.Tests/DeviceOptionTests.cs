@@ -14,7 +14,7 @@ public sealed class DeviceOptionTests : FolderTests
         var job = new SlidesJob { Slides = Folder, Encoders = Folder, Store = Folder };
         using var notes = new StringWriter();
 
-        var placed = DeviceOption.Apply(job, EncoderDevice.Auto, PathOf("cuda"), notes);
+        var placed = DeviceOption.Apply(job, EncoderDevice.Auto, PathOf("cuda"), notes.WriteLine, hasNvidiaCard: true);
 
         Assert.Equal(usesCard, placed.UsesCard);
         Assert.Equal(usesCard, !notes.ToString().Contains("runs on the processor"));

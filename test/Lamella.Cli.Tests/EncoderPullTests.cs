@@ -16,6 +16,7 @@ public sealed class EncoderPullTests : FolderTests
     {
         // No test may read the token of whoever runs it.
         Environment.SetEnvironmentVariable("HF_TOKEN_PATH", null);
+        Environment.SetEnvironmentVariable("HF_HUB_CACHE", PathOf("hub"));
         Environment.SetEnvironmentVariable("HF_HOME", Folder);
         Environment.SetEnvironmentVariable("HF_TOKEN", "of-the-test");
         PublishedModel.Timm().Save(PathOf("remote"));
@@ -48,7 +49,8 @@ public sealed class EncoderPullTests : FolderTests
         Assert.Contains($"{HashOf("model.safetensors")}  model.safetensors", said);
         var added = Assert.Single(new EncoderRegistry(PathOf("encoders")).List());
         Assert.Equal(("tiny", "apache-2.0"), (added.Name, added.Licence));
-        Assert.Empty(Directory.GetFiles(PathOf("encoders"), "model.safetensors*", SearchOption.AllDirectories));
+        Assert.Contains("The download stays in", said);
+        Assert.Empty(Directory.GetFiles(PathOf("encoders"), "*.part", SearchOption.AllDirectories));
     }
 
     [Fact]
@@ -57,6 +59,25 @@ public sealed class EncoderPullTests : FolderTests
         using var server = Serve();
 
         Assert.Contains("Added.", await PullAsync("lab/old"));
+    }
+
+    [Fact]
+    public async Task A_refusal_has_the_hubs_own_reason()
+    {
+        using var server = Serve();
+        Environment.SetEnvironmentVariable("HF_TOKEN", "another");
+
+        await Assert.ThrowsCodeAsync(ErrorCodes.DownloadFailed, PullAsync, "says: Your request awaits a review.");
+    }
+
+    [Fact]
+    public async Task Weights_in_the_hubs_cache_are_not_downloaded()
+    {
+        using var server = Serve();
+        PublishedModel.Timm().Save(PathOf("hub", "models--lab--tiny", "snapshots", Commit));
+
+        Assert.Contains("name      tiny", await PullAsync());
+        Assert.Empty(ranges);
     }
 
     [Fact]
@@ -141,6 +162,8 @@ public sealed class EncoderPullTests : FolderTests
 
             var (status, body) = Answer(context.Request);
             context.Response.StatusCode = status;
+            if (status == 401)
+                context.Response.Headers["X-Error-Message"] = "Your request awaits a review.";
             context.Response.RedirectLocation = status == 307 ? System.Text.Encoding.UTF8.GetString(body) : null;
             context.Response.Close(body, willBlock: true);
         }

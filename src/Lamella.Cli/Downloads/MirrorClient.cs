@@ -13,7 +13,7 @@ internal sealed class MirrorClient : IDisposable
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(10);
 
     private readonly HttpClient client = new(new SocketsHttpHandler { AllowAutoRedirect = false });
-    private readonly string? token = MirrorToken.Find();
+    private readonly string? token = HuggingFaceCache.FindToken();
     private readonly TextWriter said;
 
     /// <param name="endpoint">The server's address; null: that of the environment.</param>
@@ -42,7 +42,7 @@ internal sealed class MirrorClient : IDisposable
         if (answer.IsSuccessStatusCode)
             return answer;
         using (answer)
-            throw Explain(answer.StatusCode, page);
+            throw Explain(answer, page);
     }
 
     /// <summary>
@@ -62,11 +62,19 @@ internal sealed class MirrorClient : IDisposable
         if (answer.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable))
             return null;
         if (asked?.Date is not { } date)
-            return asked?.Delta ?? UsualWait;
+            return asked?.Delta ?? ReadRateLimit(answer) ?? UsualWait;
 
         // A date is meant by the server's clock.
         var now = answer.Headers.Date ?? TimeProvider.System.GetUtcNow();
         return date > now ? date - now : TimeSpan.Zero;
+    }
+
+    /// <summary>Hugging Face states the seconds until its limit ends like this: <c>RateLimit: "api";r=0;t=55</c>.</summary>
+    private static TimeSpan? ReadRateLimit(HttpResponseMessage answer)
+    {
+        var parts = RemoteFile.ReadHeader(answer, "RateLimit")?.Split(';', StringSplitOptions.TrimEntries) ?? [];
+        var time = parts.FirstOrDefault(part => part.StartsWith("t=", StringComparison.Ordinal));
+        return ushort.TryParse(time?["t=".Length..], out var seconds) ? TimeSpan.FromSeconds(seconds) : null;
     }
 
     private bool IsOwn(Uri uri) => uri.GetLeftPart(UriPartial.Authority) == Address.GetLeftPart(UriPartial.Authority);
@@ -120,14 +128,33 @@ internal sealed class MirrorClient : IDisposable
         return await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
     }
 
-    private Exception Explain(HttpStatusCode status, Uri page)
+    private Exception Explain(HttpResponseMessage answer, Uri page)
     {
+        var status = answer.StatusCode;
+        var isRefusal = status is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden;
+        if (answer.RequestMessage?.RequestUri is { } asked && !IsOwn(asked))
+        {
+            return new LamellaException(ErrorCodes.DownloadFailed,
+                $"{Address.Host} has granted the download, but the server of its files, {asked.Host}, answers with status {(int)status}.",
+                $"If a proxy blocks it, ask your administrator to allow {asked.Host} and *.hf.co. Then repeat the command.");
+        }
+
+        var words = RemoteFile.ReadHeader(answer, "X-Error-Message");
+        var reason = words is null ? "" : $" {Address.Host} says: {PrintableText.Of(words)}";
         if (status == HttpStatusCode.NotFound)
-            return new LamellaException(ErrorCodes.DownloadFailed, $"{page} does not exist.", "Check the name and --revision.");
-        if (status is not (HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden))
-            return new HttpRequestException($"it answers with status {(int)status}");
-        var absence = token is null ? " HF_TOKEN is not set, and no token is stored." : "";
-        return new LamellaException(ErrorCodes.DownloadFailed, $"{page} is gated, private or misspelled.{absence}",
-            "Accept its terms on that page, create a token for reading in your account, and set it: export HF_TOKEN=TOKEN");
+            return new LamellaException(ErrorCodes.DownloadFailed, $"{page} does not exist.{reason}", "Check the name and --revision.");
+        if (!isRefusal)
+            return new HttpRequestException($"it answers with status {(int)status}.{reason}");
+
+        var verdict = reason.Length > 0 ? "is refused" : "is gated, private or misspelled";
+        if (token is null)
+        {
+            return new LamellaException(ErrorCodes.DownloadFailed,
+                $"{page} {verdict}. HF_TOKEN is not set, and no token is stored.{reason}",
+                "Accept its terms on that page, create a token for reading in your account, and set it: export HF_TOKEN=TOKEN");
+        }
+
+        return new LamellaException(ErrorCodes.DownloadFailed, $"{page} {verdict}.{reason}",
+            "See on that page whether you have access. The token must be current, and may read gated models: export HF_TOKEN=TOKEN");
     }
 }

@@ -10,6 +10,9 @@ internal sealed record RemoteFile(string Name, long Bytes, string? Sha256)
 
     public bool HasWeights => Path.GetExtension(Name) != ".json";
 
+    public static string? ReadHeader(HttpResponseMessage head, string name) =>
+        head.Headers.NonValidated.TryGetValues(name, out var values) ? values.First() : null;
+
     /// <summary>Takes what a listing lacks from the headers of the file's own address.</summary>
     public RemoteFile Complete(HttpResponseMessage head) => this with
     {
@@ -33,7 +36,4 @@ internal sealed record RemoteFile(string Name, long Bytes, string? Sha256)
         var isSha256 = digits.Length == 2 * SHA256.HashSizeInBytes && digits.All(char.IsAsciiHexDigit);
         return isSha256 ? digits.ToLowerInvariant() : null;
     }
-
-    private static string? ReadHeader(HttpResponseMessage head, string name) =>
-        head.Headers.NonValidated.TryGetValues(name, out var values) ? values.First() : null;
 }

@@ -41,8 +41,12 @@ internal sealed class PilotFolder : IDisposable
     /// <summary>Gets the contract with which a new store begins.</summary>
     public string Contract => PathOf(PassportFolder.Extraction);
 
-    /// <summary>Gets the store of its slides, which another study of the project may own.</summary>
-    public string Store => Path.GetFullPath(Read().Store ?? PilotMap.StoreName, FullName);
+    /// <summary>Gets the store that its study reads, which another study of the project may own.</summary>
+    public string Store => Read().IsFirstLook ? FirstLookStore : FullStore;
+
+    public string FullStore => Path.GetFullPath(Read().Store ?? PilotMap.StoreName, FullName);
+
+    public string FirstLookStore => $"{FullStore}-{TileBudget.Quick.Name}";
 
     public string Results => PathOf(ResultsName);
 

@@ -33,6 +33,9 @@ internal sealed record PilotRecord
     /// <summary>Gets the path from this folder to the store of another study, which it shares; null if it has its own, or none.</summary>
     public string? Store { get; init; }
 
+    /// <summary>Gets whether its study reads only the tiles of a first look.</summary>
+    public bool IsFirstLook { get; init; }
+
     /// <summary>Gets the patients of the table who only test; null for none.</summary>
     public HeldOutRows? HeldOut { get; init; }
 

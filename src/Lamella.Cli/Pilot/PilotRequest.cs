@@ -10,6 +10,12 @@ internal sealed record PilotRequest(
     /// <summary>Gets the words of <c>--external</c>; null if it is not given.</summary>
     public string[]? External { get; init; }
 
+    /// <summary>Gets the budget of <c>--budget</c>; null if it is not given.</summary>
+    public TileBudget? Budget { get; init; }
+
+    /// <summary>Gets whether an encoder in float32 would run on a GPU.</summary>
+    public bool HasGpu { get; init; }
+
     /// <inheritdoc cref="PilotRecord.SlidesOfFeatures"/>
     public string? SlidesOfFeatures { get; init; }
 

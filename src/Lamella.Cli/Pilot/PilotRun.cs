@@ -15,6 +15,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     /// <summary>The files of another program's features that have a row; null for slides and for a store.</summary>
     private ImmutableArray<string>? bagFiles;
 
+    private PilotExtraction Encoding => field ??= new(request, folder, terminal, workers);
+
     private string Data => StudyDrafter.DataFolder(draft);
 
     private string InventoryFile => folder.PathOf(Inventory.FileName);
@@ -23,7 +25,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     public async Task<PilotStudy> RunAsync()
     {
         var (interview, patients) = await CheckAsync();
-        await EstimateAsync();
+        if (extraction is not null)
+            await SettleAsync(extraction);
         await ConfirmAsync(interview);
         await PlaceTilesAsync();
 
@@ -52,6 +55,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         terminal.Say("1/4  Checking the table");
         if (request.SlidesOfFeatures is not null && (!hasFeatures || SlideStoreFolder.IsStore(request.Slides.Slides)))
             throw new LamellaException(ErrorCodes.UsageWrong, "--slides is for the features of another program.", "Leave out --slides.");
+        if (!hasFeatures)
+            Encoding.ChooseStore();
 
         draft = draft with
         {
@@ -121,7 +126,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         var source = request.Slides.Slides;
         if (!hasFeatures)
         {
-            var found = await sheets.LinkSlidesAsync(request.Slides with { Owners = draft.Owners }, patient, workers, cancellation);
+            var job = request.Slides with { Store = folder.Store, Owners = draft.Owners };
+            var found = await sheets.LinkSlidesAsync(job, patient, workers, cancellation);
             extraction = found.Job;
             return slides = found.Inventory;
         }
@@ -153,13 +159,24 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         folder.Save(folder.Read() with { SlidesOfFeatures = source });
     }
 
-    /// <summary>Chooses the encoder once, and describes the store that the extraction will give.</summary>
+    /// <summary>Describes the store that the extraction will give, so that the table can be checked before it.</summary>
     private async Task PlanAsync(SlidesJob job, Inventory linked)
     {
-        var encoder = new PilotEncoder(request, folder, terminal);
-        extraction = request.AddDevice(await encoder.ChooseAsync(job, cancellation));
-        var encoding = draft.Planned?.Extraction ?? encoder.Describe(extraction);
+        extraction = await Encoding.PlanAsync(job, cancellation);
+        var encoding = draft.Planned?.Extraction ?? Encoding.Describe(extraction);
         draft = draft with { Planned = new PlannedStore(encoding, [.. linked.Files.Where(file => file.IsUsedSlide)]), Encoder = "" };
+    }
+
+    /// <summary>Completes the extraction's choices, and drafts again if they are not the planned ones.</summary>
+    private async Task SettleAsync(SlidesJob job)
+    {
+        extraction = await Encoding.SettleAsync(job, cancellation);
+        var encoding = Encoding.Describe(extraction);
+        if (encoding.ContractSha256 == draft.Planned!.Extraction.ContractSha256)
+            return;
+
+        draft = draft with { Bags = [folder.Store], Planned = draft.Planned with { Extraction = encoding } };
+        await DraftAsync();
     }
 
     private async Task<PilotPatients> DraftAsync()
@@ -191,23 +208,6 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     {
         patients.Inventory.RequireNoStop(hasMap: drafter.IsEdited);
         patients.RequireEnough();
-    }
-
-    private async Task EstimateAsync()
-    {
-        if (extraction is null)
-            return;
-
-        try
-        {
-            var trial = await new SlideExtraction(workers, 1, cluster: null, TimeProvider.System).TryAsync(extraction, cancellation);
-            if (trial.Tiles > 0)
-                terminal.Say($"{trial.Describe()} Training and heatmaps usually take a few minutes more.");
-        }
-        catch (LamellaException fault) when (SlideExtraction.MayBeOfOneSlide(fault))
-        {
-            terminal.Say($"The time is unknown, because a slide could not be read. {fault.Fault}");
-        }
     }
 
     /// <summary>Lets a person choose other predictors, unless these were confirmed already, and remembers all answers.</summary>
@@ -258,8 +258,9 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
     private async Task ExtractAsync(SlidesJob job)
     {
+        var count = job.UsesCuda ? CardView.Count() : 1;
         var report = await JobProgressBar.ShowAsync("slides", progress =>
-            new SlideExtraction(workers, 1, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true }
+            new SlideExtraction(workers, count, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true }
                 .ExtractAsync(job, cancellation));
 
         using var store = SlideStore.OpenForReading(folder.Store);

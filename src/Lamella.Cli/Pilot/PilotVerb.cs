@@ -27,11 +27,12 @@ internal sealed class PilotVerb
 
     private readonly Option<string?> encoder = new("--encoder")
     {
-        Description = "A foundation model's weights, or its name in 'encoder list'. Default: the built-in encoder. With a folder of "
-            + "features: the name of their encoder.",
+        Description = "A foundation model's name, such as H0-mini, which is then downloaded. Or its weights, or its name in 'encoder "
+            + "list'. Default: asked, and in a script the built-in encoder. With a folder of features: the name of their encoder.",
     };
 
     private readonly Option<string?> licence = new("--license") { Description = "The licence of those weights, in one line." };
+    private readonly BudgetOption budget = new("How much of each slide is read.");
     private readonly Option<bool> yes = new("--yes") { Description = "Ask nothing, and accept the guesses." };
     private readonly Option<bool> force = new("--force") { Description = "Draft the protocol and its map again, without your edits." };
 
@@ -60,7 +61,7 @@ internal sealed class PilotVerb
     private PilotVerb(TextReader? person)
     {
         this.person = person;
-        foreach (var option in new Option[] { output, yes, open, port, predictors, external, encoder, licence, ofFeatures })
+        foreach (var option in new Option[] { output, yes, open, port, predictors, external, encoder, licence, budget, ofFeatures })
             command.Add(option);
         columns = new TableOptions(command);
         slides.Folder.Description = "Folder with the slides, or with their features. Read only.";
@@ -82,7 +83,7 @@ internal sealed class PilotVerb
         var project = PilotProject.Of(named);
         using var further = project.First == named ? await new StudyChooser(project, request, terminal).OpenAsync(cancellation) : null;
         var folder = further ?? named;
-        request = request with { Slides = request.Slides with { Store = folder.Store }, CountTried = () => project.CountTried(folder) };
+        request = request with { CountTried = () => project.CountTried(folder) };
         var pilot = await new PilotRun(request, folder, terminal, cancellation).RunAsync();
         if (pilot.ReadFindings().Tissue is null)
             pilot.ReportTissue();
@@ -100,6 +101,8 @@ internal sealed class PilotVerb
         var results = pilot.Folder.Results;
         writer.WriteLine();
         ResultText.Write(writer, pilot.Protocol, pilot.ReadFindings());
+        if (pilot.Folder.Read().IsFirstLook)
+            writer.WriteLine($"This is a first look, which may miss small lesions. {PilotExtraction.GoingOn}");
         foreach (var cohort in pilot.ListMissingCohorts())
             writer.WriteLine($"The report lacks the cohort '{cohort.Name}'. To test this model on it: {cohort.Command}");
         if (new StudyTable(project) is { Rows.Count: > 1 } studies)
@@ -149,6 +152,8 @@ internal sealed class PilotVerb
             parsed.GetValue(licence), parsed.GetValue(slides.Unconfined))
         {
             External = parsed.GetResult(external) is null ? null : parsed.GetValue(external),
+            Budget = budget.Read(parsed),
+            HasGpu = slides.HasGpu(parsed),
             SlidesOfFeatures = TilePlacer.RequireFolder(parsed.GetValue(ofFeatures)),
         };
     }

@@ -18,15 +18,8 @@ internal static class EncoderAddVerb
             Description = $"The published model that the file is: {string.Join(", ", KnownEncoder.All.Select(known => known.Name))}. "
                 + "Compares the file with it, and prepares tiles as it needs."
         };
-        var scaling = new Option<InputScaling?>("--scaling")
-        {
-            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus, clip, "
-                + "lunit or half (0.5). Default: as --like or config.json says, else raw."
-        };
-        var side = new Option<int?>("--input-size")
-        {
-            Description = "Side in pixels at which a vision transformer from published weights runs. Default: as its files say."
-        };
+        var scaling = CreateScalingOption();
+        var side = CreateSideOption();
         var legacy = new Option<bool>("--legacy") { Description = "Convert the weights as release 0.2 did, for a contract that it wrote." };
         var precision = CreatePrecisionOption();
         var (json, unconfined) = (EncoderVerb.Json(), ConfinedWorker.CreateOption());
@@ -42,7 +35,7 @@ internal static class EncoderAddVerb
         command.SetAction((parsed, cancellation) => Task.Run(() =>
         {
             var known = parsed.GetValue(like) is { } model ? KnownEncoder.Find(model) : null;
-            var request = new Request(parsed.GetRequiredValue(file), parsed.GetValue(licence) ?? known!.Licence,
+            var request = new Request(HuggingFaceCache.Enter(parsed.GetRequiredValue(file)), parsed.GetValue(licence) ?? known!.Licence,
                 parsed.GetValue(name), new EncoderChoices(parsed.GetValue(scaling), known)
                 {
                     InputSide = parsed.GetValue(side),
@@ -55,13 +48,24 @@ internal static class EncoderAddVerb
         return command;
     }
 
+    public static Option<InputScaling?> CreateScalingOption() => new("--scaling")
+    {
+        Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus, clip, "
+            + "lunit or half (0.5). Default: as the known model needs it or config.json says, else raw.",
+    };
+
+    public static Option<int?> CreateSideOption() => new("--input-size")
+    {
+        Description = "Side in pixels at which a vision transformer from published weights runs. Default: as its files say.",
+    };
+
     public static Option<EncoderPrecision?> CreatePrecisionOption() => new("--precision")
     {
         Description = "Build only what contracts in this precision need, which saves time and disk. Default: all precisions.",
     };
 
     public static EncoderAddition Add(EncoderRegistry registry, Request request, CancellationToken cancellation) =>
-        registry.Add(request.Source, request.Licence, request.Name, output => ConfinedWorker.AskAsync(
+        registry.Add(request.Source, request.Licence, request.Name ?? request.CachedName, output => ConfinedWorker.AskAsync(
             new EncoderJob
             {
                 Source = Path.GetFullPath(request.Source),
@@ -91,5 +95,9 @@ internal static class EncoderAddVerb
     }
 
     /// <summary>The options of the verb; null if omitted.</summary>
-    internal sealed record Request(string Source, string Licence, string? Name, EncoderChoices Choices, bool IsUnconfined);
+    internal sealed record Request(string Source, string Licence, string? Name, EncoderChoices Choices, bool IsUnconfined)
+    {
+        /// <summary>Gets the name of another model in Hugging Face's cache, whose folder is called like a commit; otherwise null.</summary>
+        public string? CachedName => Choices.Like is null ? HuggingFaceCache.NameOf(Source) : null;
+    }
 }

@@ -37,12 +37,7 @@ internal static class EncoderContractVerb
             DefaultValueFactory = _ => defaults.MinimumTissue
         };
         var most = new Option<int?>("--max-tiles") { Description = "Maximum number of tiles per slide, drawn at random; 0 for all." };
-        var budget = new Option<string?>("--budget")
-        {
-            Description = $"Sets the tiles instead of --max-tiles. Default: {TileBudget.Default.Name}. "
-                + string.Join(' ', TileBudget.All.Select(choice => $"{choice.Name}: {choice.Description}"))
-        };
-        budget.AcceptOnlyFromAmong([.. TileBudget.All.Select(choice => choice.Name)]);
+        var budget = new BudgetOption("Sets the tiles instead of --max-tiles.");
         var seed = new Option<ulong>("--seed") { Description = "Seed for drawing tiles.", DefaultValueFactory = _ => defaults.Seed };
         var normalise = new Option<bool>("--normalise-stain") { Description = "Normalise every slide's stain to a reference (Macenko)." };
         var leaveOut = new Option<TileDefect[]>("--leave-out")
@@ -108,7 +103,7 @@ internal static class EncoderContractVerb
             };
             contract = parsed.GetValue(most) is { } maxTiles
                 ? contract with { MaxTiles = maxTiles, Sampling = TileSampling.Random }
-                : contract.WithBudget(TileBudget.Find(parsed.GetValue(budget)) ?? TileBudget.Default);
+                : contract.WithBudget(budget.Read(parsed) ?? TileBudget.Default);
             contract.Check("these options");
             contract = ContractEncoder.AddReference(contract, folder);
             var dimension = contract.ReferenceFeatures.Count;

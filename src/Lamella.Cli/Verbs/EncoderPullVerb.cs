@@ -24,43 +24,27 @@ internal static class EncoderPullVerb
         var command = new Command("pull", "Download an encoder from huggingface.co, and add it. The token is read from HF_TOKEN, "
             + "or else from where hf auth login stores it. Repeating the command resumes it.") { model, revision, output, name, endpoint };
         var precision = EncoderAddVerb.CreatePrecisionOption();
-        command.Add(precision);
+        var scaling = EncoderAddVerb.CreateScalingOption();
+        var side = EncoderAddVerb.CreateSideOption();
+        foreach (var option in new Option[] { precision, scaling, side })
+            command.Add(option);
         command.SetAction(async (parsed, cancellation) =>
         {
-            var (known, repository) = Find(parsed.GetRequiredValue(model));
-            var (registry, said) = (new EncoderRegistry(folder), parsed.InvocationConfiguration.Output);
-            using var mirror = new MirrorClient(parsed.GetValue(endpoint), said);
-            var downloader = new ModelDownloader(mirror);
-            var pinned = known is null ? null : EncoderCatalogue.Find(known.Name)!.Revision;
-            var listed = await downloader.ListAsync(repository, parsed.GetValue(revision) ?? pinned ?? "main", cancellation);
-            said.WriteLine($"{repository} at {listed.Commit}, {Readable.Bytes(listed.Files.Sum(file => file.Bytes))}");
-            var licence = known?.Licence ?? listed.Licence;
-            said.WriteLine($"Licence: {licence}. Its terms: {listed.Page}");
-            var target = parsed.GetValue(output) ?? Path.Combine(registry.Folder, "downloads", Path.GetFileName(repository));
-            foreach (var file in listed.Files)
+            var said = parsed.InvocationConfiguration.Output;
+            var fetcher = new EncoderFetcher(new EncoderRegistry(folder), said)
             {
-                var sha256 = await JobProgressBar.ShowAsync($"MB of {file.Name}",
-                    progress => downloader.DownloadAsync(listed, file, target, progress, cancellation));
-                said.WriteLine($"{sha256}  {file.Name}");
-                if (file is { HasWeights: true, Sha256: null })
-                    said.WriteLine($"Warning: {mirror.Address.Host} states no hash of {file.Name}. Compare this one with the publisher's.");
-            }
-
-            var choices = new EncoderChoices(null, known) { Precision = parsed.GetValue(precision) };
-            var request = new EncoderAddVerb.Request(target, licence, parsed.GetValue(name), choices, IsUnconfined: false);
-            EncoderAddVerb.Print(said, EncoderAddVerb.Add(registry, request, cancellation), asJson: false);
-            if (parsed.GetValue(output) is null)
-                Directory.Delete(target, recursive: true);
+                Revision = parsed.GetValue(revision),
+                Endpoint = parsed.GetValue(endpoint),
+                Output = parsed.GetValue(output),
+                Name = parsed.GetValue(name),
+            };
+            var choices = new EncoderChoices(parsed.GetValue(scaling), null)
+            {
+                InputSide = parsed.GetValue(side),
+                Precision = parsed.GetValue(precision),
+            };
+            EncoderAddVerb.Print(said, await fetcher.FetchAsync(parsed.GetRequiredValue(model), choices, cancellation), asJson: false);
         });
         return command;
-    }
-
-    private static (KnownEncoder? Known, string Repository) Find(string model)
-    {
-        var known = model.Contains('/')
-            ? KnownEncoder.All.FirstOrDefault(other => model.Equals(other.Repository, StringComparison.OrdinalIgnoreCase))
-            : KnownEncoder.Find(model);
-        return (known, known is null ? model : known.Repository ?? throw new LamellaException(ErrorCodes.UsageWrong,
-            $"{known.Name} can only be added as an ONNX file.", "Export it as docs/guides/researcher/encoders.md#other-models describes."));
     }
 }

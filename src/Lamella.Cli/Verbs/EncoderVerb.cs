@@ -1,13 +1,13 @@
 namespace Lamella.Cli;
 
-/// <summary><c>encoder add|pull|list|show|contract|share</c>: manages the encoders of this machine.</summary>
+/// <summary><c>encoder add|pull|list|show|contract|share|gpu</c>: manages the encoders of this machine.</summary>
 internal static class EncoderVerb
 {
     /// <param name="folder">The registry's folder; null for the one in <c>LAMELLA_HOME</c>.</param>
     public static Command Create(string? folder = null) => new("encoder", "Manage the encoders of this machine and their licences.")
     {
         EncoderAddVerb.Create(folder), EncoderPullVerb.Create(folder), List(folder), Show(folder), EncoderContractVerb.Create(folder),
-        EncoderShareVerb.Create(folder),
+        EncoderShareVerb.Create(folder), EncoderGpuVerb.Create(),
     };
 
     private static Command List(string? folder)

@@ -38,6 +38,7 @@ internal sealed class SlideArguments(string folderName = "folder")
 
     private readonly Option<EncoderDevice> device = DeviceOption.Create();
 
+    private readonly HashSet<string> said = [];
     private readonly OwnerOption owners = new();
     private readonly Option<bool> unconfined = ConfinedWorker.CreateOption();
 
@@ -62,11 +63,24 @@ internal sealed class SlideArguments(string folderName = "folder")
             command.Add(option);
     }
 
-    /// <inheritdoc cref="DeviceOption.Apply"/>
-    public SlidesJob AddDevice(SlidesJob job, ParseResult parsed)
+    /// <summary>Gets whether an encoder in float32 would run on a GPU of this computer.</summary>
+    /// <exception cref="LamellaException">A GPU is asked for, but its runtime is not installed.</exception>
+    public bool HasGpu(ParseResult parsed) => EncoderRuntime.Find(parsed.GetValue(device)) is not null;
+
+    /// <summary>Gives a job its card. If it gets none that is there, that is said once.</summary>
+    /// <param name="cluster">The cluster that encodes; null for this computer.</param>
+    /// <exception cref="LamellaException">The contract is invalid, or the GPU that is asked for has no runtime.</exception>
+    public SlidesJob AddDevice(SlidesJob job, ParseResult parsed, ClusterSettings? cluster = null)
     {
         var card = parsed.GetValue(device);
-        return DeviceOption.Apply(job, card, EncoderRuntime.Find(card), parsed.InvocationConfiguration.Error);
+        var hasNvidiaCard = cluster?.AsksForGpu ?? CardLibraries.HasNvidiaCard;
+        return DeviceOption.Apply(job, card, EncoderRuntime.Find(card, LamellaHome.Folder(), hasNvidiaCard), SayOnce, hasNvidiaCard);
+
+        void SayOnce(string note)
+        {
+            if (said.Add(note))
+                parsed.InvocationConfiguration.Error.WriteLine(note);
+        }
     }
 
     /// <summary>Creates the worker's job.</summary>

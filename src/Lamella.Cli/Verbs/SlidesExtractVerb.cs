@@ -48,7 +48,8 @@ internal static class SlidesExtractVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             var (folder, archives) = (parsed.GetRequiredValue(output), policy.Read(parsed));
-            var job = arguments.Job(parsed, folder, archives);
+            var nodes = ReadCluster(parsed.GetValue(cluster));
+            var job = arguments.AddDevice(arguments.ReadForProcessor(parsed, folder, archives), parsed, nodes);
             if (job.Archive is not null)
                 job = job with { Scratch = FetchFolder.For(folder, parsed.GetValue(scratch)) };
             if (parsed.GetValue(reuse) is { } other)
@@ -63,8 +64,7 @@ internal static class SlidesExtractVerb
 
             ExtractionTrial? trial = null;
             var report = await JobProgressBar.ShowAsync("slides", progress => new SlideExtraction(
-                jobs, parsed.GetValue(workers),
-                ReadCluster(parsed.GetValue(cluster)), TimeProvider.System)
+                jobs, parsed.GetValue(workers), nodes, TimeProvider.System)
             {
                 OnProgress = progress,
                 Policy = archives,
@@ -140,7 +140,7 @@ internal static class SlidesExtractVerb
         if (slides.Where(slide => slide.TilesLeftOut > 0).ToList() is { Count: > 0 } drawn)
         {
             var (taken, left) = (drawn.Sum(slide => (long)slide.TilesInBag), drawn.Sum(slide => (long)slide.TilesLeftOut));
-            var sampling = store.ReadContract().Sampling == TileSampling.Spread ? "spread over the tissue" : "drawn at random";
+            var sampling = store.ReadContract().Sampling == TileSampling.Random ? "drawn at random" : "spread over the tissue";
             Console.WriteLine($"Slides with more tiles than the contract allows: {drawn.Count:N0}. Their bags contain "
                 + $"{SlideVerdictWriter.Tiles(taken, taken + left)}, {sampling}.");
         }

@@ -40,6 +40,7 @@ internal static class ContractDifference
     {
         ["at", "most", "0", .., var seed] => ["all tiles of a slide", $"the seed {seed}"],
         ["at", "most", var tiles, "spread", _, var seed] => [$"up to {tiles} evenly spread tiles a slide", $"the seed {seed}"],
+        ["at", "most", var tiles, "first-look", _, var seed] => [$"a first look at up to {tiles} tiles a slide", $"the seed {seed}"],
         ["at", "most", var tiles, _, var seed] => [$"up to {tiles} random tiles a slide", $"the seed {seed}"],
         ["tissue", var rule, var share] => [$"the tissue rule '{rule}'", $"a minimum tissue share of {share}"],
         ["inside", "outlines", .. var classes] => [$"a limit to outlines of {string.Join(' ', classes)}"],

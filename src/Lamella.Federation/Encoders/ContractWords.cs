@@ -25,7 +25,12 @@ internal static class ContractWords
     /// <summary>Writes the <see cref="FeatureContract.Preprocessing"/> of an extraction's bags.</summary>
     public static string DescribePreprocessing(StudyExtraction extraction)
     {
-        var sampling = extraction.Sampling == TileSampling.Spread ? " spread" : "";
+        var sampling = extraction.Sampling switch
+        {
+            TileSampling.Spread => " spread",
+            TileSampling.FirstLook => " first-look",
+            _ => "",
+        };
         List<string> parts =
         [
             "slide",

@@ -39,6 +39,8 @@ internal static class EncoderCatalogue
             Name = "GigaPath-Flash",
             Publisher = "Microsoft and Providence",
             Repository = "prov-gigapath/prov-gigapath-flash",
+            Revision = "f5c3a709ad81d3a5605bb2eb38cd5c2e53da0375",
+            WeightsSha256 = "ea5e36c2b3593b073868f91b9016559a620f0d6752e3861cb2bb0b5312238473",
             Licence = ApacheForResearch,
             Gflop = 8.5,
             PublishedQuality = "nanopath .658",
@@ -198,6 +200,15 @@ internal static class EncoderCatalogue
             Licence = new("MIT"),
             Gflop = 583,
             PublishedQuality = "eva .800, THUNDER 84.7, nanopath .700",
+        },
+        new()
+        {
+            Name = "OpenMidnight",
+            Publisher = "Sophont",
+            Repository = "SophontAI/OpenMidnight",
+            Licence = Apache,
+            Gflop = 592,
+            IsGated = true,
         },
         new()
         {

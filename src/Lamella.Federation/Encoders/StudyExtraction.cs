@@ -15,6 +15,10 @@ internal sealed record StudyExtraction
 
     public const int BuiltInDimension = 64;
 
+    /// <summary>What everybody who reads a result of the built-in encoder must know.</summary>
+    public const string BuiltInLimit = "The built-in encoder measures only colour and texture, and has not learned from tissue. If the "
+        + "slides predict little, that may be its fault.";
+
     public const string Float32 = "float32";
 
     /// <summary>Gets the built-in encoder with the settings of new contracts.</summary>

@@ -11,7 +11,14 @@ internal sealed record TileBudget(string Name, int MaxTiles, TileSampling Sampli
     public static TileBudget Thorough { get; } = new("thorough", 0, TileSampling.Random,
         "Reads all tissue, which small lesions need. A large section takes ten times as long, or more.");
 
+    public static TileBudget Quick { get; } = new("quick", 128, TileSampling.FirstLook,
+        "Reads 128 of the tiles that overnight reads, for a first look. It may miss small lesions.");
+
+    /// <summary>Gets the budgets of questions between hospitals.</summary>
     public static IReadOnlyList<TileBudget> All { get; } = [Overnight, Thorough];
+
+    /// <summary>Gets the budgets of an extraction on one's own computer.</summary>
+    public static IReadOnlyList<TileBudget> OfOwnSlides { get; } = [Quick, .. All];
 
     /// <summary>Gets the budget of a new extraction for which nobody chooses one, in commands and forms alike.</summary>
     public static TileBudget Default => Overnight;

@@ -8,4 +8,7 @@ public enum TileSampling
 
     /// <summary>The tissue is divided into compact parts of equal area, and each gives one tile.</summary>
     Spread,
+
+    /// <summary>Tiles are spread among the 1,000 that <see cref="Spread"/> chooses, so that a later extraction can use them.</summary>
+    FirstLook,
 }

@@ -17,21 +17,21 @@ internal static class CudaRuntime
     private static string? loaded;
 
     /// <summary>Makes a session run on the card.</summary>
+    /// <param name="usesTf32">See <see cref="OnnxEncoderOptions.UsesTf32"/>.</param>
     /// <exception cref="LamellaException">The runtime or the card does not work.</exception>
-    public static void Use(string folder, SessionOptions session)
+    public static void Use(string folder, SessionOptions session, bool usesTf32)
     {
         try
         {
             if (!OrtEnv.Instance().GetAvailableProviders().Contains(Provider))
-                throw Unavailable(folder, "its ONNX Runtime does not support CUDA", null);
+                throw CudaFault.Explain(folder, "its ONNX Runtime does not support CUDA", inner: null);
             using var options = new OrtCUDAProviderOptions();
-            // Rounding to ten bits would change features more than a contract allows.
-            options.UpdateOptions(new Dictionary<string, string> { ["use_tf32"] = "0" });
+            options.UpdateOptions(new Dictionary<string, string> { ["use_tf32"] = usesTf32 ? "1" : "0" });
             session.AppendExecutionProvider_CUDA(options);
         }
         catch (Exception fault) when (fault is OnnxRuntimeException or DllNotFoundException)
         {
-            throw Unavailable(folder, PrintableText.Of(fault.Message), fault);
+            throw CudaFault.Explain(folder, fault.Message, fault);
         }
     }
 
@@ -49,7 +49,7 @@ internal static class CudaRuntime
             }
             catch (InvalidOperationException fault)
             {
-                throw Unavailable(folder, "this process already uses the one for processors", fault);
+                throw CudaFault.Explain(folder, "this process already uses the one for processors", fault);
             }
 
             OrtEnv.DisableDllImportResolver = true;
@@ -64,13 +64,9 @@ internal static class CudaRuntime
     /// </summary>
     private static void LoadDependencies(string folder)
     {
-        var left = Directory.GetFiles(folder, "libcu*.so*").ToList();
+        var left = Directory.GetFiles(folder, "libcu*.so*").Concat(Directory.GetFiles(folder, "libnv*.so*")).ToList();
         while (left.RemoveAll(file => NativeLibrary.TryLoad(file, out _)) > 0)
         {
         }
     }
-
-    public static LamellaException Unavailable(string folder, string cause, Exception? inner) => new(ErrorCodes.EngineUnavailable,
-        $"The runtime for NVIDIA GPUs in '{folder}' does not work: {cause}.",
-        "Compare its versions with docs/guides/administrator/gpu.md, and check the driver with nvidia-smi. Or use --device cpu.", inner);
 }

@@ -11,6 +11,8 @@ public static class EncoderRuntime
     /// <exception cref="LamellaException">A card is asked for, but its runtime is not installed.</exception>
     public static string? Find(EncoderDevice device) => Find(device, LamellaHome.Folder(), CardLibraries.HasNvidiaCard);
 
+    /// <inheritdoc cref="Find(EncoderDevice)"/>
+    /// <param name="hasNvidiaCard">Whether the machine that encodes has one.</param>
     internal static string? Find(EncoderDevice device, string home, bool hasNvidiaCard) => device switch
     {
         EncoderDevice.Cuda => CardLibraries.CudaEncoders.Require(home),

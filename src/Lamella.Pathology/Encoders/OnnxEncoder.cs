@@ -15,6 +15,7 @@ public sealed class OnnxEncoder : ITileEncoder
     private readonly InferenceSession session;
     private readonly RunOptions run;
     private readonly string path, input, output;
+    private readonly string? cardRuntime;
     private readonly float[] pixels;
     private readonly bool takesHalves;
     private readonly float[][] scale;
@@ -39,6 +40,8 @@ public sealed class OnnxEncoder : ITileEncoder
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Threads, 64);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.TileSize, 8);
         this.path = path;
+        cardRuntime = options.CardRuntime;
+        UsesTf32 = options.UsesTf32;
         Device = options.CardRuntime is not null ? "a GPU" : options.Threads == 1 ? "1 thread" : $"{options.Threads} threads";
         Facts = OnnxGuard.Inspect(model, path, options.Limits);
 
@@ -103,6 +106,9 @@ public sealed class OnnxEncoder : ITileEncoder
 
     /// <summary>Gets what brings tiles from <see cref="InputSize"/> to <see cref="ModelSide"/>; null if these are equal.</summary>
     internal TileResizer? Resizer { get; }
+
+    /// <inheritdoc cref="OnnxEncoderOptions.UsesTf32"/>
+    internal bool UsesTf32 { get; }
 
     public int Batch { get; }
 
@@ -228,7 +234,7 @@ public sealed class OnnxEncoder : ITileEncoder
             }
             catch (OnnxRuntimeException fault)
             {
-                throw Refused(path, $"does not run on a tile of {ModelSide} px", fault);
+                throw Explain(fault, "a tile");
             }
         }
     }
@@ -244,9 +250,14 @@ public sealed class OnnxEncoder : ITileEncoder
         }
         catch (OnnxRuntimeException fault)
         {
-            throw Refused(path, $"does not run on {(count == 1 ? "a tile" : $"{count} tiles")} of {ModelSide} px", fault);
+            throw Explain(fault, count == 1 ? "a tile" : $"{count} tiles");
         }
     }
+
+    /// <summary>An encoder has run on a processor when it was added, so a failure on a card is the card's.</summary>
+    private LamellaException Explain(OnnxRuntimeException fault, string tiles) => cardRuntime is null
+        ? Refused(path, $"does not run on {tiles} of {ModelSide} px", fault)
+        : OnnxSession.ExplainCard(cardRuntime, fault);
 
     /// <summary>Runs the model on the first tiles of the planes.</summary>
     private IDisposableReadOnlyCollection<OrtValue> Run(Memory<float> planes, int tiles)

@@ -27,6 +27,9 @@ public sealed record OnnxEncoderOptions
     /// <summary>Gets the folder of the runtime for the card (<see cref="EncoderRuntime"/>); null: the processor.</summary>
     public string? CardRuntime { get; init; }
 
+    /// <summary>Gets whether an NVIDIA card rounds the factors of its products to ten bits, which its tensor cores need.</summary>
+    internal bool UsesTf32 { get; init; }
+
     /// <summary>
     /// Gets the memory limit for the tiles of one call in bytes. Default: 2 GiB. A tile is estimated at <see cref="ActivationFactor"/>
     /// times its input (4 bytes * 3 * side * side), without the weights. <see cref="Batch"/> is reduced to fit.

@@ -29,14 +29,13 @@ internal static class OnnxSession
     {
         try
         {
-            return Open(model, options.Threads, options.MemoryArena, options.CardRuntime, OnnxWeights.FolderOf(path));
+            return Open(model, options.Threads, options.MemoryArena, options.CardRuntime, OnnxWeights.FolderOf(path), options.UsesTf32);
         }
         catch (OnnxRuntimeException fault) when (options.CardRuntime is { } folder)
         {
             // If the processor accepts the model, the card is at fault.
             Open(model, path, options with { CardRuntime = null }).Dispose();
-            throw WebGpuRuntime.IsIn(folder) ? WebGpuRuntime.Unavailable(folder, "the GPU's driver is too old or refuses the model", fault)
-                : CudaRuntime.Unavailable(folder, PrintableText.Of(fault.Message), fault);
+            throw ExplainCard(folder, fault);
         }
         catch (Exception fault) when (fault is not (OutOfMemoryException or LamellaException))
         {
@@ -47,7 +46,7 @@ internal static class OnnxSession
 
     /// <summary>Opens a model.</summary>
     public static InferenceSession Open(byte[] model, int threads, bool memoryArena = true, string? cardRuntime = null,
-        string? weightFolder = null)
+        string? weightFolder = null, bool usesTf32 = false)
     {
         var isWebGpu = cardRuntime is not null && WebGpuRuntime.IsIn(cardRuntime);
         if (cardRuntime is not null && !isWebGpu)
@@ -71,9 +70,14 @@ internal static class OnnxSession
         if (isWebGpu)
             WebGpuRuntime.Use(cardRuntime!, session);
         else if (cardRuntime is not null)
-            CudaRuntime.Use(cardRuntime, session);
+            CudaRuntime.Use(cardRuntime, session, usesTf32);
         return new InferenceSession(model, session);
     }
+
+    /// <param name="folder">The card's runtime.</param>
+    public static LamellaException ExplainCard(string folder, Exception fault) => WebGpuRuntime.IsIn(folder)
+        ? WebGpuRuntime.Unavailable(folder, "the GPU's driver is too old or refuses the model", fault)
+        : CudaFault.Explain(folder, fault.Message, fault);
 
     public static LamellaException Refused(string path, string reason, Exception? inner = null) =>
         new(ErrorCodes.EncoderRefused, $"The encoder '{path}' {reason}{(inner is null ? "" : $" ({PrintableText.Of(inner.Message)})")}.",

@@ -93,6 +93,7 @@ internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
         BagFile.Write(path, bag, tiles);
         return record with
         {
+            Measures = record.Measures with { UsesTf32 = job.Encoder is OnnxEncoder { UsesTf32: true } ? true : null },
             TilesInBag = bag.Count,
             BagSha256 = FileDigest.Sha256(path),
             Seconds = job.Time.GetElapsedTime(slide.Started).TotalSeconds,

@@ -164,7 +164,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
                 + "slide has too little stained tissue to measure its stains. Check that the slide is H&E, or exclude it."));
         var kept = findings.Any(finding => finding.Verdict == SlideVerdict.Refused) ? grid with { Tiles = [] }
             : grid.Draw(job.Contract, drawKey);
-        var reserve = tissue.Covers is null ? [] : grid.ListOthers(kept, drawKey, job.Contract.Seed);
+        var reserve = tissue.Covers is null ? [] : grid.KeepEligible(job.Contract, drawKey).ListOthers(kept, drawKey, job.Contract.Seed);
         return new ExaminedSlide
         {
             Slide = slide,

@@ -90,6 +90,11 @@ public sealed record SlideMeasures
     /// <summary>True if the file has no colour (one sample per pixel).</summary>
     public bool GreyScale { get; init; }
 
+    /// <summary>True if a GPU encoded the tiles with products in TF32; null for full precision.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal bool? UsesTf32 { get; init; }
+
     /// <summary>Version of the slide readers that the bag or refusal is valid for; null in a scan, and from earlier releases.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? ReaderVersion { get; init; }

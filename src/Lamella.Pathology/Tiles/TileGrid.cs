@@ -65,12 +65,13 @@ public sealed record TileGrid(double Width, double Height, IReadOnlyList<GridTil
             : this with { Tiles = [.. TileDraw.Choose(key, Tiles.Count, maxTiles, seed).Select(i => Tiles[i])] };
 
     /// <summary>Gets the same grid with the tiles that a contract reads.</summary>
-    internal TileGrid Draw(ExtractionContract contract, string key)
-    {
-        if (contract.Sampling == TileSampling.Random || contract.MaxTiles == 0 || Tiles.Count <= contract.MaxTiles)
-            return Draw(contract.MaxTiles, key, contract.Seed);
-        return this with { Tiles = [.. TileSpread.Choose(key, Tiles, contract.MaxTiles, contract.Seed).Select(i => Tiles[i])] };
-    }
+    internal TileGrid Draw(ExtractionContract contract, string key) => contract.Sampling == TileSampling.Random
+        ? Draw(contract.MaxTiles, key, contract.Seed)
+        : KeepEligible(contract, key).Spread(contract.MaxTiles, key, contract.Seed);
+
+    /// <summary>Gets the same grid with the tiles that a contract may read, also in place of one with a defect.</summary>
+    internal TileGrid KeepEligible(ExtractionContract contract, string key) =>
+        contract.Sampling == TileSampling.FirstLook ? Spread(TileBudget.Overnight.MaxTiles, key, contract.Seed) : this;
 
     /// <summary>Lists the tiles that a draw has left, in a seeded random order.</summary>
     internal GridTile[] ListOthers(TileGrid drawn, string key, ulong seed)
@@ -80,4 +81,8 @@ public sealed record TileGrid(double Width, double Height, IReadOnlyList<GridTil
         stream.Shuffle(others.AsSpan());
         return others;
     }
+
+    private TileGrid Spread(int maxTiles, string key, ulong seed) => maxTiles == 0 || Tiles.Count <= maxTiles
+        ? this
+        : this with { Tiles = [.. TileSpread.Choose(key, Tiles, maxTiles, seed).Select(i => Tiles[i])] };
 }

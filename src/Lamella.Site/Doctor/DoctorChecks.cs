@@ -21,7 +21,12 @@ public static class DoctorChecks
         var place = Path.GetFullPath(folder);
         var policies = new SitePolicies(Path.Combine(place, SiteFolder.PolicyName), address ?? "", time);
         var confinement = new Lazy<WorkerSandbox>(WorkerSandbox.Detect);
-        var test = new Lazy<Task<SelfTest>>(() => TestWorkerAsync(place, confinement.Value, policies, time));
+        Task<T> AskAsync<T>(Func<SiteSettings, JobSpec> job, Func<JobResult, T?> read)
+            where T : class => AskWorkerAsync(place, confinement.Value, policies, time, job, read);
+
+        var test = new Lazy<Task<SelfTest>>(() => AskAsync(
+            settings => new SelfTestJob { CudaRuntime = settings.FindCudaRuntime(), TriesCard = HasCard(place) },
+            result => result.SelfTest));
         var checks = new List<IDoctorCheck>(ServiceCheck.CreateAll(getStatus))
         {
             new KeyCheck(Path.Combine(place, SiteFolder.IdentityName), time),
@@ -37,6 +42,8 @@ public static class DoctorChecks
         };
         if (HasCard(place))
             checks.Add(new GpuCheck(() => test.Value));
+        if (CardLibraries.CudaEncoders.Find(LamellaHome.Folder()) is { } runtime)
+            checks.Add(new GpuEncodingCheck(() => AskAsync(_ => new GpuTrialJob { CudaRuntime = runtime }, GpuTrialJob.Answer.Read)));
         if (address is not null)
             checks.AddRange(CreateConnectionChecks(new CoordinatorProbe(address, proxy, authority), proxy is not null, time));
         return checks;
@@ -62,7 +69,9 @@ public static class DoctorChecks
     }
 
     /// <summary>Runs a worker where the site's jobs run: on this machine, or on the cluster.</summary>
-    private static async Task<SelfTest> TestWorkerAsync(string site, WorkerSandbox confinement, SitePolicies policies, TimeProvider time)
+    private static async Task<T> AskWorkerAsync<T>(string site, WorkerSandbox confinement, SitePolicies policies, TimeProvider time,
+        Func<SiteSettings, JobSpec> createJob, Func<JobResult, T?> read)
+        where T : class
     {
         var settings = SiteSettings.Read(Path.Combine(site, SiteFolder.SettingsName));
         var cluster = settings.Cluster;
@@ -82,8 +91,7 @@ public static class DoctorChecks
                 {
                     AllowsUnconfinedWork = policies.AllowsUnconfinedWork,
                 };
-            var job = new SelfTestJob { CudaRuntime = settings.FindCudaRuntime(), TriesCard = HasCard(site) };
-            return await new WorkerQuestions(executor, folder).AskAsync(job, result => result.SelfTest, null, limit.Token);
+            return await new WorkerQuestions(executor, folder).AskAsync(createJob(settings), read, null, limit.Token);
         }
         catch (OperationCanceledException)
         {

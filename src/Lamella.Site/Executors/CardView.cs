@@ -27,12 +27,18 @@ internal static class CardView
         .. Folders.SelectMany(folder => new[] { "--ro-bind-try", folder, folder }),
     ];
 
+    /// <summary>Counts the NVIDIA cards that this process may use; at least one.</summary>
+    public static int Count() => Math.Max(1, List(Environment.GetEnvironmentVariable(Variable)).Length);
+
     /// <summary>Gets the value of <see cref="Variable"/> for a worker on this machine; null for all cards.</summary>
     /// <param name="allotted">Its value in this process.</param>
     /// <param name="place">The worker's number among several, which take the cards in turn; null for a single one.</param>
     public static string? Choose(string? allotted, int? place)
     {
-        var cards = allotted?.Split(',') ?? [.. Numbered.Where(File.Exists).Select((_, number) => $"{number}")];
+        var cards = List(allotted);
         return place is { } number && cards.Length > 1 ? cards[number % cards.Length] : allotted;
     }
+
+    private static string[] List(string? allotted) =>
+        allotted?.Split(',') ?? [.. Numbered.Where(File.Exists).Select((_, number) => $"{number}")];
 }

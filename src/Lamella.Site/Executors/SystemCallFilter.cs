@@ -18,7 +18,8 @@ internal static class SystemCallFilter
         NoSuchCall = 38;
     private const uint CallNumber = 0, Architecture = 4, FirstArgument = 16, SecondArgument = 24, FourthArgument = 40;
     private const uint X64 = 0xC000003E, SetProcessors = 203, Socket = 41, Unix = 1, Clone = 56, CloneThread = 0x00010000, MemoryMap = 9,
-        SharedAnonymous = 0x21, Connect = 42, SocketPair = 53, SocketKind = 0xF, Stream = 1, Packets = 5;
+        SharedAnonymous = 0x21, Connect = 42, SocketPair = 53, SocketKind = 0xF, Stream = 1, Packets = 5, Fork = 57, Vfork = 58,
+        CloneNamespaces = 0x7E020000;
 
     private enum Allowed : uint
     {
@@ -54,8 +55,8 @@ internal static class SystemCallFilter
 
     private enum Fatal : uint
     {
-        // Another process, or the memory of one.
-        Fork = 57, Vfork = 58, Ptrace = 101, ProcessVmReadv = 310, ProcessVmWritev = 311, PidfdGetfd = 438,
+        // The memory of another process.
+        Ptrace = 101, ProcessVmReadv = 310, ProcessVmWritev = 311, PidfdGetfd = 438,
 
         // Keys of the session that started the site.
         AddKey = 248, RequestKey = 249, Keyctl = 250,
@@ -104,6 +105,7 @@ internal static class SystemCallFilter
         (Load, 0, 0, Architecture), (JumpIfEqual, 1, 0, X64), (Return, 0, 0, Kill),
         (Load, 0, 0, CallNumber),
         .. Enum.GetValues<Allowed>().SelectMany(call => Answer((uint)call, Allow)),
+        .. Answer(Fork, RefuseProcess(forCuda)), .. Answer(Vfork, RefuseProcess(forCuda)),
         .. Enum.GetValues<Fatal>().SelectMany(call => Answer((uint)call, Kill)),
         .. forCuda ? CudaRules() : [],
 
@@ -116,8 +118,9 @@ internal static class SystemCallFilter
 
         // New threads are allowed, new processes are not. The filter cannot see the arguments of clone3, so it reports that call as
         // missing; the C library then uses clone.
-        (JumpIfEqual, 0, 4, Clone), (Load, 0, 0, FirstArgument), (JumpIfAnyBit, 0, 1, CloneThread), (Return, 0, 0, Allow),
-        (Return, 0, 0, Kill),
+        (JumpIfEqual, 0, 6, Clone), (Load, 0, 0, FirstArgument), (JumpIfAnyBit, 0, 1, CloneThread), (Return, 0, 0, Allow),
+        (JumpIfAnyBit, 0, 1, CloneNamespaces), (Return, 0, 0, Kill),
+        (Return, 0, 0, RefuseProcess(forCuda)),
 
         // Shared memory belongs to no process, so no limit counts it.
         (JumpIfEqual, 0, 5, MemoryMap), (Load, 0, 0, FourthArgument), (And, 0, 0, SharedAnonymous), (JumpIfEqual, 0, 1, SharedAnonymous),
@@ -138,6 +141,12 @@ internal static class SystemCallFilter
         (Load, 0, 0, SecondArgument), (And, 0, 0, SocketKind), (JumpIfEqual, 2, 0, Stream), (JumpIfEqual, 1, 0, Packets),
         (Return, 0, 0, Fail | NotPermitted), (Return, 0, 0, Allow),
     ];
+
+    /// <summary>
+    /// For every user but root, NVIDIA's driver starts nvidia-modprobe to correct the owner of its devices, and goes on if that fails.
+    /// Hiding that program would not do for a cluster, because only its nodes have it.
+    /// </summary>
+    private static uint RefuseProcess(bool forCuda) => forCuda ? Fail | NotPermitted : Kill;
 
     private static IEnumerable<(ushort Code, byte True, byte False, uint Value)> Answer(uint call, uint answer) =>
         [(JumpIfEqual, 0, 1, call), (Return, 0, 0, answer)];

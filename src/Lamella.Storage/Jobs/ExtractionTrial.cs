@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>What a trial on a few slides predicts for the rest of an extraction.</summary>
@@ -9,4 +11,8 @@ internal sealed record ExtractionTrial(int Slides, long Tiles, TimeSpan Time, do
 {
     /// <summary>The lowest <see cref="Cosine"/> with which an extraction in fast8 begins.</summary>
     public const double MinCosine = 0.9;
+
+    /// <summary>Gets whether TF32 hardly changes the features of these slides, so that an NVIDIA card may use its tensor cores.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowsTf32 { get; init; }
 }

@@ -27,6 +27,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(TilesJob), "tiles")]
 [JsonDerivedType(typeof(TableJob), "table")]
 [JsonDerivedType(typeof(ViewerJob), "viewer")]
+[JsonDerivedType(typeof(GpuTrialJob), "gpu-trial")]
 [JsonDerivedType(typeof(SelfTestJob), "self-test")]
 public abstract record JobSpec
 {

@@ -70,6 +70,11 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsTrial { get; init; }
 
+    /// <summary>Gets whether an NVIDIA card multiplies in TF32, which a trial has allowed.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool UsesTf32 { get; init; }
+
     /// <summary>Gets other stores, from which the features of the same tiles are copied; null for none.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -128,4 +133,7 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore]
 
     public override string? Writes => Store;
+
+    /// <summary>Gets the same job for the processor.</summary>
+    internal SlidesJob WithoutCard() => this with { CudaRuntime = null, WebGpuRuntime = null, UsesTf32 = false };
 }

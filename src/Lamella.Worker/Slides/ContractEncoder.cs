@@ -3,6 +3,9 @@ namespace Lamella.Worker;
 /// <summary>Opens the encoder of a contract and checks it against the contract's reference features.</summary>
 public static class ContractEncoder
 {
+    /// <summary>How much TF32 may change the reference tile's features. Its trial has checked them in full precision before.</summary>
+    private const double Tf32Tolerance = 0.01;
+
     /// <summary>Opens the encoder. The caller must dispose it.</summary>
     /// <param name="threads">Threads for an ONNX encoder; null: one for each core.</param>
     /// <param name="cardRuntime">Folder of the runtime for the card; null: the processor.</param>
@@ -10,30 +13,24 @@ public static class ContractEncoder
     /// <exception cref="LamellaException">The encoder is not registered, or computes other features than the contract states.</exception>
     public static ITileEncoder Open(ExtractionContract contract, int? threads, string? cardRuntime, string? registry = null)
     {
-        var options = new OnnxEncoderOptions
-        {
-            MicronsPerPixel = contract.MicronsPerPixel,
-            TileSize = contract.TileSize,
-            Scaling = contract.Scaling,
-            CardRuntime = cardRuntime,
-        };
-        var (file, int8) = FindFile(contract, new EncoderRegistry(registry));
-        int8?.Require(contract.ReferenceFeatures.Count > 0 ? Int8Variant.LostCosine : Int8Variant.GetMinCosine(contract.Precision));
-        ITileEncoder encoder = contract.Encoder == BuiltInEncoder.Id
-            ? new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel)
-            : new OnnxEncoder(file, options with { Threads = threads ?? options.Threads });
+        var options = CreateOptions(contract, cardRuntime);
         try
         {
-            if (contract.ReferenceFeatures.Count > 0)
-                ReferenceCheck.Require(encoder, contract.ReferenceFeatures, ReferenceCheck.DefaultTolerance + (int8?.Tolerance ?? 0));
-            return encoder;
+            return Open(contract, options with { Threads = threads ?? options.Threads }, registry);
         }
-        catch
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.ReferenceDiffers && cardRuntime is not null)
         {
-            encoder.Dispose();
-            throw;
+            // If the processor reproduces the reference, the card is at fault.
+            Open(contract, threads, cardRuntime: null, registry).Dispose();
+            throw new LamellaException(fault.Code, $"{fault.Fault} The processor returns the right ones, so the GPU is at fault.",
+                "Update the GPU's driver, or use --device cpu.", fault);
         }
     }
+
+    /// <summary>Opens the encoder on an NVIDIA card, with products in TF32.</summary>
+    /// <inheritdoc cref="Open(ExtractionContract, int?, string?, string?)"/>
+    internal static ITileEncoder OpenTf32(ExtractionContract contract, string cardRuntime, string? registry) =>
+        Open(contract, CreateOptions(contract, cardRuntime) with { UsesTf32 = true }, registry);
 
     /// <summary>Checks that a new contract can be used, and gives it its reference features.</summary>
     /// <param name="registry">The registry's folder; null for that of this machine.</param>
@@ -50,6 +47,35 @@ public static class ContractEncoder
 
         using var encoder = Open(stated, threads: null, cardRuntime: null, registry);
         return contract with { ReferenceFeatures = ReferenceCheck.Features(encoder) };
+    }
+
+    private static OnnxEncoderOptions CreateOptions(ExtractionContract contract, string? cardRuntime) => new()
+    {
+        MicronsPerPixel = contract.MicronsPerPixel,
+        TileSize = contract.TileSize,
+        Scaling = contract.Scaling,
+        CardRuntime = cardRuntime,
+    };
+
+    private static ITileEncoder Open(ExtractionContract contract, OnnxEncoderOptions options, string? registry)
+    {
+        var (file, int8) = FindFile(contract, new EncoderRegistry(registry));
+        int8?.Require(contract.ReferenceFeatures.Count > 0 ? Int8Variant.LostCosine : Int8Variant.GetMinCosine(contract.Precision));
+        ITileEncoder encoder = contract.Encoder == BuiltInEncoder.Id
+            ? new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel)
+            : new OnnxEncoder(file, options);
+        try
+        {
+            var rounding = options.UsesTf32 ? Tf32Tolerance : int8?.Tolerance ?? 0;
+            if (contract.ReferenceFeatures.Count > 0)
+                ReferenceCheck.Require(encoder, contract.ReferenceFeatures, ReferenceCheck.DefaultTolerance + rounding);
+            return encoder;
+        }
+        catch
+        {
+            encoder.Dispose();
+            throw;
+        }
     }
 
     private static (string File, Int8Variant? Variant) FindFile(ExtractionContract contract, EncoderRegistry encoders)

@@ -10,7 +10,10 @@ internal static class SlidesHandler
     {
         var contract = asked.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual;
         var started = TimeProvider.System.GetTimestamp();
-        using var encoder = ContractEncoder.Open(contract, asked.Threads, asked.CardRuntime, asked.Encoders);
+        var usesTf32 = asked is { UsesTf32: true, CudaRuntime: not null, IsTrial: false };
+        using var encoder = usesTf32
+            ? ContractEncoder.OpenTf32(contract, asked.CudaRuntime!, asked.Encoders)
+            : ContractEncoder.Open(contract, asked.Threads, asked.CardRuntime, asked.Encoders);
         var job = new ExtractionJob
         {
             SlideFolder = asked.Slides,

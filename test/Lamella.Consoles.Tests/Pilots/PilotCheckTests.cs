@@ -36,9 +36,10 @@ public sealed class PilotCheckTests : PilotTests
         WriteEmptySlides(30);
         WriteTable(80);
 
-        var first = await RunAsync("99\nresult\n2\nWeight\nki67\n\n");
+        var first = await RunAsync("99\nresult\n2\nbuilt-in\nWeight\nki67\n\n");
         Assert.Contains("Left out: 50 patients (no usable slide)", first.Output);
         Assert.Contains("Positive: poor (15)", first.Output);
+        Assert.Matches("(?s)recommend H0-mini.*Kaiko-S: trained on pathology.*Licence: Kaiko.*needs no account", first.Output);
         Assert.Equal<string>(["Ki67"], ReadProtocol().Inputs.Clinical);
 
         var file = Path.Combine(Output, "study.yaml");

@@ -66,12 +66,33 @@ public sealed class NamedEncoderTests : FolderTests
         Assert.Equal("MIT", registry.Find("model").Licence);
     }
 
-    [Fact]
-    public void A_copy_of_Lunits_model_without_its_name_gets_a_warning()
+    [Theory]
+    [InlineData("vit.lunit_dino", "lunit")]
+    [InlineData("vit.kaiko_ai", "half")]
+    [InlineData("mSTAR", "imagenet")]
+    public void A_copy_of_a_model_whose_configuration_is_known_to_be_wrong_gets_a_warning(string folder, string scaling)
     {
-        var added = new EncoderRegistry(PathOf("encoders")).Add(PublishedModel.Timm(isGated: true).Save(PathOf("vit.lunit_dino")), "MIT");
+        var added = new EncoderRegistry(PathOf("encoders")).Add(PublishedModel.Timm(isGated: true).Save(PathOf(folder)), "MIT");
 
-        Assert.Contains("--scaling lunit", Assert.Single(added.Encoder.ListWarnings()));
+        Assert.Contains($"--scaling {scaling}", Assert.Single(added.Encoder.ListWarnings()));
+    }
+
+    [Fact]
+    public void The_names_of_DINOv2s_own_code_give_the_same_encoder_as_those_of_timm()
+    {
+        var ofTimm = PublishedModel.TimmBlock(1536, patch: 14, registers: 4, isGated: true).Save(PathOf("timm"));
+        var content = File.ReadAllBytes(Path.Combine(ofTimm, "model.safetensors"));
+        var end = sizeof(long) + (int)BitConverter.ToInt64(content);
+        var names = Encoding.UTF8.GetString(content[sizeof(long)..end]).Replace("reg_token", "register_tokens");
+        var header = Encoding.UTF8.GetBytes(names.Replace("mlp.fc1", "mlp.w12").Replace("mlp.fc2", "mlp.w3"));
+        var ofMakers = Directory.CreateDirectory(PathOf("makers")).FullName;
+        byte[] renamed = [.. BitConverter.GetBytes((long)header.Length), .. header, .. content.AsSpan(end)];
+        File.WriteAllBytes(Path.Combine(ofMakers, "model.safetensors"), renamed);
+        byte[] tile = [.. Enumerable.Range(0, Side * Side * 3).Select(i => (byte)((long)i * i % 251))];
+
+        var features = Encode(ofMakers, "OpenMidnight", EncoderPrecision.Float32, [tile]);
+
+        Assert.Equal(Encode(ofTimm, "OpenMidnight", EncoderPrecision.Float32, [tile]), features);
     }
 
     private static byte[] ReadTile(string file)

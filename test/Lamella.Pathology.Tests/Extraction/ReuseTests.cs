@@ -17,6 +17,26 @@ public sealed class ReuseTests : ExtractionTests
         Assert.Equal(fresh, Bag("good.tif").Features.ToArray());
     }
 
+    [Fact]
+    public void Going_on_from_a_first_look_encodes_no_tile_twice_and_gives_the_direct_bag()
+    {
+        new SlideZoo(Slides).Good();
+        var overnight = ExtractionContract.Usual with { TileSize = 32, MicronsPerPixel = 0.25 };
+        Contract = overnight;
+        var all = Extract().Tiles;
+        var direct = Bag("good.tif");
+        Assert.InRange(Row("good.tif").Measures.TilesFound!.Value, TileBudget.Overnight.MaxTiles + 100, int.MaxValue);
+        Directory.Delete(Store, recursive: true);
+        var firstLook = MakePilot(overnight.WithBudget(TileBudget.Quick));
+        Contract = overnight;
+
+        var summary = Extract(job => job with { ReusedStores = [firstLook] });
+
+        Assert.Equal(all - TileBudget.Quick.MaxTiles, summary.Tiles);
+        Assert.Equal(direct.Coordinates, Bag("good.tif").Coordinates);
+        Assert.Equal(direct.Features.ToArray(), Bag("good.tif").Features.ToArray());
+    }
+
     [Theory]
     [InlineData("tiles")]
     [InlineData("resolution")]

@@ -41,6 +41,16 @@ public sealed class SandboxProfileTests : FolderTests
         Assert.False(listener.Poll(TimeSpan.Zero, SelectMode.SelectRead));
     }
 
+    [Theory]
+    [InlineData("syscall(57) == -1 and $! == 1")]
+    [InlineData("syscall(58) == -1 and $! == 1")]
+    [InlineData("syscall(56, 17, 0, 0, 0, 0) == -1 and $! == 1")]
+    public void A_job_on_a_card_starts_no_process_but_survives_the_drivers_attempt(string calls)
+    {
+        Assert.Equal(0, Run(calls, usesCuda: true));
+        Assert.Equal(Filtered, Run(calls, usesCuda: false));
+    }
+
     [Fact]
     public void A_lower_hard_limit_of_the_machine_stays() => Assert.Equal(0,
         Run("open F, q(/proc/self/limits) and grep /address space +204800000000 /, <F>", usesCuda: false, "ulimit -v 200000000"));

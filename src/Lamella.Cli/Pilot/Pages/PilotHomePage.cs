@@ -48,6 +48,8 @@ internal sealed class PilotHomePage(PilotStudy pilot)
     {
         var site = pilot.Hospitals[0];
         var isAlone = pilot.Hospitals.Count == 1;
+        if (pilot.Folder.Read().IsFirstLook)
+            yield return El("li", El("span", $"This is a first look. {PilotExtraction.GoingOn}"));
         if (pilot.Store is not null)
             yield return Step("See what was read of each slide, and correct it.", Link(MasksPage.Title, "stores/pilot/slides"));
         if (pilot.HasReview && isAlone)

@@ -86,6 +86,9 @@ internal sealed record ProjectStudy(PilotFolder Folder, string Results, StudyPro
     public bool IsReplaced => Results != Folder.Results;
 
     /// <summary>Gets what tells it from other studies: its folder, outcome, predictors, criteria and kind of features.</summary>
-    public string Question => ProtocolEncoding.EncodeText(
-        new { Folder.FullName, Protocol.Task, Protocol.Inputs.Clinical, Protocol.Include, Protocol.Inputs.Bags?.ContractSha256 });
+    public string Question =>
+        ProtocolEncoding.EncodeText(new { Folder.FullName, Protocol.Task, Protocol.Inputs.Clinical, Protocol.Include, Features });
+
+    /// <summary>A first look and its sequel have the same encoder, and are one study.</summary>
+    private string? Features => Protocol.Inputs.Bags?.Extraction?.EncoderSha256 ?? Protocol.Inputs.Bags?.ContractSha256;
 }

@@ -53,7 +53,8 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
                 DraftSha256 = null,
                 OptionsSha256 = null,
                 Number = finished.Count,
-                Store = owner is null ? null : Path.GetRelativePath(study.FullName, owner.Store),
+                Store = owner is null ? null : Path.GetRelativePath(study.FullName, owner.FullStore),
+                IsFirstLook = owner is not null && !SlideStoreFolder.IsStore(owner.FullStore),
             });
         }
 
@@ -70,7 +71,7 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
     /// <summary>Without an option, slides get the encoder of the first study.</summary>
     private async Task<(string Id, string Name)> FindEncoderAsync(CancellationToken cancellation)
     {
-        var named = await new PilotEncoder(request, project.First, terminal).FindNamedAsync(cancellation);
+        var named = await new PilotEncoder(request, terminal).FindNamedAsync(cancellation);
         return named ?? (FindEncoder(project.First) ?? BuiltInEncoder.Id, StudyExtraction.BuiltInName);
     }
 

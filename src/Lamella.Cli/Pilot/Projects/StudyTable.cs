@@ -78,6 +78,8 @@ internal sealed class StudyTable
         var features = folder is null ? "features" : $"the features in '{Path.GetFileName(Path.TrimEndingDirectorySeparator(folder))}'";
         if (inputs.Bags?.Extraction is { } extraction)
             features = extraction.IsBuiltIn ? "the built-in encoder" : $"the encoder {extraction.Encoder}";
+        if (inputs.Bags?.Extraction?.Sampling == TileSampling.FirstLook)
+            features = $"a first look with {features}";
         return inputs.Clinical.IsEmpty ? features : $"{features}, with {string.Join(", ", inputs.Clinical)}";
     }
 }

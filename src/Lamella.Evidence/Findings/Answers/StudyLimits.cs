@@ -39,6 +39,8 @@ public static class StudyLimits
                 + "about a patient.");
         }
 
+        if (protocol.Inputs.Bags?.Extraction is { IsBuiltIn: true })
+            limits.Add(StudyExtraction.BuiltInLimit);
         if (new StudyWords(protocol).CompetingEvents is { } competing)
             limits.Add(competing);
         if (results.Basis.DescribeEarlierStudy(protocol) is { } update)

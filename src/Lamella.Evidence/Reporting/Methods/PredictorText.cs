@@ -24,7 +24,13 @@ internal static class PredictorText
             ? [$"{bags.Dimension:#,0} features of each {(bags.Kind == BagKind.Slide ? "slide" : "tile of the slides")}"] : [];
         string[] clinical = p.Inputs.Clinical.Length > MaxNamed ? [$"{p.Inputs.Clinical.Length:#,0} clinical variables"]
             : [.. p.Inputs.Clinical];
-        var encoder = p.Inputs.Bags?.Extraction is { } extraction ? $" The features came from the {extraction.Encoder} encoder." : "";
+        var encoder = p.Inputs.Bags?.Extraction switch
+        {
+            null => "",
+            { IsBuiltIn: true } => " The features came from Lamella\u2019s built-in encoder, which calculates fixed statistics of the "
+                + "stains\u2019 intensity and texture, and was not trained.",
+            var extraction => $" The features came from the {extraction.Encoder} encoder.",
+        };
         return $"It was predicted from {ReportFormat.List([.. clinical, .. slides])}.{encoder}";
     }
 

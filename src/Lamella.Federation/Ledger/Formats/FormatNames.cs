@@ -54,7 +54,7 @@ internal static class FormatNames
             "strategies.blendRidge", "model.clinicalPenalty", "blocks.function: leakyRelu", "optimiser.risingDecay",
             "analyses.earlierModel",
         ]),
-        (7, ["extraction.tissue: gaps", "strategies.tolerance"]),
+        (7, ["extraction.tissue: gaps", "extraction.sampling: firstLook", "strategies.tolerance"]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =

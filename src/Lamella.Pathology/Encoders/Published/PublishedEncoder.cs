@@ -7,6 +7,10 @@ namespace Lamella.Pathology;
 /// <param name="HasInt8">Whether it can be written in 8 bits, which only vision transformers can.</param>
 internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int Blocks, bool HasInt8)
 {
+    /// <summary>Models whose published configuration states another scaling than the one with which they were trained.</summary>
+    private static readonly (string Name, InputScaling Trained)[] WronglyConfigured =
+        [("Lunit", InputScaling.Lunit), ("Kaiko", InputScaling.Half), ("mSTAR", InputScaling.ImageNet)];
+
     /// <summary>Gets what may differ from the model as its makers use it.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
@@ -42,9 +46,8 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         if (scaling is null && !settings.IsScaleStated)
             notes.Add("its files do not state how pixels are scaled, so ImageNet's figures are assumed. If its model card names others, "
                 + "add it with --scaling");
-        var isNamedLunit = files.Weights[0].Contains("lunit", StringComparison.OrdinalIgnoreCase);
-        if (isNamedLunit && like is null && scaling is null && !scale.Matches(PixelScale.Of(InputScaling.Lunit)))
-            notes.Add("its path names Lunit, whose models were trained with another scaling. If it is one, add it with --scaling lunit");
+        if (like is null && scaling is null && FindScalingDoubt(files.Weights[0], scale) is { } doubt)
+            notes.Add(doubt);
         if (like is null && settings.Side is null && vit?.Side == KnownEncoder.Dinov2Side)
             notes.Add(KnownEncoder.Dinov2Note);
         if (choices.IsLegacy && like?.LegacyEpsilon is not null)
@@ -57,6 +60,20 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         {
             Notes = notes,
         };
+    }
+
+    private static string? FindScalingDoubt(string path, PixelScale stated)
+    {
+        foreach (var (name, trained) in WronglyConfigured)
+        {
+            if (path.Contains(name, StringComparison.OrdinalIgnoreCase) && !stated.Matches(PixelScale.Of(trained)))
+            {
+                return $"its path names {name}, whose models were trained with another scaling. If it is one, add it with --scaling "
+                    + $"{trained}".ToLowerInvariant();
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Figures that have no name become part of the graph, and so do two named ones, whose encoders keep their hashes.</summary>

@@ -35,6 +35,9 @@ internal sealed record PublishedFiles(IReadOnlyList<string> Weights, string? Con
             var name when IsPart(name, "model", ".safetensors") => 1,
             "pytorch_model.bin" => 2,
             var name when IsPart(name, "pytorch_model", ".bin") => 3,
+
+            // OpenMidnight is published as a checkpoint of its training.
+            "teacher_checkpoint_load.pt" => 4,
             _ => -1,
         }).Where(kind => kind.Key >= 0).MinBy(kind => kind.Key)?.ToArray() ?? [];
 

@@ -20,7 +20,8 @@ internal sealed record VitNames
 
     private static readonly VitNames[] All =
     [
-        new(), Dinov2, Dinov2 with { Hidden = "mlp.weights_in", Output = "mlp.weights_out" },
+        new(), new() { Hidden = "mlp.w12", Output = "mlp.w3" }, Dinov2,
+        Dinov2 with { Hidden = "mlp.weights_in", Output = "mlp.weights_out" },
         Vit with { Hidden = "intermediate.dense", Output = "output.dense" },
         Vit with
         {
@@ -57,9 +58,18 @@ internal sealed record VitNames
     public string Output { get; private init; } = "mlp.fc2";
 
     /// <summary>Finds the names that fit best; null if the tensors are of no vision transformer.</summary>
-    public static VitNames? Find(PublishedTensors tensors) =>
-        All.FirstOrDefault(names => tensors.TryAnchor(names.Class) || tensors.TryAnchor(names.Patches + ".weight")) is { } library
-            ? All.Where(names => names.Class == library.Class).MaxBy(names => names.Attention.Concat(names.Norms)
-                .Append(names.Hidden).Append(names.Output).Count(layer => tensors.Has($"{names.Blocks}0.{layer}.weight")))
-            : null;
+    public static VitNames? Find(PublishedTensors tensors)
+    {
+        if (All.FirstOrDefault(names => tensors.TryAnchor(names.Class) || tensors.TryAnchor(names.Patches + ".weight")) is not { } library)
+            return null;
+
+        var best = All.Where(names => names.Class == library.Class).MaxBy(names => names.CountLayers(tensors))!;
+
+        // The code of DINOv2's makers has timm's names, but for these and the gated layers.
+        const string OfMakers = "register_tokens";
+        return tensors.Has(OfMakers) ? best with { Registers = OfMakers } : best;
+    }
+
+    private int CountLayers(PublishedTensors tensors) =>
+        Attention.Concat(Norms).Append(Hidden).Append(Output).Count(layer => tensors.Has($"{Blocks}0.{layer}.weight"));
 }

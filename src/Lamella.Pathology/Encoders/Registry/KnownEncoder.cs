@@ -78,6 +78,11 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
             Settings = Vit(24, new(1536, Patch: 14, Registers: 0, IsGated: true, HasLayerScale: true))
                 with { Side = 224, SmoothsPositions = false },
         },
+        new("OpenMidnight", 224, 1536, InputScaling.ImageNet, 224, ClassToken)
+        {
+            Blocks = 40,
+            Settings = Optimus with { Side = 224 },
+        },
         new("ResNet-50", 224, 2048, InputScaling.ImageNet, 224, "mean of the last stage")
         {
             Blocks = 16,

@@ -22,8 +22,8 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
 
     /// <summary>Runs the trial once.</summary>
     /// <param name="store">The store, whose slides are done; null if it does not exist yet.</param>
-    /// <param name="openExact">Opens the job's encoder in float32, to compare with; null for no comparison.</param>
-    public ExtractionTrial Run(SlideStore? store, Func<ITileEncoder>? openExact)
+    /// <param name="openOther">Opens the job's encoder in another arithmetic, to compare with; null for no comparison.</param>
+    public ExtractionTrial Run(SlideStore? store, Func<ITileEncoder?>? openOther)
     {
         foreach (var slide in TrialSlides.Choose(job, store, cancellation))
             Read(slide);
@@ -32,8 +32,8 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
 
         var tiles = TakeEvenly([.. samples.SelectMany(sample => sample)]);
         var encoding = TimeEncoder(tiles, out var features);
-        using var exact = openExact?.Invoke();
-        var cosine = exact is null ? null : CentredCosine.Mean(features, new EncoderFeed(exact).EncodeAll(tiles));
+        using var other = openOther?.Invoke();
+        var cosine = other is null ? null : CentredCosine.Mean(features, new EncoderFeed(other).EncodeAll(tiles));
         return new ExtractionTrial(slideCount, (long)Math.Round(tileCount), EstimateTime(encoding), cosine);
     }
 

@@ -39,7 +39,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     {
         job = AddWithdrawals(job);
         if (NeedsTrial(job))
-            await TryFirstAsync(job, cancellation);
+            job = await TryFirstAsync(job, cancellation);
         var started = time.GetTimestamp();
         var report = await (job.Archive is not null ? FetchAsync(job, cancellation)
             : count > 1 || cluster is not null ? ShareAsync(job, cancellation) : ExtractAloneAsync(job, cancellation));
@@ -86,19 +86,22 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
         // The user's own file may be a link. If the contract is invalid, the extraction's worker says why.
         var contract = SlideStoreFolder.ReadContract(job.Contract is null ? file : RealPath.Of(file), dimension: 1);
-        return contract is { IsBuiltIn: false } && (contract.Precision == "fast8" || OnTrial is not null);
+        return contract is { IsBuiltIn: false } && (contract.Precision == "fast8" || job.UsesCuda || OnTrial is not null);
     }
 
-    private async Task TryFirstAsync(SlidesJob job, CancellationToken cancellation)
+    /// <returns>The job with the arithmetic that the trial allows.</returns>
+    private async Task<SlidesJob> TryFirstAsync(SlidesJob job, CancellationToken cancellation)
     {
         try
         {
             var trial = await TryAsync(job, cancellation);
             OnTrial?.Invoke(trial);
+            return job with { UsesTf32 = trial.AllowsTf32 };
         }
         catch (LamellaException fault) when (MayBeOfOneSlide(fault))
         {
             OnWorkerFailed(fault);
+            return job;
         }
     }
 
@@ -149,18 +152,19 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
     /// <summary>Gets the queue of a command. However many threads a worker has, the same slides are the same queue.</summary>
     private static string NameQueue(SlidesJob job) => Convert.ToHexStringLower(
-        SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(job with { Readers = null, Threads = 1 })))[..16];
+        SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(job with { Readers = null, Threads = 1, UsesTf32 = false })))[..16];
 
     private async Task<SlidesExtracted> ShareAsync(SlidesJob job, CancellationToken cancellation)
     {
         job = job with { WaitsForStore = true };
         await WorkAsync(job with { Queue = NameQueue(job) }, cancellation);
-        return await RunAsync(job, cancellation);
+        return await RunAsync(cluster is null ? job : job.WithoutCard(), cancellation);
     }
 
     private async Task WorkAsync(SlidesJob job, CancellationToken cancellation)
     {
-        _ = await jobs.AskAsync(job, JobAnswers.Queue.Read, OnProgress, cancellation);
+        // Filling the queue encodes nothing, and a cluster's login node has no GPU.
+        _ = await jobs.AskAsync(job.WithoutCard(), JobAnswers.Queue.Read, OnProgress, cancellation);
         var queue = new SlideQueueFolder(job.Store!, job.Queue!);
         if (queue.CountSlides() is not (> 0 and var total))
             return;

@@ -23,6 +23,9 @@ public sealed partial record ClusterSettings
     /// <summary>Gets modules to load on the node, such as <c>cuda/12</c>.</summary>
     public ImmutableArray<string> Modules { get; init; } = [];
 
+    /// <summary>Gets whether its jobs ask for a GPU, which the machine that submits them need not have.</summary>
+    internal bool AsksForGpu => (Slurm?.Gres ?? Submit ?? "").Contains("gpu", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Gets the three commands.</summary>
     /// <exception cref="LamellaException">A setting is missing or invalid.</exception>
     public (string Submit, string State, string Cancel) GetCommands()

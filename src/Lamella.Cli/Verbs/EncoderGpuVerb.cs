@@ -1,0 +1,30 @@
+namespace Lamella.Cli;
+
+/// <summary><c>encoder gpu</c>: installs what encoders need on an NVIDIA GPU, and tests it.</summary>
+internal static class EncoderGpuVerb
+{
+    public static Command Create()
+    {
+        var source = new Option<string?>("--from")
+        {
+            Description = "An environment of conda or Python that has CUDA 13 and cuDNN 9. Default: micromamba downloads them.",
+        };
+        var unconfined = ConfinedWorker.CreateOption();
+        var command = new Command("gpu", "Install the libraries for encoding on an NVIDIA GPU, without root, and test them.")
+        {
+            source, unconfined,
+        };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var output = parsed.InvocationConfiguration.Output;
+            var folder = Path.Combine(LamellaHome.Folder(), CardLibraries.CudaEncoders.Folder);
+            await new CudaInstaller(folder, output).InstallAsync(parsed.GetValue(source), cancellation);
+            output.WriteLine($"The libraries are in {folder}. Encoding the reference tile on the GPU");
+
+            var job = new GpuTrialJob { CudaRuntime = folder };
+            await ConfinedWorker.AskAsync(job, GpuTrialJob.Answer, "tiles", parsed.GetValue(unconfined), cancellation);
+            output.WriteLine("The GPU gives the same features as the processor. Encoders in float32 now use it.");
+        });
+        return command;
+    }
+}
