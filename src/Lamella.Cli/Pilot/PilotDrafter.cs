@@ -40,17 +40,30 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     {
         // Another dictionary would make another study, and so cost an earlier pilot its results and its tissue review.
         var omitsUnused = folder.Read().OmitsUnused || request.Force || !File.Exists(folder.Protocol);
+        var earlier = omitsUnused ? null : File.ReadAllText(folder.Protocol);
+        var earlierQuestion = omitsUnused ? null : ReadQuestion();
 
         // Files that an interruption leaves half replaced must not count as edited.
         folder.Save(folder.Read() with { DraftSha256 = null, OmitsUnused = omitsUnused });
         ListMaps().ForEach(File.Delete);
         var draft = StudyDrafter.Draft(request with { Force = true, KeepsAllColumns = !omitsUnused }, SayOnce).Draft;
+
+        // So would the titles and settings of newer drafts.
+        if (earlier is not null && earlierQuestion == ReadQuestion())
+            DurableFile.ReplaceText(folder.Protocol, earlier);
         folder.Save(folder.Read() with { DraftSha256 = HashFiles(), OptionsSha256 = HashOptions(request) });
 
         // A heading and its indented lines are one note.
         var text = string.Join('\n', draft.ColumnNotes.Concat(draft.Doubts).Concat(draft.Maps.Count > 1 ? draft.SiteNotes : []));
         foreach (var note in Regex.Split(text, @"\n(?! )"))
             SayOnce(note);
+    }
+
+    /// <summary>Reads what the data and the answers decide in the protocol, without the settings that a draft chooses.</summary>
+    private string ReadQuestion()
+    {
+        var study = ProtocolReader.ReadOrThrow(folder.Protocol);
+        return ProtocolEncoding.EncodeText(new { study.Task, study.Inputs, study.Include, study.Dictionary, study.Sites, study.Split });
     }
 
     private void KeepEdits(StudyDraftRequest request)

@@ -62,7 +62,12 @@ internal sealed class FolderOfSlides
         var rows = stored.ToDictionary(row => row.File);
         var files = walked.ConvertAll(file => file.IsUsedSlide ? DescribeSlide(file.Path, namesakes, rows) : AddPatient(file));
         var present = walked.Select(file => Job.GetFullName(file.Path)).ToHashSet();
-        files.AddRange(stored.Where(row => row.IsForStudies && !present.Contains(row.File)).Select(StoredFiles.Describe));
+        var elsewhere = stored.Where(row => row.IsForStudies && !present.Contains(row.File));
+
+        // Namesakes with different contents get no patient, so a stored slide that has one here was moved or copied.
+        var arrived = files.Where(file => file.IsUsedSlide && file.Patient.Length > 0 && !rows.ContainsKey(Job.GetFullName(file.Path)))
+            .Select(file => (file.Patient, Path.GetFileName(file.Path))).ToHashSet();
+        files.AddRange(elsewhere.Where(row => !arrived.Contains((row.Patient, Path.GetFileName(row.File)))).Select(StoredFiles.Describe));
         return FoundFile.CompleteParts(files);
     }
 

@@ -29,6 +29,8 @@ public sealed class ReleasedPilotTests : IDisposable
 
         var output = await DeployedConsortium.DoAsync(Pilot);
 
+        // Its slides have moved, and count once.
+        Assert.DoesNotMatch("46 slides|not extracted yet", output);
         Assert.Contains("[porphyria]", output);
         Assert.Contains("is not anonymous", output);
         Assert.Equal(hash, Study.Load(Protocol, PathOf()).ProtocolSha256);
@@ -51,7 +53,7 @@ public sealed class ReleasedPilotTests : IDisposable
             "--table", PathOf("patients.csv"), "--match", "history:porphyria=none", "--yes", LamellaCommand.Unconfined);
 
         Assert.Matches("(?s)Slides encoded: 0;.*has run 2 studies", further);
-        Assert.Contains("trained the model", output + errors);
+        Assert.Contains("trained on 23 patients, who are not tested", output + errors);
         Assert.Empty(models.Except(folders.HashFiles("piloted", "pilot", "results", "models")));
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
     }
