@@ -68,6 +68,8 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         return map with { Slides = linked.Slides, MatchNames = true, Owners = linked.Owners };
     }
 
+    private static string HashName(string path) => Readable.Hash(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(path))));
+
     /// <returns>The store.</returns>
     private async Task<string> ExtractListedAsync(SlidesJob job, PatientSheets? sheets, string patient, CancellationToken cancellation)
     {
@@ -140,12 +142,15 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
                 new NextStep($"{Advice}, or add: --contract FILE") { OnPage = $"{Advice}." });
         }
 
-        // A store keeps its slides, so those of another folder must not join them.
-        var source = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Path.GetFullPath(files.Slides!))));
+        // A store keeps its slides and its contract, so other slides, and a model with another contract, need another one.
+        var place = Path.Combine(extracted, HashName(Path.GetFullPath(files.Slides!)));
+        var wanted = ExtractionContract.Read(contract);
+        var isTaken = SlideStore.HasOtherContract(place, wanted);
         return new SlidesJob
         {
             Slides = slides,
-            Store = Path.Combine(extracted, Readable.Hash(source)),
+            Store = isTaken ? $"{place}-{Readable.Hash(wanted.ToFeatureContract(dimension: 1).Hash())}" : place,
+            ReusedStores = isTaken ? [place] : null,
             Contract = Path.GetFullPath(contract),
             Encoders = new EncoderRegistry().Folder,
             SlideColumn = files.SlideColumn,

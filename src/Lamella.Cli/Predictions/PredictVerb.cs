@@ -17,6 +17,8 @@ internal static class PredictVerb
             job = job with { Adjustment = AdjustmentFile.Read(AdjustmentFile.Beside(passport), passport) };
             var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
             ModelSummary.Write(applied, job.Output, Console.Out);
+            if (ValidationFolder.Find(parsed.GetRequiredValue(model))?.WarnOfNewerModel() is { } warning)
+                Console.Out.WriteLine(warning);
         });
         return command;
     }

@@ -83,6 +83,16 @@ internal sealed class ValidationFolder
 
     public RiskAdjustment? ReadAdjustment() => AdjustmentFile.Read(AdjustmentFile.Beside(Passport), Passport);
 
+    /// <summary>Warns if the tested model has been replaced where it came from; otherwise null.</summary>
+    public string? WarnOfNewerModel()
+    {
+        if (PilotFolder.Find(Request.Model) is not { IsFinished: true } pilot)
+            return null;
+        if (AdjustmentFile.Identify(ResultsPassport.Find(pilot.Results)) == AdjustmentFile.Identify(Passport))
+            return null;
+        return $"Warning: this is the model that the cohort has tested, and its pilot now has another. To test that one: {Command}";
+    }
+
     /// <summary>Says how to adjust the risks, if the report warns of their level and the patients are enough; otherwise empty.</summary>
     public string OfferAdjustment()
     {

@@ -118,6 +118,11 @@ internal sealed record StudyExtraction
         return $"{number}, of {TileSize} px at {MicronsPerPixel} µm/px";
     }
 
+    /// <summary>Says what a first look may miss; null for any other budget.</summary>
+    public string? DescribeFirstLook() => Sampling == TileSampling.FirstLook
+        ? $"The models read at most {MaxTiles} tiles of each slide, so they may miss small lesions."
+        : null;
+
     /// <summary>Says which part of a slide is read.</summary>
     public string DescribeArea()
     {

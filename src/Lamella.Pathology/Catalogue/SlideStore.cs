@@ -269,6 +269,13 @@ public sealed class SlideStore : IDisposable
         }
     }
 
+    /// <summary>Gets whether a folder is a store that cannot take the bags of a contract.</summary>
+    internal static bool HasOtherContract(string folder, ExtractionContract asked)
+    {
+        var file = Path.Combine(folder, SlideStoreFolder.ContractName);
+        return File.Exists(file) && Difference(ExtractionContract.Read(file), asked) is not null;
+    }
+
     private static string? Difference(ExtractionContract stored, ExtractionContract asked)
     {
         var found = stored.ToFeatureContract(dimension: 1);

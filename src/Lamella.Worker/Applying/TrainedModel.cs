@@ -103,6 +103,8 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);
         var tiles = Protocol.Inputs.Bags?.Standardise == Standardisation.Site
             ? Standardiser.FromSums([bags!.Sum(patients.Select(p => p.Id))]) : scales.Bags;
+        if (Protocol.Inputs.Bags?.Extraction?.DescribeFirstLook() is { } firstLook)
+            notes.Add($"First look. {firstLook}");
         var inputs = new InputCautions(Protocol, scales.Numbers, map, patients);
         var examples = ExtractionCautions.AddTo(patients.Zip(inputs.ListForEach(), Prepare), map.Bags, notes);
         return (SlideCautions.Judge(this, examples, notes), inputs);

@@ -79,6 +79,8 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         Show(job);
         if (trial is { Tiles: > 0 })
             terminal.Say($"{trial.Describe()} Training and heatmaps usually take a few minutes more.");
+        if (job.ReusedStores is not null && !SlideStoreFolder.IsStore(folder.Store))
+            terminal.Say("The first look's tiles are copied, and not encoded again, which shortens that time.");
         return job;
     }
 

@@ -6,9 +6,13 @@ internal sealed class StudyTable
     public const string Caution = "The best of several studies flatters, so report all of them. A difference is that of the primary "
         + "models, from the first study of the same outcome. The intervals of all differences together have a level of 95 %.";
 
+    /// <summary>The number that the reports state. Replaced results of the same study have rows of their own.</summary>
+    private readonly int tried;
+
     /// <exception cref="LamellaException">A file of the results is damaged.</exception>
     public StudyTable(PilotProject project)
     {
+        tried = project.CountTried();
         var studies = project.ListRun();
         var above = Path.GetDirectoryName(project.First.FullName) ?? project.First.FullName;
         var figures = studies.ConvertAll(study => ReadFigure(study, Path.GetRelativePath(above, Path.GetDirectoryName(study.Results)!)));
@@ -24,7 +28,7 @@ internal sealed class StudyTable
     public void Write(TextWriter output)
     {
         var terminal = new TerminalTable(output);
-        terminal.WriteLine($"The project has run {Readable.Counted(Rows.Count, "study", "studies")}:");
+        terminal.WriteLine($"The project has run {Readable.Counted(tried, "study", "studies")}:");
         foreach (var row in Rows)
         {
             terminal.WriteLine(EventDescriber.Plain($"  {row.Name}: {row.Outcome}; {row.Inputs}"));

@@ -27,11 +27,8 @@ internal static class StudyWarnings
             yield return new(WarningKind.Origin, "The outcomes were shuffled before training.", "Negative control.");
         if (model.Protocol.Caution.Length > 0)
             yield return new(WarningKind.Origin, model.Protocol.Caution, "Caution.");
-        if (model.Protocol.Inputs.Bags?.Extraction is { Sampling: TileSampling.FirstLook } extraction)
-        {
-            var text = $"The models read at most {extraction.MaxTiles} tiles of each slide, so they may miss small lesions.";
-            yield return new(WarningKind.Origin, text, "First look.");
-        }
+        if (model.Protocol.Inputs.Bags?.Extraction?.DescribeFirstLook() is { } firstLook)
+            yield return new(WarningKind.Origin, firstLook, "First look.");
 
         if (model.TriedStudies > 1)
         {
