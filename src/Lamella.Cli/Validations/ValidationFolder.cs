@@ -88,9 +88,12 @@ internal sealed class ValidationFolder
     {
         if (PilotFolder.Find(Request.Model) is not { IsFinished: true } pilot)
             return null;
-        if (AdjustmentFile.Identify(ResultsPassport.Find(pilot.Results)) == AdjustmentFile.Identify(Passport))
+        if (Identify(ResultsPassport.Find(pilot.Results)) == Identify(Passport))
             return null;
         return $"Warning: this is the model that the cohort has tested, and its pilot now has another. To test that one: {Command}";
+
+        static (string Weights, string? Contract) Identify(string passport) =>
+            (AdjustmentFile.Identify(passport), PassportFolder.Open(passport).ReadProtocol().Inputs.Bags?.ContractSha256);
     }
 
     /// <summary>Says how to adjust the risks, if the report warns of their level and the patients are enough; otherwise empty.</summary>
