@@ -11,7 +11,7 @@ internal static class AdjustmentFile
 
     public static void Write(string file, RiskAdjustment adjustment) => JsonFile.Replace(file, adjustment, JsonSerializerOptions.Web);
 
-    /// <summary>Reads an adjustment; null if there is none, or it was fitted to another model than that of the passport.</summary>
+    /// <summary>Reads an adjustment; null if the file is missing, or was not fitted to the passport's model.</summary>
     /// <exception cref="LamellaException">The file is damaged.</exception>
     public static RiskAdjustment? Read(string file, string passport)
     {

@@ -16,7 +16,10 @@ internal sealed class BagSource : IOpenBag
 
     public BagSource(NativeFile file, FiniteStream stream, string path, BagReadOptions options)
     {
-        (this.file, this.stream, this.path, this.options) = (file, stream, path, options.For(path));
+        this.file = file;
+        this.stream = stream;
+        this.path = path;
+        this.options = options.For(path);
         var layout = LayoutOf();
         features = Dataset(layout is BagLayout.Stamp ? "feats" : "features");
         var (count, dimension) = FeatureShape();

@@ -28,7 +28,7 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
         return new HeldOutRows(column.Name, [.. values.Distinct()]);
     }
 
-    /// <summary>Finds a column that calls some patients external, and the others something else; null if there is none.</summary>
+    /// <summary>Finds a column that marks only some of the patients as external; null if no column does.</summary>
     public static HeldOutRows? Guess(List<DraftColumn> columns)
     {
         foreach (var column in columns.Where(column => CohortName().IsMatch(ColumnName.ToWords(column.Name))))

@@ -19,7 +19,12 @@ internal sealed partial record ViewedPatients(SiteId Site, bool IsCohort = false
         return new ViewedPatients(new SiteId(parts["site"].Value), parts["cohort"].Success, explained);
     }
 
-    public override string ToString() => (IsCohort ? CohortMark : "") + Site + (Class is null ? "" : $"~{Class}");
+    public override string ToString()
+    {
+        var prefix = IsCohort ? CohortMark : "";
+        var suffix = Class is null ? "" : $"~{Class}";
+        return prefix + Site + suffix;
+    }
 
     [GeneratedRegex(@"^(?<cohort>cohort\.)?(?<site>[^~]+)(~(?<class>[0-9]{1,3}))?\z")]
     private static partial Regex Pattern();

@@ -74,8 +74,14 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
 
     private static string Show(MeanInterval slope) => ReportFormat.WithInterval(slope, ReportFormat.Value);
 
-    private string Interpret(MeanInterval slope) =>
-        IsClear(slope) ? $"{(slope.Mean > 1 ? "above" : "below")} 1, the {Predictions} {StateFault(slope)}" : "1 is ideal";
+    private string Interpret(MeanInterval slope)
+    {
+        if (!IsClear(slope))
+            return "1 is ideal";
+
+        var side = slope.Mean > 1 ? "above" : "below";
+        return $"{side} 1, the {Predictions} {StateFault(slope)}";
+    }
 
     private static ReportWarning Warn(string finding, string evidence)
     {

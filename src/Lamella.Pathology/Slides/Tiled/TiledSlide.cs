@@ -101,6 +101,11 @@ internal sealed class TiledSlide : ISlide
         }
 
         for (; from < rgb.Length; from += 3, to += 4)
-            (bgrx[to], bgrx[to + 1], bgrx[to + 2], bgrx[to + 3]) = (rgb[from + 2], rgb[from + 1], rgb[from], 255);
+        {
+            bgrx[to] = rgb[from + 2];
+            bgrx[to + 1] = rgb[from + 1];
+            bgrx[to + 2] = rgb[from];
+            bgrx[to + 3] = 255;
+        }
     }
 }
