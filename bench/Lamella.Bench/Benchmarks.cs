@@ -7,7 +7,7 @@ internal static class Benchmarks
     [
         new MachineBenchmark(), new LedgerBenchmark(), new DeepMilBenchmark(), new CoxStepBenchmark(), new EncodingBenchmark(),
         new SlidesBenchmark(), new WorkersBenchmark(), new SlideQueueBenchmark(), new SlurmBenchmark(), new VitBenchmark(),
-        new PrecisionBenchmark(), new OvernightBenchmark(), new ArchiveBenchmark(), new ArtefactsBenchmark(),
+        new PrecisionBenchmark(), new ReadingBenchmark(), new OvernightBenchmark(), new ArchiveBenchmark(), new ArtefactsBenchmark(),
         new AveragingBenchmark(4, null, "mean"), new AveragingBenchmark(16, null, "mean"), new AveragingBenchmark(64, null, "mean"),
         new AveragingBenchmark(16, new MedianSpec(), "median"),
         new AveragingBenchmark(16, new TrimmedMeanSpec { Trim = 0.1 }, "trimmed-mean"),

@@ -2,7 +2,7 @@
 # Runs Python with these arguments, and with the PyTorch of the baselines, which it installs at its first use.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/../.." && pwd)
-"$root/eng/conda-tool.sh" pytorch python=3.12 'pytorch-cpu=2.10.*=*mkl*' numpy h5py timm=1.0.27
+"$root/eng/conda-tool.sh" pytorch python=3.13 'pytorch-cpu=2.10.*=*mkl*' numpy h5py timm=1.0.27 openslide-python tifffile imagecodecs
 
 # Without -B, Python would write into the source folders, which starts a build.
 PYTHONPATH=$root/bench/python exec "$root/artifacts/tools/pytorch/bin/python" -B "$@"

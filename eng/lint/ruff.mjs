@@ -5,7 +5,7 @@ import { PositionEncoding, Workspace } from "@astral-sh/ruff-wasm-nodejs";
 
 const ruff = new Workspace({
   "line-length": 140,
-  "target-version": "py312",
+  "target-version": "py313",
   lint: {
     select: ["ANN", "B", "C4", "E", "F", "I", "N", "PTH", "RET", "RUF", "SIM", "UP", "W"],
     isort: { "known-first-party": readdirSync("bench/python").map(file => parse(file).name) },

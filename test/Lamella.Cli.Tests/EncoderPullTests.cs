@@ -71,6 +71,20 @@ public sealed class EncoderPullTests : FolderTests
     }
 
     [Fact]
+    public async Task A_refusal_of_a_model_that_needs_no_account_blames_the_proxy()
+    {
+        using var proxy = new HttpListener { Prefixes = { address } };
+        proxy.Start();
+
+        var pulling = Assert.ThrowsCodeAsync(ErrorCodes.DownloadFailed, () => PullAsync("dinov2-s"), "needs no account");
+        var response = (await proxy.GetContextAsync()).Response;
+        response.StatusCode = (int)HttpStatusCode.Forbidden;
+        response.Close();
+
+        await pulling;
+    }
+
+    [Fact]
     public async Task Weights_in_the_hubs_cache_are_not_downloaded()
     {
         using var server = Serve();

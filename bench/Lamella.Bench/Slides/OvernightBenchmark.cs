@@ -1,77 +1,65 @@
-using System.Diagnostics;
-using System.Text.Json.Nodes;
-
 namespace Lamella.Bench;
 
-/// <summary>Runs <c>slides extract</c> as a hospital does, with DINOv2-S in fast8 and the budget "overnight".</summary>
+/// <summary>Runs <c>slides extract</c> with DINOv2-S in fast8: directly with the budget "overnight", and after a first look.</summary>
 internal sealed class OvernightBenchmark : IBenchmark
 {
-    private const int SlideCount = 3, Width = 24_000, BareTiles = 960;
+    private const int SlideCount = 4;
+    private const string Model = "dinov2-small";
 
     public string Name => "overnight";
 
-    public string Summary => "slide files to bags with DINOv2-S in fast8, against the encoder alone and against the trial's estimate";
+    public string Summary => "slides of a real size to bags with DINOv2-S in fast8, against PyTorch, a first look and the estimates";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
-        if (RealData.Find("dinov2-small") is not { } weights)
-            return [BenchmarkRow.Plain("overnight/needs dinov2-small in LAMELLA_DATA", null, "")];
-        PaintedSlideBuilder.Build(new() { OutputFolder = Path.Combine(scratch, "built"), Slides = SlideCount, Width = Width });
-        var registry = new EncoderRegistry(Path.Combine(scratch, "encoders"));
-        var added = registry.Add(weights, "Apache-2.0").Encoder;
-        RunCommand(scratch, "encoder", "contract", added.Name, "--precision", "fast8", "--budget", "overnight", "--out", "contract.json");
-        using var bare = BareEncoder.Open(registry, added, EncoderPrecision.Fast8);
+        if (RealData.Find(Model) is not { } weights || RealData.Find("camelyon16_patches") is not { } tiles)
+            return [BenchmarkRow.Plain($"overnight/needs {Model} and camelyon16_patches in LAMELLA_DATA", null, "")];
 
-        var bareBefore = BareEncoder.MeasureRate(bare, BareTiles);
-        var run = RunCommand(scratch, "slides", "extract", "built/slides", "--contract", "contract.json", "--out", "store", "--json");
-        var bareAfter = BareEncoder.MeasureRate(bare, BareTiles);
+        var slides = new BigSlides(scratch, tiles, SlideCount);
+        slides.Prepare("encoder", "add", weights, "--license", "Apache-2.0");
+        foreach (var budget in new[] { "quick", "overnight" })
+            slides.Prepare("encoder", "contract", Model, "--precision", "fast8", "--budget", budget, "--out", $"{budget}.json");
 
-        var result = JsonNode.Parse(run.Output)!;
-        var time = TimeSpan.Parse((string)result["summary"]!["elapsed"]!, CultureInfo.InvariantCulture);
-        var estimate = TimeSpan.Parse((string)result["trial"]!["time"]!, CultureInfo.InvariantCulture);
-        var rate = (long)result["summary"]!["tiles"]! / time.TotalSeconds;
+        List<ExtractionCost> direct = [];
+        List<ExtractionCost> firstLooks = [];
+        List<ExtractionCost> sequels = [];
+        List<double> peerRates = [];
+        for (var turn = 0; turn < BigSlides.Turns; turn++)
+        {
+            direct.Add(slides.Extract($"direct-{turn}", "--contract", "overnight.json"));
+            peerRates.Add(slides.AskPeer("encode", $"direct-{turn}", slide: turn));
+            firstLooks.Add(slides.Extract($"first-{turn}", "--contract", "quick.json"));
+            sequels.Add(slides.Extract($"sequel-{turn}", "--contract", "overnight.json", "--reuse", $"first-{turn}"));
+        }
+
+        var best = direct.MinBy(run => run.Seconds)!;
+        var firstLook = firstLooks.Min(run => run.Seconds);
+        var bothSteps = firstLook + sequels.Min(run => run.Seconds);
+        var rate = best.Tiles / best.Seconds;
         return
         [
-            BenchmarkRow.OfLimit("overnight/slide files to bags", new(rate, (bareBefore + bareAfter) / 2), "tiles/s", 0.9),
-            BenchmarkRow.Plain("overnight/slides in 12 hours", SlideCount * 12 / time.TotalHours, "slides"),
-            BenchmarkRow.AtMost("overnight/memory of the command and its worker", run.Mebibytes, "MiB", 1024),
-            BenchmarkRow.Plain("overnight/estimated time", estimate.TotalSeconds, "s"),
-            BenchmarkRow.Plain("overnight/time", time.TotalSeconds, "s"),
-            BenchmarkRow.AtMost("overnight/error of the estimate", 100 * Math.Abs((estimate / time) - 1), "%", 25),
+            BenchmarkRow.Plain($"overnight/processor: {ProcessorName.Read()}", Environment.ProcessorCount, "cores"),
+            BenchmarkRow.OfLimit("overnight/tiles a second", new(rate, peerRates.Max()), "tiles/s", 1.4),
+            BenchmarkRow.Plain("overnight/tiles a second in PyTorch", peerRates.Max(), "tiles/s"),
+            BenchmarkRow.Plain("overnight/time", best.Seconds, "s"),
+            BenchmarkRow.AtMost("overnight/first look", firstLook / best.Seconds, "", 0.2),
+            BenchmarkRow.AtMost("overnight/both steps", bothSteps / best.Seconds, "", 1.15),
+            BenchmarkRow.AtMost("overnight/memory", direct.Max(run => run.Mebibytes), "MiB", 1024),
+            .. JudgeEstimates(best),
         ];
     }
 
-    private static (string Output, double Mebibytes) RunCommand(string home, params string[] arguments)
+    private static BenchmarkRow[] JudgeEstimates(ExtractionCost run)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "Lamella.Cli.dll");
-        using var process = Process.Start(new ProcessStartInfo(Environment.ProcessPath!, ["exec", program, .. arguments])
-        {
-            WorkingDirectory = home,
-            RedirectStandardOutput = true,
-            Environment = { [LamellaHome.Variable] = home },
-        })!;
-        var output = process.StandardOutput.ReadToEndAsync();
-        var peak = 0.0;
-        while (!process.WaitForExit(TimeSpan.FromSeconds(0.5)))
-            peak = Math.Max(peak, SumPeaks($"{process.Id}"));
-        if (process.ExitCode != 0)
-            throw new InvalidOperationException($"'{string.Join(' ', arguments)}' ended with exit code {process.ExitCode}.");
-        return (output.GetAwaiter().GetResult(), peak);
-    }
+        var time = TimeSpan.Parse((string)run.Result["summary"]!["elapsed"]!, CultureInfo.InvariantCulture);
+        var trial = TimeSpan.Parse((string)run.Result["trial"]!["time"]!, CultureInfo.InvariantCulture);
 
-    /// <summary>Adds up the peak memory of a process and its descendants, in MiB.</summary>
-    private static double SumPeaks(string process)
-    {
-        try
-        {
-            var children = Directory.GetDirectories($"/proc/{process}/task")
-                .SelectMany(task => File.ReadAllText(Path.Combine(task, "children")).Split(' ', StringSplitOptions.RemoveEmptyEntries));
-            return (PeakMemory.Parse(File.ReadLines($"/proc/{process}/status")) ?? 0) + children.Sum(SumPeaks);
-        }
-        catch (IOException)
-        {
-            // It has ended.
-            return 0;
-        }
+        // A pilot's question has no weights yet, and knows only the operations of float32.
+        var guessedSeconds = run.Tiles * EncoderCatalogue.Find("dinov2-s")!.Gflop / ProbeEncoder.MeasureGflops();
+        return
+        [
+            BenchmarkRow.AtMost("overnight/error of the trial's estimate", 100 * Math.Abs((trial / time) - 1), "%", 25),
+            BenchmarkRow.Plain("overnight/the pilot's guess, as a multiple of the time", guessedSeconds / time.TotalSeconds, ""),
+        ];
     }
 }

@@ -26,7 +26,8 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
     {
         var (known, repository) = Find(model);
         choices = choices with { Like = known };
-        var revision = Revision ?? EncoderCatalogue.Find(known?.Name ?? "")?.Revision ?? Main;
+        var named = EncoderCatalogue.Find(known?.Name ?? "");
+        var revision = Revision ?? named?.Revision ?? Main;
 
         // Only Hugging Face knows the licence of another model.
         if (known is not null && Output is null && HuggingFaceCache.FindModel(repository, revision, Revision ?? Main) is { } cached)
@@ -35,7 +36,7 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
             return Add(cached, known.Licence, choices, cancellation);
         }
 
-        using var mirror = new MirrorClient(Endpoint, said);
+        using var mirror = new MirrorClient(Endpoint, said) { IsOpenToAll = named is { IsGated: false } };
         var downloader = new ModelDownloader(mirror);
         var listed = await downloader.ListAsync(repository, revision, cancellation);
         said.WriteLine($"{repository} at {listed.Commit}, {Readable.Bytes(listed.Files.Sum(file => file.Bytes))}");

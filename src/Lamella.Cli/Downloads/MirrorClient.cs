@@ -30,7 +30,14 @@ internal sealed class MirrorClient : IDisposable
         this.said = said;
     }
 
+    /// <summary>The way out for a computer that cannot reach the server.</summary>
+    public static string Detour => "Without access, set HF_ENDPOINT to a mirror, or download on another computer with "
+        + $"'{CommandName.Current} encoder pull NAME --out FOLDER', and give that folder in place of the name.";
+
     public Uri Address { get; }
+
+    /// <summary>Gets whether the model is known to need no account.</summary>
+    public bool IsOpenToAll { get; init; }
 
     /// <summary>Gets a successful answer, whose content is yet to be read.</summary>
     /// <param name="page">The model's page, for messages.</param>
@@ -145,6 +152,14 @@ internal sealed class MirrorClient : IDisposable
             return new LamellaException(ErrorCodes.DownloadFailed, $"{page} does not exist.{reason}", "Check the name and --revision.");
         if (!isRefusal)
             return new HttpRequestException($"it answers with status {(int)status}.{reason}");
+
+        // Hugging Face itself explains a refusal, such as that of an expired token.
+        if (IsOpenToAll && words is null)
+        {
+            return new LamellaException(ErrorCodes.DownloadFailed,
+                $"{page} needs no account, but the answer has status {(int)status}. A proxy or a firewall is the likely cause.",
+                $"Ask your administrator to allow {Address.Host} and *.hf.co. {Detour}");
+        }
 
         var verdict = reason.Length > 0 ? "is refused" : "is gated, private or misspelled";
         if (token is null)

@@ -108,7 +108,8 @@ internal sealed partial class ModelDownloader(MirrorClient mirror)
         {
             throw new LamellaException(ErrorCodes.DownloadFailed,
                 $"The download from {mirror.Address.Host} failed: {fault.Message.TrimEnd('.')}.",
-                "Check the network, HTTPS_PROXY and the disk, then repeat the command; it continues where it stopped.", fault);
+                "Check the network, HTTPS_PROXY and the disk, then repeat the command; it continues where it stopped. "
+                + MirrorClient.Detour, fault);
         }
     }
 

@@ -83,10 +83,18 @@ internal sealed class ValidateVerb
         }
     }
 
+    /// <summary>The report only names the option for adjusting. The terminal gives its command, or its result.</summary>
+    private static ReportFindings RemoveOffer(ReportFindings findings)
+    {
+        var offer = $" {CalibrationText.AdjustmentOffer}";
+        var warnings = findings.Warnings.Select(warning => warning with { Text = warning.Text.Replace(offer, "") });
+        return findings with { Warnings = [.. warnings] };
+    }
+
     private static async Task WriteResultsAsync(ValidationFolder folder, ValidationRun run, PilotTerminal terminal)
     {
         terminal.Say("");
-        ResultText.Write(terminal.Output, ResultsProtocol.Read(folder.Results), folder.ReadFindings());
+        ResultText.Write(terminal.Output, ResultsProtocol.Read(folder.Results), RemoveOffer(folder.ReadFindings()));
         if (!File.Exists(Path.Combine(folder.Files, TrainedSlidesFile.Name)))
             terminal.Say("Not checked: whether some of these patients trained the model. Its files do not identify them.");
 

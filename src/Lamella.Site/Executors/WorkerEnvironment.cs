@@ -27,6 +27,10 @@ internal static class WorkerEnvironment
         variables["DOTNET_NOLOGO"] = "1";
         variables["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "1";
         variables.AddRange(ThreadVariables.Create(threads: 1));
+
+        // Each slide leaves pictures of tens of megabytes. On this scale of 0 to 9, the collector frees them before they pile up.
+        if (WorkerLimits.OpensSlides(job))
+            variables["DOTNET_GCConserveMemory"] = "7";
         var allotted = Environment.GetEnvironmentVariable(CardView.Variable);
         if (job.UsesCuda && CardView.Choose(allotted, (job as SlidesJob)?.Place) is { } cards)
             variables[CardView.Variable] = cards;

@@ -56,7 +56,9 @@ public sealed class ValidationTests : ProjectTests
         var asked = await ValidateAsync(typed: "Nr\nAlter\nAnsprechen\nyes\nno\nno\n", passport, Second, output);
         Assert.Matches("(?s)risks are too low.*validate .*mine --adjust", asked);
         Assert.Contains("Overlap with the training patients was not checked", ReadReport(PathOf("mine")));
-        Assert.Contains("Out of fold", await RunAsync(typed: null, "validate", PathOf("mine"), "--adjust"));
+        var again = await RunAsync(typed: null, "validate", PathOf("mine"), "--adjust");
+        Assert.Contains("Out of fold", again);
+        Assert.DoesNotContain("--adjust", again);
 
         var adjusted = await PredictAsync(PathOf("mine"));
         Assert.EndsWith("warnings,adjusted probability of yes", File.ReadLines(adjusted).First());

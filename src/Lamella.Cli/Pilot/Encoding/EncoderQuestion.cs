@@ -45,6 +45,8 @@ internal sealed class EncoderQuestion(PilotRequest request, PilotTerminal termin
 
         var time = builtIn is null ? "" : $"; about {DurationText.Format(builtIn.Time)}";
         terminal.Say($"  {StudyExtraction.BuiltInName}: only colour and texture{time}. It is part of Lamella.");
+        if (speed is not null)
+            terminal.Say("These times are for full precision. Where 8 bits keep the features, the pilot uses them, and is faster.");
         if (request.HasGpu && builtIn is not null)
             terminal.Say("On the GPU, the others take at least as long as that. The chosen one is timed before it starts.");
     }

@@ -51,8 +51,10 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.EncoderUnknown)
         {
-            var names = registry.List().Select(encoder => encoder.Name).Append(KnownEncoder.Names);
-            throw new LamellaException(fault.Code, fault.Fault, $"Give the path of its weights, or one of: {string.Join(", ", names)}.");
+            var own = registry.List().Select(encoder => encoder.Name).ToList();
+            var names = string.Join(", ", own.Append(KnownEncoder.Names));
+            var suggestion = Spelling.Suggest(wanted, EncoderCatalogue.All.Select(named => named.Name).Concat(own));
+            throw new LamellaException(fault.Code, fault.Fault + suggestion, $"Give the path of its weights, or one of: {names}.");
         }
     }
 

@@ -7,7 +7,7 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     private const int SampleTiles = 32;
 
     /// <summary>The encoder is timed for this share of its estimated work, up to <see cref="MaxTimingSeconds"/>.</summary>
-    private const double TimingShare = 0.03;
+    private const double TimingShare = 0.01;
 
     private const double MaxTimingSeconds = 10;
 
