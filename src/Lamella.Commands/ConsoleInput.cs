@@ -1,3 +1,5 @@
+using Spectre.Console;
+
 namespace Lamella.Commands;
 
 /// <summary>Reads secrets that must not be command-line arguments, which other users of the machine can see.</summary>
@@ -10,4 +12,9 @@ public static class ConsoleInput
             Console.Write($"{prompt}: ");
         return Console.In.ReadLine() ?? "";
     }
+
+    /// <summary>Reads a line that a terminal does not show.</summary>
+    internal static string ReadPassword(string prompt) => Console.IsInputRedirected
+        ? ReadLine(prompt)
+        : AnsiConsole.Prompt(new TextPrompt<string>($"{Markup.Escape(prompt)}:").Secret(mask: null));
 }

@@ -275,6 +275,9 @@ public static class ErrorCodes
     /// <summary>A request to a console is too large, too frequent, or did not come from its own page.</summary>
     public const string WebRequestRefused = "LML9053";
 
+    /// <summary>The mail server has not taken a test message.</summary>
+    public const string MailFailed = "LML9054";
+
     /// <summary>A site's program is too old for a study, or older than the coordinator's.</summary>
     public const string SiteOutdated = "LML9090";
 

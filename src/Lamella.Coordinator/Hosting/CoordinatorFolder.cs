@@ -35,6 +35,9 @@ public sealed class CoordinatorFolder
     /// <summary>Gets the file that records which e-mails were sent.</summary>
     internal string SentMail => PathOf("mail-sent.json");
 
+    /// <summary>Gets the file that records what the mail server has refused for good.</summary>
+    internal string RefusedMail => PathOf("mail-refused.json");
+
     /// <summary>Gets the administrators' socket.</summary>
     public string Socket => PathOf("admin.sock");
 

@@ -30,7 +30,8 @@ internal sealed record LetterText(string Subject, string Body)
             WaitKind.TissueSignature => $"Tissue counts wait for a signature at {wait.Site}",
             _ => $"A study waits for {wait.Site}",
         };
-        return Of(headline, wait.Title, $"{wait.Describe()}\n{wait.Advise()}", federation);
+        var advice = wait.AdviseWithCommand(program: "lamella");
+        return Of(headline, wait.Title, $"{wait.Describe()}\n{advice}", federation);
     }
 
     /// <param name="title">What a researcher has typed. It becomes one line, so it can forge neither a header nor a paragraph.</param>

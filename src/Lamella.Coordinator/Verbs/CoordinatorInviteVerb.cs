@@ -25,8 +25,8 @@ internal static class CoordinatorInviteVerb
             output.WriteLine(made.Code);
             output.WriteLine();
             output.WriteLine(
-                $"This code is for {made.Site}, valid once and for {made.Hours:0} hours. Send it like a password. The hospital runs: "
-                + "./lamella site join FOLDER");
+                $"This code is for {made.Site}, valid once and for {made.Hours:0} hours. Send it like a password. The hospital gives "
+                + "it to its bundle's setup.sh, or runs: ./lamella site join FOLDER");
             output.WriteLine("The site then shows six words. Ask the hospital to read them out by telephone, and enter them: ./lamella "
                 + $"coordinator admit {ShellWord.Quote(parsed.GetRequiredValue(folder))} {made.Site}");
             if (made.Warning is not null)

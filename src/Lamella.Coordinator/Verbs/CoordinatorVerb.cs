@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Lamella.Coordinator;
 
-/// <summary><c>coordinator init|run|invite|admit|revoke|assume-format|status|health</c>: manages a federation's coordinator.</summary>
+/// <summary><c>coordinator</c>: manages a federation's coordinator. Each of its commands has a class of its own.</summary>
 public static class CoordinatorVerb
 {
     public static Command Create() => new("coordinator", "Set up and run a federation's coordinator; admit and revoke sites.")
@@ -13,6 +13,7 @@ public static class CoordinatorVerb
         CoordinatorAdmitVerb.Create(),
         CoordinatorRevokeVerb.Create(),
         CoordinatorAssumeFormatVerb.Create(),
+        CoordinatorMailVerb.Create(),
         CoordinatorStatusVerb.Create(),
         CoordinatorHealthVerb.Create(),
     };

@@ -42,7 +42,26 @@ internal sealed record StudyWait(string Study, string Title, WaitKind Kind, stri
     /// <summary>Says what can be done, and what happens otherwise.</summary>
     public string Advise() => $"{DescribeRemedy()} {DescribeOutlook()}".TrimEnd();
 
+    /// <summary>Gives that advice with the hospital's command, for readers who may have no console.</summary>
+    /// <param name="program">What people type to start Lamella.</param>
+    public string AdviseWithCommand(string program) =>
+        FindCommand() is { } command ? $"{Advise()} In a terminal at {Site}: {program} {command}" : Advise();
+
     private static string Format(DateTimeOffset time) => AttemptRules.Date(time.ToUnixTimeMilliseconds());
+
+    private string? FindCommand()
+    {
+        var study = Readable.Hash(Study);
+        return Kind switch
+        {
+            WaitKind.Answer => "site questions FOLDER",
+            WaitKind.Approval or WaitKind.NewApproval => $"site review FOLDER {study} --cohort COHORT --out dossier",
+            WaitKind.Silence or WaitKind.Failure => "site doctor FOLDER",
+            WaitKind.TissueReview => "review-tiles make RESULTS --site-folder FOLDER --out tiles",
+            WaitKind.TissueSignature => $"site review-tiles send FOLDER {study} tiles",
+            _ => null,
+        };
+    }
 
     private string DescribeAwaited() => Kind switch
     {

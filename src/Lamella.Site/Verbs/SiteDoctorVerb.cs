@@ -50,7 +50,10 @@ internal static class SiteDoctorVerb
             if (SiteSettings.DescribeIgnoredProxy(FindProxy(place, parsed.GetValue(proxy)) is not null) is { } ignored)
                 parsed.InvocationConfiguration.Error.WriteLine(ignored);
             var isJson = parsed.GetValue(json);
-            var findings = await new SiteDoctor(TimeProvider.System, SiteDoctor.DefaultTimeout).RunAsync(checks, cancellation,
+
+            // Before joining there is no service to ask. Programs still get each check.
+            var shown = checks.Where(check => isJson || authority is not null || check is not ServiceCheck);
+            var findings = await new SiteDoctor(TimeProvider.System, SiteDoctor.DefaultTimeout).RunAsync(shown, cancellation,
                 isJson ? null : finding => Show(finding, output));
             if (isJson)
                 VerbJson.Write(findings, output);

@@ -54,7 +54,9 @@ internal static class SiteJoinVerb
             if (isNew && identity.JoinedUnderKnownName && new LostRecords(place, identity.Site).Describe() is var lost)
                 parsed.InvocationConfiguration.Error.WriteLine($"Warning: {lost.Code} {lost.Fault} {lost.Remedy}");
             output.WriteLine($"Read this hospital's policy and adapt it: {place.Policy}");
-            output.WriteLine($"Next: ./lamella site run {ShellWord.Quote(parsed.GetRequiredValue(folder))}");
+            var quoted = ShellWord.Quote(parsed.GetRequiredValue(folder));
+            output.WriteLine($"Next: ./lamella site run {quoted}");
+            output.WriteLine($"Then say who gets an e-mail when a study waits: ./lamella site contacts {quoted} --steward ADDRESS");
         });
         return command;
     }

@@ -32,19 +32,13 @@ internal sealed class SmtpServer : IDisposable
         AuthorityFile = certificate.Chain,
     };
 
-    public async Task StartAsync()
-    {
-        var script = Path.Combine(SharedData.RepositoryRoot, "test", "Lamella.Consoles.Tests", "Fixtures", "mail_server.py");
-        string[] arguments = [script, $"{port}", certificate.Chain, certificate.Key, password, folder];
-        process = Process.Start(new ProcessStartInfo("/usr/bin/python3", arguments)
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
-        process.BeginErrorReadLine();
-        Assert.Equal("ready", await process.StandardOutput.ReadLineAsync().WaitAsync(Eventually.Longest));
-    }
+    public Task StartAsync() => StartAsync(password);
+
+    /// <summary>Starts it as a relay that needs no account.</summary>
+    public Task StartRelayAsync() => StartAsync(required: "");
+
+    /// <summary>Counts the logins and messages that were tried, by the start of their lines in mail_server.py.</summary>
+    public int CountAttempts(string start) => File.ReadLines(Path.Combine(folder, "attempts.txt")).Count(line => line.StartsWith(start));
 
     /// <summary>Names this server to a coordinator.</summary>
     public void Serve(string coordinator, MailSettings? changed = null) =>
@@ -65,5 +59,19 @@ internal sealed class SmtpServer : IDisposable
     {
         process?.Kill();
         process?.Dispose();
+    }
+
+    private async Task StartAsync(string required)
+    {
+        var script = Path.Combine(SharedData.RepositoryRoot, "test", "Lamella.Consoles.Tests", "Fixtures", "mail_server.py");
+        string[] arguments = [script, $"{port}", certificate.Chain, certificate.Key, required, folder];
+        process = Process.Start(new ProcessStartInfo("/usr/bin/python3", arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!;
+        process.BeginErrorReadLine();
+        Assert.Equal("ready", await process.StandardOutput.ReadLineAsync().WaitAsync(Eventually.Longest));
     }
 }

@@ -1,4 +1,7 @@
-"""Runs aiosmtpd on loopback until its input ends. It requires STARTTLS and a password, and stores each message as a file."""
+"""Runs aiosmtpd on loopback until its input ends. It requires STARTTLS, and a password unless that is empty.
+
+It stores each message as a file, and lists each login and message in attempts.txt.
+"""
 
 import ssl
 import sys
@@ -10,11 +13,20 @@ from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
 port, chain, key, password, inbox = sys.argv[1:]
 
 
-class Inbox:
-    """Takes messages for everybody but the mailbox "unknown"."""
+def record(attempt: str) -> None:
+    """Adds a line to the list of attempts."""
+    with Path(inbox, "attempts.txt").open("a", encoding="utf-8") as attempts:
+        print(attempt, file=attempts)
 
-    async def handle_DATA(self, _server: SMTP, _session: Session, envelope: Envelope) -> str:  # noqa: N802
+
+class Inbox:
+    """Takes messages for everybody but the mailboxes "unknown" and "busy"."""
+
+    async def handle_DATA(self, _server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802
         """Stores a message, or refuses it."""
+        record(f"{envelope.rcpt_tos[0]} from {session.host_name}")
+        if envelope.rcpt_tos[0].startswith("busy@"):
+            return "451 Try again later"
         if envelope.rcpt_tos[0].startswith("unknown@"):
             return "550 No such mailbox"
         number = len(list(Path(inbox).glob("*.eml")))
@@ -26,7 +38,9 @@ class Inbox:
 
 def authenticate(_server: SMTP, _session: Session, _envelope: Envelope, _mechanism: str, given: LoginPassword) -> AuthResult:
     """Accepts the one password."""
-    return AuthResult(success=given.password == password.encode(), handled=False)
+    is_right = given.password == password.encode()
+    record("login" if is_right else "wrong login")
+    return AuthResult(success=is_right, handled=False)
 
 
 context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -39,7 +53,7 @@ controller = Controller(
     ready_timeout=60,
     tls_context=context,
     require_starttls=True,
-    auth_required=True,
+    auth_required=bool(password),
     authenticator=authenticate,
 )
 controller.start()

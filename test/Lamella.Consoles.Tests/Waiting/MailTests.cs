@@ -14,6 +14,7 @@ public sealed class MailTests : MailedTests
         Assert.EndsWith(": <b>Gr\u00fcn</b> Bcc: x@hub.test .", message.Subject);
         Assert.Contains("<b>Gr\u00fcn</b> Bcc: x@hub.test .", message.TextBody);
         Assert.Null(message.HtmlBody);
+        Assert.Contains("lamella site questions FOLDER", message.TextBody);
 
         await SiteAsync("answer", "first", "--decline", Reason, "--by", "Steward");
         await Server.ExpectAsync($"{Researcher} north has declined your question");
@@ -46,7 +47,7 @@ public sealed class MailTests : MailedTests
 
         await RestartCoordinatorAsync(Server.StartAsync);
         await Server.ExpectAsync($"{Steward} A study waits for north", $"{Researcher} north has declined your question");
-        await SeeHealthAsync("has taken all", HealthVerdict.Pass);
+        await SeeHealthAsync("no message waits", HealthVerdict.Pass);
 
         await RestartCoordinatorAsync(() => SiteAsync("contacts", "--steward", $"unknown@north.test, {Steward}, deputy@north.test"));
         await SeeHealthAsync("refuses a message to unknown@north.test");
@@ -65,7 +66,7 @@ public sealed class MailTests : MailedTests
         Server.Serve(CoordinatorFolder, Server.Settings with { PasswordFile = "wrong" });
         await SeeHealthAsync("credentials invalid");
         Server.Serve(CoordinatorFolder, Server.Settings with { From = "" });
-        await SeeHealthAsync("mail.json needs the sender's address");
+        await SeeHealthAsync("need the sender's address");
 
         Assert.Empty(Server.Read());
     }
@@ -107,10 +108,4 @@ public sealed class MailTests : MailedTests
         string[] places = [await researcher.ReadAsync(Study), await steward.ReadAsync(Study), await StudyAsync("status", "small"), health];
         Assert.All(places, words => Assert.Contains($"since {proposed:d MMM yyyy, HH:mm} UTC for the data steward of north", words));
     }
-
-    private Task<TimeSpan> SeeHealthAsync(string words, HealthVerdict verdict = HealthVerdict.Warn) => Eventually.HoldsAsync(async () =>
-    {
-        var mail = (await Coordinator.ShowAsync()).Health.Single(finding => finding.Check == "mail");
-        return mail.Verdict == verdict && mail.Found.Contains(words);
-    });
 }

@@ -34,6 +34,13 @@ public abstract class MailedTests : ConsoleTests
         return true;
     });
 
+    private protected Task<TimeSpan> SeeHealthAsync(string words, HealthVerdict verdict = HealthVerdict.Warn) =>
+        Eventually.HoldsAsync(async () =>
+        {
+            var mail = (await Coordinator.ShowAsync()).Health.Single(finding => finding.Check == "mail");
+            return mail.Verdict == verdict && mail.Found.Contains(words);
+        });
+
     protected Task<string> SiteAsync(string verb, params string[] more) => Terminal.DoAsync(["site", verb, Site.FullName, .. more]);
 
     protected Task<string> StudyAsync(params string[] words) => Terminal.DoAsync(["study", .. words, "--at", CoordinatorFolder]);

@@ -18,7 +18,9 @@ internal static class StudyContactVerb
             using var client = StudyVerbOptions.CreateClient(place);
             var name = StudyVerbOptions.RequireName(parsed.GetValue(by), place);
             await client.SetContactAsync(new ContactRequest(parsed.GetRequiredValue(address), name), cancellation);
-            parsed.InvocationConfiguration.Output.WriteLine("Your contact is saved. The coordinator needs a mail server to use it.");
+            var hasServer = File.Exists(CoordinatorFolder.Open(place).MailSettings);
+            var limit = hasServer ? "" : " The coordinator has no mail server yet, so nothing is sent.";
+            parsed.InvocationConfiguration.Output.WriteLine($"Your contact is saved.{limit}");
         });
         return command;
     }

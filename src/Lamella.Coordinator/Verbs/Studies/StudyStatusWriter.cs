@@ -10,7 +10,7 @@ internal static class StudyStatusWriter
         output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}{approvals}. "
             + $"Proposed by {EventDescriber.Plain(study.By)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
         foreach (var wait in study.Waits)
-            output.WriteLine($"  {wait.Describe()} {wait.Advise()}");
+            output.WriteLine($"  {wait.Describe()} {wait.AdviseWithCommand(CommandName.Current)}");
         if (study.TissueRefusals.Count > 0)
             output.WriteLine($"  These hospitals cannot answer the tissue review: {string.Join(", ", study.TissueRefusals)}.");
         WriteRequests(study, output);
