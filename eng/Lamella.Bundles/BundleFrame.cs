@@ -6,13 +6,19 @@ internal static class BundleFrame
     /// <summary>Name of the installer.</summary>
     public const string Installer = "install.sh";
 
+    /// <summary>Name of the guided set-up.</summary>
+    public const string Setup = "setup.sh";
+
     /// <summary>Path of the command.</summary>
     public const string Wrapper = "bin/lamella";
 
-    /// <summary>Writes installer, wrapper, service and container files for a role, and copies documentation and licence.</summary>
+    /// <summary>Writes installer, set-up, wrapper, service and container files for a role, and copies documentation and licence.</summary>
     public static void Write(SourceTree tree, BundleRole role, string version, string folder)
     {
         Fill(tree, "install.sh", role, version, Path.Combine(folder, Installer));
+        Fill(tree, Setup, role, version, Path.Combine(folder, Setup));
+        foreach (var part in new[] { "questions", "services", "console", role.Name })
+            Fill(tree, $"setup/{part}.sh", role, version, Path.Combine(folder, "setup", $"{part}.sh"));
         Fill(tree, "lamella.sh", role, version, Path.Combine(folder, Wrapper));
         foreach (var unit in new DirectoryInfo(Path.Combine(tree.Root, "eng", "bundle")).GetFiles($"lamella-{role.Name}*.service"))
             Fill(tree, unit.Name, role, version, Path.Combine(folder, "systemd", unit.Name));

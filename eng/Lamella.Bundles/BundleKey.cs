@@ -61,6 +61,9 @@ internal sealed class BundleKey : IDisposable
     /// <summary>Signs content; the signature has openssl's format (DER).</summary>
     public byte[] Sign(byte[] content) => key.SignData(content, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
 
+    /// <summary>Signs content of which only the SHA-256 is at hand.</summary>
+    public byte[] SignHash(byte[] sha256) => key.SignHash(sha256, DSASignatureFormat.Rfc3279DerSequence);
+
     public void Dispose() => key.Dispose();
 
     private static LamellaException Refused(string path, Exception? inner) => new(

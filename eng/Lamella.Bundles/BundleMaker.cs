@@ -5,7 +5,7 @@ namespace Lamella.Bundles;
 /// <summary>
 /// Creates the archive that installs a site or the coordinator on Linux without a network: (1) check disk space and key, (2) publish
 /// the program with its runtime, (3) copy slide library and bubblewrap, (4) add installer, service and documentation, (5) list components,
-/// (6) hash and sign, (7) pack.
+/// (6) hash and sign, (7) pack, and sign the archive too.
 /// </summary>
 internal static class BundleMaker
 {
@@ -64,6 +64,7 @@ internal static class BundleMaker
 
         // 7
         var (bytes, sha256) = await PackAsync(request, stage, name, time, cancellation);
+        await File.WriteAllBytesAsync(request.SignatureFile, key.SignHash(Convert.FromHexString(sha256)), cancellation);
         await File.WriteAllTextAsync(request.PublicKeyFile, key.PublicPem, cancellation);
         Directory.Delete(stage, recursive: true);
         return new BundleResult(name, bytes, sha256, key.Fingerprint, components);
@@ -78,10 +79,11 @@ internal static class BundleMaker
         var beside = request.Output + ".part";
         try
         {
+            string[] scripts = [BundleFrame.Installer, BundleFrame.Setup, BundleFrame.Wrapper];
+            string[] programs = [request.Role.Project, request.Role.Service, WorkerProgram, FetcherProgram];
+            string[] executable = [.. scripts, WorkerLock.Place, .. programs.Select(program => $"program/{program}")];
             await using (var archive = File.Create(beside))
-                await BundleArchive.WriteAsync(stage, name, [BundleFrame.Installer, BundleFrame.Wrapper, WorkerLock.Place,
-                    $"program/{request.Role.Project}", $"program/{request.Role.Service}", $"program/{WorkerProgram}",
-                    $"program/{FetcherProgram}"], time, archive, cancellation);
+                await BundleArchive.WriteAsync(stage, name, executable, time, archive, cancellation);
             await using var written = File.OpenRead(beside);
             var result = (written.Length, Convert.ToHexStringLower(await SHA256.HashDataAsync(written, cancellation)));
             File.Move(beside, request.Output, overwrite: true);

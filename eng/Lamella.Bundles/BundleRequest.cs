@@ -7,6 +7,9 @@ internal sealed record BundleRequest(BundleRole Role, string Output, string? Key
     /// <summary>Gets the path of the public key, next to the archive.</summary>
     public string PublicKeyFile => Output + ".pub.pem";
 
+    /// <summary>Gets the path of the whole archive's signature, which is checked before anything is unpacked.</summary>
+    public string SignatureFile => Output + ".sig";
+
     /// <summary>Gets the path of a new key, next to the archive.</summary>
     public string FreshKeyFile => Output + ".key.pem";
 }

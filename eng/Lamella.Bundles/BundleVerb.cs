@@ -12,7 +12,7 @@ internal static class BundleVerb
         var role = new Option<string>("--role") { Description = "site or coordinator.", Required = true };
         var output = new Option<string>("--out")
         {
-            Description = "The archive, FILE.tar.gz. The public key is written next to it.",
+            Description = "The archive, FILE.tar.gz. Its signature and the public key are written next to it.",
             Required = true
         };
         var key = new Option<string?>("--key")
@@ -43,13 +43,12 @@ internal static class BundleVerb
         if (request.KeyFile is null)
             text.WriteLine($"New private key: {request.FreshKeyFile}. Never send it. Keep it to sign later bundles (--key), or delete it.");
         text.WriteLine();
-        text.WriteLine("Send the archive and the public key. Send the fingerprint separately, for example by "
+        text.WriteLine("Send the archive, its signature and the public key. Send the fingerprint separately, for example by "
             + "telephone. The recipient runs:");
         text.WriteLine($"  openssl pkey -pubin -in {key} -outform DER | sha256sum     # the fingerprint");
-        text.WriteLine($"  tar -xzf {archive}");
-        text.WriteLine(
-            $"  openssl dgst -sha256 -verify {key} -signature {made.Name}/{ChecksumFile.SignatureName} {made.Name}/{ChecksumFile.Name}");
-        text.WriteLine($"  {made.Name}/{BundleFrame.Installer} --help");
+        var signature = Path.GetFileName(request.SignatureFile);
+        text.WriteLine($"  openssl dgst -sha256 -verify {key} -signature {signature} {archive} && tar -xzf {archive}");
+        text.WriteLine($"  sudo {made.Name}/{BundleFrame.Setup}");
         var unknown = made.Components.Where(c => c.Licence == Component.Unknown).ToList();
         if (unknown.Count == 0)
             return;

@@ -72,6 +72,8 @@ viewer_answers() { shows alder "$viewer_address/assets/served.js" Served; }
 # Prints port and process of each socket that listens on a machine.
 listeners_of() { network "$1" ss --no-header --listening --tcp --udp --numeric --processes | sed -E 's/^(\S+ +){4}\S*:([0-9]+) .*pid=([0-9]+).*/\2 \3/' | sort; }
 
+listeners_beside_mail() { listeners_of "$1" | grep -v "^${mail_port:?} "; }
+
 prove_consoles_upgraded() {
   runs_version hub coordinator-console
   runs_version alder site-console
@@ -101,7 +103,7 @@ prove_consoles_removed() {
   local name
   for name in hub alder; do
     require_none "something of Lamella left on $name" inside "$name" root find /etc /var/lib /opt -name '*lamella*'
-    require_none "a port that is still open on $name" listeners_of "$name"
+    require_none "a port that is still open on $name" listeners_beside_mail "$name"
   done
   tell "No unit, option, certificate or account of a console is left."
 }

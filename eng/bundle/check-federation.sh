@@ -25,9 +25,10 @@ check_federation() {
 
   title "The coordinator"
   section install hub "Check and unpack"
-  section install hub "Install"
+  give_web_certificate
+  start_mail_server
+  set_up_coordinator
   inside hub root chown lamella /srv/data
-  section install hub "Set up"
   prove_lines
 
   title "Hospital alder"
@@ -38,18 +39,9 @@ check_federation() {
   title "Slides become bags, at each hospital"
   for site in alder birch; do make_data "$site"; done
 
-  title "The consoles"
-  give_web_certificate
-  section consoles hub "The console"
-  section consoles alder "The console and the viewer"
-  for site in hub alder; do await_console "$site"; done
-  section consoles hub "The first account"
-  enter_console hub "$said"
-  section consoles alder "The first account"
-  enter_console alder "$said"
-
   title "A study"
   section study hub "Ask for a study"
+  eventually 30 "alder's steward gets an e-mail" has_mail steward@alder.test
   for site in alder birch; do
     eventually 30 "the study reaches $site" hears_of_study "$site"
     section study "$site" "Take part in a study"
@@ -92,6 +84,11 @@ check_federation() {
   prove_nothing_is_left_behind
   part
 
+  title "Set-ups that are interrupted"
+  prove_setups_resume
+  title "An installation of the last release"
+  prove_release_upgrades
+
   require_all_typed
   sum_up_commands
 }
@@ -110,6 +107,7 @@ type_command() {
   # What a command asks for.
   case $command in
     *'site join '*) answer=$code ;;
+    */setup.sh) answer=$answers ;;
     *'coordinator admit '*) answer=$words ;;
   esac
   [[ $user != lamella ]] || place=/srv/data
@@ -126,7 +124,7 @@ type_command() {
   done
   said=$(<"$check/said")
   printf '%9s  %-5s %-7s $ %s\n' "$(since "$start")" "$name" "$user" "$command"
-  sed -E 's/[A-Za-z0-9_-]{120,}/.../; s/^/                          | /' "$check/said" | tail -n 12
+  sed -E 's/[A-Za-z0-9_-]{120,}/.../; s/^/                          | /' "$check/said" | tail -n 40
   [[ $status -eq 0 ]] || { echo "This command of the page ended with $status." >&2; show_journal "$name"; return 1; }
   # A later command approves what this one has written.
   [[ $command != "lamella site review "* ]] || reviewed=$(head -n 1 <<<"$said")
@@ -163,6 +161,7 @@ give_bundles() {
     for name in $(machines_with "$role"); do
       mkdir -p "$check/$name/given" "$check/$name/newer"
       cp -- "$check/bundles/$role/bundle.tar.gz" "$check/$name/given/lamella-$role.tar.gz"
+      cp -- "$check/bundles/$role/bundle.tar.gz.sig" "$check/$name/given/lamella-$role.tar.gz.sig"
       cp -- "$check/bundles/$role/bundle.tar.gz.pub.pem" "$check/$name/given/lamella-$role.tar.gz.pub.pem"
     done
     make_newer "$role" "$check/bundles/$role"
@@ -177,7 +176,7 @@ make_newer() {
   tar -C "$work" -xzf "$work/bundle.tar.gz"
   local newer=$work/lamella-$version.1-$role-linux-x64
   mv -- "$work/lamella-$version-$role-linux-x64" "$newer"
-  sed -i "s/^version=.*/version=$version.1/" "$newer/install.sh"
+  sed -i "s/^version=.*/version=$version.1/" "$newer/install.sh" "$newer/setup.sh"
   (cd -- "$newer" && rm SHA256SUMS SHA256SUMS.sig && find . -type f -printf '%P\n' | LC_ALL=C sort | xargs -d '\n' sha256sum >../sums && mv ../sums SHA256SUMS)
   openssl dgst -sha256 -sign "$work/bundle.tar.gz.key.pem" -out "$newer/SHA256SUMS.sig" "$newer/SHA256SUMS"
   for name in $(machines_with "$role"); do cp -r -- "$newer" "$check/$name/newer/"; done
@@ -277,26 +276,24 @@ reads_words() {
 }
 
 join_alder() {
-  invite alder
+  prove_changed_bundle_refused
   section install alder "Check and unpack"
-  section install alder "Install"
-  inside alder root chown lamella /srv/data
-  section doctor alder "Whether the machine is fit"
-  section install alder "Join" '(join|policy)'
+  set_up_alder
   admit alder
-  section install alder "Join" 'status'
   is_joined alder
+  inside alder root chown lamella /srv/data
+  section doctor alder "If it cannot connect"
 }
 
 join_birch() {
   invite birch
   section install birch "Check and unpack"
-  section install birch "Install"
+  section install birch "Install without setting up"
   inside birch root chown lamella /srv/data
   section credential birch "The key as a systemd credential"
-  section install birch "Join" 'policy'
+  will_answer "" "" "" "" none
+  section install birch "Set up"
   admit birch
-  section install birch "Join" 'status'
   is_joined birch
   section upkeep birch "Only to the coordinator"
   eventually 30 "birch has a line" is_connected birch
@@ -371,10 +368,9 @@ keep_house() {
 
   hold
   hand_newer alder
-  section upkeep alder "Upgrade" '^lamella-'
+  will_answer ""
+  section upkeep alder "Upgrade"
   release
-  section upkeep alder "Upgrade" '^systemctl'
-  goes_on "the upgrade of alder"
   runs_version alder site
 
   section upkeep hub "Backup"
@@ -382,10 +378,8 @@ keep_house() {
 
   hold
   hand_newer hub
-  section upkeep hub "Upgrade" '^lamella-'
+  section upkeep hub "Upgrade"
   release
-  section upkeep hub "Upgrade" '^systemctl'
-  goes_on "the upgrade of the coordinator"
   runs_version hub coordinator
 }
 
@@ -499,10 +493,16 @@ part() {
   invited=birch
   section upkeep hub "Revoke a site"
   make_authority
-  section upkeep hub "An authority of your own"
   section upkeep birch "Leave"
   section upkeep alder "Leave"
   section upkeep hub "Remove"
+  section authority hub "Install without setting up"
+  inside hub root chown -R lamella /srv/data
+  section authority hub "An authority of your own"
+  will_answer none none none
+  section authority hub "Set up"
+  require_equal "subject=CN = group" inside hub root openssl x509 -in /var/lib/lamella/hub/authority.pem -noout -subject
+  section authority hub "Remove"
   prove_consoles_removed
 }
 

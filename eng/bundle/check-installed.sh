@@ -61,6 +61,7 @@ check_site() {
 }
 
 step "the signature holds, by plain openssl, with the key whose fingerprint was said"
+openssl dgst -sha256 -verify bundle.tar.gz.pub.pem -signature bundle.tar.gz.sig bundle.tar.gz
 tar -xzf bundle.tar.gz
 folder=$(echo "$work"/lamella-*-"$role"-linux-x64)
 openssl dgst -sha256 -verify bundle.tar.gz.pub.pem -signature "$folder/SHA256SUMS.sig" "$folder/SHA256SUMS"

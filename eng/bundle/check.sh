@@ -8,6 +8,7 @@ source "$root/eng/bundle/machine.sh"
 source "$root/eng/bundle/pages.sh"
 source "$root/eng/bundle/check-federation.sh"
 source "$root/eng/bundle/check-console-services.sh"
+source "$root/eng/bundle/check-setup.sh"
 
 bundle_check() {
   [[ $# -le 1 && ${1-site} =~ ^(site|coordinator)$ || ${1-} =~ ^(federation|containers)$ && $# -le 2 && -d ${2-/}/etc ]] || {

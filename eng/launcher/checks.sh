@@ -54,6 +54,8 @@ run_release_checks() {
   run_check bundles "$root/lamella" bundle-check
   run_check install-pages check_install_pages
   run_check containers "$root/lamella" bundle-check containers
+  run_check nodes "$root/eng/check-nodes.sh"
+  run_check workflow "$root/eng/check-workflow.sh"
   run_check rhel9 "$root/eng/systems/check-rhel9.sh"
   run_check kubernetes "$root/eng/check-kubernetes.sh"
   run_check python "$root/bench/python/run.sh" -m unittest discover -s test/python

@@ -8,7 +8,7 @@ namespace Lamella.Architecture.Tests;
 public sealed partial class InstallPageTests
 {
     private static readonly string Root = SharedData.RepositoryRoot;
-    private static readonly string Check = File.ReadAllText(Path.Combine(Root, "eng", "bundle", "check-federation.sh"));
+    private static readonly string Check = ReadScript("check-federation.sh") + ReadScript("check-setup.sh");
 
     [Theory]
     [InlineData("install-coordinator.md")]
@@ -31,8 +31,8 @@ public sealed partial class InstallPageTests
     }
 
     [Theory]
-    [InlineData("install-coordinator.md", "Check and unpack", "Install", "Set up")]
-    [InlineData("install-hospital.md", "Check and unpack", "Install", "Join")]
+    [InlineData("install-coordinator.md", "Check and unpack", "Set up")]
+    [InlineData("install-hospital.md", "Check and unpack", "Set up")]
     public void The_number_of_commands_is_the_one_that_the_page_says(string page, params string[] headings)
     {
         var text = Read(page);
@@ -40,6 +40,8 @@ public sealed partial class InstallPageTests
         var (all, root) = (commands.Count, commands.Count(c => c.User == "root"));
         Assert.Matches($"(coordinator runs|site has joined) after {all} commands, {root} of them as root", text);
     }
+
+    private static string ReadScript(string name) => File.ReadAllText(Path.Combine(Root, "eng", "bundle", name));
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(Root, "docs/guides/administrator", page));
 

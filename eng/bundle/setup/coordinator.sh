@@ -1,0 +1,98 @@
+# shellcheck shell=bash
+# The steps of the coordinator's set-up.
+: "${service:?}" "${host_pattern:?}"
+declare -A given
+
+folder=/var/lib/lamella/hub
+server_pattern='^[A-Za-z0-9.-]+(:[0-9]+)?$'
+
+offer "federation NAME" "The consortium's name."
+offer "address HOST[:PORT]" "Where the hospitals reach this machine; the usual port is 7443."
+offer_console
+offer "mail HOST[:PORT]" "The mail server, or 'none'. The usual port is 25, or 587 with an account."
+offer "mail-from ADDRESS" "The sender of the messages."
+offer "mail-user NAME" "The account, if the mail server needs one."
+offer "mail-password-file FILE" "A file with its password."
+offer "mail-authority FILE" "The authority of the mail server's certificate (PEM), if the system lacks it."
+offer "mail-to ADDRESS" "Who gets the test message."
+offer "invite NAME" "The first hospital, or 'none'."
+
+set_up() {
+  install_program
+  [[ -f $folder/coordinator.json ]] || create_federation
+  start_service "$service" has_status "$folder"
+  set_up_console "$(read_public_name)" console:7480
+  set_up_mail
+
+  heading "The coordinator runs"
+  # The first line names each problem.
+  lamella coordinator health "$folder" | sed -n 1p || true
+  show_console
+  invite_first
+}
+
+read_public_name() { sed -nE 's/.*"publicAddress": *"([^:"]+).*/\1/p' "$folder/coordinator.json"; }
+
+create_federation() {
+  local address
+  heading "The federation"
+  ask_for federation "The consortium's name" "" '.' "The consortium needs a name, such as lung."
+  ask_for address "The name under which hospitals reach this machine" "$(hostname -f 2>/dev/null || uname -n):7443" "$server_pattern" \
+    "Write a name such as lamella.example.org:7443."
+  address=${given[address]}
+  [[ $address == *:* ]] || address+=:7443
+  getent hosts "${address%:*}" >/dev/null || echo "Warning: this machine cannot find the name ${address%:*}. The hospitals must be able to."
+  lamella coordinator init "$folder" --federation "${given[federation]}" --address "$address" >/dev/null
+  echo "Its keys are in $folder. Back that folder up, and keep it secret. Hospitals need the TCP port ${address#*:}."
+}
+
+set_up_mail() {
+  is_open mail || is_given mail || return 0
+  heading "E-mail"
+  ask_for mail "A mail server, best a relay that needs no account, or 'none'" none "$server_pattern" "Write a name such as mail.example.org:25."
+  [[ ${given[mail]} == none ]] || test_mail "${given[mail]}"
+  settle mail
+}
+
+test_mail() {
+  local server=$1 options secret='' authority=$folder/given-authority.pem status=0
+  ask_for mail-from "The sender's address" "" @ "Write an address such as lamella@example.org."
+  options=(--host "${server%:*}" --from "${given[mail-from]}")
+  [[ $server != *:* ]] || options+=(--port "${server#*:}")
+
+  ask mail-user "The account, or Enter if it needs none"
+  if [[ -n ${given[mail-user]} ]]; then
+    ask_secret mail-password-file "The account's password"
+    options+=(--user "${given[mail-user]}")
+  fi
+
+  ask mail-authority "PEM file of the authority of its certificate, or Enter for those of the system"
+  ask_for mail-to "Who gets the test message" "" @ "Write an e-mail address."
+  if [[ -n ${given[mail-authority]} ]]; then
+    require_file mail-authority
+    # The service's account may be unable to read the given file.
+    runuser -u lamella -- tee "$authority" <"${given[mail-authority]}" >/dev/null
+    options+=(--authority "$authority")
+  fi
+
+  lamella coordinator mail "$folder" "${given[mail-to]}" "${options[@]}" <<<"$secret" || status=$?
+  rm -f -- "$authority"
+  ((status == 0)) || fail "To go without e-mail for now, answer 'none', or add: --mail none"
+}
+
+# Only a first set-up invites, because a new code would replace the one that was sent.
+invite_first() {
+  local hospital=none invitation
+  echo
+  if is_open invitation; then
+    ask_for invite "The first hospital's name, or 'none'" none '^[a-z0-9][a-z0-9-]*$' "Write lower-case letters, digits and hyphens."
+    hospital=${given[invite]}
+  fi
+  if [[ $hospital == none ]]; then
+    echo "To invite a hospital: runuser -u lamella -- lamella coordinator invite $folder NAME"
+    return
+  fi
+
+  invitation=$(lamella coordinator invite "$folder" "$hospital")
+  printf '\n%s\n' "${invitation//lamella coordinator admit/runuser -u lamella -- lamella coordinator admit}"
+}
