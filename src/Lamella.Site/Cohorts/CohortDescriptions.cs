@@ -7,8 +7,8 @@ namespace Lamella.Site;
 /// touched since. Nothing is stored, so a site that starts again hashes its files again. Thread-safe.
 /// </summary>
 /// <remarks>
-/// On a cluster every worker queues, so the review's worker also answers what the rounds will ask. It is not kept for the study,
-/// because days may pass until the last hospital approves.
+/// On a cluster every worker queues, so the review's worker also answers what the rounds will ask. On the site's own machine,
+/// that worker waits a while for the study (<see cref="ReviewWorker"/>).
 /// </remarks>
 internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
 {
@@ -43,7 +43,7 @@ internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
 
         var further = running is null ? null : new FurtherQuestions(running, [cohort.NameKey, new ReleaseRegister(folder).NameKey]);
         var job = asked with { Further = further };
-        var found = await AskAsync(job, cancellation);
+        var found = await AskAsync(job, FindSuccessor(use), cancellation);
         fingerprints[cohort.Name] = (stamp, found.Fingerprint);
         if (use is not null)
             Remember(NameOf(stamp, asked), found);
@@ -57,7 +57,7 @@ internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
     {
         var job = CreateJob(cohort).For(cohort.NameKey, study: null);
         var table = job.Map with { Tables = [job.Map.Tables[0]], Slides = null, Bags = "" };
-        return await AskAsync(job with { Map = table }, cancellation);
+        return await AskAsync(job with { Map = table }, successor: null, cancellation);
     }
 
     /// <summary>Forgets all answers, since they contain rosters that a purge or a withdrawal must remove.</summary>
@@ -91,8 +91,20 @@ internal sealed class CohortDescriptions(SiteFolder folder, IExecutor executor)
             further is not null && further.Fingerprint == found.Fingerprint && WorkerResultValidator.IsValid(further, running);
     }
 
-    private Task<CohortDescription> AskAsync(DescribeJob job, CancellationToken cancellation) =>
-        new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(job, result => ReadValid(result, job), null, cancellation);
+    /// <summary>Finds the job folder of a study that is being reviewed, and has not begun here.</summary>
+    private JobFolder? FindSuccessor(StudyUse? use)
+    {
+        if (use is not { TriesLeak: true })
+            return null;
+        var study = new JobFolder(folder.JobsOf(ProtocolEncoding.Hash(use.ReadProtocol())));
+        return Directory.Exists(study.FullName) ? null : study;
+    }
+
+    private Task<CohortDescription> AskAsync(DescribeJob job, JobFolder? successor, CancellationToken cancellation)
+    {
+        var questions = new WorkerQuestions(executor, folder.RequirePrivateJobs()) { Successor = successor };
+        return questions.AskAsync(job, result => ReadValid(result, job), null, cancellation);
+    }
 
     private void Remember(string question, CohortDescription answer)
     {

@@ -16,11 +16,30 @@ internal sealed class DiskMonitor(string folder, long maxBytes, Func<string, lon
     /// <summary>On a nearly full disk, the worker may use half of the rest.</summary>
     private readonly long minFreeBytes = Math.Min(DiskCheck.MinFreeBytes, free(folder) / 2);
 
+    private readonly Lock moving = new();
+
     /// <summary>Gets the lack of space that has stopped the worker; null if it has not.</summary>
     public MachineLimit? ReachedLimit { get; private set; }
 
     /// <summary>Gets the reason why the worker must stop; null when it may continue.</summary>
     public string? GetBlockingReason()
+    {
+        lock (moving)
+            return Measure();
+    }
+
+    /// <summary>Renames the folder, and monitors it there with a new limit.</summary>
+    public void MoveFolder(string target, long newMaxBytes)
+    {
+        lock (moving)
+        {
+            Directory.Move(folder, target);
+            folder = target;
+            maxBytes = newMaxBytes;
+        }
+    }
+
+    private string? Measure()
     {
         if (free(folder) < minFreeBytes)
         {

@@ -42,10 +42,7 @@ public abstract class WorkerExecutor : IExecutor
         if (Sandbox.GetBlockingFault(AllowsUnconfinedWork()) is { } fault)
             throw fault;
         if (job.ReadJob().Session is not { } session)
-        {
-            await using var alone = await StartAsync(job);
-            return await RunInAsync(alone, job, progress, BetweenTurnsAsync, cancellation);
-        }
+            return await RunAloneAsync(job, progress, cancellation);
 
         await turn.WaitAsync(cancellation);
         try
@@ -86,6 +83,7 @@ public abstract class WorkerExecutor : IExecutor
         await closing.CancelAsync();
         await turn.WaitAsync();
         await EndWorkersAsync(null);
+        await EndKeptAsync();
         turn.Dispose();
         closing.Dispose();
         GC.SuppressFinalize(this);
@@ -93,6 +91,17 @@ public abstract class WorkerExecutor : IExecutor
 
     /// <summary>Starts a worker for a job.</summary>
     private protected abstract Task<WorkerClient> StartAsync(JobFolder job);
+
+    /// <summary>Runs a job that belongs to no run, in a worker of its own.</summary>
+    private protected virtual async Task<JobOutcome> RunAloneAsync(JobFolder job, Action<JobProgress> progress,
+        CancellationToken cancellation)
+    {
+        await using var alone = await StartAsync(job);
+        return await RunInAsync(alone, job, progress, BetweenTurnsAsync, cancellation);
+    }
+
+    /// <summary>Ends a worker that waits for a study's first job.</summary>
+    private protected virtual Task EndKeptAsync() => Task.CompletedTask;
 
     /// <summary>Runs a job in its worker.</summary>
     private protected virtual Task<JobOutcome> RunInAsync(WorkerClient worker, JobFolder job, Action<JobProgress> progress,

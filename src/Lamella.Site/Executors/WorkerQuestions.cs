@@ -6,6 +6,9 @@ public sealed class WorkerQuestions(IExecutor executor, string folder)
     /// <summary>Start of the names of these job folders.</summary>
     public const string Prefix = "question-";
 
+    /// <inheritdoc cref="JobFolder.Successor"/>
+    internal JobFolder? Successor { get; init; }
+
     /// <param name="read">Gets the answer from a result; null if it is invalid.</param>
     /// <param name="progress">Receives all progress; may be null.</param>
     /// <exception cref="LamellaException">The job failed, or the worker crashed.</exception>
@@ -13,7 +16,8 @@ public sealed class WorkerQuestions(IExecutor executor, string folder)
         CancellationToken cancellation)
         where T : class
     {
-        var job = new JobFolder(Path.Combine(folder, Prefix + RandomNumberGenerator.GetHexString(16, lowercase: true)));
+        var name = Prefix + RandomNumberGenerator.GetHexString(16, lowercase: true);
+        var job = new JobFolder(Path.Combine(folder, name)) { Successor = Successor };
         try
         {
             return await AskAsync(executor, job, question, read, progress, cancellation);

@@ -215,6 +215,7 @@ public sealed class WorkerSandbox
             .. hidden.SelectMany(h => new[] { "--tmpfs", h }),
             .. data.Where(IsInSite).SelectMany(ReadOnly),
             "--ro-bind", job.InFolder, job.InFolder, "--bind", job.OutFolder, job.OutFolder,
+            .. ShowAsSuccessor(job),
             .. CardView.Of(spec),
             .. spec.Writes is { } written ? ["--bind", written, written] : Array.Empty<string>(),
             .. spec.Scratch is { } scratch && new FetchFolder(scratch) is var fetch
@@ -224,6 +225,10 @@ public sealed class WorkerSandbox
             .. hidden.SelectMany(h => new[] { "--remount-ro", h }), "--remount-ro", "/",
         ];
     }
+
+    /// <summary>Shows a review's folders under the paths that they get if its worker is kept (<see cref="ReviewWorker"/>).</summary>
+    private static string[] ShowAsSuccessor(JobFolder job) =>
+        job.Successor is { } study ? ["--ro-bind", job.InFolder, study.InFolder, "--bind", job.OutFolder, study.OutFolder] : [];
 
     /// <summary>Gets the path of a folder below a visible path, with links resolved; null when it is not below.</summary>
     private static string? Inside(string shown, string folder)

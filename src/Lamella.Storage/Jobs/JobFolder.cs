@@ -62,6 +62,9 @@ public sealed partial class JobFolder(string folder)
     /// <summary>Gets the folder's full path.</summary>
     public string FullName { get; } = Path.GetFullPath(folder);
 
+    /// <summary>Gets the folder of the study whose jobs this one's worker may run afterwards; null if the worker ends.</summary>
+    internal JobFolder? Successor { get; init; }
+
     /// <summary>Gets the folder that the site writes.</summary>
     public string InFolder => Path.Combine(FullName, "in");
 
