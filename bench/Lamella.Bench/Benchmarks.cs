@@ -34,5 +34,6 @@ internal static class Benchmarks
         new LargeRoundsBenchmark(4, rounds: 5, options), new LargeRoundsBenchmark(32, rounds: 2, options),
         new MaskedDeepMilBenchmark(options), new MaskedLargeBenchmark(options), new MaskedSitesBenchmark(options),
         new DeployedBenchmark(isNetworkOnly: true, options.Other), new DeployedBenchmark(isNetworkOnly: false, options.Other),
+        new DemoBenchmark(options.Other),
     ];
 }

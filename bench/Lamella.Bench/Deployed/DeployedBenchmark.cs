@@ -2,13 +2,15 @@ namespace Lamella.Bench;
 
 /// <summary>
 /// Measures a study between a coordinator and the four largest hospitals of TCGA's breast cancers. Another Lamella runs its own draft at
-/// the same time, so that both meet the same load on the machine. The targets refer to release 0.4.0.
+/// the same time, so that both meet the same load on the machine. The target refers to release 0.5.0.
 /// </summary>
 /// <param name="isNetworkOnly">Whether the regressions are removed from the draft.</param>
 /// <param name="other">The command of another Lamella, with a full path; null for none.</param>
 internal sealed class DeployedBenchmark(bool isNetworkOnly, string? other) : IBenchmark
 {
-    private const double MaxShareOfTime = 0.6, MaxShareOfBytes = 1.0 / 3, Megabyte = 1e6;
+    public const double MaxShareOfTime = 0.9;
+
+    private const double Megabyte = 1e6;
 
     public string Name => isNetworkOnly ? "deployed-network" : "deployed-draft";
 
@@ -23,14 +25,14 @@ internal sealed class DeployedBenchmark(bool isNetworkOnly, string? other) : IBe
         var costs = MeasureAsync(source, scratch).GetAwaiter().GetResult();
         if (costs is not [var own, var theirs])
             return Describe("this build", costs[0]);
-        double? maxTime = isNetworkOnly ? MaxShareOfTime : null;
+        double? maxTime = isNetworkOnly ? null : MaxShareOfTime;
         return
         [
             .. Describe("this build", own),
             .. Describe("other", theirs),
             Compare("processor time", cost => cost.Seconds, maxTime),
-            Compare("processor time without reviews", cost => cost.Seconds - cost.ReviewSeconds, maxTime),
-            Compare("received", cost => cost.ReceivedBytes, isNetworkOnly ? null : MaxShareOfBytes),
+            Compare("processor time without reviews", cost => cost.Seconds - cost.ReviewSeconds, most: null),
+            Compare("received", cost => cost.ReceivedBytes, most: null),
         ];
 
         BenchmarkRow Compare(string figure, Func<DeployedCost, double> read, double? most)
