@@ -23,11 +23,13 @@ source "$bundle/setup/console.sh"
 # shellcheck source=eng/bundle/setup/site.sh
 source "$bundle/setup/$role.sh"
 
+typed_command=$(printf '%q ' "$0" "$@")
 read_flags "$@"
+check_flags
 require_machine
 require_no_downgrade
 echo "Setting up Lamella $version ($role). You can stop with Ctrl-C, and repeat this command later."
-trap 'say_how_it_ended $?' EXIT
+trap 'say_how_it_ended $? "$typed_command"' EXIT
 trap 'exit 130' INT TERM
 begin
 set_up

@@ -37,9 +37,11 @@ set_up_console() {
     heading "The console"
     [[ -z $name ]] || is_given console || given[console]=$name
     ask_for console "This machine's name in people's browsers, or 'none'" "$usual" "$host_pattern" "Write a name such as lamella.example.org."
-    name=${given[console]}
+    name=${given[console],,}
   fi
   if [[ $name == none ]]; then
+    for part in "$@"; do systemctl disable --quiet --now "$service-${part%:*}"; done
+    echo "No console runs."
     settle console
     return
   fi
@@ -48,8 +50,8 @@ set_up_console() {
   if is_given console; then
     for part in "$@"; do write_options "${part%:*}" "$name" "${part#*:}"; done
   fi
-  settle console
   for part in "$@"; do start_part "${part%:*}"; done
+  settle console
 }
 
 choose_certificate() {
@@ -62,6 +64,8 @@ choose_certificate() {
     take_certificate "$name"
   elif needs_own_certificate "$name"; then
     make_certificate "$name"
+  elif [[ -f $certificate && $name != "$(read_console_name)" ]] && ! is_for_name "$certificate" "$name"; then
+    fail "The console's certificate is not for $name. Give one that is, with --certificate."
   fi
 }
 

@@ -4,6 +4,8 @@
 declare -A given
 
 folder=/var/lib/lamella/hub
+site_pattern='^[a-z0-9][a-z0-9-]*$'
+site_hint="Write the hospital's name with lower-case letters, digits and hyphens."
 server_pattern='^[A-Za-z0-9.-]+(:[0-9]+)?$'
 
 offer "federation NAME" "The consortium's name."
@@ -17,11 +19,22 @@ offer "mail-authority FILE" "The authority of the mail server's certificate (PEM
 offer "mail-to ADDRESS" "Who gets the test message."
 offer "invite NAME" "The first hospital, or 'none'."
 
+check_flags() {
+  if is_given mail-from mail-user mail-password-file mail-authority mail-to && ! is_given mail && ! is_open mail && has_federation; then
+    fail "New mail settings replace all saved ones, so name the server too, with --mail."
+  fi
+  ! is_given invite || [[ ${given[invite]} =~ $site_pattern ]] || fail "$site_hint Give it with --invite."
+  if has_federation && is_given federation && [[ ${given[federation]} != "$(read_setting federation)" ]]; then
+    fail "The federation is called '$(read_setting federation)', and its certificates have that name. Leave out --federation."
+  fi
+}
+
 set_up() {
   install_program
-  [[ -f $folder/coordinator.json ]] || create_federation
+  has_federation || create_federation
+  ! is_given address || correct_address
   start_service "$service" has_status "$folder"
-  set_up_console "$(read_public_name)" console:7480
+  set_up_console "$(read_setting publicAddress | cut -d : -f 1)" console:7480
   set_up_mail
 
   heading "The coordinator runs"
@@ -31,26 +44,61 @@ set_up() {
   invite_first
 }
 
-read_public_name() { sed -nE 's/.*"publicAddress": *"([^:"]+).*/\1/p' "$folder/coordinator.json"; }
+has_federation() { [[ -f $folder/coordinator.json ]]; }
+
+# Argument: a key of coordinator.json.
+read_setting() { sed -nE "s/^ *\"$1\": *\"(.*)\",?$/\1/p" "$folder/coordinator.json"; }
+
+# Sets $address. The hospitals may know a name that this machine does not, so a person can insist.
+ask_address() {
+  local usual='' unknown=''
+  if [[ $(hostname -f 2>/dev/null) == *.* ]]; then usual=$(hostname -f):7443; fi
+  while true; do
+    ask_for address "The name under which hospitals reach this machine" "$usual" "$server_pattern" "Write a name such as lamella.example.org:7443."
+    address=${given[address]}
+    [[ $address == *:* ]] || address+=:7443
+    if getent ahosts "${address%:*}" >/dev/null || [[ $address == "$unknown" ]]; then return; fi
+
+    echo "Warning: this machine cannot find the name ${address%:*}. The hospitals must be able to."
+    [[ -t 3 ]] || return 0
+    echo "Correct it, or type it again to keep it."
+    unknown=$address
+    unset 'given[address]'
+  done
+}
+
+# Once a hospital may have joined, it must follow the coordinator to a new address.
+correct_address() {
+  local address known
+  known=$(read_setting publicAddress)
+  [[ $known != "${given[address]}" && $known != "${given[address]}:7443" ]] || return 0
+  is_open invitation || fail "The coordinator's address is $known. To change it, see docs/guides/administrator/moves.md."
+  ask_address
+  runuser -u lamella -- sed -i -E "s|(\"publicAddress\": *\")[^\"]*|\1$address|; s|(\"listen\": *\"[^\"]*:)[0-9]+|\1${address#*:}|" \
+    "$folder/coordinator.json"
+  echo "The address is now $address."
+}
 
 create_federation() {
   local address
   heading "The federation"
   ask_for federation "The consortium's name" "" '.' "The consortium needs a name, such as lung."
-  ask_for address "The name under which hospitals reach this machine" "$(hostname -f 2>/dev/null || uname -n):7443" "$server_pattern" \
-    "Write a name such as lamella.example.org:7443."
-  address=${given[address]}
-  [[ $address == *:* ]] || address+=:7443
-  getent hosts "${address%:*}" >/dev/null || echo "Warning: this machine cannot find the name ${address%:*}. The hospitals must be able to."
+  ask_address
   lamella coordinator init "$folder" --federation "${given[federation]}" --address "$address" >/dev/null
   echo "Its keys are in $folder. Back that folder up, and keep it secret. Hospitals need the TCP port ${address#*:}."
 }
 
 set_up_mail() {
+  if [[ -f $folder/mail.json ]]; then settle mail; fi
   is_open mail || is_given mail || return 0
   heading "E-mail"
   ask_for mail "A mail server, best a relay that needs no account, or 'none'" none "$server_pattern" "Write a name such as mail.example.org:25."
-  [[ ${given[mail]} == none ]] || test_mail "${given[mail]}"
+  if [[ ${given[mail],,} == none ]]; then
+    rm -f -- "$folder/mail.json" "$folder/mail-password"
+    echo "The coordinator sends no e-mail."
+  else
+    test_mail "${given[mail]}"
+  fi
   settle mail
 }
 
@@ -85,8 +133,10 @@ invite_first() {
   local hospital=none invitation
   echo
   if is_open invitation; then
-    ask_for invite "The first hospital's name, or 'none'" none '^[a-z0-9][a-z0-9-]*$' "Write lower-case letters, digits and hyphens."
+    ask_for invite "The first hospital's name, or 'none'" none "$site_pattern" "$site_hint"
     hospital=${given[invite]}
+  elif is_given invite; then
+    echo "Only the first set-up invites, so --invite is not used."
   fi
   if [[ $hospital == none ]]; then
     echo "To invite a hospital: runuser -u lamella -- lamella coordinator invite $folder NAME"

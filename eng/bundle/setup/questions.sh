@@ -38,6 +38,7 @@ read_flags() {
       show_usage
       exit 0
     fi
+    [[ $1 != --*=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
     name=${1#--}
     [[ $1 == --?* && -n ${meaning[$name]-} ]] || fail "Unknown flag: $1. To list the flags: $0 --help"
     [[ $# -ge 2 && $2 != --* ]] || fail "$1 needs a value. ${meaning[$name]}"
@@ -92,4 +93,7 @@ ask_secret() {
   [[ -n $secret ]] || fail "$2 is missing. Type it, or name a file with --$1."
 }
 
-require_file() { [[ -f ${given[$1]} ]] || fail "File not found: '${given[$1]}'. Check --$1."; }
+require_file() {
+  [[ -n ${given[$1]} ]] || fail "A file is missing. Name it with --$1."
+  [[ -f ${given[$1]} ]] || fail "File not found: '${given[$1]}'. Check --$1."
+}

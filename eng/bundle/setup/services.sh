@@ -16,7 +16,7 @@ if [[ -L /usr/local/bin/lamella ]]; then
 fi
 
 require_machine() {
-  ((EUID == 0)) || fail "The set-up creates an account and services, so it needs root: sudo $0"
+  ((EUID == 0)) || fail "The set-up creates an account and services, so run it as root."
   [[ -d /run/systemd/system ]] || fail "This machine does not run systemd. See $bundle/docs/guides/administrator/containers.md."
   command -v openssl >/dev/null || fail "The set-up needs the package openssl."
 }
@@ -41,8 +41,8 @@ is_open() { [[ -d $progress && ! -e $progress/$1 ]]; }
 
 settle() { [[ ! -d $progress ]] || touch "$progress/$1"; }
 
-# Argument: the exit code.
-say_how_it_ended() { (($1 == 0)) || printf '\nThe set-up has stopped, and nothing is lost. To continue, repeat: %s\n' "$0" >&2; }
+# Arguments: the exit code, the command as it was typed.
+say_how_it_ended() { (($1 == 0)) || printf '\nThe set-up has stopped, and nothing is lost. To continue, repeat: %s\n' "$2" >&2; }
 
 # Runs the program with the service's account, which may not be able to read root's folder.
 lamella() { (cd / && runuser -u lamella -- /usr/local/bin/lamella "$@"); }
@@ -71,7 +71,7 @@ read_log() {
   journalctl --quiet --output cat "_SYSTEMD_INVOCATION_ID=$invocation"
 }
 
-# Starts a service anew, and waits for as long as it is starting. Arguments: the service, a command that succeeds once it is ready.
+# Restarts a service, and waits for as long as it is starting. Arguments: the service, a command that succeeds once it is ready.
 start_service() {
   local unit=$1
   shift
@@ -80,8 +80,8 @@ start_service() {
   systemctl restart "$unit"
   until "$@"; do
     if ! systemctl is-active --quiet "$unit"; then
-      journalctl --quiet --output cat --unit "$unit" --lines 10 >&2
-      fail "The service $unit does not start. The lines above say why."
+      journalctl --quiet --output cat --unit "$unit" --lines 60 | grep -E '^LML[0-9]+ ' | tail -n 1 >&2 || true
+      fail "The service $unit does not start. If its port is in use, free that. Its log: journalctl --unit $unit"
     fi
     sleep 0.3
   done

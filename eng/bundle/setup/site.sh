@@ -14,9 +14,18 @@ offer "pathologist ADDRESSES" "Who gets one when a tissue review waits."
 offer "administrator ADDRESSES" "Who gets one when the site has stopped."
 offer_console
 
+is_joined() { [[ -f $folder/identity/certificate.pem ]]; }
+
+# A script may repeat the flags of its first run, so these are no error.
+check_flags() {
+  is_joined || return 0
+  ! is_given code-file || echo "This site has joined, so --code-file is not used. To join again, see docs/guides/administrator/moves.md."
+  ! is_given proxy || echo "This site has joined, so --proxy is not used. To change the proxy, edit $folder/site.json."
+}
+
 set_up() {
   install_program
-  if [[ ! -f $folder/identity/certificate.pem ]]; then
+  if ! is_joined; then
     heading "Examining the machine"
     examine || fail "Correct what has failed."
     join
@@ -41,13 +50,17 @@ examine() {
 }
 
 join() {
-  local options=()
+  local options=() errors status=0
   heading "Joining"
   ask_secret code-file "The join code"
   ask_for proxy "The hospital's proxy, or Enter for a direct connection" "" '^$|^https?://' "Write the proxy as http://HOST:PORT."
   [[ -z ${given[proxy]} ]] || options=(--proxy "${given[proxy]}")
-  lamella site join "$folder" "${options[@]}" <<<"${secret:?}" >/dev/null ||
-    fail "If a firewall blocks it, this writes a request: runuser -u lamella -- lamella site doctor $folder --coordinator HOST:PORT --ticket /tmp/ticket.txt"
+  errors=$(lamella site join "$folder" "${options[@]}" <<<"${secret:?}" 2>&1 >/dev/null) || status=$?
+  [[ -z $errors ]] || echo "$errors" >&2
+  if ((status != 0)); then
+    [[ $errors == *[Cc]onnect* || $errors == *reach* ]] || exit 1
+    fail "This writes a request to the firewall team: runuser -u lamella -- lamella site doctor $folder --coordinator HOST:PORT --ticket /tmp/ticket.txt"
+  fi
   echo "The site has joined."
 }
 
@@ -57,18 +70,29 @@ choose_data() {
   is_open data || is_given data || return 0
   heading "The data"
   ask_for data "The folder of tables and slides" /srv/data '^/[A-Za-z0-9._/+-]+$' "Write a full path without spaces."
-  data=${given[data]}
+  data=$(realpath --canonicalize-missing -- "${given[data]}")
   case $data/ in
-    /home/* | /root/* | /tmp/* | /var/tmp/* | /var/lib/lamella/*)
+    *' '* | /home/* | /root/* | /tmp/* | /var/tmp/* | /var/lib/lamella/*)
       fail "The services cannot see $data. Choose a folder such as /srv/data, with --data."
       ;;
   esac
 
-  [[ -d $data ]] || install -d -m 750 -g lamella "$data"
-  runuser -u lamella -- ls -- "$data" >/dev/null 2>&1 ||
-    fail "The account lamella cannot read $data. To allow that: setfacl -R -m u:lamella:rX $data"
+  if [[ ! -d $data ]]; then
+    install -d -m 750 -g lamella "$data"
+    echo "$data did not exist, and is now an empty folder. If you meant another, repeat the set-up with --data."
+  fi
+  require_readable "$data"
   others=$(sed -nE 's/^OPTIONS=//p' "$file" 2>/dev/null | sed -E 's/ *--data \S+//') || true
   write_private "$file" <<<"OPTIONS=--data $data${others:+ $others}"
+}
+
+require_readable() {
+  local remedy="chgrp -R lamella $1 && chmod -R g+rX $1" closed
+  runuser -u lamella -- test -x "$(dirname -- "$1")" ||
+    fail "The account lamella cannot enter a folder above $1. This shows their permissions: namei -l $1"
+  runuser -u lamella -- test -r "$1" -a -x "$1" || fail "The account lamella cannot read $1. To allow that: $remedy"
+  closed=$(cd / && runuser -u lamella -- find "$1" -maxdepth 1 ! -readable ! -name lost+found -print -quit)
+  [[ -z $closed ]] || echo "Warning: the account lamella cannot read $closed. To allow that: $remedy"
 }
 
 name_contacts() {
@@ -97,6 +121,8 @@ show_standing() {
     return
   fi
 
+  # LML9031 only says that the admission is still to come.
+  grep -E '^(PROBLEM|WARNING) .*LML' <<<"$status" | grep -v LML9031 || true
   printf "If it is not admitted yet, read these six words to the coordinator's administrator by telephone:\n\n%s\n\n" "$(sed -n 2p <<<"$status")"
   echo "This then says 'connected': runuser -u lamella -- lamella site status $folder"
   echo "The data steward should review the policy, $folder/policy.yaml."

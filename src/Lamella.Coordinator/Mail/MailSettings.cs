@@ -58,7 +58,7 @@ internal sealed record MailSettings
         if (Greeting is not null && Uri.CheckHostName(Greeting) == UriHostNameType.Unknown)
             return "a machine's name under 'greeting'";
         if (Uri.CheckHostName(Host) == UriHostNameType.Unknown || Port is < 1 or > ushort.MaxValue)
-            return "the server's name under 'host', and its port under 'port'";
+            return "the server's name as 'host', and its port apart from it, as 'port'";
         if (!MailboxAddress.TryParse(From ?? "", out var sender) || sender.Domain.Length == 0)
             return "the sender's address under 'from'";
         return (User is null) == (PasswordFile is null) ? null : "both 'user' and 'passwordFile', or neither";

@@ -23,6 +23,8 @@ internal sealed class MailSetup(CoordinatorFolder folder)
         }
 
         JsonFile.Replace(folder.MailSettings, settings, LocalJson.Options);
+        if (password is null)
+            File.Delete(Path.Combine(folder.Root, PasswordName));
     }
 
     /// <summary>Sends a test message with the saved settings. If that works, the coordinator tries refused messages again.</summary>

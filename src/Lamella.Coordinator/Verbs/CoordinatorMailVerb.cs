@@ -9,7 +9,7 @@ internal sealed class CoordinatorMailVerb
 
     private readonly Argument<string> folder = CoordinatorVerb.Folder();
     private readonly Argument<string> recipient = new("address") { Description = "Who gets the test message." };
-    private readonly Option<string?> host = new("--host") { Description = "The mail server; default: test the saved settings." };
+    private readonly Option<string?> host = new("--host") { Description = "The server's name; default: test the saved settings." };
     private readonly Option<int?> port = new("--port") { Description = "Its port; default: 25, or 587 with --user." };
     private readonly Option<string?> sender = new("--from") { Description = "The sender's address." };
 
