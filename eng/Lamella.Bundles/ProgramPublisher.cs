@@ -18,11 +18,12 @@ internal static class ProgramPublisher
         if (exit != 0 || !sdks.Split('\n').Any(l => l.StartsWith("10.", StringComparison.Ordinal)))
             throw BundleFault.Of("The .NET 10 SDK is not installed.", SdkRemedy);
         // Debug files contain paths of the build machine. Analyzers change no output, and run with the tests.
+        // Precompiled code spares every worker most of its start.
         await ChildProgram.RunAsync(dotnet,
         [
             "publish", Path.Combine(tree.Root, "src", role.Project), "-c", "Release", "-r", Runtime, "--self-contained", "-o", folder,
             $"-p:ArtifactsPath={tree.Artifacts}", "-p:DebugType=none", "-p:ContinuousIntegrationBuild=true", "-p:RunAnalyzers=false",
-            "-p:IsBundle=true", "-nologo", "-v:minimal",
+            "-p:IsBundle=true", "-p:PublishReadyToRun=true", "-nologo", "-v:minimal",
         ], "Correct the error, then repeat the command. If packages are missing, run it once with network access.", cancellation);
         return Path.Combine(tree.Artifacts, "obj", role.Project, "project.assets.json");
     }

@@ -53,10 +53,12 @@ precompile_outputs() {
   return "$status"
 }
 
-# A line for each assembly in each output: its key, a tab, its path. The fuzzer can only instrument plain assemblies.
+# A line for each assembly in each program's output: its key, a tab, its path. The fuzzer can only instrument plain assemblies.
+# A library's output lacks the packages, and without them the compiler would skip every method that uses one.
 list_assemblies() {
-  find "$root"/artifacts/bin/*/release -maxdepth 1 -regextype posix-extended -regex ".*/($busy_assemblies)[^/]*\.dll" \
-    -not -path '*/Lamella.Fuzz/release/*' -printf '%s-%T@-%f\t%p\n'
+  local settings=("$root"/artifacts/bin/*/release/*.runtimeconfig.json)
+  find "${settings[@]%/*}" -maxdepth 1 -regextype posix-extended -regex ".*/($busy_assemblies)[^/]*\.dll" \
+    -not -path '*/Lamella.Fuzz/release/*' -printf '%s-%T@-%f\t%p\n' | sort -u
 }
 
 compile_assembly() {

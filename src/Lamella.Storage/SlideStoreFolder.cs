@@ -81,9 +81,12 @@ public static class SlideStoreFolder
     /// <summary>Lists the bags, and the hidden files with their ending. The hashes of approvals and results cover both.</summary>
     internal static IReadOnlyList<string> ListBagsWithHidden(string folder)
     {
+        // Every round lists the bags, so the folder is read only once. Endings are compared as the system compares names.
+        var all = Directory.GetFiles(folder);
+        var comparison = OperatingSystem.IsLinux() ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
         foreach (var ending in BagEndings)
         {
-            var files = Directory.GetFiles(folder, "*" + ending).Where(file => !SkippedNames.IsUndecodable(file)).ToList();
+            var files = all.Where(file => file.EndsWith(ending, comparison) && !SkippedNames.IsUndecodable(file)).ToList();
             if (files.Exists(IsBag))
                 return [.. files.Order(StringComparer.Ordinal)];
         }

@@ -1,4 +1,7 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+using Avx2 = System.Runtime.Intrinsics.X86.Avx2;
 
 namespace Lamella.Federation;
 
@@ -9,7 +12,7 @@ namespace Lamella.Federation;
 public struct RandomStream
 {
     private const uint M0 = 0xD2511F53, M1 = 0xCD9E8D57, W0 = 0x9E3779B9, W1 = 0xBB67AE85;
-    private const int MinBlocks = 4, MaxBlocks = 256, BlockBytes = 16;
+    private const int MinBlocks = 4, MaxBlocks = 256, BlockBytes = 16, Rounds = 10;
 
     private readonly uint key0, key1, step0, step1;
     private readonly Aes? cipher;
@@ -105,6 +108,56 @@ public struct RandomStream
         }
     }
 
+    /// <summary>Draws the same numbers as a call of <see cref="NextUInt32"/> for each place, but faster.</summary>
+    internal void Fill(Span<uint> target)
+    {
+        const int FourBlocks = 16;
+        var at = 0;
+        while (at < target.Length)
+        {
+            if (Avx2.IsSupported && cipher is null && left == 0 && target.Length - at >= FourBlocks)
+            {
+                DrawFourBlocks(target.Slice(at, FourBlocks));
+                at += FourBlocks;
+            }
+            else
+            {
+                target[at++] = NextUInt32();
+            }
+        }
+    }
+
+    /// <summary>Does the work of <see cref="Refill"/> for four counters at once. Each word is the lower half of a lane.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void DrawFourBlocks(Span<uint> target)
+    {
+        var c0 = Vector256.Create(counter, counter + 2, counter + 1, counter + 3);
+        var c1 = c0 >>> 32;
+        var c2 = Vector256.Create((ulong)step0);
+        var c3 = Vector256.Create((ulong)step1);
+        var k0 = Vector256.Create((ulong)key0);
+        var k1 = Vector256.Create((ulong)key1);
+        counter += 4;
+        for (var round = 0; round < Rounds; round++)
+        {
+            var p0 = Avx2.Multiply(Vector256.Create(M0), c0.AsUInt32());
+            var p1 = Avx2.Multiply(Vector256.Create(M1), c2.AsUInt32());
+            c0 = (p1 >>> 32) ^ c1 ^ k0;
+            c1 = p1;
+            c2 = (p0 >>> 32) ^ c3 ^ k1;
+            c3 = p0;
+            k0 += Vector256.Create((ulong)W0);
+            k1 += Vector256.Create((ulong)W1);
+        }
+
+        // Unpacking takes the first and third lanes, then the second and fourth. The counters above are ordered for this.
+        var lowerHalf = Vector256.Create((ulong)uint.MaxValue);
+        var firstWords = (c0 & lowerHalf) | (c1 << 32);
+        var lastWords = (c2 & lowerHalf) | (c3 << 32);
+        Avx2.UnpackLow(firstWords, lastWords).AsUInt32().CopyTo(target);
+        Avx2.UnpackHigh(firstWords, lastWords).AsUInt32().CopyTo(target[Vector256<uint>.Count..]);
+    }
+
     private void Refill()
     {
         if (cipher is not null)
@@ -115,7 +168,7 @@ public struct RandomStream
 
         uint c0 = (uint)counter, c1 = (uint)(counter >> 32), c2 = step0, c3 = step1, k0 = key0, k1 = key1;
         counter++;
-        for (var round = 0; round < 10; round++)
+        for (var round = 0; round < Rounds; round++)
         {
             var p0 = (ulong)M0 * c0;
             var p1 = (ulong)M1 * c2;

@@ -46,8 +46,9 @@ public sealed class MacenkoEstimator
         var densities = Densities(sample.Rgb);
         var axes = SymmetricEigen.Of(Covariance(densities));
         var (x, y) = (axes[0].Vector, axes[1].Vector);
-        var (low, high) = Quantiles(
-            Along(densities, density => (float)Math.Atan2(StainVector.Dot(density, y), StainVector.Dot(density, x))), Tail);
+        var angles = Along(densities, density => (float)Math.Atan2(StainVector.Dot(density, y), StainVector.Dot(density, x)));
+        var low = -FindHighQuantile(angles, sign: -1);
+        var high = FindHighQuantile(angles, sign: 1);
         var (one, other) = (AtAngle(x, y, low), AtAngle(x, y, high));
         var angle = StainVector.Angle(one, other);
         if (!(angle >= MinAngle))
@@ -55,8 +56,8 @@ public sealed class MacenkoEstimator
         // Haematoxylin is blue: it absorbs red, which eosin lets pass.
         var (haematoxylin, eosin) = one[0] > other[0] ? (one, other) : (other, one);
         var rows = StainVector.Unmixing(haematoxylin, eosin);
-        var mostHaematoxylin = Quantiles(Along(densities, density => (float)StainVector.Dot(density, rows.First)), Tail).High;
-        var mostEosin = Quantiles(Along(densities, density => (float)StainVector.Dot(density, rows.Second)), Tail).High;
+        var mostHaematoxylin = FindHighQuantile(Along(densities, density => (float)StainVector.Dot(density, rows.First)), sign: 1);
+        var mostEosin = FindHighQuantile(Along(densities, density => (float)StainVector.Dot(density, rows.Second)), sign: 1);
         return mostHaematoxylin > 0 && mostEosin > 0
             ? new StainEstimate(new StainMatrix(haematoxylin, eosin, mostHaematoxylin, mostEosin), sample.Count, angle)
             : null;
@@ -97,23 +98,19 @@ public sealed class MacenkoEstimator
         var density = new double[3];
         for (var i = 0; i < values.Length; i++)
         {
-            densities.AsSpan(i * 3, 3).CopyTo(density);
+            density[0] = densities[i * 3];
+            density[1] = densities[(i * 3) + 1];
+            density[2] = densities[(i * 3) + 2];
             values[i] = value(density);
         }
 
         return values;
     }
 
-    /// <summary>Gets the quantiles at <paramref name="tail"/> from either end, by nearest rank.</summary>
-    private static (double Low, double High) Quantiles(float[] values, double tail)
+    /// <summary>Finds the quantile at <see cref="Tail"/> from the top of the values times a sign, by nearest rank.</summary>
+    private static double FindHighQuantile(float[] values, float sign)
     {
-        var rank = (int)Math.Round(tail * (values.Length - 1));
-        return (-FindLargest(values, rank, sign: -1), FindLargest(values, rank, sign: 1));
-    }
-
-    /// <summary>Finds the value that has <paramref name="rank"/> others above it, among the values times a sign, without sorting.</summary>
-    private static float FindLargest(float[] values, int rank, float sign)
-    {
+        var rank = (int)Math.Round(Tail * (values.Length - 1));
         var largest = new PriorityQueue<float, float>(values[..(rank + 1)].Select(value => (sign * value, sign * value)));
         var least = largest.Peek();
         foreach (var value in values.AsSpan(rank + 1))

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Lamella.Pathology;
@@ -20,16 +21,22 @@ internal sealed class PixelSample(double minDensity)
     public ReadOnlySpan<byte> Rgb => CollectionsMarshal.AsSpan(pixels);
 
     /// <summary>Takes the pixels of a tile.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(ReadOnlySpan<byte> rgb)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(rgb.Length % 3, 0);
         var density = OpticalDensity.Table;
         for (var at = 0; at < rgb.Length; at += 3)
         {
-            if (density[rgb[at]] + density[rgb[at + 1]] + density[rgb[at + 2]] < minDensitySum || ++skip < stride)
+            // Counted without a branch, which a sensor's noise makes unpredictable.
+            var isStained = density[rgb[at]] + density[rgb[at + 1]] + density[rgb[at + 2]] >= minDensitySum;
+            skip += Unsafe.BitCast<bool, byte>(isStained);
+            if (skip < stride)
                 continue;
             skip = 0;
-            pixels.AddRange(rgb.Slice(at, 3));
+            pixels.Add(rgb[at]);
+            pixels.Add(rgb[at + 1]);
+            pixels.Add(rgb[at + 2]);
             if (Count == MaxPixels)
                 Halve();
         }

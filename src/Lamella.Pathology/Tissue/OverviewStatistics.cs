@@ -8,24 +8,34 @@ namespace Lamella.Pathology;
 /// </summary>
 internal sealed class OverviewStatistics
 {
-    private readonly long[] red = new long[256], green = new long[256], blue = new long[256];
+    private const int LevelCount = 256;
+
+    private readonly long[] red = new long[LevelCount], green = new long[LevelCount], blue = new long[LevelCount];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public OverviewStatistics(RgbImage overview, PixelKind[] kinds, TissueMethod method)
     {
         (Kinds, Levels) = (kinds, new byte[kinds.Length]);
+
+        // Spans of a known length need no check of a byte as their index.
+        var counts = Counts.AsSpan(0, LevelCount);
+        var stained = Stained.AsSpan(0, LevelCount);
+        var reds = red.AsSpan(0, LevelCount);
+        var greens = green.AsSpan(0, LevelCount);
+        var blues = blue.AsSpan(0, LevelCount);
+        var levels = Levels;
         var pixels = overview.Pixels;
         for (int i = 0, at = 0; i < kinds.Length; i++, at += 3)
         {
             if (kinds[i] is not PixelKind.Usable)
                 continue;
             byte r = pixels[at], g = pixels[at + 1], b = pixels[at + 2];
-            var level = Levels[i] = Level(r, g, b, method);
-            Counts[level]++;
-            red[level] += r;
-            green[level] += g;
-            blue[level] += b;
-            Stained[level] += StainedPixel.IsStained(r, g, b) ? 1 : 0;
+            var level = levels[i] = Level(r, g, b, method);
+            counts[level]++;
+            reds[level] += r;
+            greens[level] += g;
+            blues[level] += b;
+            stained[level] += Unsafe.BitCast<bool, byte>(StainedPixel.IsStained(r, g, b));
         }
     }
 
@@ -34,13 +44,14 @@ internal sealed class OverviewStatistics
     /// <summary>What is thresholded: glass is high. 0 where a pixel is not usable.</summary>
     public byte[] Levels { get; }
 
-    public long[] Counts { get; } = new long[256];
+    public long[] Counts { get; } = new long[LevelCount];
 
-    public long[] Stained { get; } = new long[256];
+    public long[] Stained { get; } = new long[LevelCount];
 
     public long Usable => Counts.Sum();
 
     /// <summary>Grey, or 255 less the range of the three values, so that with either method tissue is low.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static byte Level(byte red, byte green, byte blue, TissueMethod method) => method is not TissueMethod.Saturation
         ? StainedPixel.Grey(red, green, blue)
         : (byte)(255 - (Math.Max(red, Math.Max(green, blue)) - Math.Min(red, Math.Min(green, blue))));

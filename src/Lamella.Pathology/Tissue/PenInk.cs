@@ -20,6 +20,7 @@ internal static class PenInk
     public const double RimMicrometres = 24;
 
     /// <summary>Whether a colour is that of ink.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool IsInk(byte red, byte green, byte blue) =>
         IsGreen(red, green, blue) || IsBlue(red, green, blue) || IsBlack(red, green, blue) || IsRed(red, green, blue);
 
@@ -45,7 +46,7 @@ internal static class PenInk
 
     /// <summary>Black: dark and without colour, where dark nuclei stay violet.</summary>
     private static bool IsBlack(byte red, byte green, byte blue) =>
-        StainedPixel.Extremes(red, green, blue) is (var lowest, < 80 and var highest) && highest - lowest < 20;
+        red < 80 && green < 80 && blue < 80 && StainedPixel.Extremes(red, green, blue) is var (lowest, highest) && highest - lowest < 20;
 
     /// <summary>
     /// Red: green and blue are absorbed alike and nearly wholly, and red hardly. Eosin lets half of the blue pass; blood comes near, but

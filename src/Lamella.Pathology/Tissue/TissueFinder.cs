@@ -111,15 +111,17 @@ public static class TissueFinder
         var (red, green, blue) = ((byte)Math.Round(mean.Red), (byte)Math.Round(mean.Green), (byte)Math.Round(mean.Blue));
         var painted = OverviewStatistics.Level(red, green, blue, options.Method);
         var rule = TissueRule.Of(picture, options.Method, Painted(picture, width, height, border, painted));
-        var borderCounts = rule.IsTissue(painted, red, green, blue);
-        for (var y = 0; y < height; y++)
+
+        // Where the mean colour is glass the border is glass; where it is tissue, the border is what it was.
+        var margin = rule.IsTissue(painted, red, green, blue) ? 0 : border;
+        var levels = picture.Levels;
+        for (var y = margin; y < height - margin; y++)
         {
-            var edge = y < border || y >= height - border;
-            for (int x = 0, i = y * width; x < width; x++, i++)
+            var end = ((y + 1) * width) - margin;
+            for (var i = (y * width) + margin; i < end; i++)
             {
-                // Where the mean colour is glass the border is glass; where it is tissue, the border is what it was.
-                if (kinds[i] is PixelKind.Usable && (borderCounts || !(edge || x < border || x >= width - border)))
-                    mask[i] = rule.IsTissue(picture.Levels[i], pixels[i * 3], pixels[(i * 3) + 1], pixels[(i * 3) + 2]);
+                if (kinds[i] is PixelKind.Usable)
+                    mask[i] = rule.IsTissue(levels[i], pixels[i * 3], pixels[(i * 3) + 1], pixels[(i * 3) + 2]);
             }
         }
 

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -24,7 +26,7 @@ public sealed class TissueMask
         {
             for (int x = 0, row = 0; x < width; x++)
             {
-                row += tissue[(y * width) + x] ? 1 : 0;
+                row += Unsafe.BitCast<bool, byte>(tissue[(y * width) + x]);
                 sums[((y + 1) * (width + 1)) + x + 1] = sums[(y * (width + 1)) + x + 1] + row;
             }
         }

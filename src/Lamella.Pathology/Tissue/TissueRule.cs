@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -35,9 +37,10 @@ internal readonly record struct TissueRule(int Threshold, bool StainedOnly)
         return new TissueRule(Array.IndexOf(picture.Counts, picture.Counts.Max()) - (int)FarLevels, StainedOnly: true);
     }
 
-    /// <summary>Whether the rule calls a usable pixel tissue.</summary>
+    /// <summary>Whether the rule calls a usable pixel tissue. No branch depends on the level, which noise makes unpredictable.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool IsTissue(byte level, byte red, byte green, byte blue) =>
-        level <= Threshold && (!StainedOnly || StainedPixel.IsStained(red, green, blue));
+        (level <= Threshold) & (!StainedOnly || StainedPixel.IsStained(red, green, blue));
 
     private static bool Apart(OverviewStatistics picture, TissueMethod method, int threshold)
     {

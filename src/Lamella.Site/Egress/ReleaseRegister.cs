@@ -35,9 +35,11 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         {
             lock (Writing)
             {
+                if (records.Read<Register>(folder.Releases) is { } stored)
+                    return stored.Salt;
+
                 // Later readers must find the same key.
-                if (records.Read<Register>(folder.Releases) is null)
-                    records.Replace(folder.Releases, Read());
+                records.Replace(folder.Releases, Read());
                 return Read().Salt;
             }
         }

@@ -19,6 +19,26 @@ public class RandomStreamTests
         Assert.Distinct([reference, First(2, "a", "p", 0), First(1, "b", "p", 0), First(1, "a", "q", 0), First(1, "a", "p", 1)]);
     }
 
+    [Theory]
+    [InlineData(0, 64)]
+    [InlineData(3, 101)]
+    [InlineData(1, 15)]
+    public void Drawing_many_at_once_gives_the_same_numbers_and_leaves_the_stream_at_the_same_place(int drawnBefore, int count)
+    {
+        var singly = new RandomStream(0xFEDC_BA98_7654_3210, step: 0x1_0000_0007);
+        var atOnce = singly;
+        var expected = new uint[drawnBefore + count + 1];
+        for (var i = 0; i < expected.Length; i++)
+            expected[i] = singly.NextUInt32();
+
+        var drawn = new uint[expected.Length];
+        atOnce.Fill(drawn.AsSpan(0, drawnBefore));
+        atOnce.Fill(drawn.AsSpan(drawnBefore, count));
+        drawn[^1] = atOnce.NextUInt32();
+
+        Assert.Equal(expected, drawn);
+    }
+
     [Fact]
     public void Uniform_and_normal_draws_have_their_moments()
     {

@@ -8,6 +8,10 @@ namespace Lamella.Worker;
 internal static class SlideGallery
 {
     private const int MaxSide = 420;
+
+    /// <summary>A mask of this size adds little to the page, so it is shown as it is.</summary>
+    private const int SmallMaskBytes = 12_000;
+
     private const string Jpeg = "image/jpeg";
 
     public static XElement Build(SlideStore store, IReadOnlyList<SlideRecord> slides, SlideReportOptions options)
@@ -53,22 +57,15 @@ internal static class SlideGallery
         var tiles = Tiles(store, slide);
         return new[]
         {
-            Picture(store.OverviewOf(slide.Slide, isPrivate), slide, Jpeg,
-                image => image.JpegsaveBuffer(q: 80, keep: Enums.ForeignKeep.None), Enums.Kernel.Lanczos3, "Tissue and tiles", tiles),
-            Picture(store.MaskOf(slide.Slide, isPrivate), slide, "image/png",
-                image => image.PngsaveBuffer(filter: Enums.ForeignPngFilter.None, keep: Enums.ForeignKeep.None), Enums.Kernel.Nearest,
-                "Mask", []),
+            Picture(ReduceOverview(File.ReadAllBytes(store.OverviewOf(slide.Slide, isPrivate))), Jpeg, slide, "Tissue and tiles", tiles),
+            Picture(ReduceMask(File.ReadAllBytes(store.MaskOf(slide.Slide, isPrivate))), "image/png", slide, "Mask", []),
         };
     }
 
     /// <summary>Creates an image with shapes over it, in level-0 pixels.</summary>
-    private static XElement Picture(string file, SlideRecord slide, string type, Func<Image, byte[]> save, Enums.Kernel kernel,
-        string title, IEnumerable<XElement> over)
+    private static XElement Picture(byte[] image, string type, SlideRecord slide, string title, IEnumerable<XElement> over)
     {
-        using var image = Load(File.ReadAllBytes(file), type);
-        var factor = Math.Min(1, MaxSide / (double)Math.Max(image.Width, image.Height));
-        using var small = image.Resize(factor, kernel);
-        var data = $"data:{type};base64,{Convert.ToBase64String(save(small))}";
+        var data = $"data:{type};base64,{Convert.ToBase64String(image)}";
         return El(
             "svg",
             At("viewBox", $"0 0 {slide.Width} {slide.Height}"),
@@ -79,13 +76,26 @@ internal static class SlideGallery
             over);
     }
 
-    /// <summary>Decodes a large JPEG at half its size, which saves most of the work of reducing it.</summary>
-    private static Image Load(byte[] bytes, string type)
+    private static byte[] ReduceOverview(byte[] jpeg)
     {
-        using var whole = Image.NewFromBuffer(bytes);
-        var canHalve = type == Jpeg && Math.Max(whole.Width, whole.Height) >= 2 * MaxSide;
-        return canHalve ? Image.JpegloadBuffer(bytes, shrink: 2) : whole.Copy();
+        // Decoding at half the size saves most of the work of reducing it.
+        using var whole = Image.NewFromBuffer(jpeg);
+        using var image = Math.Max(whole.Width, whole.Height) >= 2 * MaxSide ? Image.JpegloadBuffer(jpeg, shrink: 2) : whole.Copy();
+        using var small = Reduce(image, Enums.Kernel.Lanczos3);
+        return small.JpegsaveBuffer(q: 80, keep: Enums.ForeignKeep.None);
     }
+
+    private static byte[] ReduceMask(byte[] png)
+    {
+        if (png.Length <= SmallMaskBytes)
+            return png;
+        using var image = Image.NewFromBuffer(png);
+        using var small = Reduce(image, Enums.Kernel.Nearest);
+        return small.PngsaveBuffer(filter: Enums.ForeignPngFilter.None, keep: Enums.ForeignKeep.None);
+    }
+
+    private static Image Reduce(Image image, Enums.Kernel kernel) =>
+        image.Resize(Math.Min(1, MaxSide / (double)Math.Max(image.Width, image.Height)), kernel);
 
     private static XElement[] Tiles(SlideStore store, SlideRecord slide)
     {
