@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace Lamella.Storage;
 
@@ -116,16 +117,23 @@ public static class Disk
     {
         if (OperatingSystem.IsWindows())
             return;
-        var descriptor = OpenFile(folder, ReadOnlyFlag);
-        if (descriptor < 0)
+        using var opened = OpenFolder(folder);
+        if (opened is null)
             return;
-        var flushed = FlushFile(descriptor);
+        var flushed = FlushFile((int)opened.DangerousGetHandle());
         var error = Marshal.GetLastPInvokeError();
-        _ = CloseFile(descriptor);
 
         // Some network file systems cannot flush folders. Their server decides when a rename is durable.
         if (flushed != 0 && !FlushUnsupported.Contains(error))
             throw new IOException($"Flushing the folder '{folder}' to disk failed: {Marshal.GetPInvokeErrorMessage(error)}.", error);
+    }
+
+    /// <summary>Opens a folder on Unix, so that no worker inherits it on Linux; null if it cannot be read.</summary>
+    internal static SafeFileHandle? OpenFolder(string folder)
+    {
+        const int CloseOnExecute = 0x80000;
+        var descriptor = OpenFile(folder, OperatingSystem.IsLinux() ? ReadOnlyFlag | CloseOnExecute : ReadOnlyFlag);
+        return descriptor < 0 ? null : new SafeFileHandle(descriptor, ownsHandle: true);
     }
 
     [DllImport("libc", EntryPoint = "open", SetLastError = true, CharSet = CharSet.Ansi, BestFitMapping = false,
@@ -134,7 +142,4 @@ public static class Disk
 
     [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static extern int FlushFile(int descriptor);
-
-    [DllImport("libc", EntryPoint = "close", SetLastError = true)]
-    private static extern int CloseFile(int descriptor);
 }

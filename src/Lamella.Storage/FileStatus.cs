@@ -20,6 +20,16 @@ public readonly record struct FileStatus(uint Owner, ulong Place, long Length, (
         return Of(AtWorkingFolder, path, 0);
     }
 
+    /// <summary>Gets the status of files that lie directly in a folder. The system then looks up the folder's path only once.</summary>
+    internal static FileStatus?[] OfFilesIn(string folder, IEnumerable<string> files)
+    {
+        using var opened = OperatingSystem.IsLinux() ? Disk.OpenFolder(folder) : null;
+        if (opened is null)
+            return [.. files.Select(Of)];
+        var start = (int)opened.DangerousGetHandle();
+        return [.. files.Select(file => Of(start, Path.GetFileName(file), flags: 0))];
+    }
+
     /// <summary>Gets the status of an open file; null when it is unreadable.</summary>
     internal static FileStatus? Of(SafeFileHandle file) => OperatingSystem.IsLinux() ? Of((int)file.DangerousGetHandle(), "", EmptyPath)
         : new FileStatus(0, 0, RandomAccess.GetLength(file), (File.GetLastWriteTimeUtc(file).Ticks, 0));

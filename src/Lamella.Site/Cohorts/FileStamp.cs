@@ -13,16 +13,19 @@ internal static class FileStamp
         var map = cohort.ToMap();
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(cohort.Salt + cohort.MapText));
+        foreach (var file in map.Tables.Select(t => t.File).Concat(map.Slides is { } slides ? [slides.File] : []))
+            Append(hash, file, FileStatus.Of(file));
+
         var bags = map.Bags.Length > 0 && Directory.Exists(map.Bags) ? SlideStoreFolder.ListBags(map.Bags) : [];
-        foreach (var file in map.Tables.Select(t => t.File).Concat(map.Slides is { } slides ? [slides.File] : []).Concat(bags))
-            Append(hash, file);
+        foreach (var (file, status) in bags.Zip(FileStatus.OfFilesIn(map.Bags, bags)))
+            Append(hash, file, status);
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
     /// <summary>This runs for every bag in every round, so it formats no text.</summary>
-    private static void Append(IncrementalHash hash, string file)
+    private static void Append(IncrementalHash hash, string file, FileStatus? found)
     {
-        var status = FileStatus.Of(file).GetValueOrDefault();
+        var status = found.GetValueOrDefault();
         ReadOnlySpan<long> numbers =
             [file.Length, status.Owner, unchecked((long)status.Place), status.Length, status.Changed.Seconds, status.Changed.Nanoseconds];
         hash.AppendData(MemoryMarshal.AsBytes(numbers));

@@ -14,6 +14,9 @@ internal sealed class Inbox(SiteFolder site, EgressGate gate, StepChecker steps)
     private readonly UpdateStore updates = new(site);
     private readonly HashSet<string> checkedFiles = [];
 
+    /// <summary>The largest file of the study that came last. Finding it lays out all models, which is too slow for every round.</summary>
+    private SizeLimit? maxBytes;
+
     /// <summary>Gets the files of an order, and deletes those that no run needs any more. One call at a time.</summary>
     /// <exception cref="LamellaException">A download failed, or the order does not follow from the round before.</exception>
     public async Task<RoundFiles> FetchAsync(SiteOrder order, StudyState study, CancellationToken cancellation)
@@ -39,13 +42,17 @@ internal sealed class Inbox(SiteFolder site, EgressGate gate, StepChecker steps)
     {
         var missing = files.Where(sha256 => !Contains(sha256) && !TryLinkOwn(run, sha256)).ToList();
 
-        // The limit holds for each transfer, so several at a time would exceed it.
+        if (maxBytes?.Study != run.ProtocolSha256)
+            maxBytes = new SizeLimit(run.ProtocolSha256, UpdateLayout.GetMaxModelBytes(protocol));
+        var limit = maxBytes.Bytes;
+
+        // The limit of bandwidth holds for each transfer, so several at a time would exceed it.
         var atOnce = gate.HasBandwidthLimit ? 1 : MaxDownloads;
         var options = new ParallelOptions { MaxDegreeOfParallelism = atOnce, CancellationToken = cancellation };
         await Parallel.ForEachAsync(missing, options, async (sha256, stop) =>
         {
             // U1 download
-            await gate.DownloadAsync(sha256, PartOf(sha256), UpdateLayout.GetMaxModelBytes(protocol), stop);
+            await gate.DownloadAsync(sha256, PartOf(sha256), limit, stop);
             File.Move(PartOf(sha256), PathOf(sha256), overwrite: true);
         });
         checkedFiles.UnionWith(files);
@@ -91,4 +98,6 @@ internal sealed class Inbox(SiteFolder site, EgressGate gate, StepChecker steps)
     private string PathOf(string sha256) => Path.Combine(site.Inbox, sha256);
 
     private string PartOf(string sha256) => PathOf(sha256) + DurableFile.TemporaryExtension;
+
+    private sealed record SizeLimit(string Study, long Bytes);
 }

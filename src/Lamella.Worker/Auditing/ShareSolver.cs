@@ -11,6 +11,9 @@ internal sealed class ShareSolver
     /// <summary>Keeps the system solvable when all rows are zero.</summary>
     private const double MinRidge = 1e-30;
 
+    /// <summary>So many columns of all rows stay in the processor's cache while every pair is multiplied.</summary>
+    private const int CachedColumns = 512;
+
     /// <summary>The lower triangle L of the Cholesky decomposition, L L' = K + ridge I.</summary>
     private readonly double[][] factor;
 
@@ -32,13 +35,21 @@ internal sealed class ShareSolver
     public static double[][] ComputeGram(double[][] rows)
     {
         var gram = Array.ConvertAll(rows, _ => new double[rows.Length]);
+        var length = rows.FirstOrDefault()?.Length ?? 0;
+        for (var start = 0; start < length; start += CachedColumns)
+        {
+            var columns = start..Math.Min(length, start + CachedColumns);
+            for (var i = 0; i < rows.Length; i++)
+            {
+                for (var j = 0; j <= i; j++)
+                    gram[i][j] += TensorPrimitives.Dot<double>(rows[i].AsSpan(columns), rows[j].AsSpan(columns));
+            }
+        }
+
         for (var i = 0; i < rows.Length; i++)
         {
-            for (var j = 0; j <= i; j++)
-            {
-                gram[i][j] = TensorPrimitives.Dot<double>(rows[i], rows[j]);
+            for (var j = 0; j < i; j++)
                 gram[j][i] = gram[i][j];
-            }
         }
 
         return gram;
