@@ -115,6 +115,12 @@ public sealed class DraftOutcomeTests
         Assert.Equal(mean, study.Dictionary[^1].Typical!.Value, 0.11);
     }
 
+    [Theory]
+    [InlineData("benign")]
+    [InlineData("benign,,benign")]
+    public void An_outcome_that_all_patients_share_is_named_as_such(string cells) =>
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => Draft(cells, Classes), "has the same value, 'benign', in all rows");
+
     [Fact]
     public void Codes_without_an_order_are_no_number()
     {

@@ -10,11 +10,14 @@ internal static class WithheldAnalyses
             return "The report's curves and ratios then lack these patients.";
         var needed = TallyRules.GetMinContributors(protocol);
         var remaining = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).Except(withholding).Count();
-        var figures = protocol.Plan.Groups.Further.Contains(PatientGroup.TestSet) ? "figure of the test set" : "overall figure";
+        var hasTestSet = protocol.Plan.Groups.Further.Contains(PatientGroup.TestSet);
+        var figures = hasTestSet ? "figure of the test set" : "overall figure";
         if (remaining < needed)
             return $"The report then has no totals of any hospital: no {figures}, verdict, curves, ratios or subgroups. Totals need "
                 + $"{Readable.Counted(needed, "training hospital")}.";
-        return $"The report's totals then lack these patients. With fewer than {needed} training hospitals in them, it has no totals.";
+        var lostFigure = hasTestSet ? $" It then has no {figures}." : "";
+        return $"The report's totals then lack these patients. With fewer than {needed} training hospitals in them, it has no totals."
+            + lostFigure;
     }
 
     /// <summary>Warns of the hospitals that have approved a study without its totals; null if there are none.</summary>

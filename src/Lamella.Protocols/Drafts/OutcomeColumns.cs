@@ -47,7 +47,12 @@ internal sealed record OutcomeColumns(DraftColumn? Outcome, DraftColumn? Time, D
         if (outcome.Cells.All(cell => cell.Length == 0))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{outcome.Name}' is empty in all rows that the study would use.",
                 "Write the outcome in each row of a patient, or choose another --outcome.");
-        if (DraftGuess.TypeOf(outcome).Type == "text")
+        var isText = DraftGuess.TypeOf(outcome).Type == "text";
+        if (isText && outcome.Cells.Where(cell => cell.Length > 0).CountBy(cell => cell).ToList() is [{ Value: > 1 } only])
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                $"Column '{outcome.Name}' has the same value, '{only.Key}', in all rows that the study would use, so there is nothing to "
+                + "predict.", "Add patients with the other outcome, or choose another --outcome.");
+        if (isText)
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
     }

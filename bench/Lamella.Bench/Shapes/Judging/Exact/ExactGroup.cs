@@ -51,11 +51,15 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
 
     private static List<JsonNode> List(JsonNode? array) => [.. array?.AsArray().OfType<JsonNode>() ?? []];
 
+    /// <summary>Lists a curve's points after its start. Of two at one time, the first is only the corner before the step.</summary>
+    private static IEnumerable<JsonNode> ListSteps(JsonNode curve) =>
+        List(curve["points"]).Skip(1).GroupBy(point => (float)point["time"]!, (_, points) => points.Last());
+
     private static double GetArea(List<JsonNode> roc) =>
         roc.Zip(roc.Skip(1), (a, b) => ((double)b["x"]! - (double)a["x"]!) * ((double)a["y"]! + (double)b["y"]!) / 2).Sum();
 
     /// <summary>Gets a curve's largest distance from the estimate of Kaplan and Meier; null if it has no step to compare.</summary>
-    private static double? GetDistance(JsonNode curve, List<TestedPatient> members) => List(curve["points"]).Skip(1)
+    private static double? GetDistance(JsonNode curve, List<TestedPatient> members) => ListSteps(curve)
         .Where(point => (double)point["atRisk"]! >= MinAtRisk)
         .Max(point => (double?)Math.Abs((double)point["survival"]! - GetSurvival(members, (float)point["time"]!)));
 
@@ -69,11 +73,13 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
 
     private static int Predict(TestedPatient patient) => patient.Scores.Index().MaxBy(score => score.Item).Index;
 
-    /// <summary>At the end of all follow-up, those who have reached it count.</summary>
+    /// <summary>At the end of all follow-up, those who have reached it count, unless the curve has a step for every patient.</summary>
     private bool IsAtRisk(TestedPatient patient, float time)
     {
         var own = (float)patient.Time!;
-        return own > time || (own == time && patients.TrueForAll(other => (float)other.Time! <= time));
+        if (own != time || effects["hasEveryEvent"] is not null)
+            return own > time;
+        return patients.TrueForAll(other => (float)other.Time! <= time);
     }
 
     private int CountOutcome(int outcome) => patients.Count(patient => patient.Outcome == outcome);
@@ -110,7 +116,7 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
         foreach (var (curve, members) in ListRiskGroups())
         {
             yield return ("A risk group's number of events", curve["size"]!["events"], members.Count(one => one.Outcome == 1));
-            foreach (var point in List(curve["points"]).Skip(1))
+            foreach (var point in ListSteps(curve))
                 yield return ("A number at risk", point["atRisk"], members.Count(one => IsAtRisk(one, (float)point["time"]!)));
         }
     }

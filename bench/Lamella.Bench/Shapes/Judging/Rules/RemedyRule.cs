@@ -17,6 +17,12 @@ internal sealed class RemedyRule : IShapeRule
         var mayBeHopeless = !trail.Shape.Has(Trait.StartingPolicy) && CountLargestHospital(trail) < EarlierMinPatients;
         if (mayBeHopeless && trail.Commands[^1].Output.Contains(Hopeless))
             yield break;
+
+        // By chance, no patient may have a rare outcome. No setting is a remedy for that.
+        var outcomes = trail.Patients.Select(patient => patient.Cells.GetValueOrDefault("outcome", "")).Where(cell => cell.Length > 0);
+        if (outcomes.Distinct().Count() == 1 && trail.Commands[^1].Output.Contains("has the same value"))
+            yield break;
+
         var refusals = trail.Commands.Where(command => command.Exit == 1 && (command.Is("study new") || command.Is("study check")));
 
         // A remedy that drafts another model, or from another table, starts again, so the new draft may need a remedy of its own.
