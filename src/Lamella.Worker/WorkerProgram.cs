@@ -23,8 +23,8 @@ public static class WorkerProgram
                 var ended = following.ContinueWith(
                     line => line is { IsCompletedSuccessfully: true, Result: not null } ? Task.CompletedTask : stop.CancelAsync(),
                     CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default).Unwrap();
-                var pace = new StepPace(TimeProvider.System);
-                Write(new WorkerMessage { End = jobs.Run(new JobFolder(folder), progress => Report(progress, pace), stop.Token) });
+                var lines = new WorkerLines(output, TimeProvider.System);
+                lines.Send(new WorkerMessage { End = jobs.Run(new JobFolder(folder), lines.Report, stop.Token) });
                 await following;
                 await ended;
                 next = new ValueTask<string?>(following);
@@ -32,18 +32,6 @@ public static class WorkerProgram
         }
         catch (OperationCanceledException)
         {
-        }
-
-        void Report(JobProgress progress, StepPace pace)
-        {
-            if (pace.IsDue(progress))
-                Write(WorkerMessage.Of(progress));
-        }
-
-        void Write(WorkerMessage line)
-        {
-            output.WriteLine(line.ToText());
-            output.Flush();
         }
     }
 }
