@@ -77,7 +77,9 @@ has_child() { [[ -n $(<"/proc/$1/task/$1/children") ]]; }
 # Argument: its number.
 start_node() {
   local name=node$1 outer first
-  unshare --net --uts --ipc --pid --mount-proc --fork bash -c "hostname $name && mount -t tmpfs tmpfs /tmp &&
+  # The checkout may lie in /tmp, so it is mounted again after the node's own /tmp.
+  checkout=$root unshare --net --uts --ipc --pid --mount-proc --fork bash -c "hostname $name &&
+    (cd \"\$checkout\" && mount -t tmpfs tmpfs /tmp && mkdir -p \"\$checkout\" && mount --no-canonicalize --bind . \"\$checkout\") &&
     until ip link show cluster >/dev/null 2>&1; do sleep 0.1; done &&
     ip link set lo up && ip address add $network.$1/24 dev cluster && ip link set cluster up && { slurmd -D & wait; }" >"$name.log" 2>&1 &
   outer=$!
