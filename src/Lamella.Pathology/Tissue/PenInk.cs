@@ -45,8 +45,15 @@ internal static class PenInk
     private static bool IsGreen(byte red, byte green, byte blue) => green - red >= 25 && green - blue >= -10;
 
     /// <summary>Black: dark and without colour, where dark nuclei stay violet.</summary>
-    private static bool IsBlack(byte red, byte green, byte blue) =>
-        red < 80 && green < 80 && blue < 80 && StainedPixel.Extremes(red, green, blue) is var (lowest, highest) && highest - lowest < 20;
+    private static bool IsBlack(byte red, byte green, byte blue)
+    {
+        var isDark = red < 80 && green < 80 && blue < 80;
+        if (!isDark)
+            return false;
+
+        var (lowest, highest) = StainedPixel.Extremes(red, green, blue);
+        return highest - lowest < 20;
+    }
 
     /// <summary>
     /// Red: green and blue are absorbed alike and nearly wholly, and red hardly. Eosin lets half of the blue pass; blood comes near, but
