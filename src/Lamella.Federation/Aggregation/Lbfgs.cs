@@ -31,14 +31,16 @@ internal sealed class Lbfgs(LbfgsSpec spec, int pairs = 10, double minChange = 0
             gradient[i] = -meanDelta[i];
         var isStart = !state[LastGradient].Span.ContainsAnyExcept(0f) && model.ContainsAnyExcept(0f);
         var direction = isStart ? [] : Direction(model, gradient, state);
+        var lastModel = state[LastModel].Span;
+        var lastGradient = state[LastGradient].Span;
         for (var i = 0; i < next.Length; i++)
         {
             // From no effect at all, whatever the seed's first weights were: the same patients then reveal no more under other seeds.
             next[i] = isStart ? 0 : (float)(model[i] + direction[i]);
             if (isStart)
                 continue;
-            state[LastModel].Span[i] = model[i];
-            state[LastGradient].Span[i] = (float)gradient[i];
+            lastModel[i] = model[i];
+            lastGradient[i] = (float)gradient[i];
         }
     }
 
@@ -84,8 +86,13 @@ internal sealed class Lbfgs(LbfgsSpec spec, int pairs = 10, double minChange = 0
             state[Changes + (2 * (pair - 1)) + 1].CopyTo(state[Changes + (2 * pair) + 1]);
         }
 
+        var newestStep = state[Changes].Span;
+        var newestChange = state[Changes + 1].Span;
         for (var i = 0; i < step.Length; i++)
-            (state[Changes].Span[i], state[Changes + 1].Span[i]) = ((float)step[i], (float)change[i]);
+        {
+            newestStep[i] = (float)step[i];
+            newestChange[i] = (float)change[i];
+        }
     }
 
     /// <summary>The two loops of Nocedal 1980: minus the inverse Hessian, as the pairs know it, times the gradient.</summary>
@@ -124,7 +131,14 @@ internal sealed class Lbfgs(LbfgsSpec spec, int pairs = 10, double minChange = 0
             sum[i] += weight * values[i];
     }
 
-    private static double Dot(double[] first, double[] second) => first.Zip(second, (a, b) => a * b).Sum();
+    /// <summary>Adds in order, unlike <see cref="Vectors.Dot"/>: every site repeats the step, and must get the same bits.</summary>
+    private static double Dot(double[] first, double[] second)
+    {
+        var sum = 0.0;
+        for (var i = 0; i < first.Length; i++)
+            sum += first[i] * second[i];
+        return sum;
+    }
 
     private static double Dot(ReadOnlySpan<float> first, ReadOnlySpan<float> second)
     {

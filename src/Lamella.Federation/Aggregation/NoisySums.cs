@@ -88,9 +88,19 @@ internal static class NoisySums
 
     private static (double Mean, double Deviation) DescribeClipped(double[] values, double low, double high)
     {
-        var clipped = Array.ConvertAll(values, value => Math.Clamp(value, low, high));
-        var mean = clipped.Average();
-        return (mean, Math.Sqrt(clipped.Average(value => (value - mean) * (value - mean))));
+        var sum = 0.0;
+        foreach (var value in values)
+            sum += Math.Clamp(value, low, high);
+        var mean = sum / values.Length;
+
+        var squares = 0.0;
+        foreach (var value in values)
+        {
+            var distance = Math.Clamp(value, low, high) - mean;
+            squares += distance * distance;
+        }
+
+        return (mean, Math.Sqrt(squares / values.Length));
     }
 
     /// <param name="Sparsity">From 0 to 1, where the middle half of the patients have the same value.</param>

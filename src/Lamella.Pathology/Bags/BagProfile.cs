@@ -30,7 +30,9 @@ internal sealed record BagProfile(float[] Mean, double Magnitude, bool IsConstan
     {
         var sampled = Math.Min(tiles, MaxSampledTiles);
         var mean = new float[dimension];
-        var sizes = new List<float>(sampled * dimension);
+
+        // The bits of positive numbers have the numbers' order, and .NET has precompiled code to sort integers.
+        var sizes = new List<int>(sampled * dimension);
         for (var i = 0; i < sampled; i++)
         {
             var tile = features.Slice((int)((long)i * tiles / sampled) * dimension, dimension);
@@ -38,12 +40,13 @@ internal sealed record BagProfile(float[] Mean, double Magnitude, bool IsConstan
             {
                 mean[feature] += tile[feature] / sampled;
                 if (tile[feature] != 0)
-                    sizes.Add(Math.Abs(tile[feature]));
+                    sizes.Add(BitConverter.SingleToInt32Bits(Math.Abs(tile[feature])));
             }
         }
 
         sizes.Sort();
+        var median = sizes.Count == 0 ? 0 : BitConverter.Int32BitsToSingle(sizes[sizes.Count / 2]);
         var isConstant = dimension > 1 && features.Length > 0 && !features.ContainsAnyExcept(features[0]);
-        return new BagProfile(mean, sizes.Count == 0 ? 0 : sizes[sizes.Count / 2], isConstant);
+        return new BagProfile(mean, median, isConstant);
     }
 }

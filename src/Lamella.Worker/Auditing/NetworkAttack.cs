@@ -65,7 +65,7 @@ internal sealed class NetworkAttack(NetworkTrial trial)
             return new double[gradients.Length];
         foreach (var row in gram)
             TensorPrimitives.Divide(row, noise, row);
-        var projected = Array.ConvertAll(gradients, gradient => TensorPrimitives.Dot<double>(gradient, change));
+        var projected = Array.ConvertAll(gradients, gradient => Vectors.Dot(gradient, change));
         return Array.ConvertAll(new RowSolver(gram, ridge: 1).Solve(projected), weight => weight / noise);
     }
 
@@ -94,7 +94,7 @@ internal sealed class NetworkAttack(NetworkTrial trial)
             var result = trial.Trainer.Train(job);
             float[] midway = [.. result.Weights.Select((after, i) => (job.Weights.Span[i] + after) / 2)];
             var gradients = trial.Trainer.GetOutputGradients(midway, patients, trial.Places, job.Draws);
-            hasGradients |= gradients.Any(gradient => TensorPrimitives.SumOfSquares<double>(gradient) > 0);
+            hasGradients |= gradients.Any(gradient => Vectors.GetLength(gradient) > 0);
             TensorPrimitives.Add(residuals, Solve(gradients, UndoOptimiser(job, result)), residuals);
             var state = method.Optimiser.KeepState ? result.State : null;
             job = job with { Weights = result.Weights, State = state, FirstStep = job.FirstStep + job.Steps };

@@ -1,5 +1,3 @@
-using System.Numerics.Tensors;
-
 namespace Lamella.Worker;
 
 /// <summary>Explains a sum as a weighted sum of known rows, by least squares with a ridge (Cholesky).</summary>
@@ -17,13 +15,14 @@ internal sealed class RowSolver
         factor = new double[columns.Length][];
         for (var c = 0; c < columns.Length; c++)
         {
-            var line = Whiten([.. columns.Take(c).Select(earlier => Dot(earlier, columns[c]))]);
-            var square = Dot(columns[c], columns[c]);
-            factor[c] = [.. line, Math.Sqrt(Math.Max(0, square - Dot(line, line)) + ridge + (Stabiliser * (1 + square)))];
+            var line = Whiten([.. columns.Take(c).Select(earlier => Vectors.Dot(earlier, columns[c]))]);
+            var square = Vectors.Dot(columns[c], columns[c]);
+            var unexplained = Math.Max(0, square - Vectors.Dot(line, line));
+            factor[c] = [.. line, Math.Sqrt(unexplained + ridge + (Stabiliser * (1 + square)))];
         }
 
         whitened = Array.ConvertAll(rows, Whiten);
-        Leverages = Array.ConvertAll(whitened, row => Dot(row, row));
+        Leverages = Array.ConvertAll(whitened, row => Vectors.Dot(row, row));
     }
 
     /// <summary>Gets the share of each row's own weight that <see cref="Solve"/> recovers, from 0 to 1.</summary>
@@ -33,17 +32,14 @@ internal sealed class RowSolver
     public double[] Solve(double[] sum)
     {
         var target = Whiten(sum);
-        return Array.ConvertAll(whitened, row => Dot(row, target));
+        return Array.ConvertAll(whitened, row => Vectors.Dot(row, target));
     }
-
-    private static double Dot(ReadOnlySpan<double> first, ReadOnlySpan<double> second) =>
-        first.IsEmpty ? 0 : TensorPrimitives.Dot(first, second);
 
     private double[] Whiten(double[] values)
     {
         var result = new double[values.Length];
         for (var c = 0; c < values.Length; c++)
-            result[c] = (values[c] - Dot(factor[c].AsSpan(0, c), result.AsSpan(0, c))) / factor[c][c];
+            result[c] = (values[c] - Vectors.Dot(factor[c].AsSpan(0, c), result.AsSpan(0, c))) / factor[c][c];
         return result;
     }
 }

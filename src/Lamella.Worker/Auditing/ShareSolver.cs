@@ -1,5 +1,3 @@
-using System.Numerics.Tensors;
-
 namespace Lamella.Worker;
 
 /// <summary>
@@ -42,7 +40,7 @@ internal sealed class ShareSolver
             for (var i = 0; i < rows.Length; i++)
             {
                 for (var j = 0; j <= i; j++)
-                    gram[i][j] += TensorPrimitives.Dot<double>(rows[i].AsSpan(columns), rows[j].AsSpan(columns));
+                    gram[i][j] += Vectors.Dot(rows[i].AsSpan(columns), rows[j].AsSpan(columns));
             }
         }
 
