@@ -74,10 +74,11 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
     private static int Predict(TestedPatient patient) => patient.Scores.Index().MaxBy(score => score.Item).Index;
 
     /// <summary>At the end of all follow-up, those who have reached it count, unless the curve has a step for every patient.</summary>
-    private bool IsAtRisk(TestedPatient patient, float time)
+    private bool IsAtRisk(TestedPatient patient, float time, JsonNode curve)
     {
         var own = (float)patient.Time!;
-        if (own != time || effects["hasEveryEvent"] is not null)
+        var hasCorners = ListSteps(curve).Count() < List(curve["points"]).Count - 1;
+        if (own != time || hasCorners)
             return own > time;
         return patients.TrueForAll(other => (float)other.Time! <= time);
     }
@@ -117,7 +118,7 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
         {
             yield return ("A risk group's number of events", curve["size"]!["events"], members.Count(one => one.Outcome == 1));
             foreach (var point in ListSteps(curve))
-                yield return ("A number at risk", point["atRisk"], members.Count(one => IsAtRisk(one, (float)point["time"]!)));
+                yield return ("A number at risk", point["atRisk"], members.Count(one => IsAtRisk(one, (float)point["time"]!, curve)));
         }
     }
 }
