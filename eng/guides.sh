@@ -55,9 +55,10 @@ cd "$folder"
 follow first-study
 follow federation
 
-# The last release's tutorials must work too. They need a run of their own only if today's have other commands.
+# The last release's tutorials must work too. They need a run of their own only if today's have lost or changed one of their commands.
 released=$root/test/Lamella.EndToEnd.Tests/Upgrades/manual
-if [[ $(commands_of first-study; commands_of federation) != "$(cat "$released"/{first-study,federation}.txt)" ]]; then
+differences=$(diff <(cat "$released"/{first-study,federation}.txt) <(commands_of first-study; commands_of federation)) || true
+if grep -q '^<' <<<"$differences"; then
   commands_of() { cat "$released/$1.txt"; }
   mkdir released
   cd released
