@@ -157,13 +157,17 @@ internal sealed class NetworkFederation : IAsyncDisposable
         }
         catch (TimeoutException)
         {
-            throw new InvalidOperationException(
-                $"The run does not end: {Coordinator.State.RunOf(Study.RunId).Phase}; "
-                    + $"{string.Join("; ", sites.Select(s =>
-                        $"{s.Key}: up {s.Value.Host.IsConnected} {s.Value.Host.Disconnection?.Message} "
-                            + string.Join(' ', s.Value.Host.Faults.Open)))}"
-                    + $"; {string.Join("; ", Broken)}");
+            throw new InvalidOperationException($"The run does not end: {Describe()}");
         }
+    }
+
+    /// <summary>Describes the run and each site, for a test that waits in vain.</summary>
+    public string Describe()
+    {
+        var hosts = sites.Select(site => (site.Key, site.Value.Host));
+        var states = hosts.Select(site =>
+            $"{site.Key}: up {site.Host.IsConnected} {site.Host.Disconnection?.Message} {string.Join(' ', site.Host.Faults.Open)}");
+        return string.Join("; ", [$"{Coordinator.State.RunOf(Study.RunId).Phase}", .. states, .. Broken]);
     }
 
     /// <summary>Until the run is over, with all sites and this model.</summary>

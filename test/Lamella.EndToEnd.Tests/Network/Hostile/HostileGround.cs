@@ -60,7 +60,7 @@ public sealed class HostileGround : IAsyncLifetime
     {
         var before = Volatile.Read(ref rounds);
         return Eventually.HoldsAsync(() => Volatile.Read(ref rounds) >= before + count,
-            otherwise: () => $"No round was completed after {rounds}. {string.Join("; ", Federation.Broken)}");
+            otherwise: () => $"No round was completed after {rounds}: {Federation.Describe()} {string.Join("; ", unwanted)}");
     }
 
     private void Hear(LedgerEvent e)
