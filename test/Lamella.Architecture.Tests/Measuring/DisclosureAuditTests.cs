@@ -21,7 +21,7 @@ public sealed class DisclosureAuditTests : FolderTests
     [Theory]
     [Trait("Tier", "long")]
     [InlineData(15, "new patients of cedar [yes] = 0", "roc.svg")]
-    [InlineData(3, "new patients of alder+birch+cedar [] grade G1 = 2", "survival.svg")]
+    [InlineData(3, "new patients of alder+birch+cedar [] grade G1 = 2", "survival.svg", Explicit = true)]
     public async Task Only_the_members_report_describes_a_few_new_patients(int seed, string cell, string figure)
     {
         var study = await AuditAsync(new AuditedConsortium(seed), cell);

@@ -42,10 +42,10 @@ public sealed class ShapeDrawTests
 
     [Fact]
     [Trait("Tier", "long")]
-    public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 2);
+    public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 1);
 
     [Fact(Explicit = true)]
-    public Task Further_seeds_break_no_rule() => RunAsync(firstSeed: 303, count: 10);
+    public Task Further_seeds_break_no_rule() => RunAsync(firstSeed: 302, count: 11);
 
     private static async Task RunAsync(int firstSeed, int count)
     {

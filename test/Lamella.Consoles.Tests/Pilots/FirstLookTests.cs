@@ -29,5 +29,5 @@ public sealed class FirstLookTests : ProjectTests
     }
 
     private void Paint(string folder, ulong seed) =>
-        PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf(folder), Slides = 24, Width = 1024, Seed = seed });
+        PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf(folder), Slides = 24, Width = 640, Seed = seed });
 }

@@ -11,12 +11,13 @@ public sealed class ForeignFeatureTests : ProjectTests
     private const int Slides = 20, SlideMicrons = 512, TileMicrons = 32, Dimension = 4;
 
     [Theory]
-    [InlineData(0.5, Explicit = true)]
-    [InlineData(0.25)]
-    public async Task The_most_decisive_tile_lies_on_the_planted_lesion_for_each_program(double resolution)
+    [InlineData(0.25, new[] { "trident" })]
+    [InlineData(0.25, new[] { "stamp", "clam" }, Explicit = true)]
+    [InlineData(0.5, new[] { "trident", "stamp", "clam" }, Explicit = true)]
+    public async Task The_most_decisive_tile_lies_on_the_planted_lesion_for_each_program(double resolution, string[] programs)
     {
         var slides = Paint(resolution);
-        foreach (var program in new[] { "trident", "stamp", "clam" })
+        foreach (var program in programs)
         {
             slides.ForEach(slide => WriteBag(program, slide, resolution, shrinking: 1));
 

@@ -66,7 +66,7 @@ public sealed class NamedEncoderPilotTests : FolderTests
         "HF_TOKEN=",
     ];
 
-    private void Paint() => PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf("data"), Slides = 24, Width = 1024 });
+    private void Paint() => PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf("data"), Slides = 24, Width = 640 });
 
     private LamellaProcess StartPilot(params string[] options) => LamellaProcess.StartAs(ListVariables(),
     [

@@ -10,16 +10,19 @@ internal sealed class NetworkSite : IAsyncDisposable
 
     public NetworkSite(SmallFederation study, SiteFolder folder, TimeProvider time, IWebProxy? proxy = null, ProtocolVersion? speaks = null)
     {
-        (var handler, _, trainer) = study.HandlerOf(SiteIdentity.SiteOf(folder.Identity),
-            folder.JobsOf(ProtocolEncoding.Hash(study.Protocol)));
+        var id = SiteIdentity.SiteOf(folder.Identity);
+        (var handler, _, trainer) = study.HandlerOf(id, folder.JobsOf(ProtocolEncoding.Hash(study.Protocol)));
         site = new RunningSite(folder, (round, job, progress, cancellation) =>
         {
             FileStream? Open(string name) => round.Inputs.Any(i => i.Name == name) ? File.OpenRead(job.GetInputFile(name)) : null;
             using var model = Open(JobFolder.Model)!;
             using var control = Open(JobFolder.Control);
             using var totals = Open(JobFolder.Aggregates);
-            var (made, path) = handler.Handle(round.Order, new RoundInputs(model, control, totals),
-                step => progress(new JobProgress(step.Done, step.Steps, step.Loss)), cancellation);
+            var (made, path) = handler.Handle(round.Order, new RoundInputs(model, control, totals), step =>
+            {
+                study.Stepped?.Invoke(id, step.Done);
+                progress(new JobProgress(step.Done, step.Steps, step.Loss));
+            }, cancellation);
             Directory.CreateDirectory(Path.GetDirectoryName(job.UpdateOf(round.Order))!);
             File.Copy(path, job.UpdateOf(round.Order), overwrite: true);
             return made;

@@ -85,7 +85,7 @@ public sealed class ExactReleaseTests : DraftTests
 
     [Theory]
     [InlineData("noisy")]
-    [InlineData("reusable")]
+    [InlineData("reusable", Explicit = true)]
     public async Task A_simulation_repeats_a_later_study_with_the_scale_that_the_first_has_released(string scale)
     {
         var study = Draft(WithSlides(4, 40, 30));

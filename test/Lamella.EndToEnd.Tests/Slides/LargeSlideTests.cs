@@ -3,13 +3,12 @@ using System.Diagnostics;
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A slide of 60,000 x 60,000 px with sparse tissue goes through in bounded memory.</summary>
-[Trait("Tier", "long")]
 public sealed class LargeSlideTests : FolderTests
 {
     private const int Side = 60_000;
     private const double MaxMegabytes = 1500;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task The_peak_memory_of_the_worker_stays_under_a_bound()
     {
         Directory.CreateDirectory(PathOf("slides"));

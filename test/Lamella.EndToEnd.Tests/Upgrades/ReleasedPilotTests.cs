@@ -22,7 +22,7 @@ public sealed class ReleasedPilotTests : IDisposable
 
     [Fact]
     [Trait("Tier", "long")]
-    public async Task Repeating_it_keeps_its_protocol_and_models_and_warns()
+    public async Task Repeating_it_keeps_its_protocol_and_models_and_its_advice_gives_a_note_on_sharing()
     {
         var hash = Study.Load(Protocol, PathOf()).ProtocolSha256;
         var models = folders.HashFiles("piloted", "pilot", "results", "models");
@@ -35,6 +35,12 @@ public sealed class ReleasedPilotTests : IDisposable
         Assert.Contains("is not anonymous", output);
         Assert.Equal(hash, Study.Load(Protocol, PathOf()).ProtocolSha256);
         Assert.Empty(models.Except(folders.HashFiles("piloted", "pilot", "results", "models")));
+        Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
+
+        var findings = PathOf("pilot", "results", "findings.json");
+        Assert.Contains($"delete {findings} and repeat", output);
+        File.Delete(findings);
+        Assert.Contains("Who may have each file", await DeployedConsortium.DoAsync(Pilot));
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
     }
 
@@ -55,19 +61,6 @@ public sealed class ReleasedPilotTests : IDisposable
         Assert.Matches("(?s)Slides encoded: 0;.*has run 2 studies", further);
         Assert.Contains("trained on 23 patients, who are not tested", output + errors);
         Assert.Empty(models.Except(folders.HashFiles("piloted", "pilot", "results", "models")));
-        Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
-    }
-
-    [Fact]
-    [Trait("Tier", "long")]
-    public async Task Its_advice_for_the_earlier_report_gives_a_note_on_sharing()
-    {
-        var findings = PathOf("pilot", "results", "findings.json");
-        Assert.Contains($"delete {findings} and repeat", await DeployedConsortium.DoAsync(Pilot));
-
-        File.Delete(findings);
-
-        Assert.Contains("Who may have each file", await DeployedConsortium.DoAsync(Pilot));
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
     }
 

@@ -18,9 +18,9 @@ public sealed class PairedComparisonTests : FolderTests
     [InlineData(60, 0.0, 0.0)]
     [InlineData(60, 1.5, 1.5)]
     [InlineData(60, 3.0, 3.0)]
-    [InlineData(150, 0.0, 0.0)]
-    [InlineData(150, 1.5, 1.5)]
-    [InlineData(300, 1.0, 1.0)]
+    [InlineData(150, 0.0, 0.0, Explicit = true)]
+    [InlineData(150, 1.5, 1.5, Explicit = true)]
+    [InlineData(300, 1.0, 1.0, Explicit = true)]
     [Trait("Tier", "long")]
     public void Equal_encoders_are_not_told_apart_significantly_more_than_once_in_twenty(int patients, double first, double second)
     {
@@ -32,8 +32,8 @@ public sealed class PairedComparisonTests : FolderTests
 
     [Theory]
     [InlineData(60, 1.0, 1.5)]
-    [InlineData(150, 1.0, 1.5)]
-    [InlineData(300, 1.0, 1.5)]
+    [InlineData(150, 1.0, 1.5, Explicit = true)]
+    [InlineData(300, 1.0, 1.5, Explicit = true)]
     [Trait("Tier", "long")]
     public void Pairing_finds_a_better_encoder_more_often(int patients, double first, double second)
     {

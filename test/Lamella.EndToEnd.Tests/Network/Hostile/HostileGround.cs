@@ -9,7 +9,9 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class HostileGround : IAsyncLifetime
 {
     private const long MaxGrowth = 24 << 20, MaxPeak = 400L << 20;
-    private readonly SmallFederation study = new() { Training = SmallFederation.Sgd(100_000, 1, rate: 0.01) };
+
+    // The model hardly moves. Once it had converged, the coordinator would refuse an update whose size is mere chance.
+    private readonly SmallFederation study = new() { Training = SmallFederation.Sgd(100_000, 1, batch: 10, rate: 1e-5) };
     private readonly ConcurrentQueue<LedgerEvent> unwanted = [];
     private int rounds;
 
@@ -19,6 +21,8 @@ public sealed class HostileGround : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        // Rounds without a pause would take the processor from the attack, and from other tests.
+        study.Stepped = (_, _) => Task.Delay(TimeSpan.FromMilliseconds(30), TimeProvider.System).Wait();
         Federation = new NetworkFederation(study) { OnEvent = Hear };
         await Federation.BeginAsync();
         Mallory = await Federation.IdentityOfAsync("mallory");
