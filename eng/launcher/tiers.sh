@@ -15,16 +15,16 @@ run_everyday_tests() {
 }
 
 run_long_tests() {
-  local program has_started_guides=
+  local program started_programs=0
   begin_part "The long tests"
   start_cluster_tests long "$@"
   for program in $(list_marked_programs '"Tier", "long"'); do
     # Two jobs keep two cores busy. A third makes all last longer, while their browsers and services keep polling.
     wait_for_jobs 1
     start_test_program "$program.long" "$program" -trait- Shard=cluster -trait Tier=long "$@"
-    # The guides come second, because the longest program must not be left running alone at the end.
-    [[ -z $has_started_guides ]] || continue
-    has_started_guides=yes
+    # The guides come third, because the two longest programs must not be left running alone at the end.
+    started_programs=$((started_programs + 1))
+    ((started_programs == 2)) || continue
     wait_for_jobs 1
     run_check demo-and-guides check_guides &
   done

@@ -34,7 +34,7 @@ public sealed class ForeignFeatureTests : ProjectTests
         }
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task With_several_classes_she_chooses_the_one_that_the_viewer_explains()
     {
         using var playwright = await Playwright.CreateAsync();

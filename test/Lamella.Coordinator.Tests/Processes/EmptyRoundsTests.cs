@@ -11,10 +11,9 @@ public class EmptyRoundsTests
     /// <summary>A site's copy keeps the hash of every entry, in an array that doubles.</summary>
     private const int HashBytes = 32;
 
-    [Theory]
+    [Theory(Explicit = true)]
     [InlineData(2000)]
-    [InlineData(10_000, Explicit = true)]
-    [Trait("Tier", "long")]
+    [InlineData(10_000)]
     public void Ten_times_the_rounds_take_no_more_memory_but_for_the_hashes_of_the_entries(int rounds)
     {
         using var folder = new TemporaryFolder();

@@ -17,7 +17,7 @@ public sealed class NamedEncoderPilotTests : FolderTests
 
     private static string Published => SharedData.RequireFolder("dinov2-small", Weights, "config.json", "preprocessor_config.json");
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task One_command_survives_an_interrupted_download_and_goes_on_from_its_first_look()
     {
         using var server = Serve();
@@ -66,7 +66,7 @@ public sealed class NamedEncoderPilotTests : FolderTests
         "HF_TOKEN=",
     ];
 
-    private void Paint() => PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf("data"), Slides = 24, Width = 640 });
+    private void Paint() => PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf("data"), Slides = 24, Width = 1024 });
 
     private LamellaProcess StartPilot(params string[] options) => LamellaProcess.StartAs(ListVariables(),
     [

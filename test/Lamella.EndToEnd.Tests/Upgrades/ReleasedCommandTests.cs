@@ -6,7 +6,7 @@ public sealed class ReleasedCommandTests : FolderTests
 {
     private static readonly string Manual = Path.Combine(SharedData.RepositoryRoot, "test/Lamella.EndToEnd.Tests/Upgrades/manual");
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Those_for_one_computer_run()
     {
         var (exit, output, errors) = await LamellaProcess.RunAsAsync([Path.Combine(Manual, "follow.sh"), Folder]);

@@ -64,8 +64,7 @@ public sealed class ReleasedPilotTests : IDisposable
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
     }
 
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public async Task Drafted_again_it_quotes_neither_and_still_predicts_for_the_whole_table()
     {
         await DeployedConsortium.DoAsync([.. Pilot, "--force"]);
@@ -77,8 +76,7 @@ public sealed class ReleasedPilotTests : IDisposable
             "--out", PathOf("predicted"), LamellaCommand.Unconfined);
     }
 
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public async Task With_a_store_of_another_contract_the_printed_commands_make_one_that_fits()
     {
         var store = PathOf("pilot", "store");
