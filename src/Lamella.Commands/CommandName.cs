@@ -6,7 +6,7 @@ namespace Lamella.Commands;
 /// Gets the command that starts this program. Messages say <c>./lamella</c>, as in a checkout. An installed bundle sets
 /// <c>LAMELLA_COMMAND</c>, and the .NET tool runs as <c>lamella</c>; messages use that instead, so that commands work when pasted.
 /// </summary>
-public static partial class CommandName
+internal static partial class CommandName
 {
     internal const string InCheckout = "./lamella";
 

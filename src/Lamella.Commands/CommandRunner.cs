@@ -11,7 +11,7 @@ namespace Lamella.Commands;
 /// Runs commands and prints their errors: those with a code with their remedy and page, others as bugs. Exit codes: 0 done, 1 an error that
 /// the user can fix, 2 stopped by the user, 3 a bug.
 /// </summary>
-public static partial class CommandRunner
+internal static partial class CommandRunner
 {
     /// <summary>Runs a command line and returns the exit code.</summary>
     public static async Task<int> RunAsync(RootCommand root, string[] args)

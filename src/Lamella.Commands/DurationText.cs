@@ -1,7 +1,7 @@
 namespace Lamella.Commands;
 
 /// <summary>Formats time spans for people.</summary>
-public static class DurationText
+internal static class DurationText
 {
     /// <summary>Formats a time span, e.g. <c>12 min</c>.</summary>
     public static string Format(TimeSpan time) => time switch

@@ -1,7 +1,7 @@
 namespace Lamella.Commands;
 
 /// <summary>Tells errors that people can fix from bugs.</summary>
-public static class ExceptionMapper
+internal static class ExceptionMapper
 {
     /// <summary>Gets the error with code and remedy behind an exception; null for a bug.</summary>
     public static LamellaException? ToUserError(Exception e) => ToUserError(e, roles: []);

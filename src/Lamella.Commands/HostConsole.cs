@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Console;
 namespace Lamella.Commands;
 
 /// <summary>Writes the log of a running program to standard output, one line per event.</summary>
-public static class HostConsole
+internal static class HostConsole
 {
     /// <summary>Set by systemd if the output goes to its journal.</summary>
     private const string JournalVariable = "JOURNAL_STREAM";

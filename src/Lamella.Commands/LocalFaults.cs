@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Commands;
 
 /// <summary>Answers errors of requests on the local socket with their code and remedy, and logs them.</summary>
-public static partial class LocalFaults
+internal static partial class LocalFaults
 {
     public static IApplicationBuilder UseLocalFaults(this IApplicationBuilder app) => app.Use(WriteFaultAsync);
 

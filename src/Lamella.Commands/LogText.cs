@@ -4,7 +4,7 @@ namespace Lamella.Commands;
 /// Text that others wrote, as a log may contain it: with a bounded length, and without characters that begin a line or control a terminal.
 /// </summary>
 /// <param name="Value">The text as it came.</param>
-public readonly record struct LogText(string? Value)
+internal readonly record struct LogText(string? Value)
 {
     /// <summary>Maximum number of characters of a text that others write and people read.</summary>
     private const int MaxLength = 500;

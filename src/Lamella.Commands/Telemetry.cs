@@ -9,7 +9,7 @@ namespace Lamella.Commands;
 /// Exports traces and metrics by OTLP if <c>OTEL_EXPORTER_OTLP_ENDPOINT</c> is set; the exporter's other standard variables apply too.
 /// Disposing sends the rest, or drops it if the collector does not answer.
 /// </summary>
-public sealed class Telemetry : IDisposable
+internal sealed class Telemetry : IDisposable
 {
     private const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
 

@@ -1,7 +1,7 @@
 namespace Lamella.Commands;
 
 /// <summary>Highlights warnings on a terminal; files and pipes get plain text.</summary>
-public static class TerminalAlert
+internal static class TerminalAlert
 {
     private const string Red = "\e[31m", Plain = "\e[0m";
 

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Commands;
 
 /// <summary>Prints the JSON document of <c>--json</c>, and nothing else, on standard output.</summary>
-public static class VerbJson
+internal static class VerbJson
 {
     private static readonly JsonSerializerOptions Options = new()
     {

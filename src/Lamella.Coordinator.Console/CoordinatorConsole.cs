@@ -5,7 +5,7 @@ namespace Lamella.Coordinator.Console;
 /// <summary>
 /// The consortium's console: a process beside the coordinator, which it reaches through its own socket. It sees no tissue.
 /// </summary>
-public static class CoordinatorConsole
+internal static class CoordinatorConsole
 {
     /// <summary>The roles.</summary>
     public const string Researcher = "researcher", Operator = "operator", Auditor = "auditor";

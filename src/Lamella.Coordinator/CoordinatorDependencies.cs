@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Contains the parts of a coordinator; its host provides them.</summary>
-public sealed record CoordinatorDependencies
+internal sealed record CoordinatorDependencies
 {
     /// <summary>Gets the name of the federation, for a new ledger.</summary>
     public required string Federation { get; init; }

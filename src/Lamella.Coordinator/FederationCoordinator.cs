@@ -9,7 +9,7 @@ namespace Lamella.Coordinator;
 /// sent or deleted before it, or sites could sign entries that a crash takes back. No timer gathers inputs, since it would delay
 /// each.
 /// </remarks>
-public sealed class FederationCoordinator
+internal sealed class FederationCoordinator
 {
     private readonly CoordinatorDependencies setup;
     private readonly CoordinatorLedger ledger;

@@ -4,7 +4,7 @@ namespace Lamella.Coordinator;
 /// Sends entries to the sites. Messages may be lost, repeated or late: a site accepts entries by their index, and its reports show what is
 /// missing.
 /// </summary>
-public interface ISiteConnections
+internal interface ISiteConnections
 {
     /// <summary>Sends entries to a site if it is connected.</summary>
     void Send(SiteId site, IReadOnlyList<LedgerEntry> entries);

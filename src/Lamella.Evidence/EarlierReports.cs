@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Keeps a study's report before another replaces it, since its figures may have been cited.</summary>
-public static class EarlierReports
+internal static class EarlierReports
 {
     internal const string FolderName = "earlier";
 

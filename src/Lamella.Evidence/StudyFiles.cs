@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>
 /// Writes the output of a finished study, whether it ran in one process or at its sites: results, tables, report, figures and protocol.
 /// </summary>
-public static class StudyFiles
+internal static class StudyFiles
 {
     /// <summary>Name of the folder with the complete output of each model, in a study with several.</summary>
     public const string ByModelName = "by-model";
@@ -127,4 +127,4 @@ public static class StudyFiles
 /// <summary>A federated run as its report shows it.</summary>
 /// <param name="Status">How it ended.</param>
 /// <param name="Detail">What a reader should know about its end; may be empty.</param>
-public sealed record FederatedRun(string Strategy, ulong Seed, IReadOnlyList<RoundOutcome> Rounds, RunStatus Status, string Detail = "");
+internal sealed record FederatedRun(string Strategy, ulong Seed, IReadOnlyList<RoundOutcome> Rounds, RunStatus Status, string Detail = "");

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// All error codes; each has a page in docs/errors. 1xxx protocol, 2xxx tables and cohorts, 3xxx bags and encoders, 4xxx models and
 /// updates, 5xxx runs and folders, 6xxx engine, 7xxx slides, 8xxx ledger and rounds, 9xxx network.
 /// </summary>
-public static class ErrorCodes
+internal static class ErrorCodes
 {
     /// <summary>A file does not exist.</summary>
     public const string FileMissing = "LML1001";

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Refuses stored data in a format that is newer than this program (<see cref="ErrorCodes.FormatTooNew"/>). JSON and YAML state their
 /// version under <see cref="Key"/> at the top level. Version 1 is written without the key, so that all releases read it.
 /// </summary>
-public static class FormatVersion
+internal static class FormatVersion
 {
     /// <summary>The key of the version in JSON and YAML.</summary>
     public const string Key = "formatVersion";

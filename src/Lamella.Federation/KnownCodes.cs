@@ -4,7 +4,7 @@ using System.Reflection;
 namespace Lamella.Federation;
 
 /// <summary>Checks codes from other processes against <see cref="ErrorCodes"/>: an invented code could carry patient data.</summary>
-public static class KnownCodes
+internal static class KnownCodes
 {
     private static readonly FrozenSet<string> All =
         typeof(ErrorCodes).GetFields(BindingFlags.Public | BindingFlags.Static).Select(f => (string)f.GetRawConstantValue()!)

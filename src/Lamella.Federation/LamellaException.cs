@@ -9,7 +9,7 @@ public class LamellaException(string code, string message, string remedy, Except
     : Exception($"{code}: {message} {remedy}", inner)
 {
     /// <summary>Creates an error whose remedy a page can put in its own words.</summary>
-    public LamellaException(string code, string message, NextStep step)
+    internal LamellaException(string code, string message, NextStep step)
         : this(code, message, step.ToString()) => Step = step;
 
     /// <summary>Gets the stable code, <c>LMLnnnn</c>.</summary>
@@ -22,5 +22,5 @@ public class LamellaException(string code, string message, string remedy, Except
     public string Remedy { get; } = remedy;
 
     /// <summary>Gets the remedy as data; null if its words suit a terminal and a page alike.</summary>
-    public NextStep? Step { get; init; }
+    internal NextStep? Step { get; init; }
 }

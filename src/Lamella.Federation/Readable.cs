@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Counts, sizes, hashes and runs as people read them.</summary>
-public static class Readable
+internal static class Readable
 {
     private const int Digits = 12;
 

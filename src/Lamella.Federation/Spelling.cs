@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Suggests the name that a person most likely meant.</summary>
-public static class Spelling
+internal static class Spelling
 {
     /// <summary>
     /// Gets the candidate with the fewest edits (insert, delete, replace, swap of neighbours; Damerau 1964, restricted) from <paramref

@@ -1,7 +1,7 @@
 namespace Lamella.Protocols;
 
 /// <summary>Reads a site's map from YAML or JSON, with every fault at once.</summary>
-public static class MapReader
+internal static class MapReader
 {
     public static MapReading Read(string text) => Read(text, "the map");
 

@@ -1,7 +1,7 @@
 namespace Lamella.Protocols;
 
 /// <summary>Writes what a person has matched in a form as a site's map.</summary>
-public static class MapWriter
+internal static class MapWriter
 {
     /// <summary>Writes the map's first table, columns, codes, missing values of variables, conversions and split.</summary>
     public static string Write(SiteMap map)

@@ -1,7 +1,7 @@
 namespace Lamella.Protocols;
 
 /// <summary>Reads a site's policy from YAML or JSON, with every fault at once.</summary>
-public static class PolicyReader
+internal static class PolicyReader
 {
     /// <summary>Reads a policy from the text of a file.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.PolicyInvalid"/>, with all faults.</exception>

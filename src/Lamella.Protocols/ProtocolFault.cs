@@ -5,7 +5,7 @@ namespace Lamella.Protocols;
 /// <param name="Path">Where, e.g. <c>strategies[1].mu</c>; empty for the whole file.</param>
 /// <param name="Wrong">What is wrong, in the words of the file.</param>
 /// <param name="Allowed">What is allowed there.</param>
-public sealed record ProtocolFault(int Line, string Path, string Wrong, string Allowed)
+internal sealed record ProtocolFault(int Line, string Path, string Wrong, string Allowed)
 {
     /// <summary>One line for people: place, fault, what is allowed.</summary>
     public override string ToString()

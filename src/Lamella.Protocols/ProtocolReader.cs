@@ -4,7 +4,7 @@ namespace Lamella.Protocols;
 /// Reads a study protocol from YAML or JSON (text that starts with a brace) and judges it as a whole: every fault at once, each with its
 /// line, what is wrong and what is allowed.
 /// </summary>
-public static class ProtocolReader
+internal static class ProtocolReader
 {
     /// <param name="text">YAML or JSON.</param>
     /// <param name="overrides">

@@ -3,7 +3,7 @@ namespace Lamella.Protocols;
 /// <summary>What reading a protocol gave: the protocol, or every fault it has.</summary>
 /// <param name="Protocol">The protocol; null when there are faults.</param>
 /// <param name="Faults">All faults, by line.</param>
-public sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<ProtocolFault> Faults)
+internal sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<ProtocolFault> Faults)
 {
     /// <summary>
     /// Gets whether the file says that hospitals are to run the study; null if it does not say. Not part of the study's hash.

@@ -6,7 +6,7 @@ namespace Lamella.Protocols;
 /// <summary>
 /// The JSON schema (draft 7) of study protocols, for editors: <c># yaml-language-server: $schema=...</c> on a file's first line.
 /// </summary>
-public static class ProtocolSchema
+internal static class ProtocolSchema
 {
     private static readonly JsonSerializerOptions Format =
         new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };

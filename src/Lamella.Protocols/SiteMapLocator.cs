@@ -4,7 +4,7 @@ namespace Lamella.Protocols;
 /// Where a site's map is when a study runs in simulation: <c>DATA/SITE/map.yaml</c>, its paths starting at <c>DATA/SITE</c>; or else beside
 /// the study, <c>STUDY-FOLDER/STUDY-NAME/SITE.map.yaml</c>, its paths starting at <c>DATA</c>, which serves data that several sites share.
 /// </summary>
-public static class SiteMapLocator
+internal static class SiteMapLocator
 {
     /// <summary>The map's file and the folder its paths start at.</summary>
     /// <param name="study">Its short name.</param>

@@ -4,7 +4,7 @@ namespace Lamella.Protocols;
 /// Where the files of the model are that a study starts from: <c>STUDY-FOLDER/STUDY-NAME/model.safetensors</c>, and <c>scaling.json</c> if
 /// its inputs are scaled by the sums of its training.
 /// </summary>
-public static class StartFiles
+internal static class StartFiles
 {
     /// <summary>Finds the files, and checks that they are those that the protocol names and fit its model.</summary>
     /// <param name="studyFile">The protocol's file.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Simulation;
 
 /// <summary>Finds the protocol of a finished study in its results.</summary>
-public static class ResultsProtocol
+internal static class ResultsProtocol
 {
     /// <summary>The ledgers of <c>simulate</c> and <c>study fetch</c>.</summary>
     private static readonly string[] Ledgers = [Path.Combine("state", "federation", "ledger.db"), "ledger.txt"];

@@ -19,7 +19,7 @@ public sealed record SimulationOptions
     public string? CudaRuntime { get; init; }
 
     /// <summary>Gets the policy of every site; null allows everything. With one, the simulation refuses what hospitals would.</summary>
-    public SitePolicy? Policy { get; init; }
+    internal SitePolicy? Policy { get; init; }
 
     /// <summary>Gets the command line without seeds, for the report; may be empty.</summary>
     public string Command { get; init; } = "";

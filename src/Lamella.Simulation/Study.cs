@@ -30,7 +30,7 @@ public sealed class Study
     public string File { get; }
 
     /// <summary>Gets every site's map and folder, in site-id order.</summary>
-    public ImmutableSortedDictionary<SiteId, SiteSource> Sites { get; }
+    internal ImmutableSortedDictionary<SiteId, SiteSource> Sites { get; }
 
     /// <summary>Gets the files of the model that the study starts from (<see cref="StartFiles"/>); empty if weights are drawn.</summary>
     public ImmutableArray<string> ModelFiles { get; }

@@ -1,7 +1,7 @@
 namespace Lamella.Simulation;
 
 /// <summary>Finds what is needed to show what the models of a simulated study look at.</summary>
-public static class StudyExplainer
+internal static class StudyExplainer
 {
     /// <summary>
     /// Finds them for a hospital's test patients, without opening any patient's data. <see cref="ExplainJobBuilder.From"/> continues.

@@ -5,7 +5,7 @@ namespace Lamella.Simulation;
 /// <param name="Data">After 'simulate': the folder with the sites' data.</param>
 /// <param name="Site">After 'simulate': the hospital.</param>
 /// <param name="SiteFolder">After 'study fetch': the folder of this hospital's site.</param>
-public sealed record StudyTiles(string Results, string? Data, string? Site, string? SiteFolder)
+internal sealed record StudyTiles(string Results, string? Data, string? Site, string? SiteFolder)
 {
     private const string FileName = TileReviewFolder.SourceName;
 

@@ -5,7 +5,7 @@ namespace Lamella.Site.Console;
 /// <summary>
 /// The hospital's console: a process beside the site, which it reaches through its own socket. It shows no tissue and no row.
 /// </summary>
-public static class SiteConsole
+internal static class SiteConsole
 {
     /// <summary>The roles.</summary>
     public const string Steward = ViewerVisit.Steward, Pathologist = ViewerVisit.Pathologist, Administrator = "administrator";

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Sends messages to the coordinator. A message may be lost; it is sent again until it is in the ledger.</summary>
-public interface ICoordinatorConnection
+internal interface ICoordinatorConnection
 {
     /// <summary>Sends a heartbeat.</summary>
     void Send(SiteReport report);

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Decides whether the hospital's policy allows approved work.</summary>
-public interface IWorkPolicy
+internal interface IWorkPolicy
 {
     /// <summary>Gets whether the hospital has purged a study, so that no new work for it may start.</summary>
     bool HasEnded(StudyState study);

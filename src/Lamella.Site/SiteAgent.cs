@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Makes a site's decisions, each by one of its parts: follows the ledger, signs statements, and schedules approved orders, one at a time.
 /// Not thread-safe; the host calls it on one thread.
 /// </summary>
-public sealed class SiteAgent
+internal sealed class SiteAgent
 {
     private readonly SiteAgentDependencies setup;
     private readonly LedgerCopy copy;

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Contains the parts of a site agent; its host provides them.</summary>
-public sealed record SiteAgentDependencies
+internal sealed record SiteAgentDependencies
 {
     public required SiteId Site { get; init; }
 

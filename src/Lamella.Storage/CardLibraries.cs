@@ -7,7 +7,7 @@ namespace Lamella.Storage;
 /// <param name="Folder">Name of their folder.</param>
 /// <param name="Library">Name of the file that shows that they are installed.</param>
 /// <param name="GetInstallation">Gets how to install them into a folder, as the end of a remedy.</param>
-public sealed record CardLibraries(string Name, string Folder, string Library, Func<string, string> GetInstallation)
+internal sealed record CardLibraries(string Name, string Folder, string Library, Func<string, string> GetInstallation)
 {
     /// <summary>Gets the runtime of encoders on NVIDIA cards.</summary>
     internal static CardLibraries CudaEncoders { get; } = new("The runtime for NVIDIA GPUs", "cuda", "libonnxruntime.so",

@@ -4,7 +4,7 @@ namespace Lamella.Storage;
 /// Writes and reads cells of CSV tables. Spreadsheets execute text that starts like a formula, and ids and codes come from elsewhere: such
 /// text gets a leading apostrophe, which is removed when Lamella reads the table. Numbers do not change.
 /// </summary>
-public static class CsvCell
+internal static class CsvCell
 {
     private const char Mark = '\'';
 

@@ -5,7 +5,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Lamella.Storage;
 
 /// <summary>Writes to disk durably, and reports full disks.</summary>
-public static class Disk
+internal static class Disk
 {
     private const int ReadOnlyFlag = 0;
     private const int NoSpace = 28, ReadOnlyDisk = 30, OverQuota = 122, WindowsDiskFull = unchecked((int)0x80070070);

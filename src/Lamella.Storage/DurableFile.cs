@@ -4,7 +4,7 @@ namespace Lamella.Storage;
 /// Writes files completely or not at all, even when the power fails: writes a temporary file, flushes it, renames it and flushes the
 /// folder. A full or read-only disk is reported as <see cref="ErrorCodes.DiskFull"/> and leaves the old file.
 /// </summary>
-public static class DurableFile
+internal static class DurableFile
 {
     /// <summary>Extension of unfinished files.</summary>
     public const string TemporaryExtension = ".part";

@@ -7,7 +7,7 @@ namespace Lamella.Storage;
 /// <param name="Owner">The owner's user id; 0 on systems without user ids.</param>
 /// <param name="Place">The inode number.</param>
 /// <param name="Changed">Time of the last change of content or attributes.</param>
-public readonly record struct FileStatus(uint Owner, ulong Place, long Length, (long Seconds, uint Nanoseconds) Changed)
+internal readonly record struct FileStatus(uint Owner, ulong Place, long Length, (long Seconds, uint Nanoseconds) Changed)
 {
     private const int AtWorkingFolder = -100, EmptyPath = 0x1000, Basic = 0x7ff, Birth = 0x800, Bytes = 256;
     private const int OwnerAt = 20, PlaceAt = 32, LengthAt = 40, BirthAt = 80, ChangedAt = 96;

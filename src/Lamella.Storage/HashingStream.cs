@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Hashes bytes on their way into another stream, which stays open.</summary>
-public sealed class HashingStream(Stream target) : Stream
+internal sealed class HashingStream(Stream target) : Stream
 {
     /// <summary>Bytes that stay in the processor's cache between hashing and writing.</summary>
     private const int PartBytes = 1 << 18;

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Reads and replaces small JSON files, each as a whole.</summary>
-public static class JsonFile
+internal static class JsonFile
 {
     /// <summary>Reads a file; null when it does not exist.</summary>
     /// <param name="remedy">What to do when the file is damaged.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Finds the folder for data that Lamella keeps between studies.</summary>
-public static class LamellaHome
+internal static class LamellaHome
 {
     /// <summary>The environment variable for the folder.</summary>
     public const string Variable = "LAMELLA_HOME";

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Storage;
 
 /// <summary>Writes paths and names into printed commands, so that these work when pasted.</summary>
-public static partial class ShellWord
+internal static partial class ShellWord
 {
     /// <summary>Quotes an argument if a shell would split or change it.</summary>
     public static string Quote(string word) =>

@@ -3,7 +3,7 @@ namespace Lamella.Storage;
 /// <summary>Watches the queue in a store from which workers take slides, for the program that starts them and opens no slide.</summary>
 /// <param name="store">The store's folder.</param>
 /// <param name="name">The queue's name; the same command has the same queue.</param>
-public sealed class SlideQueueFolder(string store, string name)
+internal sealed class SlideQueueFolder(string store, string name)
 {
     private const string HeartbeatName = "heartbeat";
 

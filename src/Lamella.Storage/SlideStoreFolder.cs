@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Locates the files of a slide store for a site, which opens only the contract.</summary>
-public static class SlideStoreFolder
+internal static class SlideStoreFolder
 {
     public const string BagsName = "bags";
 

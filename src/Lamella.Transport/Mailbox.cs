@@ -3,7 +3,7 @@ using System.Threading.Channels;
 namespace Lamella.Transport;
 
 /// <summary>Runs actions one at a time on a single thread, in the order in which they were posted.</summary>
-public sealed class Mailbox : IAsyncDisposable
+internal sealed class Mailbox : IAsyncDisposable
 {
     private readonly Channel<Action> queue = Channel.CreateUnbounded<Action>(new UnboundedChannelOptions { SingleReader = true });
     private readonly Action<Exception> broken;

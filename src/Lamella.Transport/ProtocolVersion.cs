@@ -6,7 +6,7 @@ namespace Lamella.Transport;
 /// <param name="Lowest">The oldest, from 1.</param>
 /// <param name="Highest">The newest.</param>
 /// <param name="Program">The program's version, for people.</param>
-public sealed record ProtocolVersion(uint Lowest, uint Highest, string Program)
+internal sealed record ProtocolVersion(uint Lowest, uint Highest, string Program)
 {
     /// <summary>Maximum size of the files that travel with a statement or with entries, in bytes.</summary>
     public const int MaxSmallFileBytes = 64 << 10;

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Lamella.Transport;
 
-public static class WebServer
+internal static class WebServer
 {
     /// <summary>
     /// Creates a web server that opens only what its caller names: it reads no settings from files, arguments or the environment.

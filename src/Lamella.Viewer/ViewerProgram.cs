@@ -7,7 +7,7 @@ namespace Lamella.Viewer;
 /// The pathologist's viewer. It passes tissue from its own confined workers to a browser, so it can answer but not connect out
 /// (<see cref="NetworkLock"/>), and knows people only by the console's tickets. It serves its own scripts, and workers' answers as data.
 /// </summary>
-public static class ViewerProgram
+internal static class ViewerProgram
 {
     /// <summary>How long a ticket's session lasts.</summary>
     private static readonly TimeSpan Session = TimeSpan.FromHours(4);

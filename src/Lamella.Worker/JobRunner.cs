@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Runs jobs and caches data for the next job of the same study.</summary>
-public sealed class JobRunner : IDisposable
+internal sealed class JobRunner : IDisposable
 {
     private StudySession? session;
     private ViewerSession? viewer;

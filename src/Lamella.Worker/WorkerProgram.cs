@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// Runs the worker: it reads paths of job folders, one per line, and runs their jobs in sequence until the input ends. It has no keys and
 /// no network access, and sees only its own site's folder.
 /// </summary>
-public static class WorkerProgram
+internal static class WorkerProgram
 {
     /// <summary>Runs jobs until the input ends.</summary>
     /// <param name="input">Full paths of job folders, one per line.</param>

@@ -8,7 +8,7 @@ public sealed class DeviceOptionTests : FolderTests
     [InlineData(EncoderPrecision.Float32, true)]
     [InlineData(EncoderPrecision.Int8, false)]
     [InlineData(EncoderPrecision.Fast8, false)]
-    public void A_store_whose_contract_runs_on_the_processor_gets_no_GPU_and_says_so(EncoderPrecision precision, bool usesCard)
+    internal void A_store_whose_contract_runs_on_the_processor_gets_no_GPU_and_says_so(EncoderPrecision precision, bool usesCard)
     {
         new ExtractionContract { Encoder = new string('a', 64), Precision = precision }.Write(PathOf(SlideStoreFolder.ContractName));
         var job = new SlidesJob { Slides = Folder, Encoders = Folder, Store = Folder };

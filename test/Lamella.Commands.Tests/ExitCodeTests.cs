@@ -32,6 +32,6 @@ public sealed class ExitCodeTests
     [InlineData(HealthVerdict.Pass, 0)]
     [InlineData(HealthVerdict.Warn, 1)]
     [InlineData(HealthVerdict.Fail, 2)]
-    public void Health_ends_as_monitoring_expects(HealthVerdict verdict, int code) =>
+    internal void Health_ends_as_monitoring_expects(HealthVerdict verdict, int code) =>
         Assert.Equal(code, new HealthReport("site", [new HealthFinding("disk", verdict, "")]).ExitCode);
 }

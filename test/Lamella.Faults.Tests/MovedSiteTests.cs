@@ -30,7 +30,7 @@ public class MovedSiteTests
     [Theory]
     [InlineData(3, RunStatus.CompletedDegraded)]
     [InlineData(4, RunStatus.Completed)]
-    public void After_the_deadline_only_a_hospital_that_the_quorum_needs_is_waited_for(int quorum, RunStatus status)
+    internal void After_the_deadline_only_a_hospital_that_the_quorum_needs_is_waited_for(int quorum, RunStatus status)
     {
         var played = new Played(MaskedPlays.Network(quorum, Replacement) with { FaultsEnd = 3 * MaskedScenarios.Deadline },
             federation => e => federation.SiteOf(B).IsWithholdingApproval |= e is AttemptOpened { Attempt: 1 });

@@ -1,7 +1,7 @@
 namespace Lamella.Faults;
 
 /// <summary>What the simulator does to a federation.</summary>
-public enum FaultKind
+internal enum FaultKind
 {
     /// <summary>
     /// The coordinator's process dies when a persisted step is durable and nothing has followed from it, and starts again later.

@@ -1,7 +1,7 @@
 namespace Lamella.Faults;
 
 /// <summary>Runs seeds of the fault simulator and checks each.</summary>
-public static class FaultRuns
+internal static class FaultRuns
 {
     /// <param name="tell">Told of what happens when, for people; null: nobody.</param>
     public static FaultReport Run(ulong seed, Action<TimeSpan, string>? tell = null) =>
@@ -42,5 +42,5 @@ public static class FaultRuns
 /// <param name="Violations">What does not hold; empty when all does.</param>
 /// <param name="Faults">Faults that took effect, by kind.</param>
 /// <param name="Covered">Which rows of the table of rounds were taken while which faults were under way.</param>
-public sealed record FaultReport(ulong Seed, IReadOnlyList<string> Violations, IReadOnlyDictionary<FaultKind, long> Faults,
+internal sealed record FaultReport(ulong Seed, IReadOnlyList<string> Violations, IReadOnlyDictionary<FaultKind, long> Faults,
     IReadOnlyCollection<(RunPhase Phase, RunStep Step, FaultKind Kind)> Covered);

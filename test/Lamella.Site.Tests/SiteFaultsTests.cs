@@ -21,7 +21,7 @@ public class SiteFaultsTests
     [InlineData(SiteFaults.Worker, HealthVerdict.Pass)]
     [InlineData(SiteFaults.Sending, HealthVerdict.Pass)]
     [InlineData(SiteFaults.Renewal, HealthVerdict.Warn)]
-    public void A_refused_file_is_only_logged_and_a_refused_renewal_is_a_problem(string kind, HealthVerdict verdict)
+    internal void A_refused_file_is_only_logged_and_a_refused_renewal_is_a_problem(string kind, HealthVerdict verdict)
     {
         using var log = new TestLog();
         var faults = new SiteFaults(log.CreateLogger(""));

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>Finds the browser that pages are tested in.</summary>
-public static class Chromium
+internal static class Chromium
 {
     private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome"];
 

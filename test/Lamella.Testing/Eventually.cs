@@ -4,7 +4,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>Waits, with a bound, for what a real socket or process brings.</summary>
-public static class Eventually
+internal static class Eventually
 {
     /// <summary>
     /// Only what hangs takes so long, also on a machine that is busy with other things. What a test says of time it says on a clock that it

@@ -3,7 +3,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>Assertions about expected faults.</summary>
-public static class FaultAssertions
+internal static class FaultAssertions
 {
     extension(Assert)
     {

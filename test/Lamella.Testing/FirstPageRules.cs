@@ -5,7 +5,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>What the summary of every report must keep to.</summary>
-public static class FirstPageRules
+internal static class FirstPageRules
 {
     /// <summary>Fails unless the summary is first, has at most 250 words, and gives each question one sentence.</summary>
     public static void AssertKept(XElement page)

@@ -3,7 +3,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>Checks a page of the manual whose tables come from the code. The text above the mark is written by hand.</summary>
-public static class GeneratedPage
+internal static class GeneratedPage
 {
     private const string Mark = "<!-- Generated from the code. A test checks the rest of this page, and writes its update. -->";
 

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>Does a site's jobs with the worker's own code, in the test's process.</summary>
-public sealed class InProcessExecutor : IExecutor
+internal sealed class InProcessExecutor : IExecutor
 {
     private readonly JobRunner runner = new();
 

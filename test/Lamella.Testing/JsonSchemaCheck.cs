@@ -6,7 +6,7 @@ namespace Lamella.Testing;
 /// <summary>
 /// Checks JSON against the part of JSON Schema that our schemas use; a keyword it does not know is a fault, so none passes unread.
 /// </summary>
-public static class JsonSchemaCheck
+internal static class JsonSchemaCheck
 {
     /// <summary>Checks a file against a schema in the folder docs.</summary>
     public static List<string> FindFaults(string schema, string file) => Faults(

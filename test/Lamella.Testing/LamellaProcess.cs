@@ -4,7 +4,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>The real program in a process of its own.</summary>
-public sealed class LamellaProcess : IDisposable
+internal sealed class LamellaProcess : IDisposable
 {
     public static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
 

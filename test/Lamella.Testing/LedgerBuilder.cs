@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A whole ledger told event by event, with simulated signatures: chain, numbers and heads as they must be.</summary>
-public sealed class LedgerBuilder
+internal sealed class LedgerBuilder
 {
     private static readonly ISigner Coordinator = SimulatedSignatures.SignerOf("coordinator");
 

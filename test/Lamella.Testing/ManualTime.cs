@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A clock that a test moves. However far it is moved, each timer that is due fires once, as on a machine that slept.</summary>
-public sealed class ManualTime : TimeProvider
+internal sealed class ManualTime : TimeProvider
 {
     private readonly Lock gate = new();
     private readonly List<Timer> timers = [];

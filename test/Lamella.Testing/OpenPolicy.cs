@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A policy under which a test's approvals are all that counts.</summary>
-public static class OpenPolicy
+internal static class OpenPolicy
 {
     private const string Text = """
         coordinators: ["*"]

@@ -7,7 +7,7 @@ namespace Lamella.Testing;
 
 /// <summary>How a program of this machine ended, and what it printed.</summary>
 /// <param name="Exit">Its exit code; <see cref="NotFound"/>: this machine does not have the program.</param>
-public sealed record ProgramRun(int Exit, string Output, string Errors)
+internal sealed record ProgramRun(int Exit, string Output, string Errors)
 {
     public const int NotFound = -1;
 

@@ -3,7 +3,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>Compares an interface that others rely on with its record in the repository.</summary>
-public static class RecordedLines
+internal static class RecordedLines
 {
     /// <summary>Fails if lines are gone or new. Lines that start with # are comments.</summary>
     /// <param name="file">The record, from the repository's root.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A small valid study that tests change by <c>with</c>: a logistic head on numbers known at diagnosis.</summary>
-public static class SampleStudy
+internal static class SampleStudy
 {
     /// <summary>Creates the study of these training sites.</summary>
     /// <param name="name">Name and title.</param>

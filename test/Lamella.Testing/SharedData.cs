@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>Finds the real data that tests use: <c>LAMELLA_DATA</c>, else <c>../shared/data</c> beside the repository.</summary>
-public static class SharedData
+internal static class SharedData
 {
     public static string RepositoryRoot { get; } = FindRoot();
 

@@ -80,11 +80,11 @@ public sealed class SlurmCluster : IDisposable
     public bool IsRunning => guard is not null;
 
     /// <summary>What a site writes to use this cluster.</summary>
-    public ClusterSettings Settings => IsRunning ? new ClusterSettings { Slurm = new SlurmSettings { Time = "10", Cores = 1 } }
+    internal ClusterSettings Settings => IsRunning ? new ClusterSettings { Slurm = new SlurmSettings { Time = "10", Cores = 1 } }
         : throw new SkipTestException("it takes root and Debian's packages slurm-wlm and munge");
 
     /// <summary>An executor whose jobs run on this cluster.</summary>
-    public IExecutor Open(WorkerCommand command, string home) =>
+    internal IExecutor Open(WorkerCommand command, string home) =>
         new ClusterExecutor(Settings, command, WorkerSandbox.Detect(), home, TimeProvider.System) { AllowsUnconfinedWork = () => true };
 
     /// <summary>The names of all jobs that it was given, waiting, running and ended.</summary>
@@ -95,7 +95,7 @@ public sealed class SlurmCluster : IDisposable
 
     /// <summary>Gets settings with which some jobs stay in the queue until <see cref="Release"/>.</summary>
     /// <param name="condition">A shell command that succeeds for these jobs.</param>
-    public ClusterSettings HoldJobsIf(string condition)
+    internal ClusterSettings HoldJobsIf(string condition)
     {
         var (submit, state, cancel) = Settings.GetCommands();
         return new() { Submit = submit.Replace("sbatch", $"sbatch $({condition} && echo --hold)"), State = state, Cancel = cancel };

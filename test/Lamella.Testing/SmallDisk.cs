@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A real small file system in memory that can be filled up.</summary>
-public sealed class SmallDisk : IDisposable
+internal sealed class SmallDisk : IDisposable
 {
     private const string Filler = "filler";
 

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A folder of its own for a test, removed with everything in it.</summary>
-public sealed class TemporaryFolder : IDisposable
+internal sealed class TemporaryFolder : IDisposable
 {
     /// <summary>The folder's full path.</summary>
     public string FullName { get; } = Directory.CreateTempSubdirectory("lamella-test-").FullName;

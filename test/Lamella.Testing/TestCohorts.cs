@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>A site's cohorts, described by the worker's own code in the test's process; each call waits for its result.</summary>
-public sealed class TestCohorts(SiteFolder folder)
+internal sealed class TestCohorts(SiteFolder folder)
 {
     private readonly CohortService service = new(folder, new InProcessExecutor());
     private readonly CohortStore store = new(folder);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Testing;
 
 /// <summary>Keeps what a host logs, so that a test can look at it.</summary>
-public sealed class TestLog : ILoggerProvider
+internal sealed class TestLog : ILoggerProvider
 {
     private readonly ConcurrentQueue<(LogLevel Level, int Number, string Message)> messages = [];
 

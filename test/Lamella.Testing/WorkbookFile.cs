@@ -4,7 +4,7 @@ using System.Security;
 namespace Lamella.Testing;
 
 /// <summary>Writes small Excel workbooks.</summary>
-public static class WorkbookFile
+internal static class WorkbookFile
 {
     private const string Main = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
     private const string Relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";

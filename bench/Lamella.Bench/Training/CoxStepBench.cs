@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Lamella.Bench;
 
 /// <summary>The small end: a linear Cox model, 39 columns, batches of 8, in jobs of 100 steps as in the TCGA-BRCA study.</summary>
-public static class CoxStepBench
+internal static class CoxStepBench
 {
     /// <summary>Microseconds per step, each job's overhead included; median of <paramref name="repeats"/> runs of 50 jobs.</summary>
     public static double Run(int repeats = 7)

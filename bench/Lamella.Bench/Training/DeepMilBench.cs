@@ -6,7 +6,7 @@ namespace Lamella.Bench;
 /// <summary>
 /// DeepMIL training on bags of 1,000 x 2,048: the trainer, the same operations in a bare loop, the machine's sgemm, and bags on disk.
 /// </summary>
-public static class DeepMilBench
+internal static class DeepMilBench
 {
     private const int Tiles = 1000;
     private const int Dimension = 2048;

@@ -2,4 +2,4 @@ namespace Lamella.Bench;
 
 /// <summary>What <see cref="DeepMilBench.RunFromDisk"/> found.</summary>
 /// <param name="DiskBagsPerSecond">Bags read anew each time.</param>
-public sealed record DiskFigures(double DiskBagsPerSecond, double MemoryBagsPerSecond);
+internal sealed record DiskFigures(double DiskBagsPerSecond, double MemoryBagsPerSecond);

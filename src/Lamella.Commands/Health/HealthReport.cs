@@ -6,7 +6,7 @@ namespace Lamella.Commands;
 /// <summary>The health of a running program, for exit codes, status, log and metrics.</summary>
 /// <param name="Name">The program: a site's name, or the coordinator.</param>
 /// <param name="Findings">The findings, most important first.</param>
-public sealed record HealthReport(string Name, IReadOnlyList<HealthFinding> Findings)
+internal sealed record HealthReport(string Name, IReadOnlyList<HealthFinding> Findings)
 {
     /// <summary>Gets the worst verdict.</summary>
     public HealthVerdict Verdict => Findings.Any(f => f.Verdict == HealthVerdict.Fail) ? HealthVerdict.Fail

@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Commands;
 
 /// <summary><c>health FOLDER</c>: checks a running program for monitoring, with the exit codes of Nagios and Icinga.</summary>
-public static class HealthVerb
+internal static class HealthVerb
 {
     /// <summary>A program that runs answers within moments; monitoring gives up after about ten seconds.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(8);

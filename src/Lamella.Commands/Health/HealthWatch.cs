@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Commands;
 
 /// <summary>Logs when problems start and end, and measures all checks.</summary>
-public sealed partial class HealthWatch
+internal sealed partial class HealthWatch
 {
     private readonly ILogger log;
     private Dictionary<string, HealthFinding> open = new();

@@ -6,7 +6,7 @@ namespace Lamella.Commands;
 /// Writes the instruments of one meter in Prometheus' text format, version 0.0.4 (prometheus.io, "Exposition formats"). Names have
 /// underscores and end with the unit and, for counters, <c>_total</c>.
 /// </summary>
-public sealed class PrometheusPage : IDisposable
+internal sealed class PrometheusPage : IDisposable
 {
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
 

@@ -3,7 +3,7 @@ namespace Lamella.Commands;
 /// <summary>Contains the newest entries of a ledger that match a filter.</summary>
 /// <param name="Lines">The entries, newest first.</param>
 /// <param name="Next">The index before which the search continues; null at the start of the ledger.</param>
-public sealed record LedgerExcerpt(IReadOnlyList<LedgerLine> Lines, long? Next)
+internal sealed record LedgerExcerpt(IReadOnlyList<LedgerLine> Lines, long? Next)
 {
     /// <summary>Bounds of one excerpt, so that it takes the same time however long the ledger is.</summary>
     private const int MaxLines = 50, MaxSearched = 20_000, ReadAtOnce = 500;

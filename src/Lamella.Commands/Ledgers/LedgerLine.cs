@@ -3,7 +3,7 @@ namespace Lamella.Commands;
 /// <summary>Describes an entry of a ledger to people.</summary>
 /// <param name="Time">When it was stored, in UTC.</param>
 /// <param name="Words">What happened.</param>
-public sealed record LedgerLine(long Index, string Time, string Signer, string Hash, string Words)
+internal sealed record LedgerLine(long Index, string Time, string Signer, string Hash, string Words)
 {
     internal static LedgerLine Of(LedgerEntry entry) =>
         new(entry.Index, EventDescriber.Time(entry.Time), entry.Signer.ToString(), entry.Hash, Describe(entry));

@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Commands;
 
 /// <summary><c>ledger verify|show|export|report</c>: verifies a ledger, lists its events, exports it, or reports a study.</summary>
-public static class LedgerVerb
+internal static class LedgerVerb
 {
     /// <param name="trace">
     /// Finds what depends on a patient, by a site's folder and the patient's id; null if this program serves no hospital.

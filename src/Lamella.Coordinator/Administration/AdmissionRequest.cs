@@ -2,4 +2,4 @@ namespace Lamella.Coordinator;
 
 /// <summary>Admits a site that has joined.</summary>
 /// <param name="Words">The six words that the site's people read out.</param>
-public sealed record AdmissionRequest(string Site, string Words);
+internal sealed record AdmissionRequest(string Site, string Words);

@@ -2,4 +2,4 @@ namespace Lamella.Coordinator;
 
 /// <summary>Cancels a study.</summary>
 /// <param name="By">Who cancels it.</param>
-public sealed record CancelRequest(string By, string Reason);
+internal sealed record CancelRequest(string By, string Reason);

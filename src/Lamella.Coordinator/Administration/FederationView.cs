@@ -9,7 +9,7 @@ namespace Lamella.Coordinator;
 /// <param name="Invited">Sites with a valid, unused join code.</param>
 /// <param name="Waiting">Sites that have joined and wait for admission.</param>
 /// <param name="Studies">The studies, oldest first.</param>
-public sealed record FederationView(
+internal sealed record FederationView(
     string Federation, string Address, string LedgerKey, long Entries, IReadOnlyList<HealthFinding> Health, IReadOnlyList<SiteView> Sites,
     IReadOnlyList<string> Invited, IReadOnlyList<string> Waiting,
     IReadOnlyList<StudyView> Studies)

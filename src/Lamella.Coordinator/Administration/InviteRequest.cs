@@ -2,4 +2,4 @@ namespace Lamella.Coordinator;
 
 /// <summary>Requests a join code.</summary>
 /// <param name="Replace">Whether the code may replace a site that has joined under this name.</param>
-public sealed record InviteRequest(string Site, bool Replace = false);
+internal sealed record InviteRequest(string Site, bool Replace = false);

@@ -2,4 +2,4 @@ namespace Lamella.Coordinator;
 
 /// <summary>Requests that a site is revoked.</summary>
 /// <param name="Reason">Why; the site receives this text.</param>
-public sealed record RemovalRequest(string Site, string Reason);
+internal sealed record RemovalRequest(string Site, string Reason);

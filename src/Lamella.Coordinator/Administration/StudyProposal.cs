@@ -8,7 +8,7 @@ namespace Lamella.Coordinator;
 /// <param name="Purpose">What the study is for.</param>
 /// <param name="Metrics">Metrics about patients that the study requests.</param>
 /// <param name="ProposedBy">Who proposed the study.</param>
-public sealed record StudyProposal(string Study, string Protocol, string Purpose, IReadOnlyList<string> Metrics, string ProposedBy,
+internal sealed record StudyProposal(string Study, string Protocol, string Purpose, IReadOnlyList<string> Metrics, string ProposedBy,
     string Federation, StudyStatus Status)
 {
     [JsonInclude]

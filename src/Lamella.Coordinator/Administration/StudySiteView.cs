@@ -3,7 +3,7 @@ namespace Lamella.Coordinator;
 /// <param name="WhyNot">The reason why the site does not take part; null when it does.</param>
 /// <param name="Work">The work that the site last reported; null when it does not work on this study.</param>
 /// <param name="ScoresDue">Number of models of ended runs, its local model included, that the site has not scored yet.</param>
-public sealed record StudySiteView(string Site, bool IsConnected, string? WhyNot, SiteWorkView? Work, int ScoresDue)
+internal sealed record StudySiteView(string Site, bool IsConnected, string? WhyNot, SiteWorkView? Work, int ScoresDue)
 {
     /// <summary>Gets the reason that the hospital gave for rejecting the study or revoking its approval; null if it did neither.</summary>
     public string? DeclinedBecause { get; init; }

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 namespace Lamella.Coordinator;
 
 /// <summary>Adds a coordinator to a host, and its administration to the host's routes.</summary>
-public static class CoordinatorExtensions
+internal static class CoordinatorExtensions
 {
     /// <summary>Adds a coordinator that listens for its sites when the host starts.</summary>
     public static IServiceCollection AddCoordinator(this IServiceCollection services, Action<CoordinatorOptions> configure)

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>A coordinator's folder: settings, keys, invitations, ledger and files. Only its owner may read it.</summary>
-public sealed class CoordinatorFolder
+internal sealed class CoordinatorFolder
 {
     private const UnixFileMode OwnerFolder = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private readonly string folder;

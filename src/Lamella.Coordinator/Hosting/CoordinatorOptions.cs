@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Configures a coordinator's program.</summary>
-public sealed class CoordinatorOptions
+internal sealed class CoordinatorOptions
 {
     /// <summary>Gets or sets the coordinator's folder, created by <c>coordinator init</c>.</summary>
     public string Folder { get; set; } = "";

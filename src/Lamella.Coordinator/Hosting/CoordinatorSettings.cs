@@ -3,7 +3,7 @@ using System.Net;
 namespace Lamella.Coordinator;
 
 /// <summary>Contains a coordinator's settings, a file in its folder.</summary>
-public sealed record CoordinatorSettings
+internal sealed record CoordinatorSettings
 {
     private static readonly JsonSerializerOptions Json =
         new() { WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonNamingPolicy.CamelCase };

@@ -3,7 +3,7 @@ namespace Lamella.Coordinator;
 /// <summary>
 /// Stores join codes, with only a hash of each secret. A code can be used once; the same key may repeat the request if the answer was lost.
 /// </summary>
-public sealed class Invitations(string path, TimeProvider time)
+internal sealed class Invitations(string path, TimeProvider time)
 {
     private readonly Lock gate = new();
 

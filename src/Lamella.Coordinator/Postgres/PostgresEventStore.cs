@@ -6,7 +6,7 @@ namespace Lamella.Coordinator;
 /// Stores a ledger in a schema of a PostgreSQL database, version 15 or newer. Each append is durable. The only writer holds a lock of its
 /// connection. After a lost connection it reconnects, and checks whether the last append succeeded.
 /// </summary>
-public sealed class PostgresEventStore : IEventStore
+internal sealed class PostgresEventStore : IEventStore
 {
     /// <summary>Number of entries per read.</summary>
     private const int PageEntries = 64;

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Represents slow work on files. A repeated job has the same result; equal jobs run once.</summary>
-public abstract record CoordinatorJob
+internal abstract record CoordinatorJob
 {
     private protected CoordinatorJob()
     {
@@ -11,24 +11,24 @@ public abstract record CoordinatorJob
 }
 
 /// <summary>Creates the initial model and server state.</summary>
-public sealed record PrepareRun(RunId Run) : CoordinatorJob
+internal sealed record PrepareRun(RunId Run) : CoordinatorJob
 {
     public override RunId Run { get; init; } = Run;
 }
 
 /// <summary>Checks an update.</summary>
-public sealed record JudgeUpdate(RunId Run, int Round, SiteId Site, string Update) : CoordinatorJob
+internal sealed record JudgeUpdate(RunId Run, int Round, SiteId Site, string Update) : CoordinatorJob
 {
     public override RunId Run { get; init; } = Run;
 }
 
 /// <summary>Creates the next model of a closed round.</summary>
-public sealed record AggregateRound(RunId Run, int Round) : CoordinatorJob
+internal sealed record AggregateRound(RunId Run, int Round) : CoordinatorJob
 {
     public override RunId Run { get; init; } = Run;
 }
 
-public abstract record CoordinatorJobResult
+internal abstract record CoordinatorJobResult
 {
     private protected CoordinatorJobResult()
     {
@@ -39,21 +39,21 @@ public abstract record CoordinatorJobResult
 /// <param name="Model">Blob of the model.</param>
 /// <param name="ServerState">Blobs of the server state.</param>
 /// <param name="Aggregates">Blob of a preparation round's totals; null otherwise.</param>
-public sealed record ModelCreated(string Model, ImmutableArray<string> ServerState, string? Aggregates = null) : CoordinatorJobResult
+internal sealed record ModelCreated(string Model, ImmutableArray<string> ServerState, string? Aggregates = null) : CoordinatorJobResult
 {
     /// <summary>Gets what else the sum of a masked round tells; null without masks.</summary>
     public MaskedTotals? Totals { get; init; }
 }
 
 /// <param name="Norm">Euclidean norm of its delta.</param>
-public sealed record UpdateValid(double Norm) : CoordinatorJobResult;
+internal sealed record UpdateValid(double Norm) : CoordinatorJobResult;
 
 /// <summary>Reports an invalid update.</summary>
 /// <param name="Code">Stable code.</param>
 /// <param name="Reason">Why the update is invalid.</param>
-public sealed record UpdateInvalid(string Code, string Reason) : CoordinatorJobResult;
+internal sealed record UpdateInvalid(string Code, string Reason) : CoordinatorJobResult;
 
 /// <summary>Reports a failed job.</summary>
 /// <param name="Code">Stable code.</param>
 /// <param name="Reason">Why the job failed.</param>
-public sealed record JobFailed(string Code, string Reason) : CoordinatorJobResult;
+internal sealed record JobFailed(string Code, string Reason) : CoordinatorJobResult;

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Runs the coordinator's jobs: in a background thread, or with a virtual delay in the simulator.</summary>
-public interface IJobRunner
+internal interface IJobRunner
 {
     /// <summary>
     /// Starts a job; its result goes to <see cref="FederationCoordinator.CompleteJob"/> later, never before this method returns. After a

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Tracks running jobs, so that none is started twice.</summary>
-public sealed class JobTracker(IJobRunner starter)
+internal sealed class JobTracker(IJobRunner starter)
 {
     private readonly HashSet<CoordinatorJob> running = [];
     private readonly List<(CoordinatorJob Job, RunPlan Plan, RunState Run)> due = [];

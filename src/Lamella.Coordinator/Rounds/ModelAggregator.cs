@@ -7,7 +7,7 @@ namespace Lamella.Coordinator;
 /// Applies a round's <see cref="UpdateSum"/> to the model and the server's state (R7), slice by slice in reused buffers; reading, summing
 /// and writing overlap. Memory does not depend on the model's size, and grows by at most one slice per site.
 /// </summary>
-public sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationRule rule, ParameterManifest manifest, IBlobStore blobs)
+internal sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationRule rule, ParameterManifest manifest, IBlobStore blobs)
 {
     /// <summary>Number of values in a slice: 1 MiB of float32.</summary>
     public const int SliceLength = 1 << 18;

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Executes jobs: reads and writes blobs, without the ledger. The same job creates the same blobs.</summary>
-public sealed class RoundJobExecutor(IBlobStore blobs)
+internal sealed class RoundJobExecutor(IBlobStore blobs)
 {
     /// <summary>Executes a job; an error is a result too.</summary>
     public CoordinatorJobResult Execute(CoordinatorJob job, RunPlan plan, RunState run)

@@ -16,7 +16,7 @@ namespace Lamella.Coordinator;
 /// Lamella.Federation.
 /// </summary>
 /// <param name="rules">Makes the decisions.</param>
-public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBlobStore blobs, JobTracker jobs)
+internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBlobStore blobs, JobTracker jobs)
 {
     private readonly AttemptRunner attempts = new(ledger);
 

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Contains what stays the same during a run; a pure function of the protocol.</summary>
-public sealed record RunPlan
+internal sealed record RunPlan
 {
     public required RunId Run { get; init; }
 

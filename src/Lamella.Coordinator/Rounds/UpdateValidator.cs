@@ -6,7 +6,7 @@ namespace Lamella.Coordinator;
 /// </summary>
 /// <param name="manifest">Names and shapes of the shared tensors.</param>
 /// <param name="parts">Vectors of the file; the first is the delta.</param>
-public sealed class UpdateValidator(ParameterManifest manifest, IReadOnlyList<string> parts)
+internal sealed class UpdateValidator(ParameterManifest manifest, IReadOnlyList<string> parts)
 {
     private const int SliceLength = 1 << 16;
 

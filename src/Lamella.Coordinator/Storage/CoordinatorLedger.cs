@@ -7,7 +7,7 @@ namespace Lamella.Coordinator;
 /// <param name="store">The ledger's store; the caller disposes it.</param>
 /// <param name="signer">The coordinator's key.</param>
 /// <param name="initialState">The state before the first entry.</param>
-public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimeProvider time, FederationState initialState)
+internal sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimeProvider time, FederationState initialState)
 {
     /// <summary>Number of the newest entries that stay in memory, because every site needs them.</summary>
     private const int RecentCount = 1024;

@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Coordinator;
 
 /// <summary><c>coordinator</c>: manages a federation's coordinator. Each of its commands has a class of its own.</summary>
-public static class CoordinatorVerb
+internal static class CoordinatorVerb
 {
     public static Command Create() => new("coordinator", "Set up and run a federation's coordinator; admit and revoke sites.")
     {

@@ -5,7 +5,7 @@ namespace Lamella.Demo;
 /// outcome that depends on the share of lesion or on a focal pattern. The data say nothing about real patients. The same options give the
 /// same data.
 /// </summary>
-public static class SyntheticConsortium
+internal static class SyntheticConsortium
 {
     /// <summary>Class of lesion outlines in the truth files.</summary>
     public const string LesionClass = TruthFile.ClassName;

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>How much data to generate.</summary>
-public sealed record SyntheticOptions
+internal sealed record SyntheticOptions
 {
     /// <summary>Gets the random seed. Default: 1.</summary>
     public ulong Seed { get; init; } = 1;

@@ -6,7 +6,7 @@ namespace Lamella.Demo;
 /// <c>store/</c>.</param>
 /// <param name="SlideColumn">Column of the clinical table with the slide's file name, without its extension.</param>
 /// <param name="PatientColumn">Column of the clinical table with the patient's id.</param>
-public sealed record SyntheticSite(string Id, string Name, string Folder, int Patients, string SlideColumn, string PatientColumn)
+internal sealed record SyntheticSite(string Id, string Name, string Folder, int Patients, string SlideColumn, string PatientColumn)
 {
     public string SlideFolder => Path.Combine(Folder, "slides");
 

@@ -5,7 +5,7 @@ namespace Lamella.Demo;
 /// <summary>
 /// Writes painted tiles of a fictional hospital as files with an index (file, patient, x, y, lesion), to test imports of tiles.
 /// </summary>
-public static class SyntheticTiles
+internal static class SyntheticTiles
 {
     /// <summary>Nominal resolution of the tiles in um/px.</summary>
     public const double MicronsPerPixel = 1.0;

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>Writes lesion outlines as GeoJSON for QuPath: one annotation of class <c>Tumor</c> per region, in level-0 pixels.</summary>
-public static class TruthFile
+internal static class TruthFile
 {
     public const string ClassName = "Tumor";
 

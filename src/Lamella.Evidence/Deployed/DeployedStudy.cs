@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Writes the results and the report of a deployed study from a copy of its ledger. Needs no network and no key.</summary>
-public static class DeployedStudy
+internal static class DeployedStudy
 {
     /// <summary>
     /// Validates a ledger and writes a study's results and report. The same ledger gives the same bytes.

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Describes what the trial attacks found, in the same words for checks, reviews and dossiers.</summary>
-public static class AuditTexts
+internal static class AuditTexts
 {
     /// <summary>What follows the words that an attack on rows was not tried.</summary>
     internal const string UntriedReason = "It needs models whose inputs all enter a shared linear layer unchanged, and whose training "

@@ -5,5 +5,5 @@ namespace Lamella.Evidence;
 /// <param name="StudiesWithoutNoise">The other studies for which it has trained without differential privacy, by short name.</param>
 /// <param name="EarlierAttempts">An upper bound of its attempts in studies without noise on an outcome of this name.</param>
 /// <param name="UnconfirmedSites">The other training sites whose signing keys no roll call has confirmed.</param>
-public sealed record DossierHistory(double SpentEpsilon, ImmutableArray<string> StudiesWithoutNoise, int EarlierAttempts,
+internal sealed record DossierHistory(double SpentEpsilon, ImmutableArray<string> StudiesWithoutNoise, int EarlierAttempts,
     ImmutableArray<string> UnconfirmedSites);

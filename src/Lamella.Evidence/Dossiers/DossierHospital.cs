@@ -9,7 +9,7 @@ namespace Lamella.Evidence;
 /// <param name="BlockingReason">Why the site does not work on the study; null if it does.</param>
 /// <param name="Worker">Where training runs and how it is confined, as text.</param>
 /// <param name="IsConfined">True if training is confined.</param>
-public sealed record DossierHospital(SiteId Site, string Coordinator, SitePolicy Policy, string Cohort, string Patients, string? Leak,
+internal sealed record DossierHospital(SiteId Site, string Coordinator, SitePolicy Policy, string Cohort, string Patients, string? Leak,
     string Review, string? PolicyObjection, string? BlockingReason, string Worker, bool IsConfined)
 {
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>

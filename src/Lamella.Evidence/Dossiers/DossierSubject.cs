@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>What a dossier describes.</summary>
-public sealed record DossierSubject
+internal sealed record DossierSubject
 {
     public required StudyProtocol Protocol { get; init; }
 

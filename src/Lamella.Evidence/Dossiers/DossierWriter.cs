@@ -3,7 +3,7 @@ using System.Text.Encodings.Web;
 namespace Lamella.Evidence;
 
 /// <summary>Writes a study's dossier as a page to print and sign and as JSON (docs/guides/steward/dossier.md).</summary>
-public static class DossierWriter
+internal static class DossierWriter
 {
     public const string PageName = "dossier.html";
 

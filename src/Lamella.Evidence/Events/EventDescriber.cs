@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Describes every event in a sentence. Hashes are cut to 12 digits, and control characters are replaced.</summary>
-public static class EventDescriber
+internal static class EventDescriber
 {
     private const int Digits = 12;
 

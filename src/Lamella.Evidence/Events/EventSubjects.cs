@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>
 /// The run, study and sites that an entry concerns. It is read from the body's fields, so it also covers events of newer versions.
 /// </summary>
-public sealed record EventSubjects(string? Run, string? Study, IReadOnlyList<string> Sites)
+internal sealed record EventSubjects(string? Run, string? Study, IReadOnlyList<string> Sites)
 {
     private static readonly EventSubjects Nothing = new(null, null, []);
 

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Describes the status of studies and runs.</summary>
-public static class StatusText
+internal static class StatusText
 {
     private const string Degraded = "completed-degraded";
 

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-public sealed partial record ReportModel
+internal sealed partial record ReportModel
 {
     /// <summary>Gets the arms' means over seeds, and their differences, as <c>comparisons.json</c> has them.</summary>
     public StudyComparisons Comparisons

@@ -8,7 +8,7 @@ namespace Lamella.Evidence;
 /// Writes a protocol as YAML with every setting, including overrides and defaults. The file reads back as the same study, with the same
 /// hash.
 /// </summary>
-public static partial class ProtocolYaml
+internal static partial class ProtocolYaml
 {
     /// <summary>Name of the protocol in the output folder.</summary>
     public const string FileName = "protocol.yaml";

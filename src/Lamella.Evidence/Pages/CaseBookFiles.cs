@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Evidence;
 
 /// <summary>Tells the files that Lamella writes into a folder of cases from those of a user. It opens only the mark.</summary>
-public sealed partial class CaseBookFiles(string folder)
+internal sealed partial class CaseBookFiles(string folder)
 {
     /// <summary>Name of the list of cases, which is the first file of a page.</summary>
     public const string Index = "cases.js";

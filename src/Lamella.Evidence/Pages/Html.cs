@@ -3,7 +3,7 @@ using System.Xml;
 namespace Lamella.Evidence;
 
 /// <summary>Builds pages as trees, so that all text is escaped and every tag closed.</summary>
-public static class Html
+internal static class Html
 {
     private static readonly HashSet<string> Void = ["br", "col", "hr", "link", "meta"];
 

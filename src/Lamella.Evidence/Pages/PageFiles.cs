@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists and deletes files of a page by their names in its folder. It follows no links, because a worker writes there.</summary>
-public static class PageFiles
+internal static class PageFiles
 {
     private static readonly EnumerationOptions WithoutLinks = new()
     {

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 /// The one look of reports, consoles and viewer: colours for light and dark, type and controls. Each page adds only its layout. The arms'
 /// colours (Okabe and Ito 2008) are distinguishable with all common forms of colour vision.
 /// </summary>
-public static class StyleSheet
+internal static class StyleSheet
 {
     /// <summary>Name of its file beside a page.</summary>
     public const string Name = "lamella.css";

@@ -12,7 +12,7 @@ namespace Lamella.Evidence;
 /// Each file is hashed, because an archive's bytes can change without its files. The ledger is left out, since it reveals other
 /// studies.
 /// </remarks>
-public sealed record ModelPassport
+internal sealed record ModelPassport
 {
     /// <summary>The mark of a model from a simulated study.</summary>
     public const string SimulationNotice = "This model comes from a simulation and is signed by no federation.";
@@ -185,7 +185,7 @@ public sealed record ModelPassport
 }
 
 /// <param name="Role">What it did in the study.</param>
-public sealed record PassportHospital(string Site, string Name, string Role);
+internal sealed record PassportHospital(string Site, string Name, string Role);
 
 /// <param name="Patients">Training patients of each hospital that contributed to the round; 0 if the number is withheld.</param>
-public sealed record PassportRound(int Round, ImmutableSortedDictionary<string, long> Patients);
+internal sealed record PassportRound(int Round, ImmutableSortedDictionary<string, long> Patients);

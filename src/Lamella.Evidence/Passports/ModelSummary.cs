@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Tells people the result of applying a model.</summary>
-public static class ModelSummary
+internal static class ModelSummary
 {
     internal const string SlidesUnchecked =
         "Not checked: whether these slides look like those of the study. The model has no statistics of its slides.";

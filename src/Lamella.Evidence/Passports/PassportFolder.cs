@@ -6,7 +6,7 @@ namespace Lamella.Evidence;
 /// A model as a folder that others can apply: protocol, weights, scaling, ONNX and a card for people. <c>passport.json</c> has the hash of
 /// each file and is signed, so that one changed byte is noticed.
 /// </summary>
-public sealed class PassportFolder
+internal sealed class PassportFolder
 {
     /// <summary>Name of the page for people.</summary>
     public const string Card = "card.html";
@@ -283,4 +283,4 @@ public sealed class PassportFolder
 
 /// <param name="Scheme">How it was signed.</param>
 /// <param name="Signature">Signature of the SHA-256 of <c>passport.json</c>, base64.</param>
-public sealed record PassportSignature(string Scheme, string PublicKey, string Signature);
+internal sealed record PassportSignature(string Scheme, string PublicKey, string Signature);

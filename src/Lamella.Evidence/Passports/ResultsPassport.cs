@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Finds the model in the folder of a study's results, or the reason why the study has no model.</summary>
-public static class ResultsPassport
+internal static class ResultsPassport
 {
     /// <summary>Name of the model's folder.</summary>
     public const string FolderName = "passport";

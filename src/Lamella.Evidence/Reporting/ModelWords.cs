@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Describes one model of a study in a few words, the same in checks, dossiers and reports.</summary>
-public static class ModelWords
+internal static class ModelWords
 {
     /// <summary>Says what kind of model reads which inputs.</summary>
     public static string Describe(StudyProtocol model)

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Writes <c>report.html</c>, a self-contained file without scripts that also works offline.</summary>
-public static class ReportWriter
+internal static class ReportWriter
 {
     /// <summary>Name of the report in the output folder.</summary>
     public const string FileName = "report.html";

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 /// Averages arms over seeds and compares the federated ones with the others, patient by patient, by the task's primary metric. Random draws
 /// depend on the protocol's first seed.
 /// </summary>
-public sealed class ArmComparer
+internal sealed class ArmComparer
 {
     private readonly StudyProtocol protocol;
     private readonly Metric metric;

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 /// Puts the models of a study side by side: finds the primary one, and compares those that read slides with the one on clinical variables
 /// alone. Simulated and deployed studies use the same numbers, and so get the same answer.
 /// </summary>
-public static class ModelComparer
+internal static class ModelComparer
 {
     /// <summary>Adds to each model's results what follows from its totals and rounds, and the overview of all models.</summary>
     public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models) => Compare(study, models, []);

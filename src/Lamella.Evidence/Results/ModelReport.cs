@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>The evidence about one model of a study.</summary>
 /// <param name="Report">What its report shows.</param>
 /// <param name="Runs">Its federated runs.</param>
-public sealed record ModelReport(ReportModel Report, IReadOnlyCollection<FederatedRun> Runs)
+internal sealed record ModelReport(ReportModel Report, IReadOnlyCollection<FederatedRun> Runs)
 {
     /// <summary>Gets the name of the model, which is that of its strategy.</summary>
     public string Name => Report.Protocol.Strategies[0].Name;

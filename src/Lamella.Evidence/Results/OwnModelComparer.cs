@@ -4,13 +4,13 @@ namespace Lamella.Evidence;
 /// <param name="Patients">Test patients.</param>
 /// <param name="PerSeed">Federated minus own model under each seed.</param>
 /// <param name="Difference">What an interval needs; null if the hospital did not calculate it.</param>
-public sealed record OwnModelDifference(SiteId Site, int Patients, ImmutableArray<SeedDifference> PerSeed, SiteDifference? Difference);
+internal sealed record OwnModelDifference(SiteId Site, int Patients, ImmutableArray<SeedDifference> PerSeed, SiteDifference? Difference);
 
 /// <summary>
 /// Compares federated models with the hospitals' own, at each hospital and as a mean in which hospitals count the same. Simulated and
 /// deployed studies use the same numbers, and so get the same answer.
 /// </summary>
-public static class OwnModelComparer
+internal static class OwnModelComparer
 {
     /// <summary>Compares a strategy: first the mean over hospitals, then each hospital.</summary>
     /// <param name="hospitals">All hospitals that have both models.</param>

@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <param name="Outcome">Binary: 1 or 0. Multiclass: class index. Survival: 1 event, 0 censored. Regression: the value.</param>
 /// <param name="Time">Survival: follow-up time; otherwise null.</param>
 /// <param name="Scores">Binary: probability. Multiclass: probability per class. Survival: log-risk. Regression: the value.</param>
-public sealed record PredictionRow(string Id, SiteId Site, string Split, float Outcome, float? Time, ImmutableArray<float> Scores)
+internal sealed record PredictionRow(string Id, SiteId Site, string Split, float Outcome, float? Time, ImmutableArray<float> Scores)
 {
     /// <summary>Gets the fold or left-out hospital whose model made the prediction; null if one model made all.</summary>
     public int? Group { get; init; }

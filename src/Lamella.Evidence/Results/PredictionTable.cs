@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 /// <param name="Arm">The arm; see <see cref="ArmNames"/>.</param>
 /// <param name="Strategy">Its strategy, when federated; otherwise null.</param>
 /// <param name="Rows">One row per patient. Training rows are optional.</param>
-public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, ImmutableArray<PredictionRow> Rows)
+internal sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, ImmutableArray<PredictionRow> Rows)
 {
     /// <summary>Split of training patients.</summary>
     public const string Train = "train";

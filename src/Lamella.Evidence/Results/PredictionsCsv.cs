@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// outcome, time (survival only), fold (where each has a model of its own), then score, or score_{class} for each class of a multiclass
 /// task. The slide score follows in the same form. The file name contains the strategy.
 /// </summary>
-public static class PredictionsCsv
+internal static class PredictionsCsv
 {
     /// <summary>Folder of the predictions in the output folder.</summary>
     public const string FolderName = "predictions";

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Writes the main results of studies as a table for terminals and pipes, at most 100 columns wide.</summary>
-public static class ResultText
+internal static class ResultText
 {
     /// <summary>Writes the result of each arm, then the answer of a study that trains models.</summary>
     public static void Write(TextWriter output, StudyProtocol protocol, StudyComparisons study) =>

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Evidence;
 
 /// <summary>Reads and writes <c>results.json</c>, <c>comparisons.json</c> and <c>findings.json</c>.</summary>
-public static class ResultsFile
+internal static class ResultsFile
 {
     /// <summary>Name of the results in the output folder.</summary>
     public const string ResultsName = "results.json";

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Finds models and their scaling in the output folder of <c>simulate</c> or <c>study fetch</c>.</summary>
-public static class ResultsModels
+internal static class ResultsModels
 {
     private const string FolderName = "models";
 

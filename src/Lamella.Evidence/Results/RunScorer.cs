@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Calculates a run's metrics from its predictions.</summary>
-public static class RunScorer
+internal static class RunScorer
 {
     /// <summary>
     /// Calculates all metrics of the task, with intervals, on all test patients, as the mean over hospitals, and on each site's. Withholds

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Names of models that a study is compared with to see whether it reads the tissue or something simpler.</summary>
-public static class ShortcutNames
+internal static class ShortcutNames
 {
     /// <summary>Predicts the outcome from the hospital alone.</summary>
     public const string Hospital = "hospital-only";

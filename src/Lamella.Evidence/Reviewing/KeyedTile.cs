@@ -2,4 +2,4 @@ namespace Lamella.Evidence;
 
 /// <summary>What readers do not know of a tile.</summary>
 /// <param name="Patient">Number of its patient in this reading.</param>
-public sealed record KeyedTile(int Patient, TileKind Kind);
+internal sealed record KeyedTile(int Patient, TileKind Kind);

@@ -7,7 +7,7 @@ namespace Lamella.Evidence;
 /// <param name="Found">Share of the tissue's tiles that the encoder recognises.</param>
 /// <param name="Mistaken">Share of other tiles that it takes for this tissue.</param>
 /// <param name="Changes">Mean change for each of <see cref="TissueNeed.Shares"/>; above 0, towards the opposite answer.</param>
-public sealed record NeedResult(string Category, bool IsHigh, long Patients, double Found, double Mistaken,
+internal sealed record NeedResult(string Category, bool IsHigh, long Patients, double Found, double Mistaken,
     ImmutableArray<MeanInterval> Changes)
 {
     /// <summary>

@@ -7,7 +7,7 @@ namespace Lamella.Evidence;
 /// <param name="Category">Its place in the study's list.</param>
 /// <param name="Found">Share of the tissue's read tiles that are recognised by those of other patients.</param>
 /// <param name="Mistaken">Share of other read tiles that are taken for this tissue.</param>
-public sealed record TestedTissue(int Category, double Found, double Mistaken, ImmutableArray<PatientChange> Patients)
+internal sealed record TestedTissue(int Category, double Found, double Mistaken, ImmutableArray<PatientChange> Patients)
 {
     /// <summary>Gets whether it belongs to a reading, and has possible numbers.</summary>
     public bool Fits(TileKey key) => Category >= 0 && Category < key.Categories.Length
@@ -19,7 +19,7 @@ public sealed record TestedTissue(int Category, double Found, double Mistaken, I
 /// <summary>How far a patient's result changes without a kind of tissue, beyond as many random tiles.</summary>
 /// <param name="IsHigh">Whether it is one of the hospital's higher results.</param>
 /// <param name="Changes">Change of the raw output towards the other result for each of <see cref="TissueNeed.Shares"/>.</param>
-public sealed record PatientChange(bool IsHigh, ImmutableArray<double> Changes)
+internal sealed record PatientChange(bool IsHigh, ImmutableArray<double> Changes)
 {
     /// <summary>Gets the patient's pseudonym.</summary>
     public string Patient { get; init; } = "";

@@ -8,7 +8,7 @@ namespace Lamella.Evidence;
 /// <param name="Answers">
 /// For each tile the place of its category in the study's list, the number after the last for another tissue; null without an answer.
 /// </param>
-public sealed record TileAnswers(string Reading, string Reader, ImmutableArray<int?> Answers)
+internal sealed record TileAnswers(string Reading, string Reader, ImmutableArray<int?> Answers)
 {
     /// <summary>Gets the patterns that the reader proposes; null until the reader has seen which tiles are decisive.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -8,7 +8,7 @@ namespace Lamella.Evidence;
 /// <param name="Site">The hospital.</param>
 /// <param name="Categories">The study's kinds of tissue.</param>
 /// <param name="Tiles">The tiles in the order in which readers see them.</param>
-public sealed record TileKey(string Study, string Model, SiteId Site, ImmutableArray<string> Categories, ImmutableArray<KeyedTile> Tiles)
+internal sealed record TileKey(string Study, string Model, SiteId Site, ImmutableArray<string> Categories, ImmutableArray<KeyedTile> Tiles)
 {
     /// <summary>Gets the patients' pseudonyms, by their numbers.</summary>
     public ImmutableArray<string> Patients { get; init; } = [];

@@ -2,7 +2,7 @@ namespace Lamella.Evidence;
 
 /// <summary>Tiles that blinded readers have named.</summary>
 /// <param name="Readers">The answers of each reader; at least one.</param>
-public sealed record TileReading(TileKey Key, ImmutableArray<TileAnswers> Readers)
+internal sealed record TileReading(TileKey Key, ImmutableArray<TileAnswers> Readers)
 {
     /// <summary>Gets the kinds of tissue that the encoder recognises, with what happens to results without them.</summary>
     public ImmutableArray<TestedTissue> Tissues { get; init; } = [];

@@ -6,7 +6,7 @@ namespace Lamella.Evidence;
 /// <summary>
 /// The folder of a blinded reading of tiles. Readers get the folder <c>readers</c> and nothing else: the key and the answers lie beside it.
 /// </summary>
-public sealed partial class TileReviewFolder(string folder)
+internal sealed partial class TileReviewFolder(string folder)
 {
     /// <summary>Name of the list of tiles in the readers' folder.</summary>
     public const string Index = "tiles.js";

@@ -3,7 +3,7 @@ using MathNet.Numerics.Distributions;
 namespace Lamella.Evidence;
 
 /// <summary>What chance alone does where the tissue of decisive tiles is compared with that of random ones.</summary>
-public static class TissueChance
+internal static class TissueChance
 {
     /// <summary>How often a single interval excludes 1 although the tissue does not matter.</summary>
     private const double ErrorRate = 0.03;

@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <param name="Low">Those that speak most for a low one.</param>
 /// <param name="Random">Share of random tiles with it.</param>
 /// <param name="Hospitals">Number of hospitals that name it.</param>
-public sealed record TissueResult(string Category, TissueShare High, TissueShare Low, double Random, int Hospitals)
+internal sealed record TissueResult(string Category, TissueShare High, TissueShare Low, double Random, int Hospitals)
 {
     /// <summary>
     /// Compares each category that a hospital names, without <see cref="TileCounts.Other"/>, which differs from hospital to hospital.

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 /// Checks whether a federated model may tell the outcomes apart no better than chance. A comparison of such a model says little, so it is
 /// neither better nor not inferior. All figures are those that hospitals sign, so simulated and deployed studies answer alike.
 /// </summary>
-public static class ChanceCheck
+internal static class ChanceCheck
 {
     /// <summary>
     /// Marks the comparisons with hospitals' own models where the federated model may be at chance, and withdraws verdicts in its favour.

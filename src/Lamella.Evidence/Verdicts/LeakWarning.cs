@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Warns of predictors that give away the outcome or are recorded after treatment.</summary>
-public static class LeakWarning
+internal static class LeakWarning
 {
     private const double TooGoodAuc = 0.95, TooGoodConcordance = 0.88, TooGoodFit = 0.9;
 

@@ -11,7 +11,7 @@ namespace Lamella.Evidence;
 /// <param name="Freedom">Degrees of freedom of the error.</param>
 /// <param name="Level">Level of the interval that decides: .95, or .99 when few patients were tested.</param>
 /// <param name="Seeds">Seeds; in a cross-validation, complete ones.</param>
-public sealed record MeanDifference(double Mean, double Error, double Freedom, double Level, int Sites, int Seeds)
+internal sealed record MeanDifference(double Mean, double Error, double Freedom, double Level, int Sites, int Seeds)
 {
     /// <summary>With fewer seeds, their spread is too uncertain for an answer.</summary>
     public const int MinSeeds = SiteDifference.MinSeeds;

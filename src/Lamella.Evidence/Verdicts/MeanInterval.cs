@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <summary>A mean over patients with its 95 % interval (Student's t).</summary>
 /// <param name="Low">Lower end; null with fewer than two patients.</param>
 /// <param name="High">Upper end.</param>
-public sealed record MeanInterval(double Mean, double? Low, double? High)
+internal sealed record MeanInterval(double Mean, double? Low, double? High)
 {
     /// <summary>Averages values; null without any.</summary>
     public static MeanInterval? Of(IReadOnlyCollection<double> values)

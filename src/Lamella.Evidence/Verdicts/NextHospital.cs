@@ -9,7 +9,7 @@ namespace Lamella.Evidence;
 /// <param name="Mean">The expected value.</param>
 /// <param name="Low">Lower end of the 95 % prediction interval.</param>
 /// <param name="High">Upper end.</param>
-public sealed record NextHospital(double Mean, double Low, double High)
+internal sealed record NextHospital(double Mean, double Low, double High)
 {
     /// <summary>Mean and standard deviation of the logarithm of the spread between hospitals.</summary>
     public const double PriorMean = -2.936, PriorDeviation = 0.268;

@@ -9,7 +9,7 @@ namespace Lamella.Evidence;
 /// <param name="Mean">The mean over such hospitals.</param>
 /// <param name="Low">Lower end of its 95 % interval.</param>
 /// <param name="High">Upper end.</param>
-public sealed record RandomEffects(double Mean, double Low, double High)
+internal sealed record RandomEffects(double Mean, double Low, double High)
 {
     /// <summary>Combines the estimates of two or more hospitals.</summary>
     public static RandomEffects Of(IReadOnlyList<(double Value, double Variance)> hospitals)

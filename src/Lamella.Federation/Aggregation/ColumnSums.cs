@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// values. A site releases such exact sums only once for the same patients, over all studies.
 /// </summary>
 /// <param name="Count">Rows in each column; 0 where the site never measured the variable.</param>
-public sealed record ColumnSums(ImmutableArray<long> Count, ImmutableArray<double> Sum, ImmutableArray<double> SumOfSquares)
+internal sealed record ColumnSums(ImmutableArray<long> Count, ImmutableArray<double> Sum, ImmutableArray<double> SumOfSquares)
 {
     /// <summary>Maximum size of a file with sums, in bytes.</summary>
     private const int MaxFileBytes = 8 << 20;

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// means into the next model. It works on plain vectors of the shared parameters [P], without a tensor engine, and has no state of its own:
 /// the hosts store the named vectors. Every update is a delta, y - x.
 /// </summary>
-public interface IFederatedStrategy
+internal interface IFederatedStrategy
 {
     StrategySpec Spec { get; }
 

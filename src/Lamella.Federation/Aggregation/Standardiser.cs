@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>Mean and divisor of each numeric column.</summary>
 /// <param name="Mean">Subtracted from a value.</param>
 /// <param name="Deviation">Divides the result; never 0.</param>
-public sealed record Standardiser(ImmutableArray<double> Mean, ImmutableArray<double> Deviation)
+internal sealed record Standardiser(ImmutableArray<double> Mean, ImmutableArray<double> Deviation)
 {
     /// <summary>Variances below this share of the mean square are due to rounding.</summary>
     private const double RoundingShare = 1e-12;

@@ -10,7 +10,7 @@ namespace Lamella.Federation;
 /// Floating-point sums depend on their order, so updates are added by site id. Sites send changes instead of weights, which would
 /// lose more to rounding. FedProx with mu 0 then equals FedAvg to the bit.
 /// </remarks>
-public static class WeightedSum
+internal static class WeightedSum
 {
     /// <summary>Computes sum[i] += weight * values[i].</summary>
     /// <param name="sum">Running sums [n].</param>

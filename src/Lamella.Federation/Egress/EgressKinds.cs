@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Lists every kind of message that leaves a site. The wire contract has no other fields.</summary>
-public static class EgressKinds
+internal static class EgressKinds
 {
     private static readonly ImmutableArray<EgressField> Versions =
     [

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>How tiles are chosen from a slide that has more than a contract allows.</summary>
-public enum TileSampling
+internal enum TileSampling
 {
     /// <summary>Every set of tiles is equally likely, so some lie close together and leave gaps elsewhere.</summary>
     Random,

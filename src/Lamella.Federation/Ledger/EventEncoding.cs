@@ -9,7 +9,7 @@ namespace Lamella.Federation;
 /// by name, numbers in shortest round-trip form, minimal escaping. An event's name is its version: a changed event gets a new name, and the
 /// old one stays readable.
 /// </summary>
-public static class EventEncoding
+internal static class EventEncoding
 {
     private static readonly JsonSerializerOptions Options = new()
     {

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// Validates the fields of an event independently of earlier events: hashes, counts of at least 0, finite numbers, no empty required text.
 /// README.md in this folder has the same rules for other verifiers.
 /// </summary>
-public static class EventValidator
+internal static class EventValidator
 {
     /// <summary>Maximum count that every JSON reader represents exactly.</summary>
     private const long MaxCount = (1L << 53) - 1;

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Signs with a private key.</summary>
-public interface ISigner
+internal interface ISigner
 {
     /// <summary>Gets the public key, in the scheme's format.</summary>
     string PublicKey { get; }
@@ -11,7 +11,7 @@ public interface ISigner
 }
 
 /// <summary>Makes and verifies signatures; a ledger's first entry names the scheme.</summary>
-public interface ISignatureScheme
+internal interface ISignatureScheme
 {
     /// <summary>Gets the name in the ledger.</summary>
     string Name { get; }

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Verifies a whole ledger: chain, signatures, signed heads and rules. Works in chunks with three passes: bodies and hashes on all cores,
 /// positions and keys in order, then signatures on all cores beside the fold. Always reports the first invalid entry.
 /// </summary>
-public static class LedgerAudit
+internal static class LedgerAudit
 {
     private const int Chunk = 4096;
 

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// <param name="Sites">What each site had signed up to there.</param>
 /// <param name="State">The state after the last valid entry.</param>
 /// <param name="Flaw">The first invalid entry; null when all are valid.</param>
-public sealed record LedgerAuditResult(
+internal sealed record LedgerAuditResult(
     Head Head, string Scheme, bool ProvesIdentity, ImmutableSortedDictionary<SiteId, SiteLedgerState> Sites, FederationState State,
     LedgerFlawException? Flaw)
 {

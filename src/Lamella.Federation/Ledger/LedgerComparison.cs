@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// <param name="More">Additional entries of the longer copy; 0 if they differ.</param>
 /// <param name="First">Hash in the first copy where they differ; otherwise null.</param>
 /// <param name="Second">Hash in the second copy there; otherwise null.</param>
-public sealed record LedgerComparison(LedgerRelation Kind, long Common, long More, string? First, string? Second)
+internal sealed record LedgerComparison(LedgerRelation Kind, long Common, long More, string? First, string? Second)
 {
     /// <summary>Compares two copies, reading each once.</summary>
     public static LedgerComparison Compare(IEnumerable<LedgerEntry> first, IEnumerable<LedgerEntry> second)

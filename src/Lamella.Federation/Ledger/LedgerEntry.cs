@@ -13,7 +13,7 @@ namespace Lamella.Federation;
 /// The coordinator signs the chain hash. A site does not know the position of its statement: it signs the content hash, and the body names
 /// the last head that it saw.
 /// </param>
-public sealed record LedgerEntry(long Index, string Previous, long Time, Signer Signer, ImmutableArray<byte> Body, string Hash,
+internal sealed record LedgerEntry(long Index, string Previous, long Time, Signer Signer, ImmutableArray<byte> Body, string Hash,
     ImmutableArray<byte> Signature)
 {
     /// <summary>Gets the hash of signer and body, lower-case hex.</summary>

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Flaws of a ledger entry.</summary>
-public enum LedgerFlaw
+internal enum LedgerFlaw
 {
     /// <summary>The first entry does not open a ledger of a known scheme.</summary>
     NotALedger,

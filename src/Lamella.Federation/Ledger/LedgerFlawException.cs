@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>An invalid entry in a ledger.</summary>
 /// <param name="what">Its description, without the entry.</param>
-public sealed class LedgerFlawException(long index, LedgerFlaw flaw, string what) : LamellaException(
+internal sealed class LedgerFlawException(long index, LedgerFlaw flaw, string what) : LamellaException(
     flaw == LedgerFlaw.Rewritten ? ErrorCodes.LedgerForked : flaw is LedgerFlaw.NotALedger or LedgerFlaw.Unreadable
         ? ErrorCodes.LedgerUnreadable : ErrorCodes.LedgerBroken,
     string.Create(CultureInfo.InvariantCulture, $"Entry {index} of the ledger is invalid: {what}."),

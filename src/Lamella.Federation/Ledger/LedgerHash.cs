@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// SHA256("lamella-content-1\n" signer "\n" body)</c> and <c>hash = SHA256("lamella-entry-1\n" index "\n" previous "\n" time "\n"
 /// content)</c>, numbers in decimal, hashes in lower-case hex.
 /// </summary>
-public static class LedgerHash
+internal static class LedgerHash
 {
     /// <summary>Gets the hash before the first entry.</summary>
     public static string Zero { get; } = new('0', 64);

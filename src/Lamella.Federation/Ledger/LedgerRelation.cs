@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The relation of two copies of a ledger.</summary>
-public enum LedgerRelation
+internal enum LedgerRelation
 {
     /// <summary>The same entries.</summary>
     Same,

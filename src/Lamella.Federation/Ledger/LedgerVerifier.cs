@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Verifies entries one by one: chain, signatures and the heads that sites have signed. The fold checks the rules. Uses 32 bytes of memory
 /// per entry.
 /// </summary>
-public sealed class LedgerVerifier
+internal sealed class LedgerVerifier
 {
     private readonly HashHistory hashes = new();
     private ImmutableSortedDictionary<SiteId, SiteLedgerState> sites = ImmutableSortedDictionary<SiteId, SiteLedgerState>.Empty;

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>A signed statement that is not yet in the ledger.</summary>
 /// <param name="Body">Its canonical bytes.</param>
 /// <param name="Signature">The site's signature of the content hash.</param>
-public sealed record SignedStatement(SiteStatement Statement, ImmutableArray<byte> Body, ImmutableArray<byte> Signature)
+internal sealed record SignedStatement(SiteStatement Statement, ImmutableArray<byte> Body, ImmutableArray<byte> Signature)
 {
     public static SignedStatement Sign(SiteStatement statement, ISigner signer)
     {

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 
 /// <summary>The signer of an entry: the coordinator, written <c>@coordinator</c> (not a valid site id), or a site.</summary>
 [JsonConverter(typeof(SignerJsonConverter))]
-public readonly record struct Signer
+internal readonly record struct Signer
 {
     private const string CoordinatorName = "@coordinator";
 

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// <param name="PublicKey">The key of its statements; empty after a revocation.</param>
 /// <param name="Statements">Number of its last statement.</param>
 /// <param name="Seen">The head in its last statement.</param>
-public sealed record SiteLedgerState(string PublicKey, long Statements, Head Seen)
+internal sealed record SiteLedgerState(string PublicKey, long Statements, Head Seen)
 {
     /// <summary>Gets how often its key has changed; only its people can confirm the changes.</summary>
     public int KeyChanges { get; private init; }

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// <param name="Sha256">Hash of its content.</param>
 /// <param name="Bytes">Its length.</param>
 /// <param name="About">What it belongs to, for the egress log.</param>
-public sealed record StatementFile(string Sha256, long Bytes, string About)
+internal sealed record StatementFile(string Sha256, long Bytes, string About)
 {
     /// <summary>Maximum number of files of a statement.</summary>
     public const int MaxCount = 4;

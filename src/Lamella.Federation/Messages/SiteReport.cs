@@ -6,8 +6,8 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Head">Head of its copy of the ledger.</param>
 /// <param name="Work">Its current work; null when idle.</param>
-public sealed record SiteReport(SiteId Site, Head Head, WorkProgress? Work);
+internal sealed record SiteReport(SiteId Site, Head Head, WorkProgress? Work);
 
 /// <summary>A site's progress in a round.</summary>
 /// <param name="Step">Steps done.</param>
-public sealed record WorkProgress(RunId Run, int Round, long Step, long Steps);
+internal sealed record WorkProgress(RunId Run, int Round, long Step, long Steps);

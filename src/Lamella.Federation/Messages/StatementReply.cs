@@ -4,10 +4,10 @@ namespace Lamella.Federation;
 /// <param name="Next">Number of the next expected statement.</param>
 /// <param name="Code">Stable code if rejected; otherwise empty.</param>
 /// <param name="Reason">The reason if rejected; otherwise empty.</param>
-public sealed record StatementReply(StatementReplyKind Kind, long Next, string Code = "", string Reason = "");
+internal sealed record StatementReply(StatementReplyKind Kind, long Next, string Code = "", string Reason = "");
 
 /// <summary>The result of a statement.</summary>
-public enum StatementReplyKind
+internal enum StatementReplyKind
 {
     /// <summary>It is in the ledger.</summary>
     Accepted,

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Converts between float32 and bfloat16, which has the same range and 8 bits of precision.</summary>
-public static class Bfloat16
+internal static class Bfloat16
 {
     private const int Shift = 16;
 

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// <param name="In">Its input, including appended covariates.</param>
 /// <param name="Out">Its output.</param>
 /// <param name="TakesCovariates">Early fusion: whether the covariates are appended to its input vector.</param>
-public sealed record BlockPlan(Block Block, string Name, Extent In, Extent Out, bool TakesCovariates,
+internal sealed record BlockPlan(Block Block, string Name, Extent In, Extent Out, bool TakesCovariates,
     ImmutableArray<ParameterSpec> Parameters)
 {
     internal BlockExposure Exposure => Block.GetExposure(this);

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The form of the data between two blocks of a head.</summary>
-public enum Stage
+internal enum Stage
 {
     /// <summary>Rows x width: tiles, tokens or selected scores.</summary>
     Matrix,
@@ -15,4 +15,4 @@ public enum Stage
 /// <param name="Width">Columns of the matrix, or length of the vector.</param>
 /// <param name="Rows">Number of rows if a block fixes it; 0 if it depends on the bag.</param>
 /// <param name="HasToken">Whether the first row is a class token instead of a tile.</param>
-public readonly record struct Extent(Stage Stage, int Width, int Rows = 0, bool HasToken = false);
+internal readonly record struct Extent(Stage Stage, int Width, int Rows = 0, bool HasToken = false);

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// A head for given inputs and a given task: all blocks with their sizes and parameters, validated. It depends only on the protocol and the
 /// number of covariate columns, so that a coordinator needs no tensor engine.
 /// </summary>
-public sealed record ModelShape
+internal sealed record ModelShape
 {
     /// <summary>Name of the parameter of late fusion: weight [outputs, covariates].</summary>
     public const string LateFusionWeight = "covariates.weight";

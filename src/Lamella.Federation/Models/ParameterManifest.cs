@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The distribution of initial values.</summary>
-public enum InitLaw
+internal enum InitLaw
 {
     Zeros,
 
@@ -23,7 +23,7 @@ public enum InitLaw
 /// <param name="Law">Distribution of its initial values.</param>
 /// <param name="Scale">Scale of that distribution; 0 for constants.</param>
 /// <param name="IsLocal">Whether it stays at the site: it is never in a published model or an update.</param>
-public sealed record ParameterSpec(string Name, ImmutableArray<int> Shape, InitLaw Law, double Scale, bool IsLocal = false)
+internal sealed record ParameterSpec(string Name, ImmutableArray<int> Shape, InitLaw Law, double Scale, bool IsLocal = false)
 {
     /// <summary>Gets the number of values.</summary>
     public int Count => Shape.Aggregate(1, (product, extent) => checked(product * extent));
@@ -33,7 +33,7 @@ public sealed record ParameterSpec(string Name, ImmutableArray<int> Shape, InitL
 /// The names, shapes and initial distributions of a model's parameters. Weights are one flat float32 array in this order, row-major within
 /// each tensor: shared parameters first, then local ones.
 /// </summary>
-public sealed class ParameterManifest
+internal sealed class ParameterManifest
 {
     /// <summary>Creates the manifest from parameters in model order.</summary>
     public ParameterManifest(IEnumerable<ParameterSpec> parameters)

@@ -9,7 +9,7 @@ namespace Lamella.Federation;
 /// <param name="First">First column with patients' values.</param>
 /// <param name="Units">Its width.</param>
 /// <param name="SeesTiles">Whether a row is a tile; otherwise it is a patient's clinical values or slide embedding.</param>
-public sealed record PatientLayer(string Weight, string Bias, int First, int Units, bool SeesTiles)
+internal sealed record PatientLayer(string Weight, string Bias, int First, int Units, bool SeesTiles)
 {
     /// <summary>
     /// Gets whether more layers follow. Then a unit can be inactive for all patients but one; in the last layer each patient acts on every

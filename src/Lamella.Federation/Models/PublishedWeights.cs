@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Lamella.Federation;
 
 /// <summary>Reads weights that another program wrote: the tensors of a model, in any order.</summary>
-public static class PublishedWeights
+internal static class PublishedWeights
 {
     /// <exception cref="LamellaException">
     /// The file has other tensors than the model (<see cref="ErrorCodes.ManifestMismatch"/>), or is corrupt.

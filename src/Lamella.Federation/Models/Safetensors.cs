@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// Reads and writes weights as safetensors, compatible with Python's library: little-endian float32 in the order of the manifest, so that
 /// the data part is the flat array itself. The caller opens the streams.
 /// </summary>
-public static class Safetensors
+internal static class Safetensors
 {
     /// <summary>Writes flat arrays with the same manifest; parameter names of a named part start with its name and a slash.</summary>
     /// <param name="stream">The output.</param>

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// <param name="Shape">Row-major shape.</param>
 /// <param name="Begin">First byte, relative to the end of the header.</param>
 /// <param name="End">Byte after the last.</param>
-public sealed record TensorEntry(string Name, string Dtype, ImmutableArray<long> Shape, long Begin, long End);
+internal sealed record TensorEntry(string Name, string Dtype, ImmutableArray<long> Shape, long Begin, long End);
 
 /// <summary>
 /// The header of a safetensors file: 8 bytes little-endian length, then that many bytes of JSON, then the data. Lengths, offsets, shapes
@@ -16,7 +16,7 @@ public sealed record TensorEntry(string Name, string Dtype, ImmutableArray<long>
 /// <param name="Tensors">Tensors in the order of their data.</param>
 /// <param name="Metadata">The <c>__metadata__</c> strings.</param>
 /// <param name="DataStart">File offset of the first data byte.</param>
-public sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, ImmutableDictionary<string, string> Metadata, long DataStart)
+internal sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, ImmutableDictionary<string, string> Metadata, long DataStart)
 {
     /// <summary>Maximum size of a header, in bytes.</summary>
     public const int MaxHeaderBytes = 16 << 20;

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Defines the layout of update files for both sides.</summary>
-public static class UpdateLayout
+internal static class UpdateLayout
 {
     /// <summary>The delta y - x of the shared parameters.</summary>
     public const string Delta = "delta";

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The numbers in which sites send their updates.</summary>
-public enum UpdatePrecision
+internal enum UpdatePrecision
 {
     Float32,
 

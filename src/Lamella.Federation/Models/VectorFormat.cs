@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// <summary>The format of a safetensors file with one or more flat vectors of a model, such as an update.</summary>
 /// <param name="manifest">Names and shapes of each vector's tensors.</param>
 /// <param name="parts">Names of the vectors; an empty name adds no prefix.</param>
-public sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<string> parts, UpdatePrecision? precision = null)
+internal sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<string> parts, UpdatePrecision? precision = null)
 {
     private readonly UpdatePrecision numbers = precision ?? UpdatePrecision.Float32;
     private readonly Lazy<byte[]> header =

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// Draws a hospital's secret weights and noise for one attempt. They also depend on who its patients are, so that two sums never differ by
 /// one patient alone. Weights and this noise are measured heuristics; only the noise of differential privacy gives a guarantee.
 /// </summary>
-public sealed class Blur
+internal sealed class Blur
 {
     /// <summary>Standard deviation of the noise on each gradient sum, over all hospitals.</summary>
     public const double Jitter = PerturbedGradient.Noise;

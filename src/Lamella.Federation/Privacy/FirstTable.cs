@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Describes the patients of all hospitals together, as the first table of a paper does. Its sums travel with the counts of codes, under
 /// the same secret weights and noise, so its figures are approximate and two tables do not differ by one patient alone.
 /// </summary>
-public sealed class FirstTable(StudyProtocol model)
+internal sealed class FirstTable(StudyProtocol model)
 {
     /// <summary>Sums of a number: known values, their sum and their squares, in its declared scale.</summary>
     private const int NumberSums = 3;
@@ -106,4 +106,4 @@ public sealed class FirstTable(StudyProtocol model)
 /// <param name="Percent">The share of all patients who have a code, or who lack a value.</param>
 /// <param name="Mean">The mean of a number.</param>
 /// <param name="Deviation">Its standard deviation.</param>
-public sealed record TableRowSummary(string Label, double? Percent = null, double? Mean = null, double? Deviation = null);
+internal sealed record TableRowSummary(string Label, double? Percent = null, double? Mean = null, double? Deviation = null);

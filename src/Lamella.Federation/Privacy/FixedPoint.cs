@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Encodes numbers as integers that add modulo 2^64. The sum of 128 hospitals cannot wrap.</summary>
-public static class FixedPoint
+internal static class FixedPoint
 {
     /// <summary>Maximum number of hospitals in a sum.</summary>
     public const int MaxSites = 128;

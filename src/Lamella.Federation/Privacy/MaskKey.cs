@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 
 /// <summary>A site's P-256 key for one attempt, by which it agrees on a secret with each other site.</summary>
 /// <param name="secret">The private number.</param>
-public sealed class MaskKey(byte[] secret) : IDisposable
+internal sealed class MaskKey(byte[] secret) : IDisposable
 {
     private const int NumberBytes = 32;
 

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 
 /// <summary>Adds the masked files of all sites of a round, a block at a time. The sum is exact or refused.</summary>
 /// <param name="files">Each reads a file's bytes from an offset.</param>
-public sealed class MaskedSum(IReadOnlyList<Action<Span<byte>, long>> files)
+internal sealed class MaskedSum(IReadOnlyList<Action<Span<byte>, long>> files)
 {
     private const int BlockValues = MaskedWriter.BlockWords - 1;
 

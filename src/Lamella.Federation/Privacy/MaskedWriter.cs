@@ -12,7 +12,7 @@ namespace Lamella.Federation;
 /// A value is round(value * 2^27), added modulo 2^64. One of 2^28 or more is refused, so 128 hospitals cannot wrap. A block has
 /// 65,536 words, and the counters are big-endian from 0.
 /// </remarks>
-public sealed class MaskedWriter : IDisposable
+internal sealed class MaskedWriter : IDisposable
 {
     /// <summary>Words of a block, the leading 1 included.</summary>
     internal const int BlockWords = 1 << 16;

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// A mask's key is HKDF-SHA256 of the pair's ECDH secret on P-256. The salt is the hash of the round's model-published entry. The
 /// info is "lamella-mask-1" and both public keys, that of the lower id first.
 /// </remarks>
-public sealed class PairMasks
+internal sealed class PairMasks
 {
     private const int KeyBytes = 32;
 

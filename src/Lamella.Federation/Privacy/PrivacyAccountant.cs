@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Accounts exactly for Gaussian noise on sums over all patients (Dong, Roth and Su 2022). The cost of a step is one over its squared noise
 /// multiplier; costs add, and their sum is the square of mu.
 /// </summary>
-public static class PrivacyAccountant
+internal static class PrivacyAccountant
 {
     /// <summary>The share of patients outside the study whom an attacker wrongly takes for members.</summary>
     public const double FalseAlarms = 0.1;

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// for such a column is a sum over those few; so is the difference of two columns that nearly agree, and what a variable's other codes
 /// leave over. This is a measured heuristic, not a guarantee.
 /// </summary>
-public sealed class RareCodes
+internal sealed class RareCodes
 {
     /// <summary>What one hospital adds to a count at most, unless the protocol calls a group of that size common.</summary>
     public const double Cap = 10;

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Selects the training rows of each step. It depends only on the step, so that a training can resume from one number.</summary>
-public interface IBatchSchedule
+internal interface IBatchSchedule
 {
     /// <summary>Gets the row numbers of step <paramref name="step"/>, counted from 0 over the whole run.</summary>
     ReadOnlySpan<int> Batch(long step);
@@ -15,7 +15,7 @@ public interface IBatchSchedule
 /// same size, plus or minus one row, because a last batch of a single patient would reveal that patient. In public draws the last batch of
 /// an epoch may be smaller. Not thread-safe.
 /// </summary>
-public sealed class BatchSchedule : IBatchSchedule
+internal sealed class BatchSchedule : IBatchSchedule
 {
     private readonly DrawKey key;
     private readonly int batch;

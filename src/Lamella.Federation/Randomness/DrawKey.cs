@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>A key that opens one random stream per step, with the public generator or with AES under a secret.</summary>
-public readonly struct DrawKey
+internal readonly struct DrawKey
 {
     internal DrawKey(ulong number) => Number = number;
 

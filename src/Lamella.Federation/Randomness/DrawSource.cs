@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// A source of random draws. Under a secret nobody else can compute which patients are in a training set or a batch. Without one, anybody
 /// who knows name and seed can repeat the draws: in simulations, and in studies that a site started before it had secrets.
 /// </summary>
-public sealed class DrawSource
+internal sealed class DrawSource
 {
     /// <summary>Length of a secret in bytes: an AES key of 256 bits.</summary>
     public const int SecretBytes = 32;

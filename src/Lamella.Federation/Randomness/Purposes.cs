@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The purposes of random streams; each purpose has a single use.</summary>
-public static class Purposes
+internal static class Purposes
 {
     /// <summary>Initial weights; step is the parameter's ordinal. Site is empty, because all sites start with the same weights.</summary>
     public const string InitialWeights = "initial-weights";

@@ -9,7 +9,7 @@ namespace Lamella.Federation;
 /// The random generator: Philox4x32-10 (Salmon et al. 2011, "Parallel random numbers: as easy as 1, 2, 3"), or AES-256 in counter mode
 /// under a site's secret. A stream depends only on (seed, site, purpose, step), so that the order of execution cannot change a result.
 /// </summary>
-public struct RandomStream
+internal struct RandomStream
 {
     private const uint M0 = 0xD2511F53, M1 = 0xCD9E8D57, W0 = 0x9E3779B9, W1 = 0xBB67AE85;
     private const int MinBlocks = 4, MaxBlocks = 256, BlockBytes = 16, Rounds = 10;

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// <param name="Sites">The number of its training sites.</param>
 /// <param name="Dropped">The clinical columns that the attempt has dropped.</param>
 /// <param name="KeepsState">Whether the site trains from a state of its own, and does not merely sum over its patients.</param>
-public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> Dropped, bool KeepsState)
+internal sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> Dropped, bool KeepsState)
 {
     /// <summary>Gets the totals of the earlier rounds of the tally; null in other kinds of round.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Decides when an attempt of a masked study begins, and with whom. The quorum decides who is in it; afterwards every round needs all.
 /// </summary>
-public static class AttemptRules
+internal static class AttemptRules
 {
     /// <summary>
     /// How often one approval lets the list of sites become shorter: two sums over different lists reveal their difference.

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// <param name="Sites">Its sites, each with the key that signs its statements.</param>
 /// <param name="OpenedAt">Milliseconds since 1970 UTC.</param>
 /// <param name="Reason">Why the attempt before has ended.</param>
-public sealed record AttemptState(int Number, ImmutableSortedDictionary<SiteId, string> Sites, long OpenedAt, string Reason)
+internal sealed record AttemptState(int Number, ImmutableSortedDictionary<SiteId, string> Sites, long OpenedAt, string Reason)
 {
     /// <summary>Gets the mask key of each site that has offered one.</summary>
     public ImmutableSortedDictionary<SiteId, string> Keys { get; init; } = ImmutableSortedDictionary<SiteId, string>.Empty;
@@ -19,7 +19,7 @@ public sealed record AttemptState(int Number, ImmutableSortedDictionary<SiteId, 
 /// <param name="LastAttempt">The last attempt for which it offered a key.</param>
 /// <param name="LastSites">The sites of the last attempt that it entered.</param>
 /// <param name="Updates">All training updates that it has submitted.</param>
-public sealed record AttemptUse(int Attempts, int Shortenings, int LastAttempt, ImmutableArray<SiteId> LastSites, long Updates)
+internal sealed record AttemptUse(int Attempts, int Shortenings, int LastAttempt, ImmutableArray<SiteId> LastSites, long Updates)
 {
     /// <summary>Gets the use of a site that has not begun.</summary>
     public static AttemptUse None { get; } = new(0, 0, 0, [], 0);

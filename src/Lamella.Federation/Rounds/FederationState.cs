@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// The state of a federation: the fold of all events in its ledger. Coordinator, sites and verifiers all use this function, so that an
 /// entry that breaks the rules is found wherever the ledger is read. Immutable.
 /// </summary>
-public sealed record FederationState
+internal sealed record FederationState
 {
     /// <summary>Maximum number of patients of a site, so that sums cannot overflow.</summary>
     internal const long MaxPatients = 1_000_000_000;

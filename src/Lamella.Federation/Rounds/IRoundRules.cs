@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Makes the decisions of a round. <see cref="RoundRules"/> is used in production; the fault simulator also tests deliberately wrong rules.
 /// </summary>
-public interface IRoundRules
+internal interface IRoundRules
 {
     /// <summary>Gets whether a queued run may start.</summary>
     bool CanOpen(FederationState state, RunState run, long time);

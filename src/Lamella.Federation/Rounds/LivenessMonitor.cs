@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// site gets its full time again.
 /// </summary>
 /// <param name="time">Time since some fixed moment; never goes back.</param>
-public sealed class LivenessMonitor(Func<TimeSpan> time)
+internal sealed class LivenessMonitor(Func<TimeSpan> time)
 {
     /// <summary>Minimum silence before a site is suspected, because connections of hospitals fail for minutes.</summary>
     public static readonly TimeSpan MinSilence = TimeSpan.FromMinutes(10);

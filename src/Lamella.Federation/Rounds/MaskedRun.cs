@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>What the state of a run has only under masks.</summary>
 /// <param name="Attempt">The attempt in which its rounds take place.</param>
-public sealed record MaskedRun(int Attempt)
+internal sealed record MaskedRun(int Attempt)
 {
     /// <summary>Gets the first model and server state of a regression, to which a new attempt returns; empty for other models.</summary>
     public ImmutableArray<string> FirstFiles { get; init; } = [];

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The result of a site in a round.</summary>
-public enum ParticipationKind
+internal enum ParticipationKind
 {
     /// <summary>Invited, and never heard from.</summary>
     Invited,
@@ -23,4 +23,4 @@ public enum ParticipationKind
 /// <param name="Samples">Training patients of its update; 0 unless it contributed.</param>
 /// <param name="Reason">Code and reason when excluded or late; empty otherwise.</param>
 /// <param name="BytesOut">Bytes the site sent.</param>
-public sealed record Participation(SiteId Site, ParticipationKind Kind, long Samples, string Reason, long BytesIn, long BytesOut);
+internal sealed record Participation(SiteId Site, ParticipationKind Kind, long Samples, string Reason, long BytesIn, long BytesOut);

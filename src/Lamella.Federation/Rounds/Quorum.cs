@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Checks whether enough sites contribute to a round.</summary>
-public static class Quorum
+internal static class Quorum
 {
     /// <summary>Gets the minimum number of contributing sites of a study.</summary>
     public static int GetRequiredSites(StudyProtocol protocol)

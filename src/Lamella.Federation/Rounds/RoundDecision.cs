@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The decision about an open round.</summary>
-public abstract record RoundDecision
+internal abstract record RoundDecision
 {
     private protected RoundDecision()
     {
@@ -9,21 +9,21 @@ public abstract record RoundDecision
 }
 
 /// <summary>Continue to collect: sites are working, or updates are being checked.</summary>
-public sealed record KeepCollecting : RoundDecision;
+internal sealed record KeepCollecting : RoundDecision;
 
 /// <summary>Reject updates with an extreme norm.</summary>
 /// <param name="Outliers">Their sites, in site-id order, with the reason.</param>
 /// <param name="Late">Late updates with an extreme norm, with the reason.</param>
-public sealed record RejectOutliers(ImmutableArray<(SiteId Site, string Reason)> Outliers,
+internal sealed record RejectOutliers(ImmutableArray<(SiteId Site, string Reason)> Outliers,
     ImmutableArray<(LateUpdate Update, string Reason)> Late) : RoundDecision;
 
 /// <summary>Close the round: the quorum is reached, and no other site is expected.</summary>
 /// <param name="Result">Complete, or without some sites.</param>
-public sealed record CloseRound(RoundResult Result) : RoundDecision;
+internal sealed record CloseRound(RoundResult Result) : RoundDecision;
 
 /// <summary>Wait: the round is below quorum, and a site may still return.</summary>
 /// <param name="Reason">The sites it waits for, and why.</param>
-public sealed record WaitForSites(string Reason) : RoundDecision;
+internal sealed record WaitForSites(string Reason) : RoundDecision;
 
 /// <summary>End the run: the round is below quorum for good.</summary>
-public sealed record FailRun(string Reason) : RoundDecision;
+internal sealed record FailRun(string Reason) : RoundDecision;

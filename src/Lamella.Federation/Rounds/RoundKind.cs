@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The work that a round requests from its sites.</summary>
-public enum RoundKind
+internal enum RoundKind
 {
     /// <summary>Train the model and send the change.</summary>
     Training,

@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 /// <param name="AggregatesSha256">Blob of the preparation round's totals; null without.</param>
 /// <param name="VisitsPerSite">Number of rounds of the whole run that include a site, for learning-rate schedules.</param>
 /// <param name="Metrics">Requested figures about patients that the site has approved.</param>
-public sealed record RoundOrder(
+internal sealed record RoundOrder(
     RunId Run, int Round, RoundKind Kind, string ModelSha256, string? ControlSha256, string? AggregatesSha256, int VisitsPerSite,
     ImmutableArray<string> Metrics) : SiteOrder(Run)
 {

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Federation;
 
 /// <summary>How a round ended. A round below its quorum does not end: its run waits, or fails.</summary>
-public enum RoundResult
+internal enum RoundResult
 {
     /// <summary>Every selected site contributed.</summary>
     Complete,
@@ -19,7 +19,7 @@ public enum RoundResult
 /// <param name="Sites">Every training site, in site-id order.</param>
 /// <param name="Loss">Mean training loss, weighted by samples; null if no site reported one.</param>
 /// <param name="HoldoutLoss">Validation loss of the base model, weighted by patients; null without early stopping.</param>
-public sealed record RoundOutcome(
+internal sealed record RoundOutcome(
     int Round, RoundResult Result, string BaseModelSha256, string ModelSha256, ImmutableArray<Participation> Sites, double? Loss,
     double? HoldoutLoss)
 {

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// Hospitals differ in speed, so a round without masks waits beyond its quorum for sites that make progress. A silent hospital
 /// cannot block the others. Below its quorum a run waits, and fails only if the missing sites are out for good.
 /// </remarks>
-public sealed class RoundRules : IRoundRules
+internal sealed class RoundRules : IRoundRules
 {
     /// <summary>Default for the maximum norm of an update, as a multiple of the median norm.</summary>
     public const double DefaultNormFactor = 10;

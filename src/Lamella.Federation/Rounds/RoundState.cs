@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// <param name="Kind">The requested work.</param>
 /// <param name="Base">Blob of the base model.</param>
 /// <param name="ServerState">Blobs of the server state before the round.</param>
-public sealed record RoundState(int Round, RoundKind Kind, string Base, ImmutableArray<string> ServerState)
+internal sealed record RoundState(int Round, RoundKind Kind, string Base, ImmutableArray<string> ServerState)
 {
     /// <summary>Gets the selected sites, in site-id order; empty before R2.</summary>
     public ImmutableSortedDictionary<SiteId, SiteInRound> Sites { get; init; } = ImmutableSortedDictionary<SiteId, SiteInRound>.Empty;

@@ -3,7 +3,7 @@ using System.Collections.Frozen;
 namespace Lamella.Federation;
 
 /// <summary>The phase of a run and its current round.</summary>
-public enum RunPhase
+internal enum RunPhase
 {
     /// <summary>Requested; approvals are missing.</summary>
     Queued,
@@ -34,7 +34,7 @@ public enum RunPhase
 }
 
 /// <summary>The steps of a run; each one is an event of the ledger.</summary>
-public enum RunStep
+internal enum RunStep
 {
     /// <summary>Enough sites have approved, and the initial model is ready.</summary>
     Open,
@@ -95,7 +95,7 @@ public enum RunStep
 }
 
 /// <summary>The transition table of a run and its rounds. Other transitions are errors. Preparation rounds use the same rows.</summary>
-public sealed class RoundStateMachine
+internal sealed class RoundStateMachine
 {
     private readonly FrozenDictionary<(RunPhase, RunStep), RunPhase> next;
     private readonly Action<RunPhase, RunStep>? taken;

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// <summary>A federated run: a strategy of a study under a seed.</summary>
 /// <param name="ProtocolSha256">Hash of the protocol, which identifies the study.</param>
 [JsonConverter(typeof(RunIdJsonConverter))]
-public readonly record struct RunId(string ProtocolSha256, string Strategy, ulong Seed) : IComparable<RunId>
+internal readonly record struct RunId(string ProtocolSha256, string Strategy, ulong Seed) : IComparable<RunId>
 {
     /// <summary>Length of a hash in hex.</summary>
     private const int HashLength = 64;

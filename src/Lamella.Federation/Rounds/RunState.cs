@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The state of a run. Its size does not grow with the number of rounds.</summary>
-public sealed record RunState(RunId Run)
+internal sealed record RunState(RunId Run)
 {
     public RunPhase Phase { get; init; }
 
@@ -109,4 +109,4 @@ public sealed record RunState(RunId Run)
 /// <param name="Model">Its blob.</param>
 /// <param name="Round">The round that scored it.</param>
 /// <param name="Loss">Its validation loss.</param>
-public sealed record BestModel(string Model, int Round, double Loss);
+internal sealed record BestModel(string Model, int Round, double Loss);

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The status of a run. A run with missing sites never looks like a success.</summary>
-public enum RunStatus
+internal enum RunStatus
 {
     /// <summary>More rounds follow.</summary>
     Running,

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// <param name="ModelSha256">Blob of the run's model.</param>
 /// <param name="AggregatesSha256">Blob of the preparation round's totals; null without.</param>
 /// <param name="Arms">The models to score; see <see cref="ArmNames"/>. The local one is requested once for each seed.</param>
-public sealed record ScoreOrder(RunId Run, string ModelSha256, string? AggregatesSha256, ImmutableArray<string> Arms) : SiteOrder(Run)
+internal sealed record ScoreOrder(RunId Run, string ModelSha256, string? AggregatesSha256, ImmutableArray<string> Arms) : SiteOrder(Run)
 {
     /// <summary>Gets the blob with the fits of a cross-validation; null without one.</summary>
     public string? FitsSha256 { get; init; }

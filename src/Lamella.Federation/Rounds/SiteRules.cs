@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Applies the hospital's side of the rules: a site does only what it has approved, whatever the ledger says.</summary>
-public static class SiteRules
+internal static class SiteRules
 {
     /// <summary>Gets a site's current work.</summary>
     /// <param name="view">The federation as the site sees it, including its unsent statements.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The stage of a site in a round.</summary>
-public enum SiteStage
+internal enum SiteStage
 {
     /// <summary>Invited, and not heard from.</summary>
     Invited,
@@ -25,7 +25,7 @@ public enum SiteStage
 /// <param name="Reason">The reason if it failed or is excluded.</param>
 /// <param name="Update">Its update, if it has arrived.</param>
 /// <param name="Norm">Norm of the accepted update's delta.</param>
-public sealed record SiteInRound(SiteId Site, SiteStage Stage, string Reason = "", UpdateSubmitted? Update = null, double Norm = 0)
+internal sealed record SiteInRound(SiteId Site, SiteStage Stage, string Reason = "", UpdateSubmitted? Update = null, double Norm = 0)
 {
     /// <summary>Gets the result if the round closed now.</summary>
     public Participation ToParticipation() => new(

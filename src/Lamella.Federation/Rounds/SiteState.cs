@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The state of a site in the federation.</summary>
-public sealed record SiteState(SiteId Site, string PublicKey)
+internal sealed record SiteState(SiteId Site, string PublicKey)
 {
     /// <summary>Gets whether its identity was revoked.</summary>
     public bool IsRemoved => RemovalReason is not null;

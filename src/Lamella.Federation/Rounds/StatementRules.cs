@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Limits what sites add to a ledger, because a ledger never shrinks: no repetitions and no long texts. The fold does not apply these
 /// rules, because older ledgers contain such statements.
 /// </summary>
-public static class StatementRules
+internal static class StatementRules
 {
     /// <summary>Maximum length of a text that a site writes, in characters.</summary>
     public const int MaxTextLength = 2000;

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Estimates the disk space that a study needs at a site, besides the data.</summary>
-public static class StudyDisk
+internal static class StudyDisk
 {
     /// <summary>Number of models or updates that a run leaves: two committed rounds with their states, and an update in transfer.</summary>
     private const long RunCopies = 9;

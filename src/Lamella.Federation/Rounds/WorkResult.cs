@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The result of a site's work on a round.</summary>
-public abstract record WorkResult
+internal abstract record WorkResult
 {
     private protected WorkResult()
     {
@@ -17,11 +17,11 @@ public abstract record WorkResult
 /// <param name="Loss">Mean training loss; null if not requested.</param>
 /// <param name="HoldoutLoss">Loss of the base model on validation patients; null if not requested.</param>
 /// <param name="HoldoutSamples">Number of those patients.</param>
-public sealed record UpdateMade(
+internal sealed record UpdateMade(
     string Update, long Bytes, long Samples, long FirstStep, long Steps, double? Loss, double? HoldoutLoss, long HoldoutSamples,
     long BytesReceived) : WorkResult;
 
 /// <summary>The work failed.</summary>
 /// <param name="Code">Stable code; the error text stays at the site.</param>
 /// <param name="IsFinal">Whether a retry is useless.</param>
-public sealed record WorkFailure(string Code, bool IsFinal) : WorkResult;
+internal sealed record WorkFailure(string Code, bool IsFinal) : WorkResult;

@@ -11,7 +11,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(TrimmedMeanSpec), "trimmed-mean")]
 [JsonDerivedType(typeof(KrumSpec), "krum")]
 [JsonDerivedType(typeof(NormClipSpec), "norm-clip")]
-public abstract record AggregationSpec
+internal abstract record AggregationSpec
 {
     private protected AggregationSpec()
     {
@@ -19,12 +19,12 @@ public abstract record AggregationSpec
 }
 
 /// <summary>Coordinate-wise median, Yin et al. 2018, "Byzantine-robust distributed learning". All sites have the same weight.</summary>
-public sealed record MedianSpec : AggregationSpec;
+internal sealed record MedianSpec : AggregationSpec;
 
 /// <summary>
 /// Coordinate-wise trimmed mean, Yin et al. 2018: the mean without the <see cref="Trim"/> share of largest and of smallest values.
 /// </summary>
-public sealed record TrimmedMeanSpec : AggregationSpec
+internal sealed record TrimmedMeanSpec : AggregationSpec
 {
     /// <summary>Gets the share of sites removed at each end, above 0 and below .5; rounded up to whole sites.</summary>
     public required double Trim { get; init; }
@@ -37,7 +37,7 @@ public sealed record TrimmedMeanSpec : AggregationSpec
 /// Krum and multi-Krum, Blanchard et al. 2017, "Machine learning with adversaries": the updates closest to their n - f - 2 nearest others.
 /// Needs n >= 2 f + 3 updates.
 /// </summary>
-public sealed record KrumSpec : AggregationSpec
+internal sealed record KrumSpec : AggregationSpec
 {
     /// <summary>Gets f, the number of hostile sites to tolerate, at least 1.</summary>
     public required int Hostile { get; init; }
@@ -53,7 +53,7 @@ public sealed record KrumSpec : AggregationSpec
 /// <summary>
 /// The strategy's weighted mean of deltas scaled down to a norm, Sun et al. 2019, "Can you really backdoor federated learning?".
 /// </summary>
-public sealed record NormClipSpec : AggregationSpec
+internal sealed record NormClipSpec : AggregationSpec
 {
     /// <summary>Gets the maximum norm; null: the median of the round's norms.</summary>
     public double? Norm { get; init; }

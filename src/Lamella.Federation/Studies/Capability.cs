@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// <param name="Key">The setting in the protocol.</param>
 /// <param name="What">What it does, as a noun.</param>
 /// <param name="Remedy">What to change so that hospitals can run the study; null if they run it without this part.</param>
-public sealed record Capability(string Key, string What, string? Remedy)
+internal sealed record Capability(string Key, string What, string? Remedy)
 {
     private static readonly (Func<StudyProtocol, bool> IsUsed, Capability Capability)[] SimulatedOnly =
     [

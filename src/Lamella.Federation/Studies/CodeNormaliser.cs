@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Federation;
 
 /// <summary>Normalises codes: 1, 1.0 and "1" are the same code, 01 is another.</summary>
-public static partial class CodeNormaliser
+internal static partial class CodeNormaliser
 {
     /// <summary>Gets the plain form of a code: without quotes and surrounding spaces, whole numbers without decimals.</summary>
     public static string Of(string code)

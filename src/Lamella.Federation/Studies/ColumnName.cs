@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Federation;
 
 /// <summary>Reads the name of a table's column, however its words are joined.</summary>
-public static partial class ColumnName
+internal static partial class ColumnName
 {
     /// <summary>Gets the words in lower case, with one space between them: <c>daysTo.Relapse</c> gives <c>days to relapse</c>.</summary>
     public static string ToWords(string name) => Boundary().Replace(name, " ").Trim().ToLowerInvariant();

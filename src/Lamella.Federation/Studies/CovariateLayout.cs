@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Lays out the columns of clinical variables: one for a number, one <c>variable=code</c> for each allowed code, in the order of the
 /// dictionary. It depends only on the protocol, so that sites and coordinator agree on the model's width without data.
 /// </summary>
-public static class CovariateLayout
+internal static class CovariateLayout
 {
     /// <summary>Start of the name of a summed tile feature.</summary>
     public const string TilePrefix = "tile feature ";

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Selects the next study for a shared worker: the one served longest ago, so that a long study cannot starve others; among studies never
 /// served, by hash.
 /// </summary>
-public sealed class FairQueue
+internal sealed class FairQueue
 {
     private readonly Dictionary<string, long> served = new(StringComparer.Ordinal);
     private long turn;

@@ -137,18 +137,18 @@ public sealed record BagInput
     public BagInput AsSummed() => HasOneSet ? this with { Pool = ReusableSums.Pool } : this;
 
     /// <summary>Gets the scale of the model's columns from the bags' sums over all sites.</summary>
-    public Standardiser GetScale(ColumnSums totals) => Standardiser.FromSums([HasOneSet ? ReusableSums.Select(totals, this) : totals]);
+    internal Standardiser GetScale(ColumnSums totals) => Standardiser.FromSums([HasOneSet ? ReusableSums.Select(totals, this) : totals]);
 
     /// <summary>Gets the value of each feature above which tiles are counted for shares: its mean over training patients.</summary>
     /// <param name="scale">The scale from sums.</param>
-    public ImmutableArray<double> GetShareCuts(Standardiser scale)
+    internal ImmutableArray<double> GetShareCuts(Standardiser scale)
     {
         var before = Dimension * SummedPool!.Value.TakeWhile(s => s != TileStatistic.Mean).Sum(RowsOf);
         return [.. scale.Mean.AsSpan().Slice(before, Dimension)];
     }
 
     /// <summary>Adds the scale of shares, if there are any, to the scale from sums.</summary>
-    public Standardiser AddShares(Standardiser scale)
+    internal Standardiser AddShares(Standardiser scale)
     {
         ImmutableArray<double> Extend(ImmutableArray<double> values, double share) => [.. values, .. Enumerable.Repeat(share, Dimension)];
         return HasShares ? new Standardiser(Extend(scale.Mean, 0.5), Extend(scale.Deviation, 0.25)) : scale;
@@ -201,8 +201,9 @@ public sealed record InputSpec
     /// Gets how many training patients of a hospital must have a code, or a 0 or 1, for it to be a predictor there; null: one. What a model
     /// learns of a smaller group describes single patients.
     /// </summary>
+    [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public int? SmallestGroup { get; init; }
+    internal int? SmallestGroup { get; init; }
 
     /// <summary>Gets whether a run starts with a round of sums over all sites, which scale the inputs.</summary>
     [JsonIgnore]

@@ -5,4 +5,4 @@ namespace Lamella.Federation;
 /// and Cyclic, whose control variate or model cannot be applied late.
 /// </summary>
 /// <param name="Weight">Factor on the weight of a late update, above 0 and up to 1.</param>
-public sealed record LateSpec(double Weight);
+internal sealed record LateSpec(double Weight);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>
@@ -14,7 +16,8 @@ public sealed record ModelSpec
     public required string Head { get; init; }
 
     /// <summary>Gets the chain, without the final linear layer unless <see cref="EndsInBlocks"/>.</summary>
-    public required ImmutableArray<Block> Blocks { get; init; }
+    [JsonInclude]
+    internal ImmutableArray<Block> Blocks { get; init; } = [];
 
     /// <summary>
     /// Gets whether the chain itself ends with the task's outputs (WELDON: the mean of tile scores), without a final linear layer.

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// Encodes protocols canonically: UTF-8 JSON without white space, keys in ordinal order, without nulls, enums by name, numbers in shortest
 /// round-trip form. The same study has the same hash in YAML and JSON, whatever its comments and order.
 /// </summary>
-public static class ProtocolEncoding
+internal static class ProtocolEncoding
 {
     private static readonly JsonSerializerOptions Options = new()
     {

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// Maps a site's own files to the study's variables. It stays at the site. Paths are relative to the site's data folder. An unmapped
 /// variable is read from the column of the same name.
 /// </summary>
-public sealed record SiteMap
+internal sealed record SiteMap
 {
     /// <summary>Gets the patient tables, joined by patient; the first one lists the patients, the others add columns.</summary>
     public required ImmutableArray<TableMap> Tables { get; init; }
@@ -90,7 +90,7 @@ public sealed record SiteMap
 /// <summary>A table in delimited text or a workbook. What is not given is detected.</summary>
 /// <param name="File">Path relative to the site's data folder.</param>
 /// <param name="Patient">Column with the patient's id, kept as text.</param>
-public sealed record TableMap(string File, string Patient)
+internal sealed record TableMap(string File, string Patient)
 {
     /// <summary>Gets the separator: <c>,</c>, <c>;</c> or tab; null: detected.</summary>
     public char? Separator { get; init; }
@@ -120,20 +120,20 @@ public sealed record TableMap(string File, string Patient)
 /// <summary>The columns from which a time is calculated.</summary>
 /// <param name="To">Columns of which the first known one counts, such as death and last contact.</param>
 /// <param name="From">The column with the first date: the time is in days since. Empty: <paramref name="To"/> hold the time itself.</param>
-public sealed record TimeColumns(ImmutableArray<string> To, string From = "");
+internal sealed record TimeColumns(ImmutableArray<string> To, string From = "");
 
 /// <summary>A column that separates training and test patients.</summary>
 /// <param name="Train">Its values for training rows.</param>
 /// <param name="Test">Its values for test rows. Rows with other values are excluded, with a note.</param>
-public sealed record SplitColumn(string Column, ImmutableArray<string> Train, ImmutableArray<string> Test);
+internal sealed record SplitColumn(string Column, ImmutableArray<string> Train, ImmutableArray<string> Test);
 
 /// <summary>A table of slides and their patients.</summary>
 /// <param name="File">A table, relative to the site's data folder.</param>
 /// <param name="Slide">Column with the slide's name: its bag is <c>{slide}.h5</c>.</param>
 /// <param name="Patient">Column with the patient's id.</param>
-public sealed record SlideTableMap(string File, string Slide, string Patient);
+internal sealed record SlideTableMap(string File, string Slide, string Patient);
 
 /// <summary>Limits training to a random selection of rows.</summary>
 /// <param name="Train">Number of rows.</param>
 /// <param name="Positives">Number of them in the positive class; null: as drawn.</param>
-public sealed record TrainingLimit(int Train, int? Positives = null);
+internal sealed record TrainingLimit(int Train, int? Positives = null);

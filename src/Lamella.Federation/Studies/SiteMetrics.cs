@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The figures about its patients that a site may be asked for besides weights.</summary>
-public static class SiteMetrics
+internal static class SiteMetrics
 {
     /// <summary>Mean training loss of a round.</summary>
     public const string TrainingLoss = "training-loss";

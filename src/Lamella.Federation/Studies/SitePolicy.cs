@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// A hospital's policy, which overrides coordinators and people at the hospital. What it does not name is forbidden. In lists, <c>*</c>
 /// matches any characters.
 /// </summary>
-public sealed record SitePolicy
+internal sealed record SitePolicy
 {
     /// <summary>Gets the allowed coordinators, host:port.</summary>
     public required ImmutableArray<string> Coordinators { get; init; }

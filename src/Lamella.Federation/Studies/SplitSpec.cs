@@ -52,7 +52,7 @@ public sealed record SeededSplit(double TestShare, ulong? Seed = null) : SplitSp
 /// <param name="Folds">Number of folds, at least 2.</param>
 /// <param name="Seed">Seed of the division; null: each complete cross-validation divides the patients again.</param>
 /// <param name="Within">The split whose training patients are divided; null: all patients are.</param>
-public sealed record FoldSplit(int Folds, ulong? Seed = null, OuterSplit? Within = null) : SplitSpec
+internal sealed record FoldSplit(int Folds, ulong? Seed = null, OuterSplit? Within = null) : SplitSpec
 {
     public override ulong RepetitionOf(ulong seed) => seed / (ulong)Folds;
 
@@ -81,4 +81,4 @@ public sealed record CrossValidation(int Folds = 5) : SplitSpec
 }
 
 /// <summary>A split under a seed. Its test patients take no part in what is chosen within it.</summary>
-public sealed record OuterSplit(SplitSpec Split, ulong Seed);
+internal sealed record OuterSplit(SplitSpec Split, ulong Seed);

@@ -121,7 +121,7 @@ public sealed record FedAvgMSpec : StrategySpec
 /// <summary>
 /// Cyclic weight transfer, Chang et al. 2018: in each round the sites train one after the other on the same model, in site-id order.
 /// </summary>
-public sealed record CyclicSpec : StrategySpec
+internal sealed record CyclicSpec : StrategySpec
 {
     internal override string Describe() => "the hospitals train one after the other on the same model (Chang et al. 2018)";
 }
@@ -172,7 +172,7 @@ public sealed record LbfgsSpec : StrategySpec
     public double? Tolerance { get; init; }
 
     /// <summary>Gets the penalty for a model.</summary>
-    public double RidgeFor(ModelShape shape) => Ridge ?? ColumnRidge * (shape.Covariates + (shape.UsesBags ? shape.Input.Width : 0));
+    internal double RidgeFor(ModelShape shape) => Ridge ?? ColumnRidge * (shape.Covariates + (shape.UsesBags ? shape.Input.Width : 0));
 
     internal override string Describe() =>
         "a regression fitted with L-BFGS (Liu and Nocedal 1989) on the gradient over all training patients";

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Takes a study with several models apart. Each model is a plain protocol, so that engine and reports need to know only those.
 /// </summary>
-public static class StudyModels
+internal static class StudyModels
 {
     /// <summary>The value of <see cref="StudyProtocol.Primary"/> that lets validation patients choose.</summary>
     public const string ByValidation = "validation";

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Finds a study by its short name, its hash, or the first digits of the hash.</summary>
-public static class StudyNames
+internal static class StudyNames
 {
     /// <summary>Minimum number of digits of a hash.</summary>
     private const int MinPrefixLength = 6;

@@ -73,13 +73,15 @@ public sealed record StudyProtocol
     public required BaselineSpec Baselines { get; init; }
 
     /// <summary>Gets the settings to choose from on training patients; null: the protocol's own.</summary>
-    public TuneSpec? Tune { get; init; }
+    [JsonInclude]
+    internal TuneSpec? Tune { get; init; }
 
     /// <summary>Gets which sites must contribute to close a round.</summary>
     public QuorumSpec Quorum { get; init; } = new();
 
     /// <summary>Gets the rule that combines the sites' deltas; null: the strategy's weighted mean.</summary>
-    public AggregationSpec? Aggregation { get; init; }
+    [JsonInclude]
+    internal AggregationSpec? Aggregation { get; init; }
 
     /// <summary>Gets how updates are masked; null: the coordinator sees each hospital's update.</summary>
     public SecureAggregationSpec? SecureAggregation { get; init; }
@@ -88,13 +90,15 @@ public sealed record StudyProtocol
     public PrivacySpec? Privacy { get; init; }
 
     /// <summary>Gets the use of late updates; null: they are set aside.</summary>
-    public LateSpec? Late { get; init; }
+    [JsonInclude]
+    internal LateSpec? Late { get; init; }
 
     /// <summary>
     /// Gets the maximum norm of an update, as a multiple of its round's median, above 1; null: 10. Applies to rounds with at least three
     /// updates.
     /// </summary>
-    public double? NormFactor { get; init; }
+    [JsonInclude]
+    internal double? NormFactor { get; init; }
 
     /// <summary>Gets the metrics, intervals and suppression.</summary>
     public ReportingSpec Reporting { get; init; } = new();
@@ -116,6 +120,9 @@ public sealed record StudyProtocol
 
     /// <summary>Gets whether this copy is that of a report about a validation on one computer.</summary>
     internal bool IsOwnValidation { get; init; }
+
+    /// <summary>Gets whether the study is only stored and read, because it has one of the <see cref="RetiredKeys"/>.</summary>
+    internal bool IsRetired => RetiredKeys.Find(this).Any();
 
     /// <summary>Gets how the study trains, and what leaves its hospitals.</summary>
     internal TrainingPlan Plan => TrainingPlan.Of(this);

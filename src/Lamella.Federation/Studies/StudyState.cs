@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>The state of a study in a federation: the proposal and its sites' answers.</summary>
 /// <param name="Study">Hash of the protocol.</param>
-public sealed record StudyState(string Study, StudyProtocol Protocol, StudyProposed Proposal)
+internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyProposed Proposal)
 {
     /// <summary>Gets the last answer of each site.</summary>
     public ImmutableSortedDictionary<SiteId, SiteStatement> Answers { get; init; } = ImmutableSortedDictionary<SiteId, SiteStatement>.Empty;

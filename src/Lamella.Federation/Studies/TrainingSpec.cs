@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>Learning-rate schedule over the steps of a whole run.</summary>
@@ -126,7 +128,8 @@ public sealed record TrainingSpec
     public int? TilesPerStep { get; init; }
 
     /// <summary>Gets the numbers in which sites send their updates; null: float32.</summary>
-    public UpdatePrecision? UpdatePrecision { get; init; }
+    [JsonInclude]
+    internal UpdatePrecision? UpdatePrecision { get; init; }
 
     /// <summary>Gets the number of mini-batches whose gradients are averaged before a step; 1: no averaging.</summary>
     public int Accumulate { get; init; } = 1;
@@ -146,13 +149,14 @@ public sealed record TrainingSpec
     /// <summary>
     /// Gets the parameters that stay at the site: names, name prefixes ending in <c>*</c>, or the word <c>normalisation</c>.
     /// </summary>
-    public ImmutableArray<string> KeepLocal { get; init; } = [];
+    [JsonInclude]
+    internal ImmutableArray<string> KeepLocal { get; init; } = [];
 
     /// <summary>
     /// Gets the number of optimiser steps in <paramref name="epochs"/> passes of a schedule, each step using <see cref="Accumulate"/>
     /// batches.
     /// </summary>
-    public int StepsOf(int epochs, IBatchSchedule schedule) => checked(((epochs * schedule.StepsPerEpoch) + Accumulate - 1) / Accumulate);
+    internal int StepsOf(int epochs, IBatchSchedule schedule) => checked(((epochs * schedule.StepsPerEpoch) + Accumulate - 1) / Accumulate);
 }
 
 /// <summary>The models to compare the federated ones with.</summary>
@@ -170,13 +174,15 @@ public sealed record BaselineSpec
     /// <summary>
     /// Gets whether federated models are also trained without each hospital and tested there; possible only in simulations. Null: no.
     /// </summary>
-    public bool? LeftOut { get; init; }
+    [JsonInclude]
+    internal bool? LeftOut { get; init; }
 
     /// <summary>
     /// Gets whether each site also trains the federated model further on its own patients, and tests that model on its own test patients.
     /// Null: no.
     /// </summary>
-    public bool? FineTuned { get; init; }
+    [JsonInclude]
+    internal bool? FineTuned { get; init; }
 
     /// <summary>Number of passes over a site's training patients in which a network is fine-tuned.</summary>
     public const int FineTuningPasses = 5;
@@ -211,7 +217,8 @@ public sealed record ReportingSpec
     /// <summary>
     /// Gets in how many ranges of predicted probability deployed sites count their test patients; null: they sign no calibration.
     /// </summary>
-    public int? ProbabilityBins { get; init; }
+    [JsonInclude]
+    internal int? ProbabilityBins { get; init; }
 
     /// <summary>
     /// Gets the kinds of tissue among which pathologists choose for the tiles that decide a model's results

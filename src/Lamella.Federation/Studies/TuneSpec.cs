@@ -6,11 +6,11 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Folds">Number of inner folds, at least 2.</param>
 /// <param name="Settings">The alternatives to the protocol's own settings.</param>
-public sealed record TuneSpec(int Folds, ImmutableArray<TuneSetting> Settings);
+internal sealed record TuneSpec(int Folds, ImmutableArray<TuneSetting> Settings);
 
 /// <summary>An alternative to the settings of a protocol, with the sections that it may change.</summary>
 /// <param name="Name">What differs, as the author wrote it.</param>
-public sealed record TuneSetting(string Name, InputSpec Inputs, ModelSpec Model, TrainingSpec Training,
+internal sealed record TuneSetting(string Name, InputSpec Inputs, ModelSpec Model, TrainingSpec Training,
     ImmutableArray<StrategySpec> Strategies, BaselineSpec Baselines)
 {
     /// <summary>Gets a protocol with this setting and nothing left to choose.</summary>

@@ -3,4 +3,4 @@ namespace Lamella.Federation;
 /// <summary>A tile after reading.</summary>
 /// <param name="Patient">Number of its patient.</param>
 /// <param name="Category">Place of its category in the study's list.</param>
-public readonly record struct ReadTile(int Patient, TileKind Kind, int Category);
+internal readonly record struct ReadTile(int Patient, TileKind Kind, int Category);

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>How far readers agree beyond chance.</summary>
 /// <param name="Kappa">1: always; 0: as often as by chance.</param>
 /// <param name="Interval">The 95 % interval.</param>
-public readonly record struct ReaderAgreement(double Kappa, Interval Interval)
+internal readonly record struct ReaderAgreement(double Kappa, Interval Interval)
 {
     /// <summary>
     /// Gets Cohen's kappa (1960) of two readers; of more readers, its mean over all pairs (Light 1971). The interval has the variance of

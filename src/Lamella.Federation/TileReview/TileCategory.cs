@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 /// How many times the variance of an odds ratio is that of independent tiles, because those of one patient are alike: the larger of those
 /// for high and for low results, to one decimal.
 /// </param>
-public sealed record TileCategory(string Name, long For, long Against, long Random, double DesignEffect = 1)
+internal sealed record TileCategory(string Name, long For, long Against, long Random, double DesignEffect = 1)
 {
     /// <summary>Gets the number of all tiles.</summary>
     internal long Total => For + Against + Random;

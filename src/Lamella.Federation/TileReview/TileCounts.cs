@@ -12,7 +12,7 @@ namespace Lamella.Federation;
 /// <param name="Categories">
 /// The study's categories in their order, and <see cref="Other"/> last, which also has those that are too rare to be named.
 /// </param>
-public sealed record TileCounts(long Patients, int Readers, double? Kappa, ImmutableArray<TileCategory> Categories)
+internal sealed record TileCounts(long Patients, int Readers, double? Kappa, ImmutableArray<TileCategory> Categories)
 {
     /// <summary>Gets which of the named categories the model's results need, where that was tested; null: none.</summary>
     public ImmutableArray<TissueNeed>? Needs { get; init; }

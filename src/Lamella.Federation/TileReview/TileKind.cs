@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Why a tile is shown to readers, who do not know it.</summary>
-public enum TileKind
+internal enum TileKind
 {
     /// <summary>It speaks most for a high result: a high probability, risk or number.</summary>
     For,

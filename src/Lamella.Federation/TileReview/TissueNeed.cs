@@ -12,7 +12,7 @@ namespace Lamella.Federation;
 /// <param name="Found">Share of the tissue's read tiles that the encoder recognises, to one decimal.</param>
 /// <param name="Mistaken">Share of other read tiles that it takes for this tissue, to one decimal.</param>
 /// <param name="Changes">The change for each of <see cref="Shares"/>.</param>
-public sealed record TissueNeed(string Name, bool IsHigh, long Patients, double Found, double Mistaken,
+internal sealed record TissueNeed(string Name, bool IsHigh, long Patients, double Found, double Mistaken,
     ImmutableArray<TissueChange> Changes)
 {
     /// <summary>The shares of the tissue that are taken away.</summary>
@@ -35,7 +35,7 @@ public sealed record TissueNeed(string Name, bool IsHigh, long Patients, double 
 /// <summary>A change of the model's raw output over patients: a logit, a log-risk or a number, to three digits.</summary>
 /// <param name="Mean">Above 0: towards the other result.</param>
 /// <param name="Deviation">Standard deviation.</param>
-public sealed record TissueChange(double Mean, double Deviation)
+internal sealed record TissueChange(double Mean, double Deviation)
 {
     internal static TissueChange Of(IEnumerable<double> patients)
     {

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Describes what the coordinator sees of hospitals' updates, in the same words everywhere.</summary>
-public static class Disclosure
+internal static class Disclosure
 {
     /// <summary>For a hospital, in a study without masks.</summary>
     public const string ForHospital = "the coordinator sees this hospital's model updates individually";

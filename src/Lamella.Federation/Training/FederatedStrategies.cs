@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Creates the strategy for a spec: the only place that knows all strategies.</summary>
-public static class FederatedStrategies
+internal static class FederatedStrategies
 {
     public static IFederatedStrategy Create(StrategySpec spec) => spec switch
     {

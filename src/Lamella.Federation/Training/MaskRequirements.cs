@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Lists what masks, perturbation, cross-validation and noise need of a protocol. Readers of files and of the ledger both apply it.
 /// </summary>
-public static class MaskRequirements
+internal static class MaskRequirements
 {
     /// <summary>Maximum number of fits in one vector: each further one averages the noise away.</summary>
     public const int MaxFits = 51;
@@ -129,4 +129,4 @@ public static class MaskRequirements
 /// <summary>A setting that contradicts another.</summary>
 /// <param name="Key">Its path in the protocol.</param>
 /// <param name="Allowed">What would be valid.</param>
-public sealed record MaskConflict(string Key, string Fault, string Allowed);
+internal sealed record MaskConflict(string Key, string Fault, string Allowed);

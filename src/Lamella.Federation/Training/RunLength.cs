@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Computes the length of a run from its protocol.</summary>
-public static class RunLength
+internal static class RunLength
 {
     /// <summary>
     /// Gets the number of training rounds. With early stopping, a round judges the model of the previous one, so that there is one more.

@@ -9,7 +9,7 @@ namespace Lamella.Federation;
 /// <param name="UpdateCount">Number of updates and files of sums.</param>
 /// <param name="BytesUp">Size of them all, in bytes.</param>
 /// <param name="BytesDown">Size of all files that the site downloads, in bytes.</param>
-public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long UpdateCount, long BytesUp, long BytesDown)
+internal sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long UpdateCount, long BytesUp, long BytesDown)
 {
     /// <summary>Gets the attempts that one approval covers. Each can repeat the whole traffic.</summary>
     internal int Attempts { get; init; } = 1;

@@ -1,7 +1,7 @@
 namespace Lamella.Learning;
 
 /// <summary>How the engine uses the machine. Does not change results, except for <see cref="Threads"/> in the last bits.</summary>
-public sealed record LearningOptions
+internal sealed record LearningOptions
 {
     /// <summary>
     /// Gets the number of threads of one tensor operation; 1 by default, because on a busy machine more threads cost more than they gain.

@@ -6,7 +6,7 @@ namespace Lamella.Learning;
 /// Checks the environment variables that set the thread pool sizes of libgomp and MKL. Both read the environment that the process was
 /// started with, so only a parent process can set them.
 /// </summary>
-public static unsafe class OpenMpEnvironment
+internal static unsafe class OpenMpEnvironment
 {
     private const string StartEnvironment = "/proc/self/environ";
     private const string Maps = "/proc/self/maps";

@@ -4,7 +4,7 @@ using TorchSharp;
 namespace Lamella.Learning;
 
 /// <summary>Loads libtorch once and sets its threads.</summary>
-public static unsafe class TorchEngine
+internal static unsafe class TorchEngine
 {
     private static readonly Lazy<bool> Loaded = new(LoadOnce);
 

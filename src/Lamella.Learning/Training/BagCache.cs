@@ -6,7 +6,7 @@ namespace Lamella.Learning;
 /// because the last bits of a product depend on alignment.
 /// </summary>
 /// <param name="megabytes">Maximum size.</param>
-public sealed class BagCache(int megabytes) : IDisposable
+internal sealed class BagCache(int megabytes) : IDisposable
 {
     /// <summary>A larger bag is cached only if it cannot seek. Few would fit, so they would cost all the memory and save little.</summary>
     private const long MaxSeekingBytes = 16 << 20;

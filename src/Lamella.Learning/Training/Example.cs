@@ -5,7 +5,7 @@ namespace Lamella.Learning;
 /// <param name="Covariates">Encoded, imputed and scaled covariates; the same width for all patients, empty without a table.</param>
 /// <param name="Bag">Features; null without bags.</param>
 /// <param name="Outcome">The observed outcome.</param>
-public sealed record Example(string PatientId, ReadOnlyMemory<float> Covariates, IBagSource? Bag, Outcome Outcome)
+internal sealed record Example(string PatientId, ReadOnlyMemory<float> Covariates, IBagSource? Bag, Outcome Outcome)
 {
     /// <summary>Gets the fold of a <see cref="CrossValidation"/> whose model tests the patient; null for none.</summary>
     public int? Fold { get; init; }

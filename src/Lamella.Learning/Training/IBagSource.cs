@@ -4,7 +4,7 @@ namespace Lamella.Learning;
 /// Reads a patient's features, already limited and validated. Several trainers may call it at the same time, on any thread. The cache
 /// compares instances by reference, so use one instance per patient.
 /// </summary>
-public interface IBagSource
+internal interface IBagSource
 {
     /// <summary>Gets the number of rows: tiles, or 1 for a slide-level embedding.</summary>
     int Count { get; }

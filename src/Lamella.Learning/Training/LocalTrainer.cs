@@ -5,7 +5,7 @@ namespace Lamella.Learning;
 /// gives the same bytes on the same machine, alone or in parallel, in one piece or split. Synchronous and not thread-safe; several trainers
 /// may run in parallel.
 /// </summary>
-public sealed class LocalTrainer : IDisposable
+internal sealed class LocalTrainer : IDisposable
 {
     /// <summary>Patients per forward pass of a head that takes vectors.</summary>
     private const int PredictionBatch = 1024;

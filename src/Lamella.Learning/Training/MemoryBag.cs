@@ -2,7 +2,7 @@ namespace Lamella.Learning;
 
 /// <param name="features">Features [count x dimension], row-major.</param>
 /// <param name="dimension">Features per row.</param>
-public sealed class MemoryBag(ReadOnlyMemory<float> features, int dimension) : IBagSource
+internal sealed class MemoryBag(ReadOnlyMemory<float> features, int dimension) : IBagSource
 {
     public int Count => features.Length / dimension;
 

@@ -4,4 +4,4 @@ namespace Lamella.Learning;
 /// <param name="Steps">Steps taken so far.</param>
 /// <param name="First">SGD: momentum; Adam: first moment [total count]. Empty if unused.</param>
 /// <param name="Second">Adam: second moment [total count]. Empty if unused.</param>
-public sealed record OptimiserState(long Steps, float[] First, float[] Second);
+internal sealed record OptimiserState(long Steps, float[] First, float[] Second);

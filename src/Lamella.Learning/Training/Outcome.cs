@@ -5,4 +5,4 @@ namespace Lamella.Learning;
 /// Binary: 0 or 1. Multiclass: class number. Regression: the number. Survival: 1 for an observed event, 0 if censored.
 /// </param>
 /// <param name="Time">Survival: time to event or censoring, in the unit of the table.</param>
-public readonly record struct Outcome(float Value, float Time = 0);
+internal readonly record struct Outcome(float Value, float Time = 0);

@@ -8,7 +8,7 @@ namespace Lamella.Learning;
 /// Computes the gradient of a linear head over all patients of a hospital at once, in double precision, so that a fit can be finished. In
 /// survival studies every hospital has a baseline hazard of its own.
 /// </summary>
-public sealed class RegressionGradient
+internal sealed class RegressionGradient
 {
     private readonly ITaskLoss loss;
     private readonly Outcome[] outcomes;

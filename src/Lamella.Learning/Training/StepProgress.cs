@@ -4,4 +4,4 @@ namespace Lamella.Learning;
 /// <param name="Done">Finished steps of this job.</param>
 /// <param name="Steps">Steps of this job.</param>
 /// <param name="Loss">Loss of the step's batch before the step.</param>
-public readonly record struct StepProgress(int Done, int Steps, double Loss);
+internal readonly record struct StepProgress(int Done, int Steps, double Loss);

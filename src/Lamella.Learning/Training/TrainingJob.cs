@@ -3,7 +3,7 @@ namespace Lamella.Learning;
 /// <summary>
 /// A number of training steps from given weights: everything that the result depends on, besides the model and the training settings.
 /// </summary>
-public sealed record TrainingJob
+internal sealed record TrainingJob
 {
     /// <summary>Gets the start weights [total count], manifest order.</summary>
     public required ReadOnlyMemory<float> Weights { get; init; }

@@ -5,4 +5,4 @@ namespace Lamella.Learning;
 /// <param name="State">Optimiser state after the last step.</param>
 /// <param name="MeanLoss">Mean of the steps' batch losses; 0 without steps.</param>
 /// <param name="Steps">Steps taken.</param>
-public sealed record TrainingResult(float[] Weights, OptimiserState State, double MeanLoss, int Steps);
+internal sealed record TrainingResult(float[] Weights, OptimiserState State, double MeanLoss, int Steps);

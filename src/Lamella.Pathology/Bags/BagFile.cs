@@ -10,7 +10,7 @@ namespace Lamella.Pathology;
 /// tiles of the bag, then those that were left out), and the contract as attributes of the root. Also reads bags of CLAM, TRIDENT and
 /// STAMP, and tensors that PyTorch or NumPy saved.
 /// </summary>
-public static class BagFile
+internal static class BagFile
 {
     /// <summary>Writes <paramref name="bag"/> atomically.</summary>
     /// <param name="scores">The quality of its tiles, in their order, and of those left out; null or empty if unknown.</param>

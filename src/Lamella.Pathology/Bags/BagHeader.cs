@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// <param name="HasCoordinates">True if the positions of the tiles are known.</param>
 /// <param name="HasTileLabels">True if the tiles have labels.</param>
 /// <param name="SourceSha256">Hash of its source; empty if unknown.</param>
-public sealed record BagHeader(
+internal sealed record BagHeader(
     string Path,
     string PatientId,
     BagLayout Layout,

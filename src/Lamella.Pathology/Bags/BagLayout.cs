@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The program that wrote an HDF5 bag, recognised by its datasets and attributes.</summary>
-public enum BagLayout
+internal enum BagLayout
 {
     /// <summary>Lamella's own, with the contract and its hash.</summary>
     Lamella,

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Finds signs that bags with one contract were made in different ways. Only their owner can tell whether that is so.</summary>
-public static class BagNotes
+internal static class BagNotes
 {
     /// <summary>Where other slides have few tiles too, as with large regions, a single vector is just a small slide.</summary>
     private const int MaxFewTiles = 4, MinManyTiles = 200;

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Information for reading bags of other programs, which their files may lack.</summary>
-public sealed record BagReadOptions
+internal sealed record BagReadOptions
 {
     /// <summary>Gets the contract of files without one (CLAM, TRIDENT, STAMP); null to refuse such files.</summary>
     public FeatureContract? Declared { get; init; }

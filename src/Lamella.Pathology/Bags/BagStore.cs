@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// A site's folder of bags, one per patient. Bags are read on demand, and the first ones stay in memory up to a limit: with random access,
 /// this gives more hits than evicting the least recently used. Thread-safe.
 /// </summary>
-public sealed class BagStore
+internal sealed class BagStore
 {
     private readonly BagStoreOptions options;
     private readonly SortedDictionary<string, string[]> filesOf;

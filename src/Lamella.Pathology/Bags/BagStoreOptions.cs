@@ -1,10 +1,10 @@
 namespace Lamella.Pathology;
 
 /// <param name="Slide">Name of the slide; its bag is <c>{slide}.h5</c>, <c>{slide}.pt</c> or <c>{slide}.npy</c>.</param>
-public sealed record SlideOfPatient(string Slide, string PatientId);
+internal sealed record SlideOfPatient(string Slide, string PatientId);
 
 /// <summary>Options for reading a folder of bags.</summary>
-public sealed record BagStoreOptions
+internal sealed record BagStoreOptions
 {
     /// <summary>Gets the options for bags of other programs.</summary>
     public BagReadOptions Reading { get; init; } = new();

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The unit of <c>coords</c> in a file of another program.</summary>
-public enum CoordinateUnit
+internal enum CoordinateUnit
 {
     /// <summary>The unit that the file's layout implies, if any.</summary>
     FromFile,

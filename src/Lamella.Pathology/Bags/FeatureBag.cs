@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>One patient's tiles as features: n rows of d numbers, with their positions on the slide. Immutable and thread-safe.</summary>
-public sealed class FeatureBag
+internal sealed class FeatureBag
 {
     /// <summary>Creates a bag. Checks the shapes, but not the values.</summary>
     /// <param name="count">Rows n, at least 1.</param>

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Reads single tiles of a patient straight from the files, numbered as in <see cref="BagStore.Load"/>. It keeps no features in memory.
 /// Thread-safe.
 /// </summary>
-public sealed class IndexedBag
+internal sealed class IndexedBag
 {
     private readonly RowIndex[] slides;
     private readonly int[]? kept;

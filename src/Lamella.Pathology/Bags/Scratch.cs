@@ -5,7 +5,7 @@ using System.Runtime.InteropServices;
 namespace Lamella.Pathology;
 
 /// <summary>Borrows uninitialised memory for a whole bag. The pool keeps one array of each size for each core.</summary>
-public readonly struct Scratch<T> : IDisposable
+internal readonly struct Scratch<T> : IDisposable
 {
     /// <summary>More memory than this is freed at once. In the pool, a few large slides would keep hundreds of megabytes.</summary>
     private const int MaxPooledBytes = 16 << 20;

@@ -3,14 +3,14 @@ namespace Lamella.Pathology;
 /// <summary>A slide of a fixed cohort.</summary>
 /// <param name="Slide">Its pseudonym.</param>
 /// <param name="Patient">The patient's pseudonym.</param>
-public sealed record CohortSlide(string Slide, string Patient, string BagSha256);
+internal sealed record CohortSlide(string Slide, string Patient, string BagSha256);
 
 /// <summary>A cohort fixed at one moment; its hash identifies exactly these bags. It contains only pseudonyms.</summary>
 /// <param name="Name">Its display name.</param>
 /// <param name="ContractSha256">Hash of the feature contract of its bags.</param>
 /// <param name="Made">When it was created; not part of the hash.</param>
 /// <param name="Slides">Slides in ordinal order of their pseudonyms.</param>
-public sealed record CohortSnapshot(string Name, string ContractSha256, DateTimeOffset Made, IReadOnlyList<CohortSlide> Slides)
+internal sealed record CohortSnapshot(string Name, string ContractSha256, DateTimeOffset Made, IReadOnlyList<CohortSlide> Slides)
 {
     /// <summary>
     /// Gets the SHA-256 of the lines <c>lamella-cohort=1</c>, <c>contract=</c> and <c>slide patient bag</c> per slide in ordinal order.

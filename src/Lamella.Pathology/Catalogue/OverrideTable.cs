@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// <param name="MicronsPerPixel">um/px of level 0; null to use the file's.</param>
 /// <param name="Exclude">True to exclude the slide.</param>
 /// <param name="Region">x, y, width, height in level-0 pixels of the part to use; null for the whole slide.</param>
-public sealed record SlideOverride(double? MicronsPerPixel, bool Exclude, (double X, double Y, double Width, double Height)? Region)
+internal sealed record SlideOverride(double? MicronsPerPixel, bool Exclude, (double X, double Y, double Width, double Height)? Region)
 {
     /// <summary>Gets whether the further images of a TIFF file are read although they may be photos.</summary>
     internal bool HasAllScenes { get; init; }
@@ -14,7 +14,7 @@ public sealed record SlideOverride(double? MicronsPerPixel, bool Exclude, (doubl
 /// A table of overrides. Columns: <c>slide</c> (relative path, file name, or name without extension), and optionally <c>mpp</c>,
 /// <c>exclude</c> (yes or no), <c>region</c> (x y width height in level-0 pixels) and <c>scenes</c> (all). Empty cells change nothing.
 /// </summary>
-public sealed class OverrideTable
+internal sealed class OverrideTable
 {
     private static readonly QualityOptions Bounds = new();
     private readonly Dictionary<string, SlideOverride> entries;

@@ -8,7 +8,7 @@ namespace Lamella.Pathology;
 /// A slide's pseudonym follows from its content, so a renamed file keeps its bag, and a copy is found. Large files are only
 /// sampled, because a full hash takes hours on a share. With one key for all hospitals, any of them could try names.
 /// </remarks>
-public sealed class Pseudonyms
+internal sealed class Pseudonyms
 {
     private const int KeyBytes = 32, NameBytes = 10;
     private readonly byte[] key;

@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// The store's catalogue: a SQLite file with a row for each slide file and each fixed cohort. A row is written after its bag, so listed
 /// bags always exist. Not thread-safe.
 /// </summary>
-public sealed class SlideCatalogue : IDisposable
+internal sealed class SlideCatalogue : IDisposable
 {
     private const int Version = 1;
 

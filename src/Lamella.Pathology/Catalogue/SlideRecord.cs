@@ -3,7 +3,7 @@ namespace Lamella.Pathology;
 /// <summary>
 /// A slide in the catalogue. <see cref="File"/> and <see cref="Patient"/> are the hospital's own names and never leave it.
 /// </summary>
-public sealed record SlideRecord
+internal sealed record SlideRecord
 {
     /// <summary>Gets the full path of the file; <c>archive:NAME/ID/FILE</c> for a slide in an archive.</summary>
     public required string File { get; init; }

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// A hospital's store of features. <c>bags/</c>, <c>overviews/</c> and <c>contract.json</c> contain only pseudonyms. <c>private/</c> and
 /// <c>slides.csv</c> contain the hospital's own names and stay there. One program can write at a time.
 /// </summary>
-public sealed class SlideStore : IDisposable
+internal sealed class SlideStore : IDisposable
 {
     private readonly FileStream? held;
 

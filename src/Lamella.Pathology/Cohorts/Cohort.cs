@@ -3,7 +3,7 @@ namespace Lamella.Pathology;
 /// <summary>A site's patients, split into training and test sets, in ordinal order of their ids.</summary>
 /// <param name="Train">Training patients; empty at an external site.</param>
 /// <param name="Notes">What was excluded and why, with counts but without ids, for the site's staff and the report.</param>
-public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test,
+internal sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test,
     ImmutableArray<string> Notes)
 {
     /// <summary>Gets the signs that a column means something else than the study's variable.</summary>

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Compares a cohort with the study's dictionary. Checks, approvals, simulations and predictions all ask here.</summary>
-public static class CohortDoubts
+internal static class CohortDoubts
 {
     /// <summary>Finds the doubts about the predictors that the map does not settle.</summary>
     /// <param name="inputs">The clinical inputs in the protocol's order, with the scale to compare with.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Finds patients who are in the tables of two hospitals: a model could train on them at one and be tested at the other.</summary>
-public static class CohortOverlap
+internal static class CohortOverlap
 {
     /// <summary>Describes each pair of hospitals with patients who agree in id, values and outcome.</summary>
     public static IEnumerable<string> Describe(IReadOnlyList<Cohort> cohorts)

@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// <param name="OutcomeValue">Binary: 1 for the positive class, else 0. Multiclass: index of the class. Survival: 1 for an event, else 0.
 /// Regression: the number.</param>
 /// <param name="OutcomeTime">Survival: time to event or censoring; otherwise 0.</param>
-public sealed record CohortPatient(string Id, ImmutableArray<double> Values, float OutcomeValue, float OutcomeTime = 0)
+internal sealed record CohortPatient(string Id, ImmutableArray<double> Values, float OutcomeValue, float OutcomeTime = 0)
 {
     /// <summary>Gets the values of the variables that the protocol's analyses read, like <see cref="Values"/>.</summary>
     public ImmutableArray<double> Analysed { get; init; } = [];

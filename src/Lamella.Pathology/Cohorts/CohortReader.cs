@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// once more where settings are chosen, (5) remove excluded patients. Step 5 comes last, so that an exclusion does not move other patients
 /// between the sets. Whoever withdrew consent before the study began is left out from the start.
 /// </summary>
-public static class CohortReader
+internal static class CohortReader
 {
     /// <summary>Reads the cohort of <paramref name="site"/> for a run.</summary>
     /// <param name="folder">Folder to which the map's paths are relative.</param>

@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// becomes 0 after standardisation and a code all zeros; so does what too few training patients have
 /// (<see cref="InputSpec.SmallestGroup"/>). External sites use all their patients instead of training patients.
 /// </summary>
-public sealed class CovariateEncoder
+internal sealed class CovariateEncoder
 {
     private readonly ImmutableArray<Variable> variables;
     private readonly ImmutableArray<double> fill;

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Reads the table that links slides to patients.</summary>
-public static class SlideOwnerTable
+internal static class SlideOwnerTable
 {
     internal const string OnePatientRemedy = "Correct the table, so that each slide has one patient. For a tissue microarray, first export "
         + "each core as a picture of its own, for example with QuPath.";

@@ -12,7 +12,7 @@ namespace Lamella.Pathology;
 /// of whole numbers: a tile gives the same bits on any x64 processor.
 /// </summary>
 /// <remarks>Not thread-safe; give each thread its own instance. Encoding allocates no memory.</remarks>
-public sealed class BuiltInEncoder : ITileEncoder
+internal sealed class BuiltInEncoder : ITileEncoder
 {
     /// <summary>The encoder's identity in a contract. Change it with every change of a formula or constant.</summary>
     public const string Id = StudyExtraction.BuiltInId;

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The device that runs an ONNX encoder.</summary>
-public enum EncoderDevice
+internal enum EncoderDevice
 {
     /// <summary>The NVIDIA card if this machine has one and its runtime is installed, else the processor.</summary>
     Auto,

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The arithmetic of an encoder's linear layers.</summary>
-public enum EncoderPrecision
+internal enum EncoderPrecision
 {
     /// <summary>As the encoder was added.</summary>
     Float32,

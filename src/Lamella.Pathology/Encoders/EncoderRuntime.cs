@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Finds the runtime of ONNX encoders for a device.</summary>
-public static class EncoderRuntime
+internal static class EncoderRuntime
 {
     private static readonly CardLibraries WebGpu = new("The runtime for WebGPU", "webgpu", WebGpuRuntime.Library,
         folder => $": dotnet package download {WebGpuRuntime.Package} --output /tmp/webgpu && install -Dt '{folder}' "

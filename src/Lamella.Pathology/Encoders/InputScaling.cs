@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>How pixels are scaled for an encoder.</summary>
-public enum InputScaling
+internal enum InputScaling
 {
     /// <summary>0 to 255, unchanged: the model does its own pre-processing.</summary>
     Raw,

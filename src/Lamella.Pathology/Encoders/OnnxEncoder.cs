@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// (<see cref="EncoderDigest"/>). The file is read once, so the loaded bytes are exactly those that <see cref="OnnxGuard"/> checked. Many
 /// fields: what the runtime asks for in each call is prepared once.
 /// </summary>
-public sealed class OnnxEncoder : ITileEncoder
+internal sealed class OnnxEncoder : ITileEncoder
 {
     private const int MaxDimension = 65_536, MaxSide = 4096;
     private readonly InferenceSession session;

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Options for running an ONNX encoder.</summary>
-public sealed record OnnxEncoderOptions
+internal sealed record OnnxEncoderOptions
 {
     /// <summary>Estimated memory for a tile's intermediate results, as a multiple of its input.</summary>
     public const int ActivationFactor = 32;

@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// It does not limit the time and memory for running a valid model, so a malicious one can still end the process. Add only encoders from a
 /// trusted source.
 /// </remarks>
-public static class OnnxGuard
+internal static class OnnxGuard
 {
     /// <summary>Reads a file into memory, up to the size limit. These bytes are then checked, hashed and loaded.</summary>
     /// <exception cref="LamellaException">The file is missing, unreadable or too large.</exception>

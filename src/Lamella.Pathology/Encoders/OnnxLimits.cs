@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Limits for ONNX files. The defaults allow the largest vision transformers that fit into one file.</summary>
-public sealed record OnnxLimits
+internal sealed record OnnxLimits
 {
     /// <summary>Minimum ir_version.</summary>
     public const int MinIrVersion = 3;

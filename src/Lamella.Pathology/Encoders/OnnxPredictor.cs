@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// <summary>Runs a trained model from its ONNX file.</summary>
 /// <param name="model">The file's bytes, written by Lamella.</param>
 /// <param name="threads">Threads for a prediction.</param>
-public sealed class OnnxPredictor(byte[] model, int threads = 1) : IDisposable
+internal sealed class OnnxPredictor(byte[] model, int threads = 1) : IDisposable
 {
     private readonly InferenceSession session = OnnxSession.Open(model, threads);
     private readonly RunOptions run = new();

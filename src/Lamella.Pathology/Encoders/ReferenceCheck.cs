@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Checks that two hospitals' encoders give the same features for the same tile. Besides the weights, this covers scaling, order of
 /// channels, runtime and device.
 /// </summary>
-public static class ReferenceCheck
+internal static class ReferenceCheck
 {
     /// <summary>
     /// Maximum relative difference, 1e-3. Runtimes differ by about 3e-7 because of rounding; another scaling or order of channels changes

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// A tile calculated with integers, so that it has the same bytes on every machine. It imitates the colours and textures of a stained
 /// section to test encoders.
 /// </summary>
-public static class ReferenceTile
+internal static class ReferenceTile
 {
     private const int MaxSide = 4096;
 

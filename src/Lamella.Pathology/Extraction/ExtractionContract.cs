@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// The settings with which every hospital of a study extracts features: encoder, resolution, tiles, tissue and stain. All hospitals use the
 /// same JSON file, which contains no paths and no patient data. Its reference features reveal a hospital whose encoder gives other results.
 /// </summary>
-public sealed record ExtractionContract
+internal sealed record ExtractionContract
 {
     private const string Version = ContractText.Format;
 

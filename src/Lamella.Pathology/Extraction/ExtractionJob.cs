@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The settings of <c>slides scan</c> and <c>slides extract</c>.</summary>
-public sealed record ExtractionJob
+internal sealed record ExtractionJob
 {
     /// <summary>Gets the folder of slides, which is only read.</summary>
     public required string SlideFolder { get; init; }
@@ -138,7 +138,7 @@ public sealed record ExtractionJob
 /// <param name="TilesDone">Tiles encoded in this run.</param>
 /// <param name="TilesPerSecond">Average since the first tile.</param>
 /// <param name="Left">Estimated time left; null at the start.</param>
-public readonly record struct ExtractionProgress(int SlidesDone, int SlidesTotal, long TilesDone, double TilesPerSecond, TimeSpan? Left);
+internal readonly record struct ExtractionProgress(int SlidesDone, int SlidesTotal, long TilesDone, double TilesPerSecond, TimeSpan? Left);
 
 /// <summary>The result of an extraction.</summary>
 /// <param name="Made">Bags written.</param>

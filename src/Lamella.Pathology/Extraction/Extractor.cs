@@ -13,7 +13,7 @@ namespace Lamella.Pathology;
 /// </list>
 /// An interrupted run repeats at most one slide. A failed slide gets a verdict and does not stop the others; a full disk ends the run.
 /// </summary>
-public sealed class Extractor : IDisposable
+internal sealed class Extractor : IDisposable
 {
     private const int MaxBufferBytes = 32 << 20;
 

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Finds region files, named like their slides with or without its extension (<c>A007.geojson</c> or <c>A007.svs.xml</c>), in the same
 /// subfolder or at the top.
 /// </summary>
-public static class RegionFiles
+internal static class RegionFiles
 {
     private const string Ending = ".geojson";
     private const int Named = 10;

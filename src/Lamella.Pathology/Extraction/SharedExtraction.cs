@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// Shares an extraction among workers: one process plans it, any number take slides from the queue, and an ordinary extraction
 /// (<see cref="Extractor"/>) collects what they made. Store and catalogue end as after one process.
 /// </summary>
-public static class SharedExtraction
+internal static class SharedExtraction
 {
     /// <summary>Queues the slides that must be examined, unless they are in the queue.</summary>
     /// <param name="store">The store, open for writing; what workers of an interrupted run have finished is collected first.</param>

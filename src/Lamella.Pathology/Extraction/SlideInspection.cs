@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// <param name="Resolution">um/px of level 0 and its source; null if unknown.</param>
 /// <param name="Levels">Its pyramid, finest first.</param>
 /// <param name="Identifying">Metadata that may identify a person: kinds and locations, without values.</param>
-public sealed record SlideInspection(ScannedSlide Slide, Resolution? Resolution, IReadOnlyList<SlideLevel> Levels,
+internal sealed record SlideInspection(ScannedSlide Slide, Resolution? Resolution, IReadOnlyList<SlideLevel> Levels,
     IReadOnlyList<IdentifyingInfo> Identifying)
 {
     /// <summary>Inspects a slide.</summary>

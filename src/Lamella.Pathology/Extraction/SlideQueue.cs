@@ -11,7 +11,7 @@ namespace Lamella.Pathology;
 /// </remarks>
 /// <param name="store">The store's folder.</param>
 /// <param name="name">The queue's name; the same command has the same queue.</param>
-public sealed class SlideQueue(string store, string name)
+internal sealed class SlideQueue(string store, string name)
 {
     private const string RowsName = "rows";
 

@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// <param name="Measures">The measurements.</param>
 /// <param name="Tiles">Number of tiles to encode.</param>
 /// <param name="Patient">The hospital's own patient id; empty if unknown.</param>
-public sealed record ScannedSlide(string File, string Format, long Width, long Height, SlideVerdict Verdict,
+internal sealed record ScannedSlide(string File, string Format, long Width, long Height, SlideVerdict Verdict,
     IReadOnlyList<Finding> Findings, SlideMeasures Measures, int Tiles, string Patient);
 
 /// <summary>The estimated cost of an extraction, from speeds measured during the scan.</summary>
@@ -18,7 +18,7 @@ public sealed record ScannedSlide(string File, string Format, long Width, long H
 /// <param name="ReadRate">Tiles per second read by one thread.</param>
 /// <param name="EncodeRate">Tiles per second encoded; 0 if no slide has a tile.</param>
 /// <param name="EncodedOn">What the encoder computes on.</param>
-public sealed record ExtractionEstimate(long Tiles, TimeSpan Time, long Bytes, double ReadRate, double EncodeRate, string EncodedOn);
+internal sealed record ExtractionEstimate(long Tiles, TimeSpan Time, long Bytes, double ReadRate, double EncodeRate, string EncodedOn);
 
 /// <summary>The result of a scan.</summary>
 /// <param name="Slides">Slides in the order of their files.</param>
@@ -27,12 +27,12 @@ public sealed record ExtractionEstimate(long Tiles, TimeSpan Time, long Bytes, d
 /// <param name="UnusedOverrides">Slides in the table of overrides that are not in the folder.</param>
 /// <param name="UnusedRegions">Region files without a matching slide.</param>
 /// <param name="Owners">The table that links slides to patients; null without one.</param>
-public sealed record SlideScan(
+internal sealed record SlideScan(
     IReadOnlyList<ScannedSlide> Slides, ExtractionEstimate Estimate, int OtherFiles, IReadOnlyList<string> UnreadableFolders,
     IReadOnlyList<string> UnusedOverrides, IReadOnlyList<string> UnusedRegions, SlideOwners? Owners);
 
 /// <summary>Determines verdicts from each slide's thumbnail and a sample of its tiles, without writing anything.</summary>
-public static class SlideScanner
+internal static class SlideScanner
 {
     private const long OverviewBytes = 150_000, BagBytes = 6_000;
 

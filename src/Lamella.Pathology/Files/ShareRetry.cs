@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>How long to wait for a slow or unreliable network share.</summary>
-public sealed record ShareRetryOptions
+internal sealed record ShareRetryOptions
 {
     /// <summary>Gets the number of attempts per file, 1 to 20. Default: 6, which takes about half a minute.</summary>
     public int MaxAttempts { get; init; } = 6;

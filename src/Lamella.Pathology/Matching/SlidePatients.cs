@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Links slides to patients with the hospital's clinical table: by a column of slides or, without one, by a patient's id in a DICOM slide
 /// or in the slide's file name. Letter case and the form of accents do not matter. If two patients could own a slide, it gets neither.
 /// </summary>
-public sealed class SlidePatients
+internal sealed class SlidePatients
 {
     /// <summary>The owner of a file that belongs to no patient.</summary>
     internal const string Nobody = "none";

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 
 /// <summary>The number of a slide's tiles with a defect. A tile counts once.</summary>
 /// <param name="LeftOut">Number of them that the contract leaves out of the bag.</param>
-public sealed record BadTiles(int Blur, int Ink, int Fold, int LeftOut)
+internal sealed record BadTiles(int Blur, int Ink, int Fold, int LeftOut)
 {
     /// <summary>Gets the number of tiles with a defect.</summary>
     [JsonIgnore]

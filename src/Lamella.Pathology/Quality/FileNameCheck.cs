@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// laboratory terms, or a full date between 1900 and 2009. Parts with digits, and capitals without vowels, count as codes. In case of doubt
 /// it returns true.
 /// </summary>
-public static partial class FileNameCheck
+internal static partial class FileNameCheck
 {
     private const int MinWordLength = 3, FirstYear = 1900, LastYear = 2009;
 

@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// <param name="Code">A stable code from <see cref="FindingCodes"/>, e.g. <c>no-resolution</c>.</param>
 /// <param name="Verdict">The verdict that results from this finding.</param>
 /// <param name="Words">What was found, with numbers and units, and what to do.</param>
-public sealed record Finding(string Code, SlideVerdict Verdict, string Words)
+internal sealed record Finding(string Code, SlideVerdict Verdict, string Words)
 {
     /// <summary>Gets the file that is used instead of a duplicate; null for other findings. Its name never leaves the hospital.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-public static class FindingCodes
+internal static class FindingCodes
 {
     /// <summary>The file is not a readable slide.</summary>
     public const string Unreadable = "unreadable";

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Measures the sharpness of a tile.</summary>
-public static class Focus
+internal static class Focus
 {
     /// <summary>
     /// Calculates the variance of the 4-neighbour Laplacian of the grey levels (Pech-Pacheco et al. 2000), without the outermost pixels. It

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The thresholds for verdicts on slides.</summary>
-public sealed record QualityOptions
+internal sealed record QualityOptions
 {
     /// <summary>Minimum um/px of a slide scanner; 100x oil is about 0.1. Smaller values are wrong tags. Default: 0.05.</summary>
     public double MinMicronsPerPixel { get; init; } = 0.05;

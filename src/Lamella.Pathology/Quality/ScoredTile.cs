@@ -4,4 +4,4 @@ namespace Lamella.Pathology;
 /// <param name="X">Left edge in level-0 pixels.</param>
 /// <param name="Y">Upper edge in level-0 pixels.</param>
 /// <param name="IsInBag">False if the contract leaves the tile out.</param>
-public readonly record struct ScoredTile(int X, int Y, TileScore Score, bool IsInBag);
+internal readonly record struct ScoredTile(int X, int Y, TileScore Score, bool IsInBag);

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Converts measurements into findings. The same measurements always give the same verdict.</summary>
-public static class SlideJudge
+internal static class SlideJudge
 {
     // The worst of five sound slides has 8 %, all of them dark tissue that looks folded.
     private const double MaxBadTiles = 0.1;

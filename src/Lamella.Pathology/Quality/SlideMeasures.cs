@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Pathology;
 
 /// <summary>The measurements of a slide. Null means not measured.</summary>
-public sealed record SlideMeasures
+internal sealed record SlideMeasures
 {
     /// <summary>Size of a level-0 pixel in micrometres; null if unknown or impossible.</summary>
     public double? MicronsPerPixel { get; init; }

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-public enum SlideVerdict
+internal enum SlideVerdict
 {
     /// <summary>The slide is usable.</summary>
     Ok,

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>What can be wrong with a tile.</summary>
-public enum TileDefect
+internal enum TileDefect
 {
     /// <summary>Out of focus, or without any structure.</summary>
     Blur,

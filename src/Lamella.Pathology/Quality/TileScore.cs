@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// <param name="Focus">Contrast between neighbouring pixels, relative to that at half the resolution. Smooth pictures have 0.25.</param>
 /// <param name="Ink">Share of the tile under ink, 0 to 1.</param>
 /// <param name="Fold">Share of the tile that lets hardly any light through, 0 to 1.</param>
-public readonly record struct TileScore(float Focus, float Ink, float Fold)
+internal readonly record struct TileScore(float Focus, float Ink, float Fold)
 {
     /// <summary>
     /// Minimum focus. Of 1,400 tiles of public H&amp;E two have less, both fat that is out of focus. Of 200 tiles at 0.5 um/px that were

@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// Loads the slide library and its dependencies from an offline bundle: a folder of shared libraries and a list in the order of loading.
 /// Loading each by its path, dependencies first, needs no search path and no changed files.
 /// </summary>
-public static class BundledLibraries
+internal static class BundledLibraries
 {
     /// <summary>Name of the folder next to the program.</summary>
     public const string FolderName = "openslide";

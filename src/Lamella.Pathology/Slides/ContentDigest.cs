@@ -10,7 +10,7 @@ namespace Lamella.Pathology;
 /// Damage between the sampled blocks does not change the hash. A bag from a damaged copy that could still be decoded therefore stays
 /// until it is removed.
 /// </remarks>
-public static class ContentDigest
+internal static class ContentDigest
 {
     private const int Blocks = 64, Block = 1 << 16;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>An open slide with its pyramid of images. Thread-safe.</summary>
-public interface ISlide : IDisposable
+internal interface ISlide : IDisposable
 {
     /// <summary>Gets the slide's properties.</summary>
     SlideInfo Info { get; }

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>A kind of data in a slide file that may identify a person.</summary>
-public enum IdentifyingKind
+internal enum IdentifyingKind
 {
     /// <summary>A photo of the label, which often shows a name or a case number.</summary>
     LabelImage,
@@ -33,7 +33,7 @@ public enum IdentifyingKind
 
 /// <summary>Data in a slide that may identify a person, without its value.</summary>
 /// <param name="Where">Name of the property or image.</param>
-public sealed record IdentifyingInfo(IdentifyingKind Kind, string Where)
+internal sealed record IdentifyingInfo(IdentifyingKind Kind, string Where)
 {
     /// <summary>Gets the name of the property or image. Files choose such names, too.</summary>
     public string Where { get; } = PrintableText.Of(Where);

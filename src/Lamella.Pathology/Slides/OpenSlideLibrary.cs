@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// refuses must not go to libvips, which would take a truncated file for a whole slide. DICOM has its own reader, because OpenSlide
 /// 3 lacks one.
 /// </remarks>
-public static class OpenSlideLibrary
+internal static class OpenSlideLibrary
 {
     private static readonly string[] Names = OperatingSystem.IsWindows() ? ["libopenslide-1.dll", "libopenslide-0.dll"]
         : OperatingSystem.IsMacOS() ? ["libopenslide.1.dylib", "libopenslide.0.dylib"]

@@ -3,7 +3,7 @@ namespace Lamella.Pathology;
 /// <summary>A slide's thumbnail.</summary>
 /// <param name="MicronsPerPixel">um per pixel of the image; 0 if the slide's resolution is unknown.</param>
 /// <param name="UsableLevels">Number of levels, from level 0, that show the same image; coarser ones are broken and ignored.</param>
-public sealed record Overview(RgbImage Image, double MicronsPerPixel, int UsableLevels)
+internal sealed record Overview(RgbImage Image, double MicronsPerPixel, int UsableLevels)
 {
     /// <summary>Target um/px, so that tissue is detected at the same physical size for all scanners.</summary>
     public const double Standard = 8;

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-public enum ResolutionSource
+internal enum ResolutionSource
 {
     /// <summary>The scanner's own property.</summary>
     Vendor,
@@ -18,7 +18,7 @@ public enum ResolutionSource
 /// <summary>The size of a level-0 pixel.</summary>
 /// <param name="X">Horizontal micrometres per pixel.</param>
 /// <param name="Y">Vertical micrometres per pixel.</param>
-public sealed record Resolution(double X, double Y, ResolutionSource Source)
+internal sealed record Resolution(double X, double Y, ResolutionSource Source)
 {
     /// <summary>Ratio of a pixel's sides up to which it counts as square.</summary>
     internal const double MaxSquareAspect = 1.25;

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// <param name="Width">Pixels per row.</param>
 /// <param name="Height">Rows.</param>
 /// <param name="Pixels">Width * Height * 3 bytes.</param>
-public sealed record RgbImage(int Width, int Height, byte[] Pixels)
+internal sealed record RgbImage(int Width, int Height, byte[] Pixels)
 {
     /// <summary>Creates an image of one colour. Default: white.</summary>
     public static RgbImage Blank(int width, int height, byte value = 255)

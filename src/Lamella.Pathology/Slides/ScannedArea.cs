@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The part of a slide that was scanned, in level-0 pixels. QuPath shows only this part, and counts from its corner.</summary>
-public sealed record ScannedArea(long X, long Y, long Width, long Height)
+internal sealed record ScannedArea(long X, long Y, long Width, long Height)
 {
     /// <summary>Reads the area from OpenSlide's properties; null if they state none.</summary>
     internal static ScannedArea? From(Func<string, string?> property)

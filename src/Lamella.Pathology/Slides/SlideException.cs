@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// <param name="message">What is wrong, without the file name. It may quote the file.</param>
 /// <param name="remedy">What to do.</param>
 /// <param name="inner">The cause.</param>
-public sealed class SlideException(string code, string finding, string message, string remedy, Exception? inner = null)
+internal sealed class SlideException(string code, string finding, string message, string remedy, Exception? inner = null)
     : LamellaException(code, PrintableText.Of(message), remedy, inner)
 {
     public Finding Finding { get; } = new(finding, SlideVerdict.Refused, $"{PrintableText.Of(message)} {remedy}");

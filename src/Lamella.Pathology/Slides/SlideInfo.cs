@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// <param name="Width">Pixels per row of level 0.</param>
 /// <param name="Height">Rows of level 0.</param>
 /// <param name="Resolution">Micrometres per pixel of level 0 as stated by the file, even if impossible; null if missing.</param>
-public sealed record SlideInfo(string Format, long Width, long Height, Resolution? Resolution)
+internal sealed record SlideInfo(string Format, long Width, long Height, Resolution? Resolution)
 {
     /// <summary>Format of a plain image.</summary>
     public const string Picture = "picture";

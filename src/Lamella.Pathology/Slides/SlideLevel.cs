@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// <param name="Height">Rows.</param>
 /// <param name="ScaleX">Horizontal level-0 pixels per pixel of this level; a whole number if the level was made with one.</param>
 /// <param name="ScaleY">Vertical level-0 pixels per pixel.</param>
-public readonly record struct SlideLevel(long Width, long Height, double ScaleX, double ScaleY)
+internal readonly record struct SlideLevel(long Width, long Height, double ScaleX, double ScaleY)
 {
     /// <summary>
     /// Creates a level. Scanners drop odd pixels when they reduce a level, so the quotient of the sizes is inexact (60,001 / 15,000); this

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Opens slides. Reports a file as damaged only if every byte is readable; otherwise it is unreachable.</summary>
-public static class SlideOpener
+internal static class SlideOpener
 {
     /// <summary>Opens a slide. The caller must dispose it.</summary>
     /// <param name="path">The file; for MIRAX, the <c>.mrxs</c> file.</param>

@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// <param name="Height">Pixels down.</param>
 /// <param name="Levels">Number of levels; each has half the pixels of the next, and the last is the finest.</param>
 /// <param name="Scale">Level-0 pixels of the slide for one pixel of the finest level.</param>
-public sealed record SlidePyramid(int Width, int Height, int Levels, double Scale)
+internal sealed record SlidePyramid(int Width, int Height, int Levels, double Scale)
 {
     /// <summary>Pixels on each side of an image.</summary>
     public const int Side = 512;

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Keeps a slide open, and renders its pictures as JPEG when a browser needs them. Not thread-safe.</summary>
-public sealed class SlideRenderer : IDisposable
+internal sealed class SlideRenderer : IDisposable
 {
     /// <summary>Bounds of a square: pixels of its picture, and pixels of the slide, on each side.</summary>
     private const int MaxPixels = 2048, MaxSide = 16_384;

@@ -6,10 +6,10 @@ namespace Lamella.Pathology;
 /// <param name="Slides">Possible slides, including those of unsupported formats, relative to the folder, in ordinal order.</param>
 /// <param name="OtherFiles">Number of other files, which are skipped.</param>
 /// <param name="Unreadable">Folders without read permission, relative to the folder.</param>
-public sealed record SlideFolderContent(IReadOnlyList<string> Slides, int OtherFiles, IReadOnlyList<string> Unreadable);
+internal sealed record SlideFolderContent(IReadOnlyList<string> Slides, int OtherFiles, IReadOnlyList<string> Unreadable);
 
 /// <summary>Searches a folder for slides.</summary>
-public static class SlideSearch
+internal static class SlideSearch
 {
     /// <summary>File extensions of slides: vendor pyramids, DICOM, plain images.</summary>
     public static FrozenSet<string> Extensions => SlideEndings.All;

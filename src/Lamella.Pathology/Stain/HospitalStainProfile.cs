@@ -8,7 +8,7 @@ namespace Lamella.Pathology;
 /// <param name="Mean">Mean vectors, made length 1 again, and mean largest concentrations.</param>
 /// <param name="HaematoxylinSpread">Standard deviation, in degrees, of the angle between a slide's haematoxylin and the mean one.</param>
 /// <param name="EosinSpread">The same of eosin.</param>
-public sealed record HospitalStainProfile(int Slides, StainMatrix Mean, double HaematoxylinSpread, double EosinSpread)
+internal sealed record HospitalStainProfile(int Slides, StainMatrix Mean, double HaematoxylinSpread, double EosinSpread)
 {
     /// <summary>Fewer slides make no profile: it would describe patients and not a hospital.</summary>
     public const int MinSlides = 5;

@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// the origin the second one follows noise of the blue channel on tiles that hold little eosin. Deterministic: large inputs are thinned by
 /// a stride.
 /// </summary>
-public sealed class MacenkoEstimator
+internal sealed class MacenkoEstimator
 {
     /// <summary>Fewer stained pixels give no estimate.</summary>
     public const int MinPixels = 1000;

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Tells H&amp;E from HES, from other stains and from grey, by the share of hues that mixtures of haematoxylin and eosin do not have (see
 /// <see cref="StainHues"/>). The order of the rules matters: grey, then other, then saffron.
 /// </summary>
-public sealed class StainClassifier
+internal sealed class StainClassifier
 {
     /// <summary>Fewer stained pixels give no verdict.</summary>
     public const int MinPixels = 1000;

@@ -8,7 +8,7 @@ namespace Lamella.Pathology;
 /// <param name="Eosin">Three numbers, length 1.</param>
 /// <param name="MaxHaematoxylin">99th percentile of its concentration.</param>
 /// <param name="MaxEosin">99th percentile of its concentration.</param>
-public sealed record StainMatrix(double[] Haematoxylin, double[] Eosin, double MaxHaematoxylin, double MaxEosin)
+internal sealed record StainMatrix(double[] Haematoxylin, double[] Eosin, double MaxHaematoxylin, double MaxEosin)
 {
     /// <summary>
     /// A staining to normalise to when a study names none: the mean over 193 patients' slides of breast H&amp;E (public tiles of Cruz-Roa

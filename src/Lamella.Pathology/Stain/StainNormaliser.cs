@@ -10,7 +10,7 @@ namespace Lamella.Pathology;
 /// the plane of the source's vectors) is kept as it is, so a source equal to the target changes nothing but rounding, and pigment keeps its
 /// colour. All of it is one linear map of densities, held in integer tables: the same bytes on any machine.
 /// </summary>
-public sealed class StainNormaliser
+internal sealed class StainNormaliser
 {
     // Steps of density in the table of values: a step is at most .1 grey level.
     private const int Steps = 1 << 14;

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>What a slide is stained with, as far as its colours tell.</summary>
-public enum StainVerdict
+internal enum StainVerdict
 {
     HaematoxylinEosin,
 

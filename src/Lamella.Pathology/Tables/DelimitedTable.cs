@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Lamella.Pathology;
 
 /// <summary>A table from delimited text or a workbook. All cells stay text, so ids keep their leading zeros.</summary>
-public sealed class DelimitedTable
+internal sealed class DelimitedTable
 {
     private readonly TableLayout layout;
     private readonly IEnumerable<TableGuess> guesses;

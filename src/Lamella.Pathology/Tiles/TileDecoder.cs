@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// Decodes tiles (PNG, JPEG, TIFF) to 8-bit RGB of one size. Transparency becomes white. Smaller tiles are padded with white at the right
 /// and lower edge; those under half the size in either direction are skipped. Thread-safe.
 /// </summary>
-public sealed class TileDecoder
+internal sealed class TileDecoder
 {
     /// <summary>Text of the padding rule in the contract's preprocessing.</summary>
     public const string PaddingRule = "pad white right/bottom";

@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// <param name="Y">Upper edge in level-0 pixels.</param>
 /// <param name="Tissue">Share of it that is tissue.</param>
 /// <param name="Cut">The cut its middle lies on, from 1; 0 off tissue.</param>
-public readonly record struct GridTile(int X, int Y, double Tissue, int Cut);
+internal readonly record struct GridTile(int X, int Y, double Tissue, int Cut);
 
 /// <summary>
 /// Tiles of one physical size side by side, without overlap, from the slide's upper left corner; a tile that the slide's edge would cut is
@@ -15,7 +15,7 @@ public readonly record struct GridTile(int X, int Y, double Tissue, int Cut);
 /// <param name="Height">Side of a tile down, in level-0 pixels.</param>
 /// <param name="Tiles">Tiles with enough tissue, block by block so that neighbours are read together; rows from top to bottom within a
 /// block.</param>
-public sealed record TileGrid(double Width, double Height, IReadOnlyList<GridTile> Tiles)
+internal sealed record TileGrid(double Width, double Height, IReadOnlyList<GridTile> Tiles)
 {
     // A block of 8 x 4 tiles is one batch of the encoder; its pixels stay in the slide library's cache.
     private const int BlockColumns = 8, BlockRows = 4;

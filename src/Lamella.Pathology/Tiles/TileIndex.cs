@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>A table of tiles with their patients and positions.</summary>
-public sealed class TileIndex
+internal sealed class TileIndex
 {
     /// <summary>A larger index was written by a program. It is read literally, and may exceed the limits of other tables.</summary>
     private const int MaxEditedBytes = 10_000_000;

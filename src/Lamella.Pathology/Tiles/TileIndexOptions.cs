@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Which columns of a tile index mean what.</summary>
-public sealed record TileIndexOptions
+internal sealed record TileIndexOptions
 {
     /// <summary>Column with the tile's file, relative to the tile folder.</summary>
     public string FileColumn { get; init; } = "file";

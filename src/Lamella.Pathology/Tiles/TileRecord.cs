@@ -5,12 +5,12 @@ namespace Lamella.Pathology;
 /// <param name="X">Left edge in level-0 pixels; null when unknown.</param>
 /// <param name="Y">Upper edge in level-0 pixels; null when unknown.</param>
 /// <param name="Label">The tile's truth; null when there is none.</param>
-public sealed record TileRecord(string File, int? X, int? Y, byte? Label);
+internal sealed record TileRecord(string File, int? X, int? Y, byte? Label);
 
 /// <summary>A patient's tiles in the order of the index.</summary>
 /// <param name="Tiles">At least one.</param>
 /// <param name="Carried">Values of the carried columns, in their order.</param>
-public sealed record PatientTiles(string PatientId, IReadOnlyList<TileRecord> Tiles, IReadOnlyList<string> Carried)
+internal sealed record PatientTiles(string PatientId, IReadOnlyList<TileRecord> Tiles, IReadOnlyList<string> Carried)
 {
     /// <summary>Share of tiles whose label is above 0; NaN without labels.</summary>
     public double PositiveShare =>

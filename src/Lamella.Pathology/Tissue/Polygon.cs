@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>A polygon with holes. A point is inside when a ray from it crosses the rings an odd number of times.</summary>
-public sealed class Polygon
+internal sealed class Polygon
 {
     private readonly Vertex[][] rings;
 

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// <param name="ClassName">Its class; without one, its name.</param>
 /// <param name="Use">What it is for, as its class says.</param>
 /// <param name="Polygons">Its parts, in level-0 pixels.</param>
-public sealed record Region(string? ClassName, RegionUse Use, IReadOnlyList<Polygon> Polygons)
+internal sealed record Region(string? ClassName, RegionUse Use, IReadOnlyList<Polygon> Polygons)
 {
     private const int MaxName = 200;
 

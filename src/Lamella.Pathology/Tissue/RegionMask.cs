@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// The drawn regions on a slide's thumbnail: where tissue is used and where it is excluded. If there are regions to include, only tissue
 /// inside them is used. Exclusion takes precedence.
 /// </summary>
-public sealed class RegionMask
+internal sealed class RegionMask
 {
     private readonly bool[] allowed, excluded, tissue;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>The use of a drawn region.</summary>
-public enum RegionUse
+internal enum RegionUse
 {
     /// <summary>Only tissue inside such regions is used.</summary>
     Include,

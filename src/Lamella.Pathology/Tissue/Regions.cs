@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// a region's use: no class, <c>Region*</c>, <c>Include</c> or <c>Tissue</c> includes tissue; <c>Ignore*</c>, <c>Exclude*</c> and other
 /// classes that end in an asterisk exclude it; all others are annotations. Case is ignored.
 /// </summary>
-public sealed class Regions
+internal sealed class Regions
 {
     /// <summary>Largest file read, in bytes.</summary>
     public const int MaxBytes = 50_000_000;

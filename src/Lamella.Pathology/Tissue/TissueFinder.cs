@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Lamella.Pathology;
 
 /// <summary>Finds tissue on an overview of a slide.</summary>
-public static class TissueFinder
+internal static class TissueFinder
 {
     // An overview has at most this many pixels a side, so that sums over it fit their types.
     private const int MaxSide = 30_000;

@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 /// <param name="Pen">Ink per overview pixel, row by row, with the rim where it fades.</param>
 /// <param name="PixelsOfTissue">Overview pixels of tissue to be used.</param>
 /// <param name="TissueSquareMillimetres">The same as an area.</param>
-public sealed record TissueMap(TissueMask Mask, double PenShare, double BlackShare, double WhiteShare, bool[] Pen, int PixelsOfTissue,
+internal sealed record TissueMap(TissueMask Mask, double PenShare, double BlackShare, double WhiteShare, bool[] Pen, int PixelsOfTissue,
     double TissueSquareMillimetres)
 {
     /// <summary>Gets the ink and the edges; null for the methods before <see cref="TissueMethod.Structure"/>.</summary>

@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// Where tissue lies on a slide, on a grid of overview pixels. Immutable. <see cref="Share"/> answers in constant time, from a summed-area
 /// table.
 /// </summary>
-public sealed class TissueMask
+internal sealed class TissueMask
 {
     private readonly bool[] tissue;
     private readonly int[] sums;

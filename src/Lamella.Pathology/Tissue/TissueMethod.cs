@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>How to tell tissue from glass.</summary>
-public enum TissueMethod
+internal enum TissueMethod
 {
     /// <summary>Grey level with Otsu's threshold.</summary>
     Otsu,

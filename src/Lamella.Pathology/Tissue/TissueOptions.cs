@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Options for detecting tissue.</summary>
-public sealed record TissueOptions
+internal sealed record TissueOptions
 {
     /// <summary>Gets the method. Default: <see cref="TissueMethod.Otsu"/>.</summary>
     public TissueMethod Method { get; init; } = TissueMethod.Otsu;

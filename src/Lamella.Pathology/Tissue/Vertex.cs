@@ -3,4 +3,4 @@ namespace Lamella.Pathology;
 /// <summary>A corner of a polygon, in level-0 pixels.</summary>
 /// <param name="X">From the left edge of the slide.</param>
 /// <param name="Y">From the upper edge.</param>
-public readonly record struct Vertex(double X, double Y);
+internal readonly record struct Vertex(double X, double Y);

@@ -1,7 +1,7 @@
 namespace Lamella.Protocols;
 
 /// <summary>What the author says; what is left out is guessed and marked for checking.</summary>
-public sealed record DraftOptions
+internal sealed record DraftOptions
 {
     /// <summary>Short name of the study.</summary>
     public string Study { get; init; } = "my-study";

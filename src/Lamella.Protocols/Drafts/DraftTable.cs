@@ -8,7 +8,7 @@ namespace Lamella.Protocols;
 /// <param name="Bags">Folder of the patients' feature bags, as the map will name it; empty: a study without slides.</param>
 /// <param name="Slides">Table that links slides to patients if the bags are named after slides, as the map will name it; otherwise
 /// empty.</param>
-public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns, string Site = "", string Bags = "", string Slides = "")
+internal sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns, string Site = "", string Bags = "", string Slides = "")
 {
     /// <summary>Gets the sheet of a workbook; empty for text.</summary>
     public string Sheet { get; init; } = "";
@@ -63,7 +63,7 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
 /// <summary>A column with the text of its cells.</summary>
 /// <param name="Name">Header.</param>
 /// <param name="Cells">Cells in row order, trimmed.</param>
-public sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
+internal sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
 {
     /// <summary>Gets the unit that its cells stated; empty for none.</summary>
     internal string Unit { get; init; } = "";
@@ -80,4 +80,4 @@ public sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
 
 /// <summary>A table that adds columns to another.</summary>
 /// <param name="Patient">Its column with the patient's id.</param>
-public sealed record JoinedTable(DraftTable Table, string Patient);
+internal sealed record JoinedTable(DraftTable Table, string Patient);

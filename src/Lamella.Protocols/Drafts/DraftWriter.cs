@@ -3,7 +3,7 @@ using static Lamella.Protocols.YamlText;
 namespace Lamella.Protocols;
 
 /// <summary>Writes a commented protocol and the sites' maps from a table, for the author to check and finish.</summary>
-public static class DraftWriter
+internal static class DraftWriter
 {
     /// <summary>Drafts a study from one table, or from one of each hospital.</summary>
     /// <exception cref="LamellaException">

@@ -3,7 +3,7 @@ namespace Lamella.Protocols;
 /// <summary>A drafted study.</summary>
 /// <param name="Protocol">Text of the protocol, commented.</param>
 /// <param name="Doubts">Sentences about tables that may have been misunderstood.</param>
-public sealed record ProtocolDraft(string Protocol, ImmutableSortedDictionary<string, string> Maps, ImmutableArray<string> Doubts)
+internal sealed record ProtocolDraft(string Protocol, ImmutableSortedDictionary<string, string> Maps, ImmutableArray<string> Doubts)
 {
     /// <summary>Gets lines that name the outcome, and the columns that are not used or must be confirmed, with the reasons.</summary>
     public ImmutableArray<string> ColumnNotes { get; init; } = [];

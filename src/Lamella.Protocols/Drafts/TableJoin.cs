@@ -5,7 +5,7 @@ namespace Lamella.Protocols;
 /// Sheets are joined if they have mostly the same ids and mostly other columns. So are files, unless their ids are small numbers,
 /// which two hospitals may share.
 /// </remarks>
-public static class TableJoin
+internal static class TableJoin
 {
     /// <summary>Numbers below this may just count the patients of each hospital.</summary>
     private const int MinOwnNumber = 1000;

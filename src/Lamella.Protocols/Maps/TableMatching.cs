@@ -1,7 +1,7 @@
 namespace Lamella.Protocols;
 
 /// <summary>Suggests which column and code of a hospital's table is which of a study. A person confirms each suggestion.</summary>
-public static class TableMatching
+internal static class TableMatching
 {
     /// <summary>
     /// Gets the column whose name is the variable's or its meaning, apart from case and punctuation, or else the only one that has the

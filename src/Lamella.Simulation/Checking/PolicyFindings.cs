@@ -6,7 +6,7 @@ namespace Lamella.Simulation;
 /// <param name="LeavesNoTraining">Whether the remedies would leave no hospital that trains.</param>
 /// <param name="SimulatedOnly">The settings that only a simulation trains.</param>
 /// <param name="ForbiddenMetrics">The optional figures that the policy does not allow.</param>
-public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, bool IsBinding, bool LeavesNoTraining,
+internal sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, bool IsBinding, bool LeavesNoTraining,
     IReadOnlyList<string> SimulatedOnly, IReadOnlyList<string> ForbiddenMetrics)
 {
     internal static PolicyFindings Of(SitePolicy policy, StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, bool isBinding)

@@ -1,7 +1,7 @@
 namespace Lamella.Simulation;
 
 /// <summary>Checks a protocol and, with data, every site's map, cohort and bags, and its privacy. It reports all errors at once.</summary>
-public static class StudyChecker
+internal static class StudyChecker
 {
     /// <param name="file">The protocol, YAML or JSON.</param>
     /// <param name="data">The folder with the sites' data; null: only the protocol is checked.</param>

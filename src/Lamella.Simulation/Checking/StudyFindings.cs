@@ -2,7 +2,7 @@ namespace Lamella.Simulation;
 
 /// <summary>What <see cref="StudyChecker"/> found.</summary>
 /// <param name="Reading">The protocol, or its errors.</param>
-public sealed record StudyFindings(ProtocolReading Reading)
+internal sealed record StudyFindings(ProtocolReading Reading)
 {
     /// <summary>Gets what was found in each site's data; empty without data.</summary>
     public IReadOnlyList<SiteCheckResult> Sites { get; init; } = [];

@@ -2,4 +2,4 @@ namespace Lamella.Site;
 
 /// <summary>Requests the deletion of an ended study's data at the site.</summary>
 /// <param name="Study">The study's hash.</param>
-public sealed record PurgeRequest(string Study);
+internal sealed record PurgeRequest(string Study);

@@ -8,7 +8,7 @@ namespace Lamella.Site;
 /// </summary>
 /// <param name="site">The site, running or not.</param>
 /// <param name="purger">Purges studies.</param>
-public sealed class SiteAdministration(
+internal sealed class SiteAdministration(
     ISiteAccess site, SiteId id, SiteFolder folder, SitePolicies policies, CohortService cohorts, StudyPurger purger, TimeProvider time,
     ILogger log)
 {

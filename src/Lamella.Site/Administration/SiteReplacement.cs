@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Returns a site whose name another machine has joined under. It gets a new key, because the ledger marks the old one as replaced.
 /// Cohorts, policy, ledger and egress log stay. Studies must be approved again, as after every change of the key.
 /// </summary>
-public static class SiteReplacement
+internal static class SiteReplacement
 {
     /// <summary>Joins again in the site's folder.</summary>
     /// <param name="folder">The folder of the stopped site.</param>

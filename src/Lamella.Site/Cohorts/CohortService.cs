@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Lamella.Site;
 
 /// <summary>Adds cohorts, excludes patients, and describes cohorts. Workers read the tables; the site itself opens none.</summary>
-public sealed class CohortService(SiteFolder folder, IExecutor executor)
+internal sealed class CohortService(SiteFolder folder, IExecutor executor)
 {
     /// <summary>Protocols as JSON; the job of every round contains one.</summary>
     private static readonly ConditionalWeakTable<StudyProtocol, StrongBox<JsonElement>> Encoded = [];

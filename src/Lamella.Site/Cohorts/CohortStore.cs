@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Site;
 
 /// <summary>Stores a site's cohorts: one file each, readable only by its owner.</summary>
-public sealed partial class CohortStore(SiteFolder folder)
+internal sealed partial class CohortStore(SiteFolder folder)
 {
     private const string AddAgainRemedy = "Add the cohort again: ./lamella site cohort add FOLDER NAME --map MAP --table FILE "
         + "--store STORE";

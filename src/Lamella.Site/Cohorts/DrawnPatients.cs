@@ -6,4 +6,4 @@ namespace Lamella.Site;
 /// </summary>
 /// <param name="Train">Pseudonyms of the training patients, from <see cref="SiteCohort.NameOf"/>.</param>
 /// <param name="Test">Pseudonyms of the test patients.</param>
-public sealed record DrawnPatients(string Fingerprint, ulong Seed, ImmutableHashSet<string> Train, ImmutableHashSet<string> Test);
+internal sealed record DrawnPatients(string Fingerprint, ulong Seed, ImmutableHashSet<string> Train, ImmutableHashSet<string> Test);

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// metrics. Only the hospital can know this, because it needs the site's own records. Entries must be passed in order.
 /// </summary>
 /// <param name="patient">The patient's id, as in the hospital's table.</param>
-public sealed class PatientTrace(SiteFolder folder, SiteId site, string patient)
+internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patient)
 {
     private readonly CohortStore cohorts = new(folder);
     private readonly UpdateOrigins origins = new(folder);

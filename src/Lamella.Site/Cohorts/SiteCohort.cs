@@ -10,7 +10,7 @@ namespace Lamella.Site;
 /// A cohort keeps its way of reading tables, because a better reader would change a running study without consent. A version in the
 /// map would not do, since maps written by hand would lack it.
 /// </remarks>
-public sealed record SiteCohort
+internal sealed record SiteCohort
 {
     // Every round reads its cohort from the disk, and needs the same map several times.
     private static volatile ParsedMap? lastParsed;

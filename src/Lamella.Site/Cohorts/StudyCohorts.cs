@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Records which cohort each study was approved with, and its fingerprint then: a file per study, <c>PROTOCOLHASH.json</c>.
 /// </summary>
-public sealed partial class StudyCohorts(SiteFolder folder)
+internal sealed partial class StudyCohorts(SiteFolder folder)
 {
     private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 
@@ -52,7 +52,7 @@ public sealed partial class StudyCohorts(SiteFolder folder)
 }
 
 /// <summary>Contains the cohort that a study was approved with.</summary>
-public sealed record CohortBinding(string Cohort, string Fingerprint)
+internal sealed record CohortBinding(string Cohort, string Fingerprint)
 {
     /// <summary>Gets whether filters selected slides when it was approved; false for approvals of 0.3.0 or earlier.</summary>
     [JsonInclude]

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// compute which patient was in which set. It is created when the site first reviews the study, and never sent. Studies that started
 /// before secrets existed continue without one.
 /// </summary>
-public sealed class StudySecrets(SiteFolder folder)
+internal sealed class StudySecrets(SiteFolder folder)
 {
     /// <summary>Reviews and orders arrive on different threads.</summary>
     private static readonly Lock Making = new();

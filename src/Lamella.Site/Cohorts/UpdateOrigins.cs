@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Records the data behind each update of a study in <c>PROTOCOLHASH.made</c>, before the update can leave, and the patients drawn from
 /// each cohort in <c>PROTOCOLHASH.drawn</c>. The first record of an update counts.
 /// </summary>
-public sealed class UpdateOrigins(SiteFolder folder)
+internal sealed class UpdateOrigins(SiteFolder folder)
 {
     private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 

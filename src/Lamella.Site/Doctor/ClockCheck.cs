@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Compares the site's clock with the coordinator's.</summary>
 /// <param name="probe">Connects to the coordinator.</param>
-public sealed class ClockCheck(CoordinatorProbe probe, TimeProvider time) : IDoctorCheck
+internal sealed class ClockCheck(CoordinatorProbe probe, TimeProvider time) : IDoctorCheck
 {
     /// <summary>Maximum difference without a warning; the coordinator's answer is accurate to a second.</summary>
     public static readonly TimeSpan MaxGoodDifference = TimeSpan.FromSeconds(15);

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Tests a TCP connection to the coordinator or proxy.</summary>
 /// <param name="probe">Connects to the coordinator.</param>
-public sealed class ConnectionCheck(CoordinatorProbe probe) : IDoctorCheck
+internal sealed class ConnectionCheck(CoordinatorProbe probe) : IDoctorCheck
 {
     public string Name => "connection";
 

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// <param name="folder">The folder, or its nearest existing parent.</param>
 /// <param name="free">Gets the free bytes at a path.</param>
 /// <param name="needed">Bytes that the site's studies still need at most.</param>
-public sealed class DiskCheck(string folder, Func<string, long> free, long needed) : IDoctorCheck
+internal sealed class DiskCheck(string folder, Func<string, long> free, long needed) : IDoctorCheck
 {
     /// <summary>The check fails below this.</summary>
     public const long MinFreeBytes = 1_000_000_000;

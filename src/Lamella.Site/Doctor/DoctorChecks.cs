@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Lamella.Site;
 
 /// <summary>Lists the doctor's checks in their order.</summary>
-public static class DoctorChecks
+internal static class DoctorChecks
 {
     /// <summary>How long a short job may wait in a cluster's queue.</summary>
     private static readonly TimeSpan MaxQueueTime = TimeSpan.FromMinutes(5);

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Checks that a worker can load the tensor engine.</summary>
 /// <param name="test">Gets which libraries the worker can load.</param>
-public sealed class EngineCheck(Func<Task<SelfTest>> test) : IDoctorCheck
+internal sealed class EngineCheck(Func<Task<SelfTest>> test) : IDoctorCheck
 {
     public string Name => "engine";
 

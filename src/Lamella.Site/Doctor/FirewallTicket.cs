@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Writes a request to the hospital's firewall and proxy administrators.</summary>
-public static class FirewallTicket
+internal static class FirewallTicket
 {
     private const int Width = 80, Indent = 12;
 

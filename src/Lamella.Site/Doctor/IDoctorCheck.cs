@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Checks one thing that a site needs.</summary>
-public interface IDoctorCheck
+internal interface IDoctorCheck
 {
     string Name { get; }
 

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// scripts that a cluster runs with the site's account.
 /// </summary>
 /// <param name="site">The site's folder, which need not exist yet.</param>
-public sealed class JobsCheck(string site) : IDoctorCheck
+internal sealed class JobsCheck(string site) : IDoctorCheck
 {
     private const UnixFileMode Writers = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite,
         Others = Writers | UnixFileMode.GroupRead | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherExecute;

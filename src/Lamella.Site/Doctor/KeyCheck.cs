@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Checks that the site's key and certificate exist, are valid, and that only their owner can read the key.</summary>
 /// <param name="identity">Folder with key and certificates.</param>
-public sealed class KeyCheck(string identity, TimeProvider time) : IDoctorCheck
+internal sealed class KeyCheck(string identity, TimeProvider time) : IDoctorCheck
 {
     /// <summary>How long before its expiry a certificate that was not renewed is a problem.</summary>
     private static readonly TimeSpan MinLeft = TimeSpan.FromDays(7);

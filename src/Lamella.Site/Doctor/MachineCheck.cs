@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Checks processor cores and memory.</summary>
 /// <param name="cores">Number of cores that the program may use.</param>
 /// <param name="memory">Bytes of memory that the program may use.</param>
-public sealed class MachineCheck(int cores, long memory) : IDoctorCheck
+internal sealed class MachineCheck(int cores, long memory) : IDoctorCheck
 {
     /// <summary>The check warns below this, because studies with slides may need more.</summary>
     public const long GoodMemory = 4_000_000_000;

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Resolves the host name of the coordinator or proxy.</summary>
 /// <param name="probe">Connects to the coordinator.</param>
-public sealed class NameCheck(CoordinatorProbe probe) : IDoctorCheck
+internal sealed class NameCheck(CoordinatorProbe probe) : IDoctorCheck
 {
     public string Name => "name";
 

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 
 /// <summary>Checks that the server is the coordinator; detects devices that inspect TLS by the issuer of their certificate.</summary>
 /// <param name="probe">Connects to the coordinator.</param>
-public sealed class PinCheck(CoordinatorProbe probe) : IDoctorCheck
+internal sealed class PinCheck(CoordinatorProbe probe) : IDoctorCheck
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Checks that the hospital's policy exists, is valid, and has the limits and totals of the starting policy.</summary>
 /// <param name="coordinator">The coordinator's address, host:port; null before joining.</param>
-public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
+internal sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
 {
     internal const string CheckName = "policy";
 

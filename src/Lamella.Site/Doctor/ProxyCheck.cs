@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Checks that the hospital's proxy connects to the coordinator.</summary>
 /// <param name="probe">Connects to the coordinator.</param>
-public sealed class ProxyCheck(CoordinatorProbe probe, bool isThere) : IDoctorCheck
+internal sealed class ProxyCheck(CoordinatorProbe probe, bool isThere) : IDoctorCheck
 {
     public string Name => "proxy";
 

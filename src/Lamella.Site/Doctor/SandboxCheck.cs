@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Tests the worker's sandbox.</summary>
 /// <param name="detect">Tests the sandbox.</param>
 /// <param name="allowsUnconfinedWork">Whether the hospital's policy allows workers without a sandbox.</param>
-public sealed class SandboxCheck(Func<WorkerSandbox> detect, Func<bool> allowsUnconfinedWork) : IDoctorCheck
+internal sealed class SandboxCheck(Func<WorkerSandbox> detect, Func<bool> allowsUnconfinedWork) : IDoctorCheck
 {
     public string Name => "sandbox";
 

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Reports one finding of the running site about its own health.</summary>
 /// <param name="getStatus">Asks the site; null when it has not joined.</param>
-public sealed class ServiceCheck(string name, Func<CancellationToken, Task<SiteStatus?>> getStatus) : IDoctorCheck
+internal sealed class ServiceCheck(string name, Func<CancellationToken, Task<SiteStatus?>> getStatus) : IDoctorCheck
 {
     private const string First = "running";
 

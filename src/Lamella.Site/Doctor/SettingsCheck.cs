@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Checks that the site's settings are valid.</summary>
 /// <param name="path">The file, which need not exist.</param>
-public sealed class SettingsCheck(string path) : IDoctorCheck
+internal sealed class SettingsCheck(string path) : IDoctorCheck
 {
     public const string CheckName = "settings";
 

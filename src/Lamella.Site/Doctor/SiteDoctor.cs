@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Runs checks one after the other, each with a timeout.</summary>
 /// <param name="time">Clock for the timeout.</param>
 /// <param name="timeout">Maximum duration of a check that has no timeout of its own.</param>
-public sealed class SiteDoctor(TimeProvider time, TimeSpan timeout)
+internal sealed class SiteDoctor(TimeProvider time, TimeSpan timeout)
 {
     /// <summary>Default maximum duration of a check.</summary>
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Tests TLS 1.3 and HTTP/2 with the server.</summary>
 /// <param name="probe">Connects to the coordinator.</param>
-public sealed class TlsCheck(CoordinatorProbe probe) : IDoctorCheck
+internal sealed class TlsCheck(CoordinatorProbe probe) : IDoctorCheck
 {
     public string Name => "tls";
 

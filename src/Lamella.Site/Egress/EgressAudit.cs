@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Compares a site's egress log with the ledger: everything from this site in the ledger must have left through the gate, and vice versa,
 /// byte for byte.
 /// </summary>
-public static class EgressAudit
+internal static class EgressAudit
 {
     /// <summary>Compares log and ledger.</summary>
     /// <param name="log">The log, with a valid chain.</param>

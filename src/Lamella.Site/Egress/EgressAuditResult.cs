@@ -6,10 +6,10 @@ namespace Lamella.Site;
 /// <param name="UpdateBytes">Bytes of the site's updates according to the ledger.</param>
 /// <param name="Mismatches">The differences; empty when log and ledger agree.</param>
 /// <param name="Notes">Messages that left and are not in the ledger for a known reason.</param>
-public sealed record EgressAuditResult(
+internal sealed record EgressAuditResult(
     long Lines, IReadOnlyList<EgressTotal> Kinds, long Statements, long UpdateBytes, IReadOnlyList<string> Mismatches,
     IReadOnlyList<string> Notes);
 
 /// <summary>Contains the number and size of messages of one kind.</summary>
 /// <param name="Bytes">Bytes without the framing of HTTP/2 and TLS.</param>
-public sealed record EgressTotal(string Kind, long Count, long Bytes);
+internal sealed record EgressTotal(string Kind, long Count, long Bytes);

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// Sends everything that leaves a site. Each message must be of a declared kind, within its limits and allowed by an approval, and is
 /// logged before it is sent. Nothing else in this project opens a connection; a test checks this.
 /// </summary>
-public sealed class EgressGate : ICoordinatorConnection, IDisposable
+internal sealed class EgressGate : ICoordinatorConnection, IDisposable
 {
     private readonly SiteIdentity identity;
     private readonly EgressLog log;

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Logs what leaves a site, in lines that are chained by hashes. A line is stored before its message is sent. Small messages of a round are
 /// summarised in one line. Thread-safe.
 /// </summary>
-public sealed class EgressLog : IDisposable
+internal sealed class EgressLog : IDisposable
 {
     private readonly Lock gate = new();
     private readonly TimeProvider time;

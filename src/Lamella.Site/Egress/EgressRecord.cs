@@ -14,7 +14,7 @@ namespace Lamella.Site;
 /// <param name="Sha256">Hash of an update, or of a statement's body; empty otherwise.</param>
 /// <param name="Previous">Hash of the previous line; empty for the first.</param>
 /// <param name="Hash">SHA-256 of all other fields; see <see cref="HashOf"/>.</param>
-public sealed record EgressRecord(long Index, long Time, string Kind, string About, long Count, long Bytes, long Offset, string Sha256,
+internal sealed record EgressRecord(long Index, long Time, string Kind, string About, long Count, long Bytes, long Offset, string Sha256,
     string Previous, string Hash)
 {
     /// <summary>Prefix of the kind of a blocked message.</summary>

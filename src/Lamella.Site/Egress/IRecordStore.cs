@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Stores small records by their paths, each as a whole.</summary>
-public interface IRecordStore
+internal interface IRecordStore
 {
     /// <summary>Reads a record; null when it does not exist.</summary>
     T? Read<T>(string path)

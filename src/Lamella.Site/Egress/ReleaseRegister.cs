@@ -9,7 +9,7 @@ namespace Lamella.Site;
 /// Sums with noise are stored for each extraction contract, and repeated, so that their noise cannot be averaged away.
 /// The patients of exact totals are recorded for the <see cref="ReleaseComparer"/>.
 /// </summary>
-public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
+internal sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
 {
     /// <summary>Rounds and people's requests open the same file on different threads.</summary>
     private static readonly Lock Writing = new();

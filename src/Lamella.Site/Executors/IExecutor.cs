@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Runs job folders: in a child process, or through a cluster's scheduler. Jobs of runs take turns; other jobs start at once in their own
 /// worker.
 /// </summary>
-public interface IExecutor : IAsyncDisposable
+internal interface IExecutor : IAsyncDisposable
 {
     /// <summary>Describes where jobs run, and how they are isolated.</summary>
     string Description { get; }

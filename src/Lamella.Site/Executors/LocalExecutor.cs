@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Runs job folders in child processes, which end with their host.</summary>
 /// <param name="confinement">The workers' sandbox.</param>
 /// <param name="site">The site's folder, which workers cannot see.</param>
-public sealed class LocalExecutor(WorkerCommand command, WorkerSandbox confinement, string site, TimeProvider time) : WorkerExecutor
+internal sealed class LocalExecutor(WorkerCommand command, WorkerSandbox confinement, string site, TimeProvider time) : WorkerExecutor
 {
     /// <summary>Days may pass until the last hospital approves, so a review's worker holds its memory only for this long.</summary>
     internal static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(15);

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 
 /// <summary>Describes how to start the worker's program.</summary>
 /// <param name="Program">Full path of the program.</param>
-public sealed record WorkerCommand(string Program, ImmutableArray<string> Arguments)
+internal sealed record WorkerCommand(string Program, ImmutableArray<string> Arguments)
 {
     /// <summary>Name of the worker's program.</summary>
     public const string Name = "Lamella.Worker.Program";

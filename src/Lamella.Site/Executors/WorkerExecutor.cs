@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// Runs job folders in workers. The worker for a study's runs stays alive until another study has its turn, because starting one takes
 /// time.
 /// </summary>
-public abstract class WorkerExecutor : IExecutor
+internal abstract class WorkerExecutor : IExecutor
 {
     private readonly SemaphoreSlim turn = new(1);
     private readonly CancellationTokenSource closing = new();

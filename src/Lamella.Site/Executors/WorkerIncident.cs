@@ -5,4 +5,4 @@ namespace Lamella.Site;
 /// <param name="Cause">Description of what happened.</param>
 /// <param name="Last">The last progress; null before the first step.</param>
 /// <param name="ErrorTail">The end of its standard error, which may contain anything.</param>
-public sealed record WorkerIncident(DateTimeOffset Time, RunId Run, string Cause, JobProgress? Last, string ErrorTail);
+internal sealed record WorkerIncident(DateTimeOffset Time, RunId Run, string Cause, JobProgress? Last, string ErrorTail);

@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Logs crashes and broken rules of workers in <c>worker.log</c> in the site's folder, one line of JSON each. The log stays at the site.
 /// </summary>
-public sealed class WorkerIncidentLog(string path)
+internal sealed class WorkerIncidentLog(string path)
 {
     /// <summary>Number of incidents in memory, for the status.</summary>
     private const int MaxRecent = 20;

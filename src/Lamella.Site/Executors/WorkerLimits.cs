@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// </summary>
 /// <param name="MaxMemoryBytes">Maximum memory in bytes.</param>
 /// <param name="MaxDiskBytes">Maximum number of bytes in the job's <c>out</c> folder.</param>
-public sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
+internal sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
 {
     /// <summary>Maximum number of threads and open files, far above what studies need.</summary>
     private const int MaxThreads = 1024, OpenFiles = 4096;

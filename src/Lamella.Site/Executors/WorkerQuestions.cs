@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Runs short jobs for people's requests. Each has its own job folder, which is deleted afterwards.</summary>
-public sealed class WorkerQuestions(IExecutor executor, string folder)
+internal sealed class WorkerQuestions(IExecutor executor, string folder)
 {
     /// <summary>Start of the names of these job folders.</summary>
     public const string Prefix = "question-";

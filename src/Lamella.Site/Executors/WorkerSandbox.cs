@@ -8,7 +8,7 @@ namespace Lamella.Site;
 /// read-only, writes only to its job's <c>out</c> folder, and may use few system calls. Where the sandbox does not work, no work starts
 /// unless the hospital's policy allows it.
 /// </summary>
-public sealed class WorkerSandbox
+internal sealed class WorkerSandbox
 {
     private const string FilterName = "filter.bpf";
 

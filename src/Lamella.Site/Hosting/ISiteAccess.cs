@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Gives access to a site's agent, whether the site is running or stopped.</summary>
-public interface ISiteAccess
+internal interface ISiteAccess
 {
     /// <summary>Runs an action with the agent on its thread, and returns the result.</summary>
     Task<T> RunAsync<T>(Func<SiteAgent, T> action);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Site;
 
 /// <summary>Contains the parts of a running site. Their creator disposes them.</summary>
-public sealed record SiteComponents(SiteFolder Folder, SiteIdentity Identity, SitePolicies Policies, SiteWorker Worker, TimeProvider Time,
+internal sealed record SiteComponents(SiteFolder Folder, SiteIdentity Identity, SitePolicies Policies, SiteWorker Worker, TimeProvider Time,
     ILogger Log)
 {
     /// <summary>Gets the hospital's proxy; null for none.</summary>

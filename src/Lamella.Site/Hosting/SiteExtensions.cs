@@ -10,7 +10,7 @@ using Microsoft.Extensions.Options;
 namespace Lamella.Site;
 
 /// <summary>Adds a site to a host, and its administration to the host's routes.</summary>
-public static class SiteExtensions
+internal static class SiteExtensions
 {
     /// <summary>Adds a site that connects to its coordinator when the host starts.</summary>
     public static IServiceCollection AddSite(this IServiceCollection services, Action<SiteOptions> configure)

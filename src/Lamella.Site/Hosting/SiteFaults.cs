@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Site;
 
 /// <summary>Logs the errors of a running site, and remembers the last one of each kind of work until that work succeeds.</summary>
-public sealed class SiteFaults(ILogger log)
+internal sealed class SiteFaults(ILogger log)
 {
     /// <summary>Kinds of work, which are also names of health checks.</summary>
     public const string Worker = "worker", Sending = "sending", Renewal = "renewal", Retention = "retention", Program = "program";

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Locates the files in a site's folder. Only its owner can read it.</summary>
-public sealed class SiteFolder
+internal sealed class SiteFolder
 {
     /// <summary>Name of the folder with key and certificates.</summary>
     public const string IdentityName = "identity";

@@ -7,7 +7,7 @@ namespace Lamella.Site;
 /// Runs a site: keeps it connected to the coordinator, and runs the agent on one thread. The <see cref="OrderRunner"/> executes the agent's
 /// orders, the <see cref="StatementDispatcher"/> sends its statements. The site opens all connections itself and listens on no port.
 /// </summary>
-public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEvents, IAsyncDisposable
+internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEvents, IAsyncDisposable
 {
     /// <summary>Name of the meter, for exporters.</summary>
     public const string MeterName = "Lamella.Site";

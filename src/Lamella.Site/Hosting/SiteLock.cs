@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Reserves a site's folder for one process. It locks a separate file, because the lock on a database is lost when the process closes any
 /// other handle of the same file.
 /// </summary>
-public sealed class SiteLock : IDisposable
+internal sealed class SiteLock : IDisposable
 {
     private readonly FileStream file;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Configures a site's program.</summary>
-public sealed class SiteOptions
+internal sealed class SiteOptions
 {
     /// <summary>Gets or sets the site's folder, created by <c>site join</c>.</summary>
     public string Folder { get; set; } = "";

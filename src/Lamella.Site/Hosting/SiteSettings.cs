@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Site;
 
 /// <summary>Contains how a site connects and where its jobs run; a file in its folder, readable only by its owner.</summary>
-public sealed record SiteSettings
+internal sealed record SiteSettings
 {
     private static readonly JsonSerializerOptions Json = new()
     {

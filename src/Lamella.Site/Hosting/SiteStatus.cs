@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Describes a site to its administrators.</summary>
-public sealed record SiteStatus
+internal sealed record SiteStatus
 {
     public required string Site { get; init; }
 

@@ -13,7 +13,7 @@ namespace Lamella.Site;
 /// <param name="Against">Why the hospital's policy forbids the study; null when it allows it.</param>
 /// <param name="Expires">When the approval ends; null for no end or no approval.</param>
 /// <param name="Purged">When the study's data were purged here; null when they were not.</param>
-public sealed record SiteStudy(
+internal sealed record SiteStudy(
     string Study, string Name, string Purpose, string ProposedBy, IReadOnlyList<string> Metrics, string Protocol, StudyStatus Status,
     string? WhyNot, string? Against, DateTimeOffset? Expires, DateTimeOffset? Purged)
 {

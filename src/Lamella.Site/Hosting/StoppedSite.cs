@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Provides the agent of a stopped site, so that people can reject, revoke or purge studies. Its statements are signed and stored; they
 /// take effect at the next start and are sent then. Nothing is connected and no work starts.
 /// </summary>
-public sealed class StoppedSite : ISiteAccess, ICoordinatorConnection, IDisposable
+internal sealed class StoppedSite : ISiteAccess, ICoordinatorConnection, IDisposable
 {
     private readonly Lazy<SiteStores> stores;
     private readonly Lazy<SiteAgent> agent;

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Stores an outbox in a file, which each change replaces as a whole: a line <c>lamella-outbox 1</c>, a line with the SHA-256 of the rest,
 /// then a line per statement with signature (base64), tab and body. No file means an empty outbox.
 /// </summary>
-public sealed class FileOutbox(string path) : IOutbox
+internal sealed class FileOutbox(string path) : IOutbox
 {
     private const string FirstLine = "lamella-outbox 1";
     private const byte Tab = (byte)'\t', LineFeed = (byte)'\n';

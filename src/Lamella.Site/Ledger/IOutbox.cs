@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Stores signed statements that are not in the ledger yet; they survive a crash.</summary>
-public interface IOutbox
+internal interface IOutbox
 {
     /// <summary>Gets the statements, oldest first.</summary>
     IReadOnlyList<SignedStatement> Load();

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// sites have signed, so a rewritten or forked history is detected. Entries are stored durably before the site signs anything that names
 /// them; the coordinator sends lost ones again. <see cref="FederationState.Read"/> says which studies' rules are skipped.
 /// </summary>
-public sealed class LedgerCopy
+internal sealed class LedgerCopy
 {
     /// <summary>Maximum number of entries in memory before they are stored, apart from those of one message.</summary>
     private const int MaxPending = 256;

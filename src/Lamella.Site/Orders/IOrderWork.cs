@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// The work of one order, with its files, at the place where the patients are: a confined worker, or a simulation's thread. The <see
 /// cref="UpdatePipeline"/> checks whatever it returns.
 /// </summary>
-public interface IOrderWork
+internal interface IOrderWork
 {
     /// <summary>Gets the bytes of the order's files.</summary>
     long ReceivedBytes { get; }

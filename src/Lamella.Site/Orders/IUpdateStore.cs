@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Keeps the updates that a site sends, out of the worker's reach.</summary>
-public interface IUpdateStore
+internal interface IUpdateStore
 {
     /// <summary>Stores an update durably, unless it is stored already.</summary>
     /// <param name="write">Writes it; if this throws, nothing is stored.</param>

@@ -11,7 +11,7 @@ namespace Lamella.Site;
 /// <param name="prepare">Gets the files of an order, and its work.</param>
 /// <param name="post">Queues an action for the agent's thread.</param>
 /// <param name="onEnded">Receives each order that was not stopped, with its error if it has one.</param>
-public sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, StudyState, CancellationToken, Task<IOrderWork>> prepare,
+internal sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, StudyState, CancellationToken, Task<IOrderWork>> prepare,
     Action<Action<SiteAgent>> post, Action<SiteOrder, Exception?> onEnded, ILogger log) : IAsyncDisposable
 {
     /// <summary>Errors that may not occur again when the order is repeated.</summary>

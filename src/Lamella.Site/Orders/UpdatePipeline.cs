@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// The one way from an order to what a site may sign, for hospitals and simulations alike: the work is done, its result is checked, numbers
 /// about patients are registered as released, and the update is masked and stored.
 /// </summary>
-public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore updates)
+internal sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore updates)
 {
     private const int BufferBytes = 1 << 18;
 

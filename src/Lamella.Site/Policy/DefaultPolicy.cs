@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Creates a new site's policy: one coordinator, strict limits, all metrics. The hospital can restrict it further.</summary>
-public static class DefaultPolicy
+internal static class DefaultPolicy
 {
     /// <summary>The word for <see cref="Starting"/> in place of a policy's file.</summary>
     public const string Name = "starting";

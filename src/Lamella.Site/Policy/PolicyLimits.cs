@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Compares what a study releases, over all its models, with the limits of a policy.</summary>
-public static class PolicyLimits
+internal static class PolicyLimits
 {
     /// <summary>Gets the objections that follow from the protocol alone.</summary>
     public static IEnumerable<PolicyObjection> OfProtocol(SitePolicy policy, StudyProtocol protocol) =>

@@ -7,7 +7,7 @@ namespace Lamella.Site;
 /// Checks studies, approvals and updates against a hospital's policy. Each reason starts with the policy's key; an empty result means
 /// allowed.
 /// </summary>
-public static class PolicyRules
+internal static class PolicyRules
 {
     /// <summary>Gets the reasons why the policy forbids a proposed study.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>

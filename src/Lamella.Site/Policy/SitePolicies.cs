@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Applies a site's policy. Changes of its file take effect at once. If it is missing or invalid, everything is forbidden. Thread-safe.
 /// </summary>
-public sealed class SitePolicies : IWorkPolicy
+internal sealed class SitePolicies : IWorkPolicy
 {
     private readonly PolicyFile file;
     private readonly TimeProvider time;

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Keeps the mask key of each study's current attempt, out of the worker's reach.</summary>
-public interface IMaskStore
+internal interface IMaskStore
 {
     /// <summary>Reads the record of an attempt; null if it is missing or may have been restored from a backup.</summary>
     MaskRecord? Read(string study, int attempt);
@@ -15,7 +15,7 @@ public interface IMaskStore
 
 /// <summary>A site's key for an attempt, and what it has masked with it.</summary>
 /// <param name="Secret">The private number of the key.</param>
-public sealed record MaskRecord(int Attempt, byte[] Secret)
+internal sealed record MaskRecord(int Attempt, byte[] Secret)
 {
     /// <summary>Gets a hash of the data behind the attempt's files; null before the first.</summary>
     public string? Data { get; init; }
@@ -25,4 +25,4 @@ public sealed record MaskRecord(int Attempt, byte[] Secret)
 }
 
 /// <summary>The one file that may be sent under a context.</summary>
-public sealed record MaskedFile(Head Context, string Sha256);
+internal sealed record MaskedFile(Head Context, string Sha256);

@@ -10,7 +10,7 @@ namespace Lamella.Site;
 /// An approval also reserves what other approved studies have yet to spend, and a restored site books the rounds in the ledger. In
 /// both cases the patients are unknown, so all are charged.
 /// </remarks>
-public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
+internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
 {
     /// <summary>Tolerance for rounding in a sum of costs.</summary>
     private const double Rounding = 1e-9;

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Guards a site's mask keys. An attempt has one key and one set of patients, and a context masks one file; where the site cannot be sure
 /// of that, it ends the attempt. Thread-safe.
 /// </summary>
-public sealed class SiteMasks(SiteId site, IMaskStore store)
+internal sealed class SiteMasks(SiteId site, IMaskStore store)
 {
     private readonly Lock gate = new();
     private readonly Dictionary<(string Study, int Sites), (int Attempt, PairMasks Masks)> agreed = [];

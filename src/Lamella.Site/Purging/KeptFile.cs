@@ -1,4 +1,4 @@
 namespace Lamella.Site;
 
 /// <summary>Describes a file that still names a purged study.</summary>
-public sealed record KeptFile(string File, string Why);
+internal sealed record KeptFile(string File, string Why);

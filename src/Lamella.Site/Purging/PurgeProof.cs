@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Proves that a study's data were deleted at a site: <c>purges/PROTOCOLHASH.json</c>. While it is incomplete, a repeated purge continues.
 /// </summary>
-public sealed record PurgeProof
+internal sealed record PurgeProof
 {
     /// <summary>The current version of the file format.</summary>
     public const int CurrentSchema = 1;

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Stores a proof for each purged study. As soon as a proof exists, the site does no more work for the study. Thread-safe.
 /// </summary>
-public sealed class PurgeRecords(SiteFolder folder)
+internal sealed class PurgeRecords(SiteFolder folder)
 {
     private static readonly JsonSerializerOptions Json = new()
     {

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Decides when a study's data may be deleted at a site; pure functions.</summary>
-public static class PurgeRules
+internal static class PurgeRules
 {
     /// <summary>Gets the reason why a study has not ended at a site; null when it has.</summary>
     /// <param name="view">The state of the federation, including the site's unsent statements.</param>

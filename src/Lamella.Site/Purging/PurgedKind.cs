@@ -2,4 +2,4 @@ namespace Lamella.Site;
 
 /// <summary>Contains the number and size of deleted files of one kind.</summary>
 /// <param name="Kind">Description of the kind.</param>
-public sealed record PurgedKind(string Kind, int Files, long Bytes);
+internal sealed record PurgedKind(string Kind, int Files, long Bytes);

@@ -10,7 +10,7 @@ namespace Lamella.Site;
 /// An interrupted deletion continues from there. The caller makes sure that no work for the study is running.
 /// </summary>
 /// <param name="log">The log of workers' crashes and broken rules.</param>
-public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, TimeProvider time)
+internal sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, TimeProvider time)
 {
     private readonly PurgeRecords purges = new(folder);
 

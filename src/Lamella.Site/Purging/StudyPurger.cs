@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Deletes the data of ended studies, one at a time. A repeated purge continues where it was interrupted.</summary>
-public sealed class StudyPurger(ISiteAccess site, SiteId id, SiteFolder folder, SiteWorker worker, TimeProvider time) : IDisposable
+internal sealed class StudyPurger(ISiteAccess site, SiteId id, SiteFolder folder, SiteWorker worker, TimeProvider time) : IDisposable
 {
     /// <summary>How long running work may take to stop before the purge fails.</summary>
     private static readonly TimeSpan StopWait = TimeSpan.FromSeconds(60);

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 
 /// <summary>Describes a folder with tissue or case names that was made for a study at this site.</summary>
 /// <param name="Folder">Its full path.</param>
-public sealed record TissuePage(string Folder, TissuePageKind Kind)
+internal sealed record TissuePage(string Folder, TissuePageKind Kind)
 {
     /// <summary>Gets the number of files that Lamella wrote there for the study, as a purge has found them.</summary>
     public int Files { get; init; }
@@ -44,7 +44,7 @@ public sealed record TissuePage(string Folder, TissuePageKind Kind)
 
 /// <summary>What a <see cref="TissuePage"/> contains.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<TissuePageKind>))]
-public enum TissuePageKind
+internal enum TissuePageKind
 {
     /// <summary>Predictions and the page of cases, from <c>site explain</c>.</summary>
     Cases,

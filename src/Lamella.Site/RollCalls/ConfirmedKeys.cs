@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Stores the signing keys of the last roll call. Each question reads the file, so a confirmation counts at once.</summary>
-public sealed class ConfirmedKeys(SiteFolder folder)
+internal sealed class ConfirmedKeys(SiteFolder folder)
 {
     private static readonly JsonSerializerOptions Json = new()
     {

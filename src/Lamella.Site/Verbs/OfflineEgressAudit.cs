@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Compares a stopped site's egress log with a ledger.</summary>
-public static class OfflineEgressAudit
+internal static class OfflineEgressAudit
 {
     /// <summary>Compares log and ledger.</summary>
     /// <param name="folder">The site's folder; the site may be stopped.</param>

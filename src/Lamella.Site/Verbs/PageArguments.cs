@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Site;
 
 /// <summary>The options of commands that write the page of cases.</summary>
-public sealed class PageArguments
+internal sealed class PageArguments
 {
     internal const int UsualCases = 30;
 

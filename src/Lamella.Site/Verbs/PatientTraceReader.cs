@@ -4,7 +4,7 @@ using static Lamella.Federation.Readable;
 namespace Lamella.Site;
 
 /// <summary>Finds what is based on a patient, from a site's folder; the site may be stopped.</summary>
-public static class PatientTraceReader
+internal static class PatientTraceReader
 {
     /// <param name="patient">The patient's id, as in the hospital's table.</param>
     /// <exception cref="LamellaException">No cohort contains the patient.</exception>

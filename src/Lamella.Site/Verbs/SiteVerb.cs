@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Lamella.Site;
 
 /// <summary><c>site</c>: manages a hospital's site. Each of its commands has a class of its own.</summary>
-public static class SiteVerb
+internal static class SiteVerb
 {
     /// <summary>After this time, a command says that it still waits.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// <param name="Model">The published model.</param>
 /// <param name="Control">The strategy's control variate; null for none.</param>
 /// <param name="Aggregates">Totals of the preparation round; null for none.</param>
-public sealed record RoundFiles(string Model, string? Control, string? Aggregates)
+internal sealed record RoundFiles(string Model, string? Control, string? Aggregates)
 {
     /// <summary>Gets the path of each file of the round before, by its hash; the worker does not get them.</summary>
     internal IReadOnlyDictionary<string, string> Previous { get; init; } = ImmutableDictionary<string, string>.Empty;

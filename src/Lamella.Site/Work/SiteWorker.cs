@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>A hospital's parts for executing orders: its pipeline, and the workers that see its patients.</summary>
-public sealed class SiteWorker : IDisposable
+internal sealed class SiteWorker : IDisposable
 {
     private readonly SiteFolder folder;
     private readonly SiteId site;

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Deletes blobs that the ledger no longer refers to.</summary>
-public static class BlobCollector
+internal static class BlobCollector
 {
     /// <summary>Deletes every blob whose name is not in <paramref name="reachable"/>.</summary>
     /// <returns>Number of deleted blobs.</returns>

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Validates names of blobs: SHA-256 in lower-case hex. Names may come from messages, so every store validates them.</summary>
-public static class BlobName
+internal static class BlobName
 {
     private const int Length = 64;
 

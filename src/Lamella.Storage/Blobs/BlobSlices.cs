@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Reads parts of a blob; thread-safe.</summary>
-public abstract class BlobSlices : IDisposable
+internal abstract class BlobSlices : IDisposable
 {
     /// <summary>Gets the length in bytes.</summary>
     public abstract long Length { get; }

@@ -4,7 +4,7 @@ namespace Lamella.Storage;
 /// Writes one blob from start to end. Without a <see cref="Commit"/>, disposing deletes it. After a commit or an error it can only be
 /// disposed, because a partly written blob would get a wrong name.
 /// </summary>
-public abstract class BlobWriter : Stream
+internal abstract class BlobWriter : Stream
 {
     private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
     private long length;

@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 /// Stores blobs as files: writes a temporary file, flushes it, renames it and flushes the folder, so that named files are always complete.
 /// Reading checks the hash. One process at a time may write to the folder.
 /// </summary>
-public sealed class FileBlobStore : IBlobStore
+internal sealed class FileBlobStore : IBlobStore
 {
     private readonly string folder;
     private readonly string incoming;

@@ -4,7 +4,7 @@ namespace Lamella.Storage;
 /// Stores files by the SHA-256 of their content, lower-case hex. Named blobs are always complete, and reading checks them. Every method
 /// rejects invalid names (<see cref="BlobName"/>). Every implementation passes the same conformance suite.
 /// </summary>
-public interface IBlobStore
+internal interface IBlobStore
 {
     /// <summary>Starts a blob, which gets its name by <see cref="BlobWriter.Commit"/>.</summary>
     BlobWriter Create();

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Receives a blob. Disposing it early keeps what has arrived.</summary>
-public sealed class IncomingBlob : IDisposable
+internal sealed class IncomingBlob : IDisposable
 {
     private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
     private readonly string path;

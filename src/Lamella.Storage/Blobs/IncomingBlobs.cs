@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 /// </summary>
 /// <param name="store">Receives complete blobs.</param>
 /// <param name="folder">Folder of partial blobs, on the store's disk.</param>
-public sealed class IncomingBlobs(FileBlobStore store, string folder)
+internal sealed class IncomingBlobs(FileBlobStore store, string folder)
 {
     private readonly HashSet<string> open = new();
 

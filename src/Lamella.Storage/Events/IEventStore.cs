@@ -4,7 +4,7 @@ namespace Lamella.Storage;
 /// A durable, append-only store of ledger entries. Lamella.Federation verifies them. Every implementation passes the same conformance
 /// suite.
 /// </summary>
-public interface IEventStore : IDisposable
+internal interface IEventStore : IDisposable
 {
     /// <summary>Gets the number of entries, which is the index of the next one.</summary>
     long Count { get; }

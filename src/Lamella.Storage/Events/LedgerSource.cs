@@ -3,7 +3,7 @@ using System.Collections;
 namespace Lamella.Storage;
 
 /// <summary>Reads a ledger from a store's file or a text, depending on its first bytes. Never changes the file.</summary>
-public sealed class LedgerSource : IEnumerable<LedgerEntry>, IDisposable
+internal sealed class LedgerSource : IEnumerable<LedgerEntry>, IDisposable
 {
     private readonly string path;
     private readonly SqliteEventStore? store;

@@ -7,7 +7,7 @@ namespace Lamella.Storage;
 /// hash, hash, signature (base64) and body, separated by tabs. Every line ends with a line feed. The same ledger always gives the same
 /// bytes.
 /// </summary>
-public static class LedgerText
+internal static class LedgerText
 {
     /// <summary>The first line, without its line feed.</summary>
     public const string FirstLine = "lamella-ledger 1";

@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 namespace Lamella.Storage;
 
 /// <summary>Stores a ledger in one SQLite file: write-ahead log, durable appends (<c>synchronous=FULL</c>), one writer.</summary>
-public sealed class SqliteEventStore : IEventStore
+internal sealed class SqliteEventStore : IEventStore
 {
     private const int SchemaVersion = 1;
 

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>Shows what a simulation's models look at. The worker runs it as an <see cref="ExplainJob"/>.</summary>
-public sealed record ArmsJob : CasesJob
+internal sealed record ArmsJob : CasesJob
 {
     /// <summary>Gets the hospital's part in the study.</summary>
     public required StudyUse Study { get; init; }
@@ -30,4 +30,4 @@ public sealed record ArmsJob : CasesJob
 }
 
 /// <summary>The file of an arm's model.</summary>
-public sealed record ArmFile(string Arm, string File);
+internal sealed record ArmFile(string Arm, string File);

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>Encodes files of tiles into one bag for each patient. Paths are absolute.</summary>
-public sealed record BagsJob : JobSpec
+internal sealed record BagsJob : JobSpec
 {
     /// <summary>Gets the folder that the index's files are relative to, then other folders that it names.</summary>
     public required ImmutableArray<string> Tiles { get; init; }

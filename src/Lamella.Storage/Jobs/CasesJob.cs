@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>A job that can show on slides what results rest on. Paths are in full.</summary>
-public abstract record CasesJob : PatientsJob
+internal abstract record CasesJob : PatientsJob
 {
     /// <summary>Name of the page in the output folder.</summary>
     public const string Page = "index.html";
@@ -21,7 +21,7 @@ public abstract record CasesJob : PatientsJob
 }
 
 /// <summary>What a reader wants to see on the page of cases.</summary>
-public sealed record PageChoices
+internal sealed record PageChoices
 {
     /// <summary>Gets the patients who must be on it. Their slides have all of the scanner's pixels.</summary>
     public ImmutableArray<string> Patients { get; init; } = [];

@@ -14,7 +14,7 @@ namespace Lamella.Storage;
 /// <param name="Leak">What an attacker can reconstruct from the updates; null if there are none.</param>
 /// <param name="Bytes">Disk space that the study needs besides the data, in bytes.</param>
 /// <param name="Faults">Faults, in the order map and tables, bags, training.</param>
-public sealed record CohortCheck(
+internal sealed record CohortCheck(
     ImmutableArray<SplitCount> Splits, int? Dimension, string? Contract, double? StepSeconds, double? StudySeconds, UpdateLeak? Leak,
     long Bytes, ImmutableArray<JobRefusal> Faults)
 {
@@ -44,5 +44,5 @@ public sealed record CohortCheck(
 /// <param name="Test">Test patients of each class.</param>
 /// <param name="Drawn">Training patients including those who have since withdrawn consent: the number to disclose.</param>
 /// <param name="Notes">What was excluded and why, with counts but no ids.</param>
-public sealed record SplitCount(ulong Seed, ImmutableSortedDictionary<string, long> Train, ImmutableSortedDictionary<string, long> Test,
+internal sealed record SplitCount(ulong Seed, ImmutableSortedDictionary<string, long> Train, ImmutableSortedDictionary<string, long> Test,
     long Drawn, ImmutableArray<string> Notes);

@@ -7,7 +7,7 @@ namespace Lamella.Storage;
 /// <param name="Patients">Names of the patients in the first table, made by <see cref="PatientPseudonym"/>; empty without a key.</param>
 /// <param name="Splits">The study's split for each seed; empty without a study.</param>
 /// <param name="Leak">What an attacker can reconstruct from updates; null if not tried or not possible.</param>
-public sealed record CohortDescription(string Fingerprint, ImmutableArray<string> Patients, ImmutableArray<SplitDescription> Splits,
+internal sealed record CohortDescription(string Fingerprint, ImmutableArray<string> Patients, ImmutableArray<SplitDescription> Splits,
     UpdateLeak? Leak)
 {
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
@@ -41,5 +41,5 @@ public sealed record CohortDescription(string Fingerprint, ImmutableArray<string
 /// </summary>
 /// <param name="Trained">Number of training patients of an update, without the validation set of early stopping.</param>
 /// <param name="Summed">The patients of an exact sum, without those who withdrew consent.</param>
-public sealed record SplitDescription(ulong Seed, long Train, long Test, long Trained, ImmutableArray<int> Trains,
+internal sealed record SplitDescription(ulong Seed, long Train, long Test, long Trained, ImmutableArray<int> Trains,
     ImmutableArray<int> Tests, ImmutableArray<int> Summed);

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>Checks an encoder, converts published weights, and writes the files for the registry. Paths are absolute.</summary>
-public sealed record EncoderJob : JobSpec
+internal sealed record EncoderJob : JobSpec
 {
     /// <summary>Gets the ONNX file, the published weights, or their folder.</summary>
     public required string Source { get; init; }

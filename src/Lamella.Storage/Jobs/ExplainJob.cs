@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 /// Applies trained models to a hospital's patients, and shows on request what the results rest on. <see cref="ExplainJobBuilder"/> builds
 /// it.
 /// </summary>
-public sealed record ExplainJob : CasesJob
+internal sealed record ExplainJob : CasesJob
 {
     public required ModelSource Models { get; init; }
 

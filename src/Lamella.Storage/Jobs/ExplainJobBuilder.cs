@@ -3,7 +3,7 @@ namespace Lamella.Storage;
 /// <summary>Builds the job of <c>predict</c>, <c>explain</c> and <c>site explain</c>. It opens no data of patients.</summary>
 /// <param name="map">The location of the patients, with paths in full.</param>
 /// <param name="mapFile">The file the map was read from, for messages.</param>
-public sealed class ExplainJobBuilder(ModelSource models, SiteMap map, string mapFile, string output)
+internal sealed class ExplainJobBuilder(ModelSource models, SiteMap map, string mapFile, string output)
 {
     private ExplainJob job = new() { Models = models, Map = map, MapFile = mapFile, Output = Path.GetFullPath(output) };
 

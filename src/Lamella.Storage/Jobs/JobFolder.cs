@@ -9,7 +9,7 @@ namespace Lamella.Storage;
 /// the site
 /// does not trust. A site has one folder per study; the committed state in it outlives the jobs.
 /// </summary>
-public sealed partial class JobFolder(string folder)
+internal sealed partial class JobFolder(string folder)
 {
     /// <summary>Name of the published model among the inputs.</summary>
     public const string Model = "model.safetensors";

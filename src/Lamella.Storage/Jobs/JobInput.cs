@@ -4,4 +4,4 @@ namespace Lamella.Storage;
 /// An input file of a job, named <see cref="JobFolder.Model"/>, <see cref="JobFolder.Control"/> or <see cref="JobFolder.Aggregates"/>.
 /// </summary>
 /// <param name="Sha256">Its hash in the ledger.</param>
-public sealed record JobInput(string Name, string Sha256);
+internal sealed record JobInput(string Name, string Sha256);

@@ -5,4 +5,4 @@ namespace Lamella.Storage;
 /// <param name="Loss">Training: loss of the step's batch.</param>
 /// <param name="TilesPerSecond">Slides: tiles encoded per second.</param>
 /// <param name="SecondsLeft">Slides: estimated time left; null at the start.</param>
-public sealed record JobProgress(int Done, int Steps, double? Loss = null, double? TilesPerSecond = null, double? SecondsLeft = null);
+internal sealed record JobProgress(int Done, int Steps, double? Loss = null, double? TilesPerSecond = null, double? SecondsLeft = null);

@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 /// <param name="Code">One of <see cref="ErrorCodes"/>.</param>
 /// <param name="Fault">What happened.</param>
 /// <param name="Remedy">What to do.</param>
-public sealed record JobRefusal(string Code, string Fault, string Remedy)
+internal sealed record JobRefusal(string Code, string Fault, string Remedy)
 {
     /// <inheritdoc cref="LamellaException.Step"/>
     [JsonInclude]

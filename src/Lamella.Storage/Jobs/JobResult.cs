@@ -4,7 +4,7 @@ namespace Lamella.Storage;
 
 /// <summary>The worker's result of a job, <c>out/result.json</c> of its folder. It has exactly one of the parts below.</summary>
 /// <param name="Job">The job's id: SHA-256 of its <c>job.json</c>.</param>
-public sealed record JobResult(string Job)
+internal sealed record JobResult(string Job)
 {
     /// <summary>Gets why the job failed.</summary>
     public JobRefusal? Refusal { get; init; }

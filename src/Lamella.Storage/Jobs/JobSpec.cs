@@ -29,7 +29,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(ViewerJob), "viewer")]
 [JsonDerivedType(typeof(GpuTrialJob), "gpu-trial")]
 [JsonDerivedType(typeof(SelfTestJob), "self-test")]
-public abstract record JobSpec
+internal abstract record JobSpec
 {
     /// <summary>Gets the files that come with the job.</summary>
     public ImmutableArray<JobInput> Inputs { get; init; } = [];
@@ -75,7 +75,7 @@ public abstract record JobSpec
 }
 
 /// <summary>A job for a run of a study. Its worker lives on for the next one.</summary>
-public abstract record RunJob : JobSpec
+internal abstract record RunJob : JobSpec
 {
     /// <summary>Gets the study as its canonical JSON.</summary>
     public required JsonElement Protocol { get; init; }
@@ -115,7 +115,7 @@ public abstract record RunJob : JobSpec
 }
 
 /// <summary>Trains a round, or sums what a preparation round asks for.</summary>
-public sealed record RoundJob : RunJob
+internal sealed record RoundJob : RunJob
 {
     public RoundJob()
     {
@@ -131,14 +131,14 @@ public sealed record RoundJob : RunJob
 }
 
 /// <summary>Scores the final model of a run on the site's own test patients.</summary>
-public sealed record ScoreJob : RunJob
+internal sealed record ScoreJob : RunJob
 {
     /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }
 }
 
 /// <summary>Describes a cohort: fingerprint, names of patients, contract of its bags, and how a study would use it.</summary>
-public sealed record DescribeJob : JobSpec
+internal sealed record DescribeJob : JobSpec
 {
     /// <summary>Gets the cohort's map; paths in full.</summary>
     public required SiteMap Map { get; init; }
@@ -197,7 +197,7 @@ internal sealed record FurtherQuestions(StudyUse Study, ImmutableArray<byte[]> N
 /// <param name="Protocol">The study as its canonical JSON.</param>
 /// <param name="Secret">The site's secret for the study; null: public draws.</param>
 /// <param name="TriesLeak">Whether updates are attacked, as an approval wants to know.</param>
-public sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret, bool TriesLeak)
+internal sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret, bool TriesLeak)
 {
     /// <summary>Gets the model that the job is about, in a study with several; null otherwise.</summary>
     public string? Model { get; init; }
@@ -220,7 +220,7 @@ public sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret,
 }
 
 /// <summary>Tries a study out on a cohort: reads what it would read and takes a few training steps.</summary>
-public sealed record CheckJob : JobSpec
+internal sealed record CheckJob : JobSpec
 {
     /// <summary>Gets whether the hospital's policy allows exact totals.</summary>
     [JsonInclude]
@@ -248,7 +248,7 @@ public sealed record CheckJob : JobSpec
 }
 
 /// <summary>Loads the tensor engine and the slide library, to see whether they work here.</summary>
-public sealed record SelfTestJob : JobSpec
+internal sealed record SelfTestJob : JobSpec
 {
     /// <summary>Gets whether NVIDIA's driver is started too.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -9,7 +9,7 @@ namespace Lamella.Storage;
 /// <param name="Patients">The training patients on whom it was measured.</param>
 /// <param name="FromSums">Percentage recognised from the sums of the rounds; null with fewer than <see cref="MinPatients"/>.</param>
 /// <param name="FromModel">Percentage recognised from the final weights alone; null in the same case, and if they were not tried.</param>
-public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
+internal sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 {
     /// <summary>With fewer patients, the rate of false alarms would rest on fewer than five of them.</summary>
     public const int MinPatients = 50;
@@ -45,7 +45,7 @@ public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 /// </summary>
 /// <param name="OfMembers">For training patients.</param>
 /// <param name="OfOthers">For patients who did not take part, whose outcome the sums can only predict.</param>
-public sealed record OutcomeRisk(int OfMembers, int OfOthers)
+internal sealed record OutcomeRisk(int OfMembers, int OfOthers)
 {
     /// <summary>Gets what is read beyond ordinary prediction: members minus others, in percentage points, and at least 0.</summary>
     public int GetRevealed() => Math.Max(0, OfMembers - OfOthers);

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>Applies a model with its passport to patients. The worker runs it as an <see cref="ExplainJob"/>.</summary>
-public sealed record ModelJob : CasesJob
+internal sealed record ModelJob : CasesJob
 {
     /// <summary>Name of the table of results in the output folder.</summary>
     public const string Predictions = "predictions.csv";
@@ -28,7 +28,7 @@ public sealed record ModelJob : CasesJob
 /// <param name="Patients">Patients with a result.</param>
 /// <param name="Unlike">Those whose slides look unlike those of the study; null if the model cannot tell.</param>
 /// <param name="HasPage">Whether there is a page that shows them on slides.</param>
-public sealed record ModelApplied(int Patients, int? Unlike, bool HasPage)
+internal sealed record ModelApplied(int Patients, int? Unlike, bool HasPage)
 {
     /// <summary>Gets the number of patients in the hospital's tables who have no slides, and so no result.</summary>
     public int WithoutSlides { get; init; }

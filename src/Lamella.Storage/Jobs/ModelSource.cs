@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(PassportModel), "passport")]
 [JsonDerivedType(typeof(ResultModels), "results")]
-public abstract record ModelSource
+internal abstract record ModelSource
 {
     internal abstract IEnumerable<string> Reads { get; }
 }
@@ -14,7 +14,7 @@ public abstract record ModelSource
 /// <summary>A model with its passport.</summary>
 /// <param name="Folder">The passport's folder.</param>
 /// <param name="OwnModel">The file of the hospital's own model, to show beside it; null for none.</param>
-public sealed record PassportModel(string Folder, string? OwnModel = null) : ModelSource
+internal sealed record PassportModel(string Folder, string? OwnModel = null) : ModelSource
 {
     /// <summary>Gets the file of the exact sums that scale the own model's inputs; null if there is none.</summary>
     public string? OwnScaling { get; init; }
@@ -28,7 +28,7 @@ public sealed record PassportModel(string Folder, string? OwnModel = null) : Mod
 /// <param name="Arms">The models; the first is the federated one.</param>
 /// <param name="Totals">The sums that scale their inputs; null if they need none, or if the results do not contain them.</param>
 /// <param name="ScaledBy">The hospitals from whose data the worker computes these sums; otherwise empty.</param>
-public sealed record ResultModels(string Results, ulong Seed, ImmutableArray<ArmFile> Arms, ColumnSums? Totals,
+internal sealed record ResultModels(string Results, ulong Seed, ImmutableArray<ArmFile> Arms, ColumnSums? Totals,
     ImmutableArray<SimulatedHospital> ScaledBy) : ModelSource
 {
     /// <summary>The files beside the results that have the report's figures. Folders of 0.3.0 or earlier lack the first.</summary>

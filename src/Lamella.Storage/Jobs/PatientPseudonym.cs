@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Pseudonymises patients in records without ids.</summary>
-public static class PatientPseudonym
+internal static class PatientPseudonym
 {
     private const int Digits = 32;
 

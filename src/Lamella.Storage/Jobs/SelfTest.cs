@@ -5,7 +5,7 @@ namespace Lamella.Storage;
 /// <summary>Reports which of the worker's libraries load.</summary>
 /// <param name="EngineFault">Why the tensor engine does not load; null if it does.</param>
 /// <param name="OpenSlide">Version of the slide library; null if it is missing.</param>
-public sealed record SelfTest(string? EngineFault, string? OpenSlide)
+internal sealed record SelfTest(string? EngineFault, string? OpenSlide)
 {
     /// <summary>Gets why NVIDIA's driver finds no card; null if it does, or was not tried.</summary>
     public string? CardFault { get; init; }

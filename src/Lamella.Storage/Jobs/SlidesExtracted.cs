@@ -3,7 +3,7 @@ namespace Lamella.Storage;
 /// <summary>The result of a <see cref="SlidesJob"/> with a store, for programs that cannot open a slide.</summary>
 /// <param name="ContractSha256">Hash of the bags' contract.</param>
 /// <param name="Owners">The table that links slides to patients; null without one.</param>
-public sealed record SlidesExtracted(ExtractionCounts Summary, string ContractSha256, ExtractionTable? Owners);
+internal sealed record SlidesExtracted(ExtractionCounts Summary, string ContractSha256, ExtractionTable? Owners);
 
 /// <summary>What an extraction did.</summary>
 /// <param name="Made">Bags written.</param>
@@ -16,11 +16,11 @@ public sealed record SlidesExtracted(ExtractionCounts Summary, string ContractSh
 /// <param name="UnusedOverrides">Slides in the table of overrides that are not in the folder.</param>
 /// <param name="UnusedRegions">Region files without a matching slide.</param>
 /// <param name="Gone">Slides in the catalogue whose file is missing; their bags are kept.</param>
-public sealed record ExtractionCounts(
+internal sealed record ExtractionCounts(
     int Made, int Kept, int Refused, int Unreachable, long Tiles, TimeSpan Elapsed, int OtherFiles, IReadOnlyList<string> UnreadableFolders,
     IReadOnlyList<string> UnusedOverrides, IReadOnlyList<string> UnusedRegions, int Gone);
 
 /// <summary>How an extraction read the table that links slides to patients.</summary>
 /// <param name="Patients">Patients in the table.</param>
 /// <param name="SlideColumn">The column with the slide's file; null if ids were searched in file names.</param>
-public sealed record ExtractionTable(int Patients, string PatientColumn, string? SlideColumn);
+internal sealed record ExtractionTable(int Patients, string PatientColumn, string? SlideColumn);

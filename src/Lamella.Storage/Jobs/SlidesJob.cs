@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>Examines a folder of slides, and extracts feature bags if a store is named. Paths are absolute.</summary>
-public sealed record SlidesJob : JobSpec
+internal sealed record SlidesJob : JobSpec
 {
     /// <summary>Gets the folder of slides, which is only read, or <c>archive:NAME</c>.</summary>
     public required string Slides { get; init; }

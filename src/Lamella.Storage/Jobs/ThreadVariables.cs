@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Sets the thread pool sizes of libgomp and MKL, which read these variables when they are loaded.</summary>
-public static class ThreadVariables
+internal static class ThreadVariables
 {
     /// <summary>
     /// Gets the environment of a child process that trains with <paramref name="threads"/> threads: pool sizes, and waiting without

@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 /// Draws the tiles that decide a model's results, for pathologists to name. When they have, measures how results change without each
 /// tissue. The output folder is that of the reading.
 /// </summary>
-public sealed record TilesJob : PatientsJob
+internal sealed record TilesJob : PatientsJob
 {
     /// <summary>Values of <see cref="Patients"/> and <see cref="TilesPerPatient"/> for a small review.</summary>
     public const int UsualPatients = 30, UsualTiles = 3;
@@ -74,7 +74,7 @@ public sealed record TilesJob : PatientsJob
 
 /// <summary>The result of a <see cref="TilesJob"/>.</summary>
 /// <param name="Patients">Patients whose tiles were used.</param>
-public sealed record TilesRead(int Patients)
+internal sealed record TilesRead(int Patients)
 {
     /// <summary>Gets what has changed in the data of the study's patients since the study.</summary>
     public ImmutableArray<string> Cautions { get; init; } = [];

@@ -5,7 +5,7 @@ namespace Lamella.Storage;
 /// <summary>Names the patients on whom a finished model was trained, by pseudonyms: no test of the model includes them.</summary>
 /// <param name="NameKeys">Keys of the pseudonyms, one for each cohort of the hospital.</param>
 /// <param name="Names">The pseudonyms, from <see cref="PatientPseudonym"/>.</param>
-public sealed record TrainedPatients(ImmutableArray<byte[]> NameKeys, ImmutableHashSet<string> Names)
+internal sealed record TrainedPatients(ImmutableArray<byte[]> NameKeys, ImmutableHashSet<string> Names)
 {
     /// <summary>Gets the signatures of their slides, as far as rosters record them; null for none.</summary>
     [JsonInclude]

@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>The device that trains and applies models. It is a site's own choice, which no study knows.</summary>
-public enum TrainingDevice
+internal enum TrainingDevice
 {
     /// <summary>The processor.</summary>
     Cpu,

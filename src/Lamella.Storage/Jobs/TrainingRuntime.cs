@@ -1,7 +1,7 @@
 namespace Lamella.Storage;
 
 /// <summary>Finds the tensor engine for NVIDIA cards.</summary>
-public static class TrainingRuntime
+internal static class TrainingRuntime
 {
     /// <summary>Name of the library that the engine for processors does not have.</summary>
     public const string Library = "libtorch_cuda.so";

@@ -7,7 +7,7 @@ namespace Lamella.Storage;
 /// </summary>
 /// <param name="Rebuilt">Patients whose whole row was reconstructed.</param>
 /// <param name="Patients">Training patients.</param>
-public readonly record struct UpdateLeak(int Rebuilt, int Patients)
+internal readonly record struct UpdateLeak(int Rebuilt, int Patients)
 {
     /// <summary>Gets the result as a sentence.</summary>
     [JsonIgnore]

@@ -6,7 +6,7 @@ namespace Lamella.Storage;
 /// Answers a question of the pathologist's viewer about a study's model and the hospital's patients. Its worker lives on for the next
 /// question, and writes nothing but its answers.
 /// </summary>
-public sealed record ViewerJob : PatientsJob
+internal sealed record ViewerJob : PatientsJob
 {
     /// <summary>Gets the hospital's part in the study.</summary>
     public required StudyUse Study { get; init; }
@@ -74,7 +74,7 @@ public sealed record ViewerJob : PatientsJob
 [JsonDerivedType(typeof(RenderTile), "tile")]
 [JsonDerivedType(typeof(ListPredictions), "predictions")]
 [JsonDerivedType(typeof(SaveLists), "save")]
-public abstract record ViewerQuestion;
+internal abstract record ViewerQuestion;
 
 /// <summary>Predicts all patients with the model of a passport.</summary>
 internal sealed record ListPredictions : ViewerQuestion;
@@ -90,23 +90,23 @@ internal sealed record SaveLists(string Folder) : ViewerQuestion
 }
 
 /// <summary>Scores all patients, and tests the maps on some.</summary>
-public sealed record ListCases : ViewerQuestion;
+internal sealed record ListCases : ViewerQuestion;
 
 /// <summary>Describes a patient's slides, maps and decisive tiles.</summary>
-public sealed record ShowCase(string Patient) : ViewerQuestion;
+internal sealed record ShowCase(string Patient) : ViewerQuestion;
 
 /// <summary>Scores a patient without a drawn region, and with it alone.</summary>
 /// <param name="Slide">Number of the slide among the patient's.</param>
 /// <param name="Model">Number of the model on the page.</param>
 /// <param name="Outline">The region's corners as x, y, x, y, ... in level-0 pixels.</param>
 /// <param name="HasControl">Whether random tiles are taken away too, which takes ten times as long.</param>
-public sealed record ScoreRegion(string Patient, int Slide, int Model, ImmutableArray<double> Outline, bool HasControl) : ViewerQuestion;
+internal sealed record ScoreRegion(string Patient, int Slide, int Model, ImmutableArray<double> Outline, bool HasControl) : ViewerQuestion;
 
 /// <summary>Renders an image of a slide's pyramid, whose last level has all of the scanner's pixels.</summary>
 /// <param name="Slide">The slide's name in the store.</param>
-public sealed record RenderSlide(string Slide, int Level, int Column, int Row) : ViewerQuestion;
+internal sealed record RenderSlide(string Slide, int Level, int Column, int Row) : ViewerQuestion;
 
 /// <summary>Renders a square of a slide, given in level-0 pixels.</summary>
 /// <param name="Slide">The slide's name in the store.</param>
 /// <param name="Pixels">Pixels on each side of the picture.</param>
-public sealed record RenderTile(string Slide, int X, int Y, double Side, int Pixels) : ViewerQuestion;
+internal sealed record RenderTile(string Slide, int X, int Y, double Side, int Pixels) : ViewerQuestion;

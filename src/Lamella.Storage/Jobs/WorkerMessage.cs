@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Storage;
 
 /// <summary>A line of a worker's standard output: progress, or the end of a job.</summary>
-public sealed record WorkerMessage
+internal sealed record WorkerMessage
 {
     /// <summary>Gets the number of finished training steps, or slides.</summary>
     public int? Done { get; init; }

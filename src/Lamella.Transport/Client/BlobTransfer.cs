@@ -8,7 +8,7 @@ namespace Lamella.Transport;
 /// <summary>
 /// Moves blobs over a connection of its own. After a lost connection it reconnects and resumes at the byte where it stopped.
 /// </summary>
-public sealed class BlobTransfer : IDisposable
+internal sealed class BlobTransfer : IDisposable
 {
     private readonly SiteIdentity identity;
     private readonly TimeProvider time;

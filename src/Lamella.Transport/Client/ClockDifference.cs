@@ -1,7 +1,7 @@
 namespace Lamella.Transport;
 
 /// <summary>Reports the difference between a site's clock and its coordinator's.</summary>
-public static class ClockDifference
+internal static class ClockDifference
 {
     /// <summary>Maximum difference: beyond it, certificates and approvals may start or end at the wrong time.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(5);

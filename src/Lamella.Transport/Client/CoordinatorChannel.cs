@@ -12,7 +12,7 @@ namespace Lamella.Transport;
 /// A site's connection to its coordinator: TLS 1.3, and only the federation's own authority. Pings keep it open through firewalls
 /// that close idle connections.
 /// </summary>
-public sealed class CoordinatorChannel : IDisposable
+internal sealed class CoordinatorChannel : IDisposable
 {
     /// <summary>
     /// Maximum size of a received message in bytes, so that a coordinator cannot fill a site's memory. The largest it sends are some

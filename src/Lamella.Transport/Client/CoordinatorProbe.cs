@@ -13,7 +13,7 @@ namespace Lamella.Transport;
 /// <param name="address">The coordinator, host:port.</param>
 /// <param name="proxy">The hospital's proxy; null: none.</param>
 /// <param name="authority">The federation's authority; null: unknown.</param>
-public sealed class CoordinatorProbe(string address, Uri? proxy, X509Certificate2? authority)
+internal sealed class CoordinatorProbe(string address, Uri? proxy, X509Certificate2? authority)
 {
     private const int MaxHeadBytes = 8 << 10;
 

@@ -9,7 +9,7 @@ namespace Lamella.Transport;
 /// Whether this machine trusts the issuer. It never trusts a federation's authority, but it does trust a device that inspects TLS.
 /// </param>
 /// <param name="IsCoordinator">Whether the federation's authority issued it, even if expired; null while that authority is unknown.</param>
-public sealed record HandshakeResult(bool IsHttp2, string Issuer, string KeySha256, bool HasName, bool IsOfThisMachine,
+internal sealed record HandshakeResult(bool IsHttp2, string Issuer, string KeySha256, bool HasName, bool IsOfThisMachine,
     bool? IsCoordinator)
 {
     /// <summary>Gets the host that its certificate is for.</summary>

@@ -1,7 +1,7 @@
 namespace Lamella.Transport;
 
 /// <summary>Receives the events of a site's connection, one call at a time on the connection's own thread.</summary>
-public interface ISiteConnectionEvents
+internal interface ISiteConnectionEvents
 {
     /// <summary>Gets the head of the site's copy of the ledger, to resume from.</summary>
     Task<Head> GetHeadAsync();

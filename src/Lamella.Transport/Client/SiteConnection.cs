@@ -9,7 +9,7 @@ namespace Lamella.Transport;
 /// A site's stream to its coordinator; reconnects whenever it ends. What is sent while disconnected is dropped: statements wait in the
 /// outbox, and reports are repeated.
 /// </summary>
-public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWebProxy? proxy = null)
+internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWebProxy? proxy = null)
 {
     private const int MaxQueuedFrames = 256;
 

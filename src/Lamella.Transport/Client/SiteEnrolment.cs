@@ -6,7 +6,7 @@ using Grpc.Core;
 namespace Lamella.Transport;
 
 /// <summary>Gets a site's first certificate, and renews it.</summary>
-public static class SiteEnrolment
+internal static class SiteEnrolment
 {
     /// <summary>
     /// Joins: uses the key from the credential or makes one in the folder, exchanges the code for a certificate, and saves it.

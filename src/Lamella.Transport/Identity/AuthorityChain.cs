@@ -6,7 +6,7 @@ namespace Lamella.Transport;
 /// Checks that a certificate was issued by the federation's authority. Only that authority is trusted, whether it is a root or an
 /// intermediate: neither its parent nor its siblings count.
 /// </summary>
-public static class AuthorityChain
+internal static class AuthorityChain
 {
     /// <summary>Extended key usage of a server and of a client (RFC 5280, 4.2.1.12).</summary>
     public const string ServerUse = "1.3.6.1.5.5.7.3.1", ClientUse = "1.3.6.1.5.5.7.3.2";

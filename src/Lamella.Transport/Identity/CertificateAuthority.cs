@@ -6,7 +6,7 @@ namespace Lamella.Transport;
 /// A federation's certificate authority (X.509, ECDSA on P-256): issues the certificates of the coordinator and its sites. A certificate
 /// only ties a name to a key for a time; the ledger decides which sites may connect.
 /// </summary>
-public sealed class CertificateAuthority : IDisposable
+internal sealed class CertificateAuthority : IDisposable
 {
     /// <summary>Lifetime of an authority.</summary>
     public static readonly TimeSpan AuthorityLife = TimeSpan.FromDays(3650);

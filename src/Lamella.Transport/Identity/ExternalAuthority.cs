@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Lamella.Transport;
 
 /// <summary>Loads an authority that was made elsewhere: an intermediate, issued by a hospital group's own authority.</summary>
-public static class ExternalAuthority
+internal static class ExternalAuthority
 {
     private const string BasicConstraints = "2.5.29.19", EcPublicKey = "1.2.840.10045.2.1", Encrypted = "ENCRYPTED";
 

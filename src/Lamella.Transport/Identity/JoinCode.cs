@@ -8,7 +8,7 @@ namespace Lamella.Transport;
 /// <param name="Address">Host and port, as <c>host:port</c>.</param>
 /// <param name="CoordinatorSha256">SHA-256 of the public key (SubjectPublicKeyInfo) of the coordinator's port [32].</param>
 /// <param name="Secret">The secret [16].</param>
-public sealed record JoinCode(string Address, SiteId Site, byte[] CoordinatorSha256, byte[] Secret)
+internal sealed record JoinCode(string Address, SiteId Site, byte[] CoordinatorSha256, byte[] Secret)
 {
     private const string Prefix = "lamella-join-1.";
     private const int HashBytes = 32, SecretBytes = 16, CheckBytes = 4;

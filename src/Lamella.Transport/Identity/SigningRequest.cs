@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Lamella.Transport;
 
 /// <summary>Makes and reads certificate requests (PKCS #10, RFC 2986).</summary>
-public static class SigningRequest
+internal static class SigningRequest
 {
     /// <summary>Makes a request for a key, DER; the name in it is only for people.</summary>
     public static byte[] Make(ECDsa key, string name) =>

@@ -6,7 +6,7 @@ namespace Lamella.Transport;
 /// A site's identity in a folder: its private key, which is made here and never sent (mode 0600), its certificate, the federation's
 /// authority, and the coordinator's address.
 /// </summary>
-public sealed class SiteIdentity : IDisposable
+internal sealed class SiteIdentity : IDisposable
 {
     /// <summary>Gets the one remedy for a site whose certificate has expired or was revoked.</summary>
     internal const string JoinAgain = "Ask the coordinator's administrator for a new join code. Then stop the site, and join again in its "

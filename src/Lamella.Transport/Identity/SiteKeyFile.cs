@@ -4,7 +4,7 @@ namespace Lamella.Transport;
 /// Finds a site's private key: the credential <c>lamella-site-key</c> in systemd's <c>$CREDENTIALS_DIRECTORY</c>, else the file in the
 /// site's folder, which only its owner may read. A key from a credential is never written to disk.
 /// </summary>
-public static class SiteKeyFile
+internal static class SiteKeyFile
 {
     /// <summary>Name of the credential: a private key on P-256, PEM (PKCS #8 or SEC 1).</summary>
     public const string Credential = "lamella-site-key";

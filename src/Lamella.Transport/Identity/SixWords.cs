@@ -4,7 +4,7 @@ namespace Lamella.Transport;
 /// A fingerprint that two people can compare by telephone: the first 96 bits of a SHA-256 as six words of five letters (proquints:
 /// Wilkerson 2009, arXiv:0901.4016).
 /// </summary>
-public static class SixWords
+internal static class SixWords
 {
     private const string Consonants = "bdfghjklmnprstvz", Vowels = "aiou";
     private const int Words = 6;

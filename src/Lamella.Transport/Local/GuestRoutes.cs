@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Routing.Matching;
 namespace Lamella.Transport;
 
 /// <summary>Decides which routes a <see cref="GuestSocket"/> reaches; all others do not exist for it.</summary>
-public static class GuestRoutes
+internal static class GuestRoutes
 {
     /// <summary>Maps routes that a guest may use, besides the folder's owner.</summary>
     public static RouteGroupBuilder MapForGuest(this IEndpointRouteBuilder routes, string guest) =>

@@ -6,7 +6,7 @@ namespace Lamella.Transport;
 /// </summary>
 /// <param name="Guest"><see cref="Console"/> or <see cref="Viewer"/>.</param>
 /// <param name="Host">The folder of the coordinator or site.</param>
-public sealed record GuestSocket(string Guest, string Host)
+internal sealed record GuestSocket(string Guest, string Host)
 {
     /// <summary>Names of the guests, and of their folders.</summary>
     public const string Console = "console", Viewer = "viewer";

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace Lamella.Transport;
 
 /// <summary>Identifies callers on the local socket by what the kernel reports (SO_PEERCRED, unix(7)).</summary>
-public static class LocalCaller
+internal static class LocalCaller
 {
     private const int Socket = 1, PeerCredentials = 17, Length = 12, UserAt = 4;
 

@@ -6,7 +6,7 @@ using System.Runtime.CompilerServices;
 namespace Lamella.Transport;
 
 /// <summary>Sends requests to a running coordinator or site: on its local socket, or through the API of its console.</summary>
-public sealed class LocalClient : IDisposable
+internal sealed class LocalClient : IDisposable
 {
     private const int MaxUnannouncedBytes = 1 << 16;
     private const string Restart = "Restart it, so that it has the same version as this command.";

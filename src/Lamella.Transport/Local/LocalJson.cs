@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Transport;
 
 /// <summary>Serialises messages on the local socket: JSON with camel-case names, one document a line.</summary>
-public static class LocalJson
+internal static class LocalJson
 {
     public static JsonSerializerOptions Options { get; } = new(JsonSerializerDefaults.Web)
     {

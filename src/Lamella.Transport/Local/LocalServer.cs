@@ -12,7 +12,7 @@ namespace Lamella.Transport;
 /// Serves people on the same machine: HTTP on a Unix socket in the folder of a running coordinator or site, which only the owner may enter.
 /// Other machines cannot reach it.
 /// </summary>
-public static class LocalServer
+internal static class LocalServer
 {
     /// <summary>Maximum path length of a Unix socket on Linux, bytes (unix(7), sun_path with its closing zero).</summary>
     private const int MaxPathBytes = 107;

@@ -10,7 +10,7 @@ namespace Lamella.Transport;
 /// too many, the newest replaces the oldest.
 /// </summary>
 /// <param name="maxHandles">Maximum number of open handles of the process; null: the system's limit.</param>
-public sealed class ConnectionLimits(TimeProvider time, long? maxHandles = null)
+internal sealed class ConnectionLimits(TimeProvider time, long? maxHandles = null)
 {
     /// <summary>Maximum number of strangers.</summary>
     public const int MaxUnauthenticated = 1024;

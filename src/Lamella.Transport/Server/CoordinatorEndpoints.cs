@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Lamella.Transport;
 
 /// <summary>Maps the sites' services to the coordinator's port.</summary>
-public static class CoordinatorEndpoints
+internal static class CoordinatorEndpoints
 {
     /// <summary>
     /// Maximum message sizes. Anyone who reaches the port can call enrolment, and a message is in memory before it is read.

@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Lamella.Transport;
 
 /// <summary>Enrols and identifies sites. Thread-safe.</summary>
-public interface IEnrolmentHandler
+internal interface IEnrolmentHandler
 {
     /// <summary>Gets the name of the federation.</summary>
     string Federation { get; }

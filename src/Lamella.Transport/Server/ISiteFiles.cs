@@ -1,7 +1,7 @@
 namespace Lamella.Transport;
 
 /// <summary>Provides the coordinator's files to its sites. Thread-safe.</summary>
-public interface ISiteFiles
+internal interface ISiteFiles
 {
     /// <summary>Opens a blob that the site may read: models, controls and totals of its rounds. The stream is seekable.</summary>
     /// <exception cref="LamellaException">The blob is missing, or the site may not read it.</exception>

@@ -1,7 +1,7 @@
 namespace Lamella.Transport;
 
 /// <summary>Handles the streams of connected sites. Thread-safe.</summary>
-public interface ISiteInbox
+internal interface ISiteInbox
 {
     /// <summary>Accepts the versions that a site reports before its stream is added.</summary>
     /// <exception cref="LamellaException">The site's program cannot read the ledger.</exception>

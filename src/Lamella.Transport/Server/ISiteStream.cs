@@ -1,7 +1,7 @@
 namespace Lamella.Transport;
 
 /// <summary>The coordinator's side of a site's stream.</summary>
-public interface ISiteStream
+internal interface ISiteStream
 {
     SiteId Site { get; }
 

@@ -1,7 +1,7 @@
 namespace Lamella.Transport;
 
 /// <summary>Receives an update. What arrived before an early dispose is kept for the next attempt.</summary>
-public interface IUpdateUpload : IAsyncDisposable
+internal interface IUpdateUpload : IAsyncDisposable
 {
     /// <summary>Gets the number of bytes received.</summary>
     long Length { get; }

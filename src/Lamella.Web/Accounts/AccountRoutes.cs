@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.RateLimiting;
 namespace Lamella.Web;
 
 /// <summary>Adds sign-in, accounts and tokens to a console.</summary>
-public static class AccountRoutes
+internal static class AccountRoutes
 {
     /// <summary>Maximum number of attempts to sign in, in a minute from one address.</summary>
     internal const int MaxAttempts = 30;

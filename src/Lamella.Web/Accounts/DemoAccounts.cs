@@ -1,7 +1,7 @@
 namespace Lamella.Web;
 
 /// <summary>Creates accounts without a password for a console that only this machine reaches, before it starts.</summary>
-public static class DemoAccounts
+internal static class DemoAccounts
 {
     /// <summary>Creates or replaces an account, and returns a link that signs in as its person.</summary>
     public static Uri Create(ConsoleOptions console, string account, string name, params ImmutableArray<string> roles)

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Web;
 
 /// <summary>A form that a person has sent.</summary>
-public sealed partial class Act(HttpContext call, IFormCollection form)
+internal sealed partial class Act(HttpContext call, IFormCollection form)
 {
     /// <summary>Names of the hidden fields that say which form of a page it is, and which rendering of that.</summary>
     internal const string FormField = "_form", OnceField = "_once";
@@ -53,7 +53,7 @@ public sealed partial class Act(HttpContext call, IFormCollection form)
 /// <summary>Says that an act was done.</summary>
 /// <param name="Next">The address of the page to show.</param>
 /// <param name="Message">What has happened, for that page and the log; it names no patient.</param>
-public sealed record Done(string Next, string Message)
+internal sealed record Done(string Next, string Message)
 {
     /// <summary>Gets a code or link that the page shows once and the log never; null for none.</summary>
     public string? Secret { get; init; }
@@ -72,7 +72,7 @@ public sealed record Done(string Next, string Message)
 }
 
 /// <summary>An act that was refused in the current request, and why.</summary>
-public sealed record Refusal(Act Act, LocalFault Fault)
+internal sealed record Refusal(Act Act, LocalFault Fault)
 {
     /// <summary>Gets the name of the field that the person must correct; null if it is unknown.</summary>
     internal string? Field { get; init; }

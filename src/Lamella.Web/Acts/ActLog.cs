@@ -4,7 +4,7 @@ namespace Lamella.Web;
 /// Records every act with its person (<c>acts.log</c>, a line of JSON each): once before it happens, and once with its outcome. If the
 /// first line cannot be stored, the act does not happen. Thread-safe.
 /// </summary>
-public sealed class ActLog(ConsoleOptions options, TimeProvider time)
+internal sealed class ActLog(ConsoleOptions options, TimeProvider time)
 {
     private readonly ActivityFile file = new(Path.Combine(options.State, "acts.log"));
 

@@ -1,7 +1,7 @@
 namespace Lamella.Web;
 
 /// <summary>Records what programs do through a console's API, as <see cref="PageRoutes"/> does for forms.</summary>
-public static class ApiActs
+internal static class ApiActs
 {
     /// <summary>Performs an act of a token's person.</summary>
     /// <param name="describe">Says what has happened.</param>

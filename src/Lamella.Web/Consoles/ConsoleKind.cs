@@ -7,7 +7,7 @@ namespace Lamella.Web;
 /// <param name="Manager">The role that manages accounts.</param>
 /// <param name="Auditors">The roles that may read who did what.</param>
 /// <param name="Pages">Its own pages in the menu, with their routes.</param>
-public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<ConsoleRole> Roles, string Manager,
+internal sealed record ConsoleKind(string Host, string Title, IReadOnlyList<ConsoleRole> Roles, string Manager,
     IReadOnlyList<string> Auditors,
     IReadOnlyList<(string Route, string Label)> Pages)
 {
@@ -38,4 +38,4 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
 }
 
 /// <param name="Description">What a person with the role does.</param>
-public sealed record ConsoleRole(string Name, string Description);
+internal sealed record ConsoleRole(string Name, string Description);

@@ -2,7 +2,7 @@ namespace Lamella.Web;
 
 /// <summary>Configures a console.</summary>
 /// <param name="Host">The folder of its coordinator or site.</param>
-public sealed record ConsoleOptions(string Host, WebAddress Address)
+internal sealed record ConsoleOptions(string Host, WebAddress Address)
 {
     /// <summary>Gets the console's own folder: accounts, sessions' keys and the log of acts. Default: <see cref="StateIn"/>.</summary>
     public string State { get; init; } = StateIn(Host);

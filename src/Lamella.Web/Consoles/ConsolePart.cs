@@ -9,7 +9,7 @@ public abstract class ConsolePart : ComponentBase
     public HttpContext Call { get; set; } = null!;
 
     /// <summary>Gets the client that acts for the signed-in person.</summary>
-    protected LocalClient Client => Call.GetClient();
+    internal LocalClient Client => Call.GetClient();
 
     protected CancellationToken Stop => Call.RequestAborted;
 

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Web;
 
 /// <summary>Composes and runs a console: the pages of its kind, with sign-in, accounts and the log of acts.</summary>
-public static class ConsoleProgram
+internal static class ConsoleProgram
 {
     /// <summary>How long a person stays signed in.</summary>
     internal static readonly TimeSpan Session = TimeSpan.FromHours(8);

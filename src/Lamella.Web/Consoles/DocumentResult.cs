@@ -8,7 +8,7 @@ namespace Lamella.Web;
 /// </summary>
 /// <param name="page">The document; this changes it.</param>
 /// <param name="back">The address of the page to return to.</param>
-public sealed class DocumentResult(XElement page, string back) : IResult
+internal sealed class DocumentResult(XElement page, string back) : IResult
 {
     /// <summary>Gets what the link calls the page to return to.</summary>
     public string BackTo { get; init; } = "the study";

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Lamella.Web;
 
 /// <summary>Maps pages, their live parts and their forms.</summary>
-public static class PageRoutes
+internal static class PageRoutes
 {
     public static RouteHandlerBuilder MapPage<TPage>(this IEndpointRouteBuilder routes, string route)
         where TPage : IComponent => routes.MapGet(route, () => new RazorComponentResult<TPage>());

@@ -3,7 +3,7 @@ namespace Lamella.Web;
 /// <summary>Runs slow work once for each key in the background, so that a page can answer at once and show how far it is.</summary>
 /// <param name="maxCount">Number of results that are kept.</param>
 /// <param name="discard">Removes what a result has left on the disk.</param>
-public sealed class Preparations<T>(int maxCount, Action<T>? discard = null)
+internal sealed class Preparations<T>(int maxCount, Action<T>? discard = null)
 {
     private readonly OrderedDictionary<string, Preparation<T>> all = [];
 
@@ -29,7 +29,7 @@ public sealed class Preparations<T>(int maxCount, Action<T>? discard = null)
 }
 
 /// <summary>Work in the background.</summary>
-public sealed class Preparation<T>
+internal sealed class Preparation<T>
 {
     internal Preparation(Func<Action<JobProgress>, Task<T>> work) => Work = Task.Run(() => work(step => Progress = step));
 

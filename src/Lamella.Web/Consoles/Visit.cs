@@ -3,7 +3,7 @@ using System.Security.Claims;
 namespace Lamella.Web;
 
 /// <summary>Tells who makes a request, and reads what it names.</summary>
-public static class Visit
+internal static class Visit
 {
     /// <summary>Gets the signed-in account; empty for none.</summary>
     public static string GetAccount(this HttpContext call) => call.User.FindFirstValue(ClaimTypes.NameIdentifier) ?? "";

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Web;
 
 /// <summary>Answers what went wrong: a browser gets a page, a program gets JSON with code, fault and remedy.</summary>
-public static class Problems
+internal static class Problems
 {
     internal static LocalFault SignedOut { get; } =
         new(ErrorCodes.SignInRefused, "You are not signed in.", "Sign in to the console again.");

@@ -1,7 +1,7 @@
 namespace Lamella.Web;
 
 /// <summary>Names the roles that may use a route. Pages read the same to show only the links and forms that a person can use.</summary>
-public sealed record RouteAccess(IReadOnlyList<string> Roles)
+internal sealed record RouteAccess(IReadOnlyList<string> Roles)
 {
     /// <summary>Gets whether the person of a request may use a route.</summary>
     /// <param name="pattern">The route as it was mapped.</param>
@@ -15,7 +15,7 @@ public sealed record RouteAccess(IReadOnlyList<string> Roles)
     }
 }
 
-public static class RouteAccessExtensions
+internal static class RouteAccessExtensions
 {
     /// <summary>Opens a route to people with any of some roles.</summary>
     public static TBuilder Allow<TBuilder>(this TBuilder route, params IReadOnlyList<string> roles)

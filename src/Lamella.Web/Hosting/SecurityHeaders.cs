@@ -1,7 +1,7 @@
 namespace Lamella.Web;
 
 /// <summary>Tells browsers to run only the program's own scripts, and to keep, frame and pass on nothing.</summary>
-public static class SecurityHeaders
+internal static class SecurityHeaders
 {
     /// <summary>The content policy of all pages; one may add to it.</summary>
     private const string Policy = "default-src 'none'; script-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "

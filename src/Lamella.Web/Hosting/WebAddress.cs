@@ -6,7 +6,7 @@ namespace Lamella.Web;
 /// <summary>Says where a console or the viewer listens, and under which address people reach it.</summary>
 /// <param name="Url">The address in a browser.</param>
 /// <param name="Certificates">The server's certificate with its key, then those of its chain; null for plain HTTP on loopback.</param>
-public sealed record WebAddress(IPEndPoint Listen, Uri Url, X509Certificate2Collection? Certificates = null)
+internal sealed record WebAddress(IPEndPoint Listen, Uri Url, X509Certificate2Collection? Certificates = null)
 {
     /// <summary>Gets whether only this machine reaches it, also not through a proxy.</summary>
     public bool IsPrivate => IPAddress.IsLoopback(Listen.Address) && Url.IsLoopback;

@@ -4,7 +4,7 @@ namespace Lamella.Web;
 
 /// <summary>The options of a verb that serves pages.</summary>
 /// <param name="port">The default port.</param>
-public sealed class WebArguments(int port)
+internal sealed class WebArguments(int port)
 {
     private readonly Option<string> listen = new("--listen")
     {

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Web;
 
 /// <summary>Contains the log messages of consoles and viewer, numbered from 3000.</summary>
-public static partial class WebLog
+internal static partial class WebLog
 {
     [LoggerMessage(3000, LogLevel.Information, "The {Program} is running. Open {Address}")]
     public static partial void Serving(this ILogger log, string program, Uri address);

@@ -16,7 +16,7 @@ namespace Lamella.Web;
 /// Composes what consoles and viewer have in common: the port, limits, headers, sessions and errors. A route is closed unless it names
 /// who may use it (<see cref="RouteAccess"/>).
 /// </summary>
-public static class WebProgram
+internal static class WebProgram
 {
     /// <summary>Maximum size of a request, in bytes.</summary>
     private const int MaxRequestBytes = 1 << 20;

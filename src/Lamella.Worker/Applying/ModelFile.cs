@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Reads the weights of a study's model.</summary>
-public static class ModelFile
+internal static class ModelFile
 {
     /// <param name="isShared">Whether it is a federated one, without the weights that sites keep; these are then the initial ones.</param>
     /// <param name="seed">The seed of its training.</param>

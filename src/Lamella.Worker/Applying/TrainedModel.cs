@@ -1,12 +1,29 @@
 namespace Lamella.Worker;
 
 /// <summary>A model that came with its passport, ready for patients of any hospital.</summary>
-/// <param name="Seed">The seed of its training, which also drew the test patients.</param>
-/// <param name="Totals">The sums that scale its inputs; null if it needs none.</param>
-public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] Weights, ColumnSums? Totals)
+public sealed record TrainedModel
 {
     /// <summary>Fewer patients give no usable mean and spread: a single one would always be the average patient.</summary>
     private const int MinScaling = 20;
+
+    internal TrainedModel(StudyProtocol protocol, ulong seed, float[] weights, ColumnSums? totals)
+    {
+        Protocol = protocol;
+        Seed = seed;
+        Weights = weights;
+        Totals = totals;
+    }
+
+    /// <summary>Gets the protocol that trained it.</summary>
+    public StudyProtocol Protocol { get; internal init; }
+
+    /// <summary>Gets the seed of its training, which also drew the test patients.</summary>
+    internal ulong Seed { get; }
+
+    internal float[] Weights { get; init; }
+
+    /// <summary>Gets the sums that scale its inputs; null if it needs none.</summary>
+    internal ColumnSums? Totals { get; init; }
 
     /// <inheritdoc cref="ModelPassport.Features"/>
     internal FeatureContract? Features { get; private init; }
@@ -40,7 +57,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
 
     /// <summary>Opens a model, after checking its passport.</summary>
     /// <exception cref="LamellaException">The passport is invalid, or the model has layers that stayed at the hospitals.</exception>
-    public static TrainedModel Open(PassportFolder passport)
+    internal static TrainedModel Open(PassportFolder passport)
     {
         var protocol = passport.ReadProtocol();
         var manifest = PassportFolder.RequireShared(protocol);
@@ -68,7 +85,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     /// <exception cref="LamellaException">The data are missing, or were made in another way than the study's.</exception>
     /// <param name="withoutSlides">Receives the ids of patients who are left out.</param>
     /// <param name="cautions">Receives reasons why results may be wrong.</param>
-    public IReadOnlyList<Example> Read(SiteMap map, string mapFile, List<string>? withoutSlides = null, List<string>? cautions = null)
+    internal IReadOnlyList<Example> Read(SiteMap map, string mapFile, List<string>? withoutSlides = null, List<string>? cautions = null)
     {
         var (patients, inputs) = ReadWithCautions(map, mapFile, withoutSlides ?? [], cautions ?? []);
         cautions?.AddRange(inputs.ListForAll(hasOwnMap: true));
@@ -119,7 +136,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
 
     /// <summary>Gets whether a patient's slides look unlike those of the study: the model's answer then means little.</summary>
     /// <returns>Null if the study has no mean and spread of its slides.</returns>
-    public static bool? IsUnlike(StudyProtocol protocol, Example patient)
+    internal static bool? IsUnlike(StudyProtocol protocol, Example patient)
     {
         if (patient.Bag is not { } bag)
             return false;

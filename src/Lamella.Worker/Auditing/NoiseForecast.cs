@@ -5,7 +5,7 @@ namespace Lamella.Worker;
 /// <param name="Metric">The task's primary metric; see <see cref="MetricNames"/>.</param>
 /// <param name="WithoutNoise">The metric after the same steps with clipping alone; null if the patients do not allow a trial.</param>
 /// <param name="WithNoise">The metric for each draw of the noise; empty in the same case.</param>
-public sealed record NoiseForecast(string Strategy, string Metric, int Patients, double? WithoutNoise, ImmutableArray<double> WithNoise)
+internal sealed record NoiseForecast(string Strategy, string Metric, int Patients, double? WithoutNoise, ImmutableArray<double> WithNoise)
 {
     /// <summary>The least by which a useful model exceeds guessing.</summary>
     private const double MinGain = 0.1;

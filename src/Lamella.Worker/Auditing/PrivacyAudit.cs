@@ -3,7 +3,7 @@ namespace Lamella.Worker;
 /// <summary>
 /// Measures on training patients what a study's models reveal, and what noise costs. The same data give the same figures.
 /// </summary>
-public static class PrivacyAudit
+internal static class PrivacyAudit
 {
     /// <summary>Measures who is recognised as a training patient; returns null under noise, and if nothing is trained.</summary>
     /// <param name="sites">The hospitals whose data are at hand.</param>

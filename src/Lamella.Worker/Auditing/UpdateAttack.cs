@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// Tries to recover patients' data from a hospital's own updates: for each unit of a layer that receives patients' values, it divides the
 /// change of its weights by the change of its bias and compares the result with every patient's row. Better attacks may recover more.
 /// </summary>
-public static class UpdateAttack
+internal static class UpdateAttack
 {
     /// <summary>Maximum number of steps to attack if patients are rows of a table; takes a few seconds.</summary>
     private const int MaxTableSteps = 2000;

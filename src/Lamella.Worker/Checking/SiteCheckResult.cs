@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// <param name="Cohort">Its cohort under the study's first seed; null if it is unreadable.</param>
 /// <param name="Contract">The contract of its bags; null without bags.</param>
 /// <param name="Fault">The error; null if the site has none.</param>
-public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContract? Contract, LamellaException? Fault)
+internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContract? Contract, LamellaException? Fault)
 {
     /// <summary>Gets what a trial attack recovered from the site's updates; null if none was run.</summary>
     public UpdateLeak? Leak { get; init; }

@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>A problem with a predictor.</summary>
-public enum VariableFault
+internal enum VariableFault
 {
     /// <summary>All patients, or all of one site, have the same value.</summary>
     Constant,
@@ -26,4 +26,4 @@ public enum VariableFault
 /// <param name="Variable">The predictor.</param>
 /// <param name="Fault">The kind of problem.</param>
 /// <param name="Words">The description, with numbers.</param>
-public sealed record VariableFinding(string Variable, VariableFault Fault, SiteId? Site, string Words);
+internal sealed record VariableFinding(string Variable, VariableFault Fault, SiteId? Site, string Words);

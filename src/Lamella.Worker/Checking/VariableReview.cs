@@ -2,7 +2,7 @@ namespace Lamella.Worker;
 
 /// <summary>Checks one predictor at all sites for problems that would mislead a model.</summary>
 /// <param name="input">Index of the clinical input.</param>
-public sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, int input)
+internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, int input)
 {
     /// <summary>Minimum number of patients for a finding.</summary>
     private const int MinPatients = 10;

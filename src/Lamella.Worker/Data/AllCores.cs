@@ -4,7 +4,7 @@ using System.Runtime.ExceptionServices;
 namespace Lamella.Worker;
 
 /// <summary>Processes independent items in parallel, with the results and the first error of a plain loop.</summary>
-public static class AllCores
+internal static class AllCores
 {
     /// <summary>Converts each item.</summary>
     public static List<TResult> Select<T, TResult>(IReadOnlyList<T> items, Func<T, TResult> convert)

@@ -3,7 +3,7 @@ namespace Lamella.Worker;
 /// <summary>A patient's rows as the model receives them: each column scaled.</summary>
 /// <param name="rows">Tiles, or one row that describes them.</param>
 /// <param name="scale">Scales the columns; null: as they are.</param>
-public sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSource
+internal sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSource
 {
     public int Count => rows.Count;
 

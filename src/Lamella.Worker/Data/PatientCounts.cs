@@ -5,4 +5,4 @@ namespace Lamella.Worker;
 /// infer a withdrawal from a changed number.
 /// </summary>
 /// <param name="Validation">Patients in the validation set for early stopping.</param>
-public readonly record struct PatientCounts(int Train, int Validation, int Test);
+internal readonly record struct PatientCounts(int Train, int Validation, int Test);

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Lamella.Worker;
 
 /// <summary>A site's bags. They are opened and checked once and shared between seeds.</summary>
-public sealed class SiteBags
+internal sealed class SiteBags
 {
     private readonly ConcurrentDictionary<string, IBagSource> bags = new(StringComparer.Ordinal);
     private readonly BagInput input;

@@ -2,7 +2,7 @@ namespace Lamella.Worker;
 
 /// <summary>Converts a site's tables and bags into training examples, for deployed sites and simulations.</summary>
 /// <param name="source">The location of its data.</param>
-public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSource source)
+internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSource source)
 {
     private readonly DrawSource draws = new(site.Id.Value, source.Secret);
     private SiteBags? bags, summedBags;

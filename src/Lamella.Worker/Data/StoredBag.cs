@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>A patient's bag in the site's store, read on demand.</summary>
-public sealed class StoredBag(BagStore store, string patient, int count, int dimension) : IBagSource
+internal sealed class StoredBag(BagStore store, string patient, int count, int dimension) : IBagSource
 {
     private readonly Lazy<IndexedBag?> index = new(() => store.TryLocateTiles(patient), LazyThreadSafetyMode.PublicationOnly);
 

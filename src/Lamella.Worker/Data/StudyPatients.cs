@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Reads a site's patients of a study. Its models were not trained on the test patients.</summary>
-public static class StudyPatients
+internal static class StudyPatients
 {
     /// <param name="seed">The seed that drew them.</param>
     /// <param name="totals">The sums that scale their inputs; null if the study needs none.</param>

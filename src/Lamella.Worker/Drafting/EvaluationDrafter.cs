@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Writes the study in which hospitals test a finished model.</summary>
-public static class EvaluationDrafter
+internal static class EvaluationDrafter
 {
     /// <param name="model">The folder of a model with its passport, or a file of weights.</param>
     /// <param name="protocolFile">The protocol that describes a file of weights; null for a folder.</param>

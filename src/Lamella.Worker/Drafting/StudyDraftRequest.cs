@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>The options of <c>study new</c>; empty if omitted.</summary>
-public sealed record StudyDraftRequest(
+internal sealed record StudyDraftRequest(
     IReadOnlyList<string> Tables, IReadOnlyList<string> Bags, string Output, string Outcome, string Time, string Event,
     IReadOnlyList<string> Patients, string Site, bool Force, string Head = "", string Encoder = "")
 {

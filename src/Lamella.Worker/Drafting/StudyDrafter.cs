@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Drafts a protocol and the sites' maps from tables and, optionally, bags.</summary>
-public static class StudyDrafter
+internal static class StudyDrafter
 {
     /// <summary>Drafts the study, and writes its files if the request names an output.</summary>
     /// <param name="onNote">Receives how each table was read, which may explain an error that follows.</param>

@@ -7,7 +7,7 @@ namespace Lamella.Worker;
 /// <param name="models">The models to compare; the first is the main one.</param>
 /// <param name="store">The store of the patients' slides; null for maps without pictures.</param>
 /// <exception cref="LamellaException">The chosen class does not fit the task.</exception>
-public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedModel> models, SlideStore? store, string folder,
+internal sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedModel> models, SlideStore? store, string folder,
     PageChoices choices)
 {
     private readonly ExplainedOutcome outcome = new(protocol, choices.Class);

@@ -3,7 +3,7 @@ namespace Lamella.Worker;
 /// <summary>A model whose results are explained.</summary>
 /// <param name="Name">Its name for readers, e.g. <c>Federated</c>.</param>
 /// <param name="Weights">All parameters, with the site's own where it keeps some.</param>
-public sealed record ExplainedModel(string Name, float[] Weights)
+internal sealed record ExplainedModel(string Name, float[] Weights)
 {
     /// <summary>Gets how well it did in its study; null if that is not known.</summary>
     public StudyAccuracy? InStudy { get; init; }

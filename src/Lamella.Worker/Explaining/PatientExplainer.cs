@@ -2,7 +2,7 @@ namespace Lamella.Worker;
 
 /// <summary>Explains a model's results by the tiles they rest on. Not thread-safe.</summary>
 /// <param name="output">Of several classes, the one whose logit against all others is explained.</param>
-public sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, float[] weights, int output = 0)
+internal sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, float[] weights, int output = 0)
 {
     /// <summary>Rows per prediction where one row describes all tiles.</summary>
     private const int Chunk = 1024;

@@ -4,4 +4,4 @@ namespace Lamella.Worker;
 /// <param name="Home">At the hospitals that trained it, over the same patients as in the report; null if it was not tested there.</param>
 /// <param name="Elsewhere">The mean of the other hospitals; null without any.</param>
 /// <param name="Interval">The 95 % interval of the first of them that is known.</param>
-public sealed record StudyAccuracy(double? Home, double? Elsewhere, MeanInterval Interval);
+internal sealed record StudyAccuracy(double? Home, double? Elsewhere, MeanInterval Interval);

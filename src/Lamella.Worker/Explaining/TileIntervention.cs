@@ -10,7 +10,7 @@ namespace Lamella.Worker;
 /// <param name="Shares">The shares of tiles.</param>
 /// <param name="Relevant">How far the result moves away from (taken) or towards (added) the model's answer, by share.</param>
 /// <param name="RandomOrders">The same for tiles in random orders.</param>
-public sealed record TileIntervention(ImmutableArray<double> Shares, ImmutableArray<double> Relevant,
+internal sealed record TileIntervention(ImmutableArray<double> Shares, ImmutableArray<double> Relevant,
     ImmutableArray<ImmutableArray<double>> RandomOrders)
 {
     /// <summary>Number of random orders.</summary>

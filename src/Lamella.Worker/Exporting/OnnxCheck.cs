@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Compares a model's ONNX file with the trainer.</summary>
-public static class OnnxCheck
+internal static class OnnxCheck
 {
     /// <summary>Maximum difference of raw outputs, relative to those above 1.</summary>
     public const double MaxOutputDifference = 1e-4;

@@ -9,7 +9,7 @@ namespace Lamella.Worker;
 /// one.</param>
 /// <param name="hospitals">The patients of each hospital.</param>
 /// <param name="bags">A cache shared with other trainers; null for its own.</param>
-public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, DrawSource draws, ulong seed,
+internal sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, DrawSource draws, ulong seed,
     IReadOnlyList<SiteExamples> hospitals,
     BagCache? bags = null)
 {

@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// <param name="Unit">Completed rounds (federated) or passes (local, pooled).</param>
 /// <param name="Loss">Mean training loss of the unit.</param>
 /// <param name="HoldoutLoss">Loss on the validation set; null without one.</param>
-public sealed record CurvePoint(int Unit, double Loss, double? HoldoutLoss)
+internal sealed record CurvePoint(int Unit, double Loss, double? HoldoutLoss)
 {
     /// <summary>
     /// Gets whether training had come to its end (<see cref="Convergence"/>). A regression has no curve, and is always fitted to its end.

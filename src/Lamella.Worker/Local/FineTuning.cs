@@ -6,7 +6,7 @@ namespace Lamella.Worker;
 /// </summary>
 /// <param name="strategy">The strategy that trained the federated model.</param>
 /// <param name="bags">A cache shared with other trainers.</param>
-public sealed class FineTuning(StudyProtocol protocol, StrategySpec strategy, ModelShape shape, BagCache bags)
+internal sealed class FineTuning(StudyProtocol protocol, StrategySpec strategy, ModelShape shape, BagCache bags)
 {
     /// <summary>Gets the fine-tuned weights [total count].</summary>
     /// <param name="federated">The federated model as the site would use it.</param>

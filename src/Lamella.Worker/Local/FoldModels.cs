@@ -5,7 +5,7 @@ namespace Lamella.Worker;
 /// <see cref="CrossValidation"/>. A model that is the mean of its folds lacks the first; without folds, the array is just the model.
 /// A private regression has its last state there, which begins with the model.
 /// </summary>
-public static class FoldModels
+internal static class FoldModels
 {
     /// <summary>Fits the models.</summary>
     /// <param name="fit">Fits the model that leaves out a fold; null: none.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Observes training in one place without affecting it.</summary>
-public interface ICentralTrainingObserver
+internal interface ICentralTrainingObserver
 {
     /// <summary>Reports a completed step.</summary>
     /// <param name="step">The step within its pass.</param>

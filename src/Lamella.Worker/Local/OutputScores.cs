@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Converts raw model outputs into scores.</summary>
-public static class OutputScores
+internal static class OutputScores
 {
     /// <summary>Converts outputs: to a probability (binary), by softmax (multiclass), or not at all (survival, regression).</summary>
     /// <param name="outputs">Raw outputs [n, task.Outputs], changed in place.</param>

@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// Fits a linear head to convergence on patients in one place, by the steps that a coordinator takes on the sites' gradients: a pooled fit
 /// and a federated one end in the same weights.
 /// </summary>
-public static class RegressionFit
+internal static class RegressionFit
 {
     /// <summary>More evaluations than any well-posed fit needs.</summary>
     private const int MaxSteps = 500;

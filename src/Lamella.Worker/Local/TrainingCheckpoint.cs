@@ -9,7 +9,7 @@ namespace Lamella.Worker;
 /// <param name="Optimiser">The optimiser's state.</param>
 /// <param name="Best">The weights with the lowest validation loss; empty without early stopping.</param>
 /// <param name="Curve">The learning curve.</param>
-public sealed record TrainingCheckpoint(int Units, long Step, float[] Weights, OptimiserState? Optimiser, float[] Best,
+internal sealed record TrainingCheckpoint(int Units, long Step, float[] Weights, OptimiserState? Optimiser, float[] Best,
     IReadOnlyList<CurvePoint> Curve)
 {
     public void Write(Stream stream)

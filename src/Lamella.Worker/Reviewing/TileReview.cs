@@ -11,7 +11,7 @@ namespace Lamella.Worker;
 /// <param name="store">The store of the patients' slides; null for the bags of another program.</param>
 /// <param name="folder">The folder for page and key.</param>
 /// <param name="nameKey">Key for the patients' pseudonyms.</param>
-public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, SlideStore? store, TileReviewFolder folder,
+internal sealed class TileReview(StudyProtocol protocol, ExplainedModel model, SlideStore? store, TileReviewFolder folder,
     byte[] nameKey)
 {
     /// <summary>Gets the hash of the study, which may have more models than this one.</summary>

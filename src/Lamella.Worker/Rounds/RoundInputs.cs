@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// <param name="Model">The federated model, seekable.</param>
 /// <param name="ServerControl">The strategy's control variate; null if it has none.</param>
 /// <param name="Aggregates">Totals of the preparation round; null without one.</param>
-public sealed record RoundInputs(Stream Model, Stream? ServerControl = null, Stream? Aggregates = null)
+internal sealed record RoundInputs(Stream Model, Stream? ServerControl = null, Stream? Aggregates = null)
 {
     /// <summary>Gets whether the caller has checked the files' hashes.</summary>
     public bool AreChecked { get; init; }

@@ -12,7 +12,7 @@ namespace Lamella.Worker;
 /// <param name="plan">The site's settings for the run.</param>
 /// <param name="trainer">The trainer for the plan's model; one round uses it at a time.</param>
 /// <param name="store">The run's committed rounds.</param>
-public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, SiteStateStore store)
+internal sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, SiteStateStore store)
 {
     private readonly Dictionary<RoundKind, IRoundWork> works = [];
 

@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>A site's settings for a run.</summary>
-public sealed record SiteRunPlan
+internal sealed record SiteRunPlan
 {
     public required SiteId Site { get; init; }
 

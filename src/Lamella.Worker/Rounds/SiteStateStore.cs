@@ -8,7 +8,7 @@ namespace Lamella.Worker;
 /// lost the last one.
 /// </summary>
 /// <param name="folder">The run's folder at this site.</param>
-public sealed class SiteStateStore(string folder)
+internal sealed class SiteStateStore(string folder)
 {
     private const string StateFile = "state.bin", ReportFile = "report.json";
 

@@ -6,7 +6,7 @@ namespace Lamella.Worker;
 /// are merged, because withheld ones would follow from the totals. Sums are rounded, because exact bits can confirm a member.
 /// </remarks>
 /// <param name="folder">Keeps the patients' scores until every seed was tested.</param>
-public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run, SiteData data)
+internal sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run, SiteData data)
 {
     private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
 

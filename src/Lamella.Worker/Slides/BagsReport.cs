@@ -2,4 +2,4 @@ namespace Lamella.Worker;
 
 /// <summary>The result of a <see cref="BagsJob"/>.</summary>
 /// <param name="Contract">How the bags were made.</param>
-public sealed record BagsReport(BagBuildResult Result, FeatureContract Contract);
+internal sealed record BagsReport(BagBuildResult Result, FeatureContract Contract);

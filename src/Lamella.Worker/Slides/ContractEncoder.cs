@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Opens the encoder of a contract and checks it against the contract's reference features.</summary>
-public static class ContractEncoder
+internal static class ContractEncoder
 {
     /// <summary>How much TF32 may change the reference tile's features. Its trial has checked them in full precision before.</summary>
     private const double Tf32Tolerance = 0.01;

@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// <param name="Summary">Counts.</param>
 /// <param name="ContractSha256">Hash of the bags' contract.</param>
 /// <param name="Owners">The table that links slides to patients; null without one.</param>
-public sealed record ExtractionReport(ExtractionSummary Summary, string ContractSha256, SlideOwners? Owners)
+internal sealed record ExtractionReport(ExtractionSummary Summary, string ContractSha256, SlideOwners? Owners)
 {
     /// <summary>Gets the same in the types that a site can read.</summary>
     internal SlidesExtracted ToAnswer()

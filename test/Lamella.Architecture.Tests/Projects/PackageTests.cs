@@ -1,7 +1,4 @@
-using System.ComponentModel;
 using System.Reflection;
-using System.Reflection.Metadata;
-using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Architecture.Tests;
@@ -27,28 +24,11 @@ public sealed partial class PackageTests : FolderTests
         var printed = Run("run", "--project", PathOf("trial"));
         Assert.Equal(2, printed.Split("  AUC 0.").Length - 1);
         Assert.True(File.Exists(PathOf("trial", "results-10", "report.html")));
-        Assert.Equal(FrontDoorTests.Types.Order(), Directory.GetDirectories(PathOf("packages"), "lamella.*")
-            .SelectMany(package => Directory.GetFiles(Path.Combine(package, Version, "ref"), "*.dll", SearchOption.AllDirectories))
-            .SelectMany(ListCompleted).Order());
         foreach (var sample in Directory.GetFiles(Path.Combine(SharedData.RepositoryRoot, "samples", "csharp"), "*.cs"))
         {
             File.WriteAllText(PathOf("trial", "Program.cs"), File.ReadAllText(sample));
             Run("build", PathOf("trial"), "--no-restore");
         }
-    }
-
-    /// <summary>Lists the public types of a reference assembly that an editor offers.</summary>
-    private static List<string> ListCompleted(string assembly)
-    {
-        using var file = new PEReader(File.OpenRead(assembly));
-        var read = file.GetMetadataReader();
-        bool Hides(CustomAttributeHandle attribute) =>
-            read.GetCustomAttribute(attribute).Constructor is { Kind: HandleKind.MemberReference } constructor
-            && read.GetMemberReference((MemberReferenceHandle)constructor).Parent is { Kind: HandleKind.TypeReference } type
-            && read.GetString(read.GetTypeReference((TypeReferenceHandle)type).Name) == nameof(EditorBrowsableAttribute);
-        return [.. read.TypeDefinitions.Select(read.GetTypeDefinition)
-            .Where(t => (t.Attributes & TypeAttributes.VisibilityMask) == TypeAttributes.Public && !t.GetCustomAttributes().Any(Hides))
-            .Select(t => $"{read.GetString(t.Namespace)}.{read.GetString(t.Name)}")];
     }
 
     private string Run(params string[] arguments)

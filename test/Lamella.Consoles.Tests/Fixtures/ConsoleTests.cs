@@ -32,20 +32,20 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     private readonly List<IDisposable> kept = [];
     private WebApplication site = null!;
 
-    protected TestLog Log { get; } = new();
+    internal TestLog Log { get; } = new();
 
     /// <summary>Gets the clock of the consoles.</summary>
     protected ShiftedTime Time { get; } = new();
 
     protected virtual TimeProvider CoordinatorTime => TimeProvider.System;
 
-    protected RunningCoordinator Coordinator { get; private set; } = null!;
+    internal RunningCoordinator Coordinator { get; private set; } = null!;
 
     protected string CoordinatorFolder => PathOf("c");
 
-    protected SiteFolder Site => new(PathOf("north"));
+    internal SiteFolder Site => new(PathOf("north"));
 
-    protected SiteHost SiteHost => site.Services.GetRequiredService<SiteHost>();
+    internal SiteHost SiteHost => site.Services.GetRequiredService<SiteHost>();
 
     /// <summary>Gets the address of the study's page in both consoles.</summary>
     protected string Study { get; private set; } = "";
@@ -107,7 +107,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
 
     /// <summary>Starts a console with an account for each role, and those that are named.</summary>
     /// <param name="more">Further accounts with a role each; null: no account at all.</param>
-    protected async Task<RunningConsole> StartAsync(ConsoleKind kind, Func<ConsoleOptions, ConsoleOptions>? configure = null,
+    internal async Task<RunningConsole> StartAsync(ConsoleKind kind, Func<ConsoleOptions, ConsoleOptions>? configure = null,
         params (string Account, string Role)[]? more)
     {
         var isSite = kind == SiteConsole.Kind;
@@ -150,7 +150,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     }
 
     /// <summary>Checks a study with a cohort, and approves it with all that it asks for.</summary>
-    protected async Task ApproveWithCohortAsync(ConsoleVisitor steward, string study, string cohort)
+    internal async Task ApproveWithCohortAsync(ConsoleVisitor steward, string study, string cohort)
     {
         var page = $"/studies/{study}";
         await steward.SendAsync(page, $"{page}/check", ("cohort", cohort));
@@ -160,7 +160,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     }
 
     /// <summary>Matches the table with all its codes, and waits for the check.</summary>
-    protected async Task MatchAsync(ConsoleVisitor steward, params (string, string)[] more)
+    internal async Task MatchAsync(ConsoleVisitor steward, params (string, string)[] more)
     {
         await steward.SendAsync($"{Study}/map?table=export.csv", $"{Study}/map",
             [.. more, ("patient", "Fallnummer"), ("column age", "Alter"),
@@ -181,17 +181,17 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     private async Task StartCoordinatorAsync() =>
         Coordinator = await RunningCoordinator.StartAsync(Lamella.Coordinator.CoordinatorFolder.Open(CoordinatorFolder), CoordinatorTime);
 
-    protected sealed record RunningConsole(WebApplication App, ConsoleOptions Options, Dictionary<string, Uri> Links,
+    internal sealed record RunningConsole(WebApplication App, ConsoleOptions Options, Dictionary<string, Uri> Links,
         Func<ConsoleVisitor, ConsoleVisitor> Keep)
     {
-        public async Task<ConsoleVisitor> EnterAsync(string account, bool followsRedirects = true)
+        internal async Task<ConsoleVisitor> EnterAsync(string account, bool followsRedirects = true)
         {
             var person = Keep(await ConsoleVisitor.EnterAsync(Links[account], followsRedirects));
             person.Inspect = TerminalWords.RequireNone;
             return person;
         }
 
-        public ConsoleVisitor Visit(bool followsRedirects = true) => Keep(new ConsoleVisitor(Options.Address.Url, followsRedirects));
+        internal ConsoleVisitor Visit(bool followsRedirects = true) => Keep(new ConsoleVisitor(Options.Address.Url, followsRedirects));
 
         public string ReadActs() => File.ReadAllText(Path.Combine(Options.State, "acts.log"));
     }
@@ -202,7 +202,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         public TimeSpan Ahead { get; set; }
 
         /// <summary>Gets or sets the clock of new timers; null: the system's.</summary>
-        public ManualTime? Timers { get; set; }
+        internal ManualTime? Timers { get; set; }
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
             (Timers ?? System).CreateTimer(callback, state, dueTime, period);

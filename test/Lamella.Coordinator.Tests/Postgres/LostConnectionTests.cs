@@ -13,7 +13,7 @@ public sealed class LostConnectionTests : IDisposable
     private readonly PostgresMedium medium;
     private readonly PostgresEventStore store;
 
-    public LostConnectionTests(PostgresServer server)
+    internal LostConnectionTests(PostgresServer server)
     {
         this.server = server;
         medium = new PostgresMedium(server);

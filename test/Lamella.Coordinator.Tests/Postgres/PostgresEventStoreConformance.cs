@@ -4,7 +4,7 @@ namespace Lamella.Coordinator.Tests;
 [Trait("Tier", "long")]
 public class PostgresEventStoreConformance(PostgresServer server) : EventStoreConformance
 {
-    protected override EventStoreMedium NewMedium() => new PostgresMedium(server);
+    internal override EventStoreMedium NewMedium() => new PostgresMedium(server);
 
-    protected override EventStoreMedium NewSmallMedium() => new PostgresMedium(server, isSmall: true);
+    internal override EventStoreMedium NewSmallMedium() => new PostgresMedium(server, isSmall: true);
 }

@@ -39,7 +39,7 @@ internal sealed class PostgresMedium : EventStoreMedium
         }
     }
 
-    public override IEventStore Open()
+    internal override IEventStore Open()
     {
         server.Kill(Database);
         Line.Restore();

@@ -7,7 +7,7 @@ public abstract class TableDraftTests : DraftTests
 
     private RandomStream random = new(7, "", "table-draft", 0);
 
-    protected DraftedStudy Drafted => field ??= Create();
+    internal DraftedStudy Drafted => field ??= Create();
 
     protected StudyProtocol Protocol => ProtocolReader.ReadOrThrow(Drafted.File);
 
@@ -31,7 +31,7 @@ public abstract class TableDraftTests : DraftTests
 
     protected string MapOf(string site) => PathOf("small", site + ".map.yaml");
 
-    protected Cohort CohortOf(string site) => CohortReader.Read(Protocol, new SiteId(site), MapReader.ReadOrThrow(MapOf(site)), Folder, 42);
+    internal Cohort CohortOf(string site) => CohortReader.Read(Protocol, new SiteId(site), MapReader.ReadOrThrow(MapOf(site)), Folder, 42);
 
     /// <summary>Gets a predictor of the patient in a row, as the hospital reads it.</summary>
     protected double ValueOf(string variable, int row) =>

@@ -84,7 +84,7 @@ public sealed class ClusterExecutorConformance(SlurmCluster cluster) : ExecutorC
         Assert.Equal(2, cluster.JobNames().Except(known).Count());
     }
 
-    protected override ExecutorMedium NewMedium() => new WorkerSite { Cluster = cluster };
+    internal override ExecutorMedium NewMedium() => new WorkerSite { Cluster = cluster };
 
     private void FailNode(int step)
     {

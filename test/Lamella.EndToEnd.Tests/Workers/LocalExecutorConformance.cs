@@ -3,5 +3,5 @@ namespace Lamella.EndToEnd.Tests;
 [Collection(nameof(WholeProcess))]
 public class LocalExecutorConformance : ExecutorConformance
 {
-    protected override ExecutorMedium NewMedium() => new WorkerSite();
+    internal override ExecutorMedium NewMedium() => new WorkerSite();
 }

@@ -39,9 +39,9 @@ internal sealed class WorkerSite : ExecutorMedium
 
     public RoundOrder Order { get; }
 
-    public override JobFolder NewJob() => NewJob(study.Protocol);
+    internal override JobFolder NewJob() => NewJob(study.Protocol);
 
-    public override JobFolder NewEndlessJob() =>
+    internal override JobFolder NewEndlessJob() =>
         NewJob(study.Protocol with { Training = study.Protocol.Training with { RoundSteps = 1_000_000 } });
 
     private JobFolder NewJob(StudyProtocol protocol)
@@ -66,7 +66,7 @@ internal sealed class WorkerSite : ExecutorMedium
         return job;
     }
 
-    public override UpdateMade Expected()
+    internal override UpdateMade Expected()
     {
         var protocol = study.Protocol;
         var secret = StudySecrets.FileOf(new SiteFolder(Home).Studies, Run.ProtocolSha256);
@@ -96,7 +96,7 @@ internal sealed class WorkerSite : ExecutorMedium
     /// <summary>The cluster that runs its jobs; null: this process starts workers.</summary>
     public SlurmCluster? Cluster { get; init; }
 
-    public override IExecutor Open() => Cluster?.Open(WorkerCommand.Find(), Home) ?? OpenAt(Home);
+    internal override IExecutor Open() => Cluster?.Open(WorkerCommand.Find(), Home) ?? OpenAt(Home);
 
     /// <summary>The executor of another site's folder.</summary>
     public static IExecutor OpenAt(string home) => new LocalExecutor(
@@ -105,7 +105,7 @@ internal sealed class WorkerSite : ExecutorMedium
         AllowsUnconfinedWork = () => true,
     };
 
-    public override IExecutor OpenScript(string script) => Cluster?.Open(new WorkerCommand("/bin/bash", ["-c", script]), Home)
+    internal override IExecutor OpenScript(string script) => Cluster?.Open(new WorkerCommand("/bin/bash", ["-c", script]), Home)
         ?? new LocalExecutor(new WorkerCommand("/bin/bash", ["-c", script]), WorkerSandbox.Detect(), Home, TimeProvider.System)
         {
             AllowsUnconfinedWork = () => true,

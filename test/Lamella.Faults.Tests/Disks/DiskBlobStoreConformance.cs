@@ -2,9 +2,9 @@ namespace Lamella.Faults.Tests;
 
 public class DiskBlobStoreConformance : BlobStoreConformance
 {
-    protected override BlobStoreMedium NewMedium() => new DiskMedium();
+    internal override BlobStoreMedium NewMedium() => new DiskMedium();
 
-    protected override BlobStoreMedium NewSmallMedium() => new DiskMedium();
+    internal override BlobStoreMedium NewSmallMedium() => new DiskMedium();
 
     private sealed class DiskMedium : BlobStoreMedium
     {
@@ -13,7 +13,7 @@ public class DiskBlobStoreConformance : BlobStoreConformance
 
         public override int Leftovers => disk.Incoming.Count;
 
-        public override IBlobStore Open()
+        internal override IBlobStore Open()
         {
             disk.Restart();
             return store = new DiskBlobStore(disk);

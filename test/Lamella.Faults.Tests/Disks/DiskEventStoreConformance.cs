@@ -2,9 +2,9 @@ namespace Lamella.Faults.Tests;
 
 public class DiskEventStoreConformance : EventStoreConformance
 {
-    protected override EventStoreMedium NewMedium() => new DiskMedium();
+    internal override EventStoreMedium NewMedium() => new DiskMedium();
 
-    protected override EventStoreMedium NewSmallMedium() => new DiskMedium();
+    internal override EventStoreMedium NewSmallMedium() => new DiskMedium();
 
     private sealed class DiskMedium : EventStoreMedium
     {
@@ -13,7 +13,7 @@ public class DiskEventStoreConformance : EventStoreConformance
         /// <summary>The process dies in the middle of the append, or when it is durable.</summary>
         public override int CrashPointCount => 2;
 
-        public override IEventStore Open()
+        internal override IEventStore Open()
         {
             disk.Restart();
             return new DiskEventStore(disk);

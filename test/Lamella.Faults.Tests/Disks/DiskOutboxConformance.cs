@@ -2,15 +2,15 @@ namespace Lamella.Faults.Tests;
 
 public class DiskOutboxConformance : OutboxConformance
 {
-    protected override OutboxMedium NewMedium() => new DiskMedium();
+    internal override OutboxMedium NewMedium() => new DiskMedium();
 
-    protected override OutboxMedium NewSmallMedium() => new DiskMedium();
+    internal override OutboxMedium NewSmallMedium() => new DiskMedium();
 
     private sealed class DiskMedium : OutboxMedium
     {
         private readonly SimulatedDisk disk = new();
 
-        public override IOutbox Open()
+        internal override IOutbox Open()
         {
             disk.Restart();
             return new DiskOutbox(disk);
@@ -20,7 +20,7 @@ public class DiskOutboxConformance : OutboxConformance
 
         public override void MakeRoom() => disk.IsFull = false;
 
-        public override void CrashDuringSave(IReadOnlyList<SignedStatement> statements)
+        internal override void CrashDuringSave(IReadOnlyList<SignedStatement> statements)
         {
             disk.DiesAt = (0, false);
             Assert.Throws<SimulatedCrash>(() => Open().Save(statements));

@@ -63,7 +63,7 @@ public class MaskedScenarioTests
     [InlineData(FaultKind.ConsentWithdrawn)]
     [InlineData(FaultKind.SiteRestored)]
     [InlineData(FaultKind.WorkDiffers)]
-    public void A_site_that_cannot_continue_begins_an_attempt_with_all_who_then_approve_again(FaultKind kind)
+    internal void A_site_that_cannot_continue_begins_an_attempt_with_all_who_then_approve_again(FaultKind kind)
     {
         var played = new Played(Network(quorum: 4, Fault(kind, A, 150, kind == FaultKind.SiteRestored ? 1 : 5)));
         var second = Assert.Single(played.Events.OfType<AttemptOpened>(), a => a.Attempt > 1);
@@ -90,7 +90,7 @@ public class MaskedScenarioTests
     [Theory]
     [InlineData(RunPhase.Ready)]
     [InlineData(RunPhase.Waiting)]
-    public void A_hospital_that_stays_away_beyond_the_deadline_is_left_out_if_the_quorum_allows_it(RunPhase phase)
+    internal void A_hospital_that_stays_away_beyond_the_deadline_is_left_out_if_the_quorum_allows_it(RunPhase phase)
     {
         var played = new Played(Network(quorum: 3, Fault(FaultKind.HospitalAway, D, 300, 60)), federation => e =>
         {

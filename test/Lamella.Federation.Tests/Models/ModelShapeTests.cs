@@ -70,7 +70,7 @@ public sealed class ModelShapeTests
         Assert.Equal(Stage.Matrix, Shape(HeadPresets.Create("deepmil"), slides).Input.Stage);
     }
 
-    public static TheoryData<Block[]> Faulty => new()
+    internal static TheoryData<Block[]> Faulty => new()
     {
         { [new LinearBlock(8)] },
         { [new PoolBlock(PoolKind.Mean), new PoolBlock(PoolKind.Mean)] },
@@ -89,7 +89,7 @@ public sealed class ModelShapeTests
 
     [Theory]
     [MemberData(nameof(Faulty))]
-    public void Faults_say_what_is_wrong(Block[] blocks)
+    internal void Faults_say_what_is_wrong(Block[] blocks)
     {
         var model = new ModelSpec { Head = "composed", Blocks = [.. blocks] };
         Assert.NotEmpty(ModelShape.Check(model, Tiles(16), Binary, 0));

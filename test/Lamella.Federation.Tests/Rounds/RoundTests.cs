@@ -24,6 +24,6 @@ public class RoundTests
     [InlineData(RunPhase.Waiting, RunStep.Close)]
     [InlineData(RunPhase.Ended, RunStep.OpenRound)]
     [InlineData(RunPhase.Ended, RunStep.End)]
-    public void What_is_not_in_the_table_is_a_fault(RunPhase phase, RunStep step) =>
+    internal void What_is_not_in_the_table_is_a_fault(RunPhase phase, RunStep step) =>
         Assert.ThrowsCode(ErrorCodes.LedgerBroken, () => RoundStateMachine.Default.GetNext(phase, step));
 }

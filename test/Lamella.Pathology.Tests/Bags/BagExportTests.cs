@@ -8,7 +8,7 @@ public sealed class BagExportTests : ExtractionTests
     [InlineData(BagLayout.Clam, "h5_files")]
     [InlineData(BagLayout.Trident, "")]
     [InlineData(BagLayout.Stamp, "")]
-    public void Bags_come_back_with_the_same_features_and_places(BagLayout layout, string folder)
+    internal void Bags_come_back_with_the_same_features_and_places(BagLayout layout, string folder)
     {
         new SlideZoo(Slides).Good();
         Extract();

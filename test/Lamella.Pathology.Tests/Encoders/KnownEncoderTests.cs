@@ -48,7 +48,7 @@ public sealed class KnownEncoderTests : FolderTests
     [InlineData(InputScaling.ImageNet, 2.2489, -2.0357, 0.42649)]
     [InlineData(InputScaling.HOptimus, 1.38179, -2.51493, -1.13598)]
     [InlineData(InputScaling.Clip, 1.93034, -1.75210, 0.33995)]
-    public void Scalings_by_hand(InputScaling scaling, double redOf255, double greenOf0, double blueOf128)
+    internal void Scalings_by_hand(InputScaling scaling, double redOf255, double greenOf0, double blueOf128)
     {
         var scale = PixelScale.Of(scaling);
         Assert.Equal(redOf255, scale.Table(0)[255], 1e-4);

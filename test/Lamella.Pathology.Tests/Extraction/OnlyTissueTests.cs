@@ -117,7 +117,7 @@ public sealed class OnlyTissueTests : ExtractionTests
     [InlineData(TileSampling.Random, 7, 7, false)]
     [InlineData(TileSampling.Spread, 7, 7, true)]
     [InlineData(TileSampling.Spread, 12, 8, false)]
-    public void The_budget_is_spent_on_tissue_and_each_row_has_its_own_features(TileSampling sampling, int budget, int tiles, bool reuses)
+    internal void The_budget_is_spent_on_tissue_and_each_row_has_its_own_features(TileSampling sampling, int budget, int tiles, bool reuses)
     {
         Paint((x, y, colour) => IsAltered(x, y) ? new Vector3(230, 200, 225) : colour);
         var all = ListRows();

@@ -24,7 +24,7 @@ public sealed class ReadingFindingsTests : ExtractionTests
     [InlineData("PhysicalSizeX='0.499'", 0.499, null)]
     [InlineData("PhysicalSizeX='0.4'", 0.4, SlideVerdict.Ok)]
     [InlineData("PhysicalSizeX='500'", 0.5, SlideVerdict.Warning)]
-    public void A_stated_resolution_that_differs_from_the_option_is_named(string stated, double used, SlideVerdict? verdict)
+    internal void A_stated_resolution_that_differs_from_the_option_is_named(string stated, double used, SlideVerdict? verdict)
     {
         var page = Scenes.Paint(64, 16, 48);
         WriteOme(SlideOf("a.tif"), Describe("", page, stated), page);

@@ -19,7 +19,7 @@ public sealed class ResolutionDoubtTests : ExtractionTests
     [InlineData(null, 0.05, ResolutionSource.TiffTags, SlideVerdict.Warning)]
     [InlineData(null, 0.05, ResolutionSource.Override, null)]
     [InlineData(null, 0.5, ResolutionSource.Option, null)]
-    public void A_resolution_must_fit_the_magnification(double? stated, double used, ResolutionSource source, SlideVerdict? verdict) =>
+    internal void A_resolution_must_fit_the_magnification(double? stated, double used, ResolutionSource source, SlideVerdict? verdict) =>
         Assert.Equal(verdict, ResolutionDoubt.Find(new Resolution(used, used, source), stated)?.Verdict);
 
     [Theory]

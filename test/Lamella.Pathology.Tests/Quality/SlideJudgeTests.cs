@@ -20,7 +20,7 @@ public sealed class SlideJudgeTests
         Stain = StainVerdict.HaematoxylinEosin,
     };
 
-    public static TheoryData<string, SlideVerdict, SlideMeasures> Faults => new()
+    internal static TheoryData<string, SlideVerdict, SlideMeasures> Faults => new()
     {
         { FindingCodes.NoResolution, SlideVerdict.Refused, Good with { MicronsPerPixel = null } },
         { FindingCodes.AbsurdResolution, SlideVerdict.Refused, Good with { MicronsPerPixel = 25.4 } },
@@ -57,7 +57,7 @@ public sealed class SlideJudgeTests
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void Each_fault_is_one_finding(string code, SlideVerdict verdict, SlideMeasures measures)
+    internal void Each_fault_is_one_finding(string code, SlideVerdict verdict, SlideMeasures measures)
     {
         var finding = Assert.Single(SlideJudge.Judge(measures, new QualityOptions()));
         Assert.Equal((code, verdict), (finding.Code, finding.Verdict));

@@ -8,7 +8,7 @@ public sealed class SlideZooTests : ExtractionTests
 
     public SlideZooTests() => (zoo, pixels) = (new SlideZoo(Slides), new PixelZoo(Slides));
 
-    public static TheoryData<string, SlideVerdict, string?> Zoo => new()
+    internal static TheoryData<string, SlideVerdict, string?> Zoo => new()
     {
         { "good", SlideVerdict.Warning, FindingCodes.FewTiles },
         { "one level", SlideVerdict.Warning, FindingCodes.FewTiles },
@@ -40,7 +40,7 @@ public sealed class SlideZooTests : ExtractionTests
 
     [Theory]
     [MemberData(nameof(Zoo))]
-    public void Every_slide_has_its_verdict(string kind, SlideVerdict verdict, string? code)
+    internal void Every_slide_has_its_verdict(string kind, SlideVerdict verdict, string? code)
     {
         var file = Path.GetRelativePath(Slides, Make(kind));
         // Pictures say no resolution a scanner has; the tables of hospitals do.
@@ -118,7 +118,7 @@ public sealed class SlideZooTests : ExtractionTests
     [InlineData("openslide_fixtures/small.svs", SlideVerdict.Refused, FindingCodes.NoTissue)]
     [InlineData("openslide_fixtures/unopenable.tiff", SlideVerdict.Refused, FindingCodes.Damaged)]
     [InlineData("openslide_fixtures/unreadable.svs", SlideVerdict.Refused, FindingCodes.Damaged)]
-    public void Files_from_elsewhere_have_their_verdicts(string file, SlideVerdict verdict, string code)
+    internal void Files_from_elsewhere_have_their_verdicts(string file, SlideVerdict verdict, string code)
     {
         var path = SharedData.Require(["wsi", .. file.Split('/')]);
         File.Copy(path, SlideOf(Path.GetFileName(path)));

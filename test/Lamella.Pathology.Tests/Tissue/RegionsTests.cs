@@ -15,7 +15,7 @@ public sealed class RegionsTests
     [InlineData("""{"objectType":"detection"}""", null, RegionUse.Annotation)]
     [InlineData("""{"object_type":"cell","name":"Cell 1"}""", "Cell 1", RegionUse.Annotation)]
     [InlineData("null", null, RegionUse.Include)]
-    public void The_class_is_found_wherever_it_stands(string properties, string? name, RegionUse use)
+    internal void The_class_is_found_wherever_it_stands(string properties, string? name, RegionUse use)
     {
         var region = Assert.Single(Read(Feature(properties)).Items);
         Assert.Equal((name, use), (region.ClassName, region.Use));
@@ -30,7 +30,7 @@ public sealed class RegionsTests
     [InlineData("*", RegionUse.Exclude)]
     [InlineData("Necrosis", RegionUse.Annotation)]
     [InlineData(" ", RegionUse.Include)]
-    public void A_class_says_what_a_region_is_for(string name, RegionUse use) => Assert.Equal(use, Regions.UseOf(name));
+    internal void A_class_says_what_a_region_is_for(string name, RegionUse use) => Assert.Equal(use, Regions.UseOf(name));
 
     [Fact]
     public void A_collection_an_array_and_one_feature_read_alike()

@@ -8,7 +8,7 @@ public sealed class TissueFinderTests
     [InlineData(TissueMethod.Otsu)]
     [InlineData(TissueMethod.Saturation)]
     [InlineData(TissueMethod.Adaptive)]
-    public void A_square_of_tissue_on_glass_by_hand(TissueMethod method)
+    internal void A_square_of_tissue_on_glass_by_hand(TissueMethod method)
     {
         var slide = new PaintedSlide(400, 300);
         slide.Tissue(100, 50, 120, 100);

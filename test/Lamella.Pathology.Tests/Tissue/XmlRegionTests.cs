@@ -9,7 +9,7 @@ public sealed class XmlRegionTests
     [InlineData("None", RegionUse.Include)]
     [InlineData("Exclude", RegionUse.Exclude)]
     [InlineData("Tumor", RegionUse.Annotation)]
-    public void ASAP_has_groups_for_classes_ordered_corners_and_the_origin_of_the_slide(string group, RegionUse use)
+    internal void ASAP_has_groups_for_classes_ordered_corners_and_the_origin_of_the_slide(string group, RegionUse use)
     {
         var regions = Read(Asap("Spline", group, Box)).PlaceOn(new ScannedArea(100, 100, 50, 50));
         Assert.Equal((use, 8.5), (Assert.Single(regions.Items).Use, regions.Items[0].Polygons[0].Right));

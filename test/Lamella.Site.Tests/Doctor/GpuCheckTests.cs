@@ -6,7 +6,7 @@ public sealed class GpuCheckTests
     [Theory]
     [InlineData(null, HealthVerdict.Pass, "starts in a worker")]
     [InlineData("the driver finds no card", HealthVerdict.Warn, "A worker cannot use the GPU: the driver finds no card.")]
-    public async Task The_finding_repeats_what_the_worker_saw(string? fault, HealthVerdict verdict, string words)
+    internal async Task The_finding_repeats_what_the_worker_saw(string? fault, HealthVerdict verdict, string words)
     {
         var finding = await new GpuCheck(() => Task.FromResult(new SelfTest(null, null) { CardFault = fault })).RunAsync(default);
         Assert.Equal(verdict, finding.Verdict);
@@ -19,7 +19,7 @@ public sealed class GpuCheckTests
     [InlineData("7.0", "13.0", HealthVerdict.Warn, "Encoding needs compute capability 7.5, and Card has 7.0.")]
     [InlineData("8.0", "11.4", HealthVerdict.Warn, "Training needs driver 525 or newer (CUDA 12), and this one supports CUDA 11.4.")]
     [InlineData("6.1", "13.0", HealthVerdict.Warn, "Training needs compute capability 7.0, and Card has 6.1.")]
-    public async Task An_old_driver_or_card_is_named(string capability, string cuda, HealthVerdict verdict, string ending)
+    internal async Task An_old_driver_or_card_is_named(string capability, string cuda, HealthVerdict verdict, string ending)
     {
         var sent = new SelfTest(null, null) { Cards = [new NvidiaCard("Card", new Version(capability), new Version(cuda))] };
         var received = JsonSerializer.Deserialize<SelfTest>(JsonSerializer.Serialize(sent))!;

@@ -3,7 +3,7 @@ namespace Lamella.Site.Tests;
 /// <summary>What the doctor says of a machine; of the way to the coordinator speak tests on sockets.</summary>
 public sealed class SiteDoctorTests : FolderTests
 {
-    public static TheoryData<long, long, HealthVerdict> Disks => new()
+    internal static TheoryData<long, long, HealthVerdict> Disks => new()
     {
         { DiskCheck.GoodFreeBytes, 0, HealthVerdict.Pass },
         { DiskCheck.GoodFreeBytes - 1, 0, HealthVerdict.Warn },
@@ -14,7 +14,7 @@ public sealed class SiteDoctorTests : FolderTests
 
     [Theory]
     [MemberData(nameof(Disks))]
-    public async Task Little_disk_is_told_also_beside_what_the_studies_need(long free, long needed, HealthVerdict verdict)
+    internal async Task Little_disk_is_told_also_beside_what_the_studies_need(long free, long needed, HealthVerdict verdict)
     {
         var found = await LookAsync(new DiskCheck(PathOf("not", "there", "yet"), _ => free, needed));
         Assert.Equal(verdict, found.Verdict);
@@ -28,14 +28,14 @@ public sealed class SiteDoctorTests : FolderTests
     [InlineData(1, 8_000_000_000, HealthVerdict.Warn)]
     [InlineData(2, 3_900_000_000, HealthVerdict.Warn)]
     [InlineData(2, 4_000_000_000, HealthVerdict.Pass)]
-    public async Task A_small_machine_is_told(int cores, long memory, HealthVerdict verdict) =>
+    internal async Task A_small_machine_is_told(int cores, long memory, HealthVerdict verdict) =>
         Assert.Equal(verdict, (await LookAsync(new MachineCheck(cores, memory))).Verdict);
 
     [Theory]
     [InlineData("", HealthVerdict.Fail, ErrorCodes.ConfinementMissing)]
     [InlineData("confinement: required", HealthVerdict.Fail, ErrorCodes.ConfinementMissing)]
     [InlineData("confinement: optional", HealthVerdict.Warn, "")]
-    public async Task A_machine_without_bubblewrap_fails_unless_the_policy_allows_it(string line, HealthVerdict verdict, string code)
+    internal async Task A_machine_without_bubblewrap_fails_unless_the_policy_allows_it(string line, HealthVerdict verdict, string code)
     {
         await File.WriteAllTextAsync(
             PathOf("policy.yaml"), $"coordinators: []\nstudies: []\npurposes: []\napproval: {{names: [], accounts: []}}\n{line}\n");

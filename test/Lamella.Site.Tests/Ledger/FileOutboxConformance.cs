@@ -41,9 +41,9 @@ public class FileOutboxConformance : OutboxConformance
         Assert.ThrowsCode(ErrorCodes.FormatTooNew, medium.Open().Load, "version 2");
     }
 
-    protected override OutboxMedium NewMedium() => new FileOutboxMedium();
+    internal override OutboxMedium NewMedium() => new FileOutboxMedium();
 
-    protected override OutboxMedium NewSmallMedium() => new FileOutboxMedium(new SmallDisk(kilobytes: 1024));
+    internal override OutboxMedium NewSmallMedium() => new FileOutboxMedium(new SmallDisk(kilobytes: 1024));
 
     private static void IsRefused(FileOutboxMedium medium, byte[] file)
     {

@@ -7,13 +7,13 @@ internal sealed class FileOutboxMedium(SmallDisk? small = null) : OutboxMedium
 
     public string Path => System.IO.Path.Combine(small?.Folder ?? plain.FullName, "state", "outbox");
 
-    public override IOutbox Open() => new FileOutbox(Path);
+    internal override IOutbox Open() => new FileOutbox(Path);
 
     public override void Fill() => small!.Fill(leave: 8192);
 
     public override void MakeRoom() => small!.MakeRoom();
 
-    public override void CrashDuringSave(IReadOnlyList<SignedStatement> statements)
+    internal override void CrashDuringSave(IReadOnlyList<SignedStatement> statements)
     {
         var before = File.ReadAllBytes(Path);
         Open().Save(statements);

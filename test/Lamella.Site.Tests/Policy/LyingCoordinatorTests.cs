@@ -24,7 +24,7 @@ public sealed class LyingCoordinatorTests : IDisposable
 
     private LedgerBuilder Told => site.Ledger;
 
-    public static TheoryData<string, Action<StudyProtocol, LedgerBuilder>> Forgeries => new()
+    internal static TheoryData<string, Action<StudyProtocol, LedgerBuilder>> Forgeries => new()
     {
         { "the approved hash with another protocol under it",
             (p, l) => l.AppendInvalid(Proposal(p with { Title = "Another" }, ProtocolEncoding.Hash(p))) },
@@ -80,7 +80,7 @@ public sealed class LyingCoordinatorTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Forgeries), DisableDiscoveryEnumeration = true)]
-    public void A_forged_history_stops_the_site_with_a_code_and_words(string lie, Action<StudyProtocol, LedgerBuilder> tell)
+    internal void A_forged_history_stops_the_site_with_a_code_and_words(string lie, Action<StudyProtocol, LedgerBuilder> tell)
     {
         Assert.NotEmpty(lie);
         tell(PolicedSite.Protocol, Told);

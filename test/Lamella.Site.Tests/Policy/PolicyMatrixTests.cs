@@ -30,7 +30,7 @@ public sealed class PolicyMatrixTests : FolderTests
         MaxStudyBytes = 2 * Length,
     };
 
-    public static TheoryData<string, Func<SitePolicy, SitePolicy>> Studies => new()
+    internal static TheoryData<string, Func<SitePolicy, SitePolicy>> Studies => new()
     {
         { "coordinators:", p => p with { Coordinators = ["hub.example:7444"] } },
         { "coordinators:", p => p with { Coordinators = [] } },
@@ -72,7 +72,7 @@ public sealed class PolicyMatrixTests : FolderTests
 
     [Theory]
     [MemberData(nameof(Studies), DisableDiscoveryEnumeration = true)]
-    public void One_beyond_a_limit_a_study_is_refused_by_that_field_alone(string field, Func<SitePolicy, SitePolicy> change) =>
+    internal void One_beyond_a_limit_a_study_is_refused_by_that_field_alone(string field, Func<SitePolicy, SitePolicy> change) =>
         Assert.StartsWith(field, Assert.Single(PolicyRules.OfStudy(change(Wide), Hub, Study(Protocol))));
 
     [Theory]

@@ -74,7 +74,7 @@ public sealed class TwoPeopleTests : IDisposable
     [Theory]
     [InlineData(StudyAnswerKind.Refuse)]
     [InlineData(StudyAnswerKind.Revoke)]
-    public void To_refuse_or_revoke_takes_one(StudyAnswerKind kind)
+    internal void To_refuse_or_revoke_takes_one(StudyAnswerKind kind)
     {
         // Only what was approved can be revoked.
         if (kind == StudyAnswerKind.Revoke)

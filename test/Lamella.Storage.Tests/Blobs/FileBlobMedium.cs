@@ -10,7 +10,7 @@ internal sealed class FileBlobMedium(SmallDisk? small = null) : BlobStoreMedium
 
     private string Folder => small?.Folder ?? plain.FullName;
 
-    public override IBlobStore Open() => new FileBlobStore(Folder);
+    internal override IBlobStore Open() => new FileBlobStore(Folder);
 
     public override void Fill() => small!.Fill(leave: 64 << 10);
 

@@ -2,7 +2,7 @@ namespace Lamella.Storage.Tests;
 
 public class FileBlobStoreConformance : BlobStoreConformance
 {
-    protected override BlobStoreMedium NewMedium() => new FileBlobMedium();
+    internal override BlobStoreMedium NewMedium() => new FileBlobMedium();
 
-    protected override BlobStoreMedium NewSmallMedium() => new FileBlobMedium(new SmallDisk(kilobytes: 4096));
+    internal override BlobStoreMedium NewSmallMedium() => new FileBlobMedium(new SmallDisk(kilobytes: 4096));
 }

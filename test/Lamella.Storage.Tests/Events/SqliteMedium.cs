@@ -23,7 +23,7 @@ internal sealed class SqliteMedium : EventStoreMedium
 
     private string Folder => small?.Folder ?? plain.FullName;
 
-    public override IEventStore Open()
+    internal override IEventStore Open()
     {
         Crash(Snapshot());
         return store = new SqliteEventStore(Path);

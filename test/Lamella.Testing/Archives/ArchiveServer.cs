@@ -6,7 +6,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>A real archive in a process of its own: Orthanc with its DICOMweb plugin, or rclone's S3 server.</summary>
-public sealed class ArchiveServer : IDisposable
+internal sealed class ArchiveServer : IDisposable
 {
     private const string Orthanc = "/usr/sbin/Orthanc", Plugin = "/usr/share/orthanc/plugins/libOrthancDicomWeb.so", Key = "test";
 

@@ -4,7 +4,7 @@ using NetVips;
 namespace Lamella.Testing;
 
 /// <summary>Writes DICOM slides for an archive, and reads what extractions make of them.</summary>
-public static class ArchiveSlides
+internal static class ArchiveSlides
 {
     private const int Side = 256;
 

@@ -1,8 +1,10 @@
 namespace Lamella.Testing;
 
 /// <summary>What a blob store is kept on.</summary>
-public abstract class BlobStoreMedium : Medium<IBlobStore>
+public abstract class BlobStoreMedium : Medium
 {
+    internal abstract IBlobStore Open();
+
     /// <summary>How many things are on it beside whole blobs: half-written ones.</summary>
     public abstract int Leftovers { get; }
 

@@ -18,8 +18,8 @@ public abstract class Conformance<TMedium> : IDisposable
         GC.SuppressFinalize(this);
     }
 
-    protected abstract TMedium NewMedium();
+    internal abstract TMedium NewMedium();
 
     /// <summary>A new medium of a few megabytes at the most.</summary>
-    protected abstract TMedium NewSmallMedium();
+    internal abstract TMedium NewSmallMedium();
 }

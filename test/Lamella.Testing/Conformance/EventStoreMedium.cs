@@ -1,8 +1,10 @@
 namespace Lamella.Testing;
 
 /// <summary>What an event store is kept on.</summary>
-public abstract class EventStoreMedium : Medium<IEventStore>
+public abstract class EventStoreMedium : Medium
 {
+    internal abstract IEventStore Open();
+
     /// <summary>In how many ways an append can be torn.</summary>
     public abstract int CrashPointCount { get; }
 

@@ -114,7 +114,7 @@ public abstract class ExecutorConformance
     }
 
     /// <summary>A new study at a site.</summary>
-    protected abstract ExecutorMedium NewMedium();
+    internal abstract ExecutorMedium NewMedium();
 
     private static void KillAt(ExecutorMedium medium, JobProgress step)
     {

@@ -1,14 +1,12 @@
 namespace Lamella.Testing;
 
 /// <summary>What a store under test is kept on: a folder, a small disk, a simulated disk.</summary>
-public abstract class Medium<TStore> : IDisposable
+/// <remarks>
+/// A medium opens its store as a new process does. Whoever opened it before died at that moment: what was not durable is gone, what was
+/// held is free.
+/// </remarks>
+public abstract class Medium : IDisposable
 {
-    /// <summary>
-    /// Opens the store as a new process does. Whoever opened it before died at that moment: what was not durable is gone, what was held is
-    /// free.
-    /// </summary>
-    public abstract TStore Open();
-
     /// <summary>Takes all room away.</summary>
     public abstract void Fill();
 

@@ -75,7 +75,7 @@ public abstract class OutboxConformance : Conformance<OutboxMedium>
     }
 
     /// <summary>Statements that follow each other.</summary>
-    protected static IReadOnlyList<SignedStatement> Statements(long from, int count) =>
+    internal static IReadOnlyList<SignedStatement> Statements(long from, int count) =>
     [
         .. Enumerable.Range(0, count).Select(i => SignedStatement.Sign(
             new ApprovalRevoked(Site, from + i, Head.Empty, LedgerHash.Zero, "Dr Änne \"X\"", "two\nlines\tand a tab"),

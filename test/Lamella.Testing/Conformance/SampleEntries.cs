@@ -3,7 +3,7 @@ using Xunit;
 namespace Lamella.Testing;
 
 /// <summary>Entries for stores, which look at nothing but the index.</summary>
-public static class SampleEntries
+internal static class SampleEntries
 {
     /// <summary>An entry with bytes of every value.</summary>
     /// <param name="index">Its index; other indexes have other bytes.</param>

@@ -7,7 +7,7 @@ namespace Lamella.Testing;
 /// <param name="program">Creates the program's commands.</param>
 /// <param name="file">Where the protocol goes.</param>
 /// <param name="data">The data folder.</param>
-public sealed class DraftedStudy(Func<Command> program, string file, string data)
+internal sealed class DraftedStudy(Func<Command> program, string file, string data)
 {
     public string File => file;
 

@@ -6,7 +6,7 @@ namespace Lamella.Testing;
 /// Made-up honest hospitals: of very different sizes, with shifted values, rare codes and gaps, some with one class only or with a number
 /// in another unit. The seed decides everything; its remainder by 4 is the task.
 /// </summary>
-public sealed class RandomConsortium
+internal sealed class RandomConsortium
 {
     private const int Features = 12;
     private static readonly FeatureContract Contract =

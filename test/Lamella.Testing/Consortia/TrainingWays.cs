@@ -4,7 +4,7 @@ using Lamella.Protocols;
 namespace Lamella.Testing;
 
 /// <summary>One small study in every way in which a model can be trained and protected.</summary>
-public static class TrainingWays
+internal static class TrainingWays
 {
     private const string Text = """
         study: small

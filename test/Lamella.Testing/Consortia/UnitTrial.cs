@@ -7,7 +7,7 @@ namespace Lamella.Testing;
 /// <param name="Doubted">The honest hospitals with any doubt.</param>
 /// <param name="Changed">The predictors of one hospital that were multiplied or divided by a factor.</param>
 /// <param name="Named">Those of them that were doubted.</param>
-public sealed record UnitTrial(int Hospitals, int Doubted, int Changed, int Named)
+internal sealed record UnitTrial(int Hospitals, int Doubted, int Changed, int Named)
 {
     public static UnitTrial operator +(UnitTrial one, UnitTrial other) =>
         new(one.Hospitals + other.Hospitals, one.Doubted + other.Doubted, one.Changed + other.Changed, one.Named + other.Named);

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>What a written DICOM file says of its glass slide and of the scan.</summary>
-public sealed record DicomGlass(string Barcode)
+internal sealed record DicomGlass(string Barcode)
 {
     public string[] Dyes { get; init; } = [];
 

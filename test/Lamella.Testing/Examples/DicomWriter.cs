@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Lamella.Testing;
 
 /// <summary>Writes a DICOM slide of small tiles, for what real scanners write and no public file has.</summary>
-public sealed class DicomWriter
+internal sealed class DicomWriter
 {
     private readonly List<byte> bytes = [];
 

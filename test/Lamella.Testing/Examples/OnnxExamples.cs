@@ -4,7 +4,7 @@ using static Lamella.Testing.OnnxWire;
 namespace Lamella.Testing;
 
 /// <summary>The smallest ONNX models (onnx.proto3 names the numbers of the fields).</summary>
-public static class OnnxExamples
+internal static class OnnxExamples
 {
     /// <summary>Any n, 3 channels, any height and width.</summary>
     public static readonly int[] Tiles = [-1, 3, -1, -1];

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>Writes protobuf's wire format, field by field.</summary>
-public static class OnnxWire
+internal static class OnnxWire
 {
     public static byte[] Field(int number, params byte[] content) =>
         [.. Number((ulong)((number << 3) | 2)), .. Number((ulong)content.Length), .. content];

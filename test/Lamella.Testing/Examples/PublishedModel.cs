@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Lamella.Testing;
 
 /// <summary>Writes small models as timm and transformers save them. A value follows from its tensor's name and its place.</summary>
-public sealed class PublishedModel
+internal sealed class PublishedModel
 {
     public Dictionary<string, int[]> Tensors { get; } = [];
 

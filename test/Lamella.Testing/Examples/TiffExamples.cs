@@ -3,7 +3,7 @@ using NetVips;
 namespace Lamella.Testing;
 
 /// <summary>Small TIFF files that Lamella decodes itself.</summary>
-public static class TiffExamples
+internal static class TiffExamples
 {
     /// <summary>Writes an image of one colour and one strip.</summary>
     public static void WriteStrip(string path, byte[] colour)

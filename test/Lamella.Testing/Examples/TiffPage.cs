@@ -4,7 +4,7 @@ namespace Lamella.Testing;
 
 /// <summary>An image for <see cref="TiffWriter"/>.</summary>
 /// <param name="Value">Gets a value of a pixel from x, y and the number of the colour.</param>
-public sealed record TiffPage(int Width, int Height, Func<int, int, int, int> Value)
+internal sealed record TiffPage(int Width, int Height, Func<int, int, int, int> Value)
 {
     public int Samples { get; init; } = 3;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>Writes TIFF files with several images as converters do, with the highest byte of a number first.</summary>
-public sealed class TiffWriter
+internal sealed class TiffWriter
 {
     private const int Text = 2, Long = 4, Rational = 5;
 

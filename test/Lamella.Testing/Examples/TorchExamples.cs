@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Lamella.Testing;
 
 /// <summary>Writes PyTorch files with one storage from pickles, given as text with one character a byte.</summary>
-public static class TorchExamples
+internal static class TorchExamples
 {
     public static float[] Values => [0, 0.25f, 0.5f, 0.75f, 1, 1.25f];
 

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Lamella.Testing;
 
 /// <summary>Computes the codes of RFC 6238, as a phone does.</summary>
-public static class AuthenticatorApp
+internal static class AuthenticatorApp
 {
     /// <param name="key">The key in base 32, as a page shows it.</param>
     /// <param name="later">Steps of 30 seconds from now; a console accepts neighbouring ones.</param>

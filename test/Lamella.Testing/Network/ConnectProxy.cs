@@ -10,7 +10,7 @@ namespace Lamella.Testing;
 /// A hospital's HTTP proxy on loopback: CONNECT, with or without basic authentication; one that looks into TLS when it is given a
 /// certificate.
 /// </summary>
-public sealed class ConnectProxy : IAsyncDisposable
+internal sealed class ConnectProxy : IAsyncDisposable
 {
     private const int MaxHeadBytes = 8192;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>How a relayed line behaves. The default neither slows nor cuts.</summary>
-public sealed record ConnectionShape
+internal sealed record ConnectionShape
 {
     /// <summary>Maximum number of bytes a second each way, over all connections; 0: no bound.</summary>
     public double BytesPerSecond { get; init; }

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Testing;
 
 /// <summary>A browser without a screen or scripts: it keeps cookies, and sends forms with their hidden fields.</summary>
-public sealed partial class ConsoleVisitor : IDisposable
+internal sealed partial class ConsoleVisitor : IDisposable
 {
     /// <param name="followsRedirects">Whether it follows them as a browser does.</param>
     public ConsoleVisitor(Uri console, bool followsRedirects = true)

@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Lamella.Testing;
 
 /// <summary>Starts a site as <c>site run</c> does, but with its worker in this process.</summary>
-public static class InProcessSiteHost
+internal static class InProcessSiteHost
 {
     public static async Task<WebApplication> StartAsync(SiteFolder folder, string data)
     {

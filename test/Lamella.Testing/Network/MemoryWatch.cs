@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>What memory does while something goes on: what is alive before and after, and the most that was in use between.</summary>
-public sealed class MemoryWatch : IDisposable
+internal sealed class MemoryWatch : IDisposable
 {
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(50);
 

@@ -7,7 +7,7 @@ namespace Lamella.Testing;
 /// Reserves TCP ports on loopback. They are below the range that the kernel gives to connections and to listeners on port 0. The UDP
 /// port of the same number is the lock between test programs: only one can bind it, and it is released when that program ends.
 /// </summary>
-public static class Ports
+internal static class Ports
 {
     private const int First = 20_000, Count = 32_768 - First;
 

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Testing;
 
 /// <summary>A coordinator in this process, composed as <c>coordinator run</c> does.</summary>
-public sealed class RunningCoordinator : IAsyncDisposable
+internal sealed class RunningCoordinator : IAsyncDisposable
 {
     private const string Account = "test";
     private readonly WebApplication app;

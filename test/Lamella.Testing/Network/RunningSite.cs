@@ -7,7 +7,7 @@ namespace Lamella.Testing;
 /// A site that has joined, with the production host and connection; what its worker does is given. Its patients exist in memory: their
 /// cohort is a name.
 /// </summary>
-public sealed class RunningSite : IExecutor
+internal sealed class RunningSite : IExecutor
 {
     private static readonly string Fingerprint = new('0', 64);
 

@@ -9,7 +9,7 @@ namespace Lamella.Testing;
 /// A TCP relay on loopback between a site and its coordinator: counts what passes, and makes the line as slow, long and fragile as a test
 /// wants.
 /// </summary>
-public sealed class ShapedRelay : IAsyncDisposable
+internal sealed class ShapedRelay : IAsyncDisposable
 {
     private const int Packet = 1400 * 3;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Testing;
 
 /// <summary>Waits for what a running site does.</summary>
-public static class SiteHostExtensions
+internal static class SiteHostExtensions
 {
     /// <summary>Waits until a condition of the site's agent is true.</summary>
     public static Task WhenAsync(this SiteHost host, Func<SiteAgent, bool> holds) =>

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Lamella.Testing;
 
 /// <summary>Painted H&amp;E tissue in memory, which tests alter at known places before they write it as a slide.</summary>
-public sealed class PaintedPicture : IRegionPainter
+internal sealed class PaintedPicture : IRegionPainter
 {
     /// <summary>Width and height in pixels: 10 x 8 tiles of 224 px.</summary>
     public const int Width = 2240, Height = 1792;

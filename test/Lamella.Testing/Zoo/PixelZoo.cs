@@ -6,7 +6,7 @@ namespace Lamella.Testing;
 /// Images with unusual pixels, tiled and pyramidal where they are TIFF, of the same size and tissue as <see cref="SlideZoo"/>.
 /// </summary>
 /// <param name="folder">Where they are written.</param>
-public sealed class PixelZoo(string folder)
+internal sealed class PixelZoo(string folder)
 {
     /// <summary>One grey channel of 8 bits, JPEG in TIFF.</summary>
     public string Grey() => Tiff("grey.tif", image => image.Colourspace(Enums.Interpretation.Bw), Enums.ForeignTiffCompression.Jpeg);

@@ -6,7 +6,7 @@ namespace Lamella.Testing;
 /// <param name="left">Left edge of the tissue in pixels.</param>
 /// <param name="top">Upper edge.</param>
 /// <param name="width">Width; 0: no tissue at all.</param>
-public sealed class PlainTissue(int left, int top, int width, int height) : IRegionPainter
+internal sealed class PlainTissue(int left, int top, int width, int height) : IRegionPainter
 {
     private const int DotEvery = 12, Dot = 5;
 

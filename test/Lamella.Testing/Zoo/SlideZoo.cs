@@ -5,7 +5,7 @@ namespace Lamella.Testing;
 /// otherwise a slide is 1,600 x 1,200 px at .5 um/px with tissue of 1,000 x 800 px in its middle.
 /// </summary>
 /// <param name="folder">Where they are written.</param>
-public sealed class SlideZoo(string folder)
+internal sealed class SlideZoo(string folder)
 {
     /// <summary>Width of a slide in pixels.</summary>
     public const int Width = 1600;

@@ -24,7 +24,7 @@ public sealed class ReviewDrawTests
     [Theory]
     [InlineData(1, TileKind.For)]
     [InlineData(-1, TileKind.Against)]
-    public void Tiles_that_every_patient_has_are_not_decisive_however_strong(int sign, TileKind expected)
+    internal void Tiles_that_every_patient_has_are_not_decisive_however_strong(int sign, TileKind expected)
     {
         // Every patient has fat in tiles 0 to 9, and every second one has tumour in tiles 40 to 47.
         var chosen = Choose(20, (patient, tile) => sign * (tile < 10 ? -9 : tile / 40 * (patient % 2)));

@@ -3,7 +3,7 @@ using System.IO.Compression;
 namespace Lamella.Coordinator;
 
 /// <summary>Downloads a study's results from its coordinator.</summary>
-public static class StudyDownload
+internal static class StudyDownload
 {
     /// <summary>Name of the ledger's file.</summary>
     public const string Ledger = "ledger.txt";

@@ -5,7 +5,7 @@ using Spectre.Console;
 namespace Lamella.Coordinator;
 
 /// <summary>Watches a study: live in a terminal, otherwise as lines of text. If the coordinator restarts, it waits.</summary>
-public static partial class StudyMonitor
+internal static partial class StudyMonitor
 {
     internal const string UnreachableMessage = "The coordinator does not answer. Waiting for its restart.";
 

@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Coordinator;
 
 /// <summary><c>study propose|status|watch|cancel|fetch|dossier</c>: manages studies with hospitals.</summary>
-public static class StudyVerb
+internal static class StudyVerb
 {
     /// <param name="others">Verbs that need no coordinator; they are listed first.</param>
     public static Command Create(params IEnumerable<Command> others)

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>Paints slides with lesions at known positions. They contain no real tissue.</summary>
-public static class PaintedSlideBuilder
+internal static class PaintedSlideBuilder
 {
     /// <summary>Gets the ids of the fictional hospitals.</summary>
     public static IReadOnlyList<string> Hospitals { get; } = [.. HospitalProfile.All.Select(hospital => hospital.Id)];

@@ -1,6 +1,6 @@
 namespace Lamella.Demo;
 
-public sealed record PaintedSlideOptions
+internal sealed record PaintedSlideOptions
 {
     /// <summary>Gets the folder for the slides: new, empty, or written with the same options.</summary>
     public required string OutputFolder { get; init; }

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>Paints any square of a slide's level 0 on demand, so that a slide is never in memory as a whole. Thread-safe.</summary>
-public interface IRegionPainter
+internal interface IRegionPainter
 {
     /// <summary>Gets the colour of empty glass, with which squares are filled before painting.</summary>
     (byte Red, byte Green, byte Blue) Ground { get; }

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>Options for storing a slide.</summary>
-public sealed record PyramidOptions
+internal sealed record PyramidOptions
 {
     /// <summary>
     /// Gets the side of a stored tile in pixels: a multiple of 16 and of <see cref="Factor"/>, 16 to 2,048. Default: 256.

@@ -9,7 +9,7 @@ namespace Lamella.Demo;
 /// libvips writes only levels that halve, needs the whole picture, and stores each empty tile again. Directories precede the tiles,
 /// so that tests can open a truncated file.
 /// </remarks>
-public static class PyramidWriter
+internal static class PyramidWriter
 {
     private const int MaxSide = 1_000_000;
     private const long BigFrom = 1L << 30;

@@ -2,7 +2,7 @@ namespace Lamella.Demo;
 
 /// <summary>A connected region of a slide. Corners are level-0 pixels; the last corner of a ring joins the first.</summary>
 /// <param name="Exterior">Its outer ring.</param>
-public sealed record SlideRegion(IReadOnlyList<(int X, int Y)> Exterior, IReadOnlyList<IReadOnlyList<(int X, int Y)>> Holes)
+internal sealed record SlideRegion(IReadOnlyList<(int X, int Y)> Exterior, IReadOnlyList<IReadOnlyList<(int X, int Y)>> Holes)
 {
     /// <summary>Gets the area in square level-0 pixels.</summary>
     public long Area => Math.Abs(Twice(Exterior) / 2) - Holes.Sum(hole => Math.Abs(Twice(hole) / 2));

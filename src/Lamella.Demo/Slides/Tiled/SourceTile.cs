@@ -4,4 +4,4 @@ namespace Lamella.Demo;
 /// <param name="File">Path relative to the tile folder.</param>
 /// <param name="Patient">The patient's id; the file if unknown.</param>
 /// <param name="Lesion">True if the tile shows a lesion.</param>
-public sealed record SourceTile(string File, string Patient, bool Lesion);
+internal sealed record SourceTile(string File, string Patient, bool Lesion);

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>A folder of lesion and normal tiles from which slides are assembled.</summary>
-public sealed class SourceTiles
+internal sealed class SourceTiles
 {
     private SourceTiles(string folder, IReadOnlyList<SourceTile> tiles) => (Folder, Tiles) = (folder, tiles);
 

@@ -4,7 +4,7 @@ namespace Lamella.Demo;
 /// Assembles slides from real tiles: an irregular piece of normal tissue with lesions whose outlines are known exactly. Tiles are rotated
 /// and mirrored at random, and repeated if there are too few.
 /// </summary>
-public static class TileSlideBuilder
+internal static class TileSlideBuilder
 {
     /// <exception cref="LamellaException">An option is out of range, a tile is unreadable, or the folder contains other files.</exception>
     public static IReadOnlyList<BuiltSlide> Build(TileSlideOptions options, CancellationToken cancellationToken = default)

@@ -1,7 +1,7 @@
 namespace Lamella.Demo;
 
 /// <summary>Options for assembling slides from tiles.</summary>
-public sealed record TileSlideOptions
+internal sealed record TileSlideOptions
 {
     /// <summary>Gets the folder for the slides: new, empty, or written with the same options.</summary>
     public required string OutputFolder { get; init; }

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists what a reader must not conclude from a study.</summary>
-public static class StudyLimits
+internal static class StudyLimits
 {
     /// <summary>The last limit of every study.</summary>
     public const string Research = "This is research. The model is not a medical device. Do not use it for decisions about patients.";

@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <param name="Bags">
 /// Scale of the features of tiles, or of the statistics that pool them, without <see cref="TileStatistic.Share"/>; null: not scaled.
 /// </param>
-public sealed record InputScales(Standardiser? Numbers, Standardiser? Bags)
+internal sealed record InputScales(Standardiser? Numbers, Standardiser? Bags)
 {
     /// <summary>
     /// Gets the scales that a study's protocol and totals tell. Those from each hospital's own patients stay there, and are null.

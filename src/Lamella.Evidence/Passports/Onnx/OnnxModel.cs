@@ -6,7 +6,7 @@ namespace Lamella.Evidence;
 /// where one is missing, and 0 or 1 for each code. Outputs: <see cref="Output"/> [1, outputs], which is a logit, a log-risk or a number,
 /// and for classes <see cref="Probability"/> [1, outputs].
 /// </summary>
-public static class OnnxModel
+internal static class OnnxModel
 {
     public const string Tiles = "tiles";
 

@@ -4,4 +4,4 @@ namespace Lamella.Evidence;
 /// <param name="Strategy">Its strategy, when federated.</param>
 /// <param name="ToSites">Bytes of models sent to all sites.</param>
 /// <param name="FromSites">Bytes of updates sent by all sites.</param>
-public sealed record ArmTraffic(string Arm, string? Strategy, long ToSites, long FromSites);
+internal sealed record ArmTraffic(string Arm, string? Strategy, long ToSites, long FromSites);

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Where and by whom a deployed study was run.</summary>
-public sealed record Deployment
+internal sealed record Deployment
 {
     /// <summary>Gets the name of the federation.</summary>
     public required string Federation { get; init; }

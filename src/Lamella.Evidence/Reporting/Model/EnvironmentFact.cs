@@ -1,4 +1,4 @@
 namespace Lamella.Evidence;
 
 /// <summary>A name and a value listed at the end of the report.</summary>
-public sealed record EnvironmentFact(string Name, string Value);
+internal sealed record EnvironmentFact(string Name, string Value);

@@ -5,4 +5,4 @@ namespace Lamella.Evidence;
 /// <param name="Round">Round, from 1; 0 is the initial model.</param>
 /// <param name="Loss">Mean training loss of the round; null when not measured.</param>
 /// <param name="ValidationLoss">Loss on the validation patients before the round; null without early stopping.</param>
-public sealed record LearningCurvePoint(string Arm, string? Strategy, ulong Seed, int Round, double? Loss, double? ValidationLoss);
+internal sealed record LearningCurvePoint(string Arm, string? Strategy, ulong Seed, int Round, double? Loss, double? ValidationLoss);

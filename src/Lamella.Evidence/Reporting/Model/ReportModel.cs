@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>All data that a report shows. The program that ran the study fills it.</summary>
-public sealed partial record ReportModel
+internal sealed partial record ReportModel
 {
     public required StudyProtocol Protocol { get; init; }
 

@@ -1,4 +1,4 @@
 namespace Lamella.Evidence;
 
 /// <summary>What tissue a hospital's pathologists saw in the tiles that decide the model's results.</summary>
-public sealed record SiteTiles(SiteId Site, TileCounts Counts);
+internal sealed record SiteTiles(SiteId Site, TileCounts Counts);

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>A linear axis with round ticks.</summary>
-public sealed class Axis
+internal sealed class Axis
 {
     private readonly double from;
     private readonly double to;

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Draws shapes. Classes in the page's style set colours and strokes for light, dark and print.</summary>
-public static class Svg
+internal static class Svg
 {
     /// <summary>Class of the drawing for narrow screens, which only the page has.</summary>
     internal const string Narrow = "narrow";

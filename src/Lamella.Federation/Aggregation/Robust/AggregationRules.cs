@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Creates the aggregation rule for a spec.</summary>
-public static class AggregationRules
+internal static class AggregationRules
 {
     /// <summary>Creates the rule for a spec; null: the strategy's weighted mean.</summary>
     public static IAggregationRule Create(AggregationSpec? spec) => spec switch

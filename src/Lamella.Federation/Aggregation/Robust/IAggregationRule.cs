@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Combines the sites' deltas: either as a weighted sum, whose weights may depend on a first pass over all deltas, or coordinate by
 /// coordinate. The host reads the files.
 /// </summary>
-public interface IAggregationRule
+internal interface IAggregationRule
 {
     /// <summary>Gets the measurements of the first pass; without any, there is only one pass.</summary>
     UpdateMeasures RequiredMeasures => UpdateMeasures.None;

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// Computes squared lengths in float64 with four running sums by index modulo four, so that the result does not depend on the processor's
 /// vector width.
 /// </summary>
-public static class SquaredDistance
+internal static class SquaredDistance
 {
     private const int Lanes = 4;
 

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>What a first pass measures.</summary>
-public enum UpdateMeasures
+internal enum UpdateMeasures
 {
     /// <summary>No first pass.</summary>
     None,

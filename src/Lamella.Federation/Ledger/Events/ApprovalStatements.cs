@@ -12,7 +12,7 @@ namespace Lamella.Federation;
 /// <param name="LeastSamples">Minimum number of training patients of an update.</param>
 /// <param name="MostSamples">Maximum number of training patients of an update.</param>
 /// <param name="Cohort">Salted SHA-256 of the approved cohort, which only the site can interpret; null: not disclosed.</param>
-public sealed record StudyApproved(
+internal sealed record StudyApproved(
     SiteId Site, long Number, Head Seen, string Study, string Purpose, ImmutableArray<string> Metrics, string Approver, string Role,
     long? Expires, long LeastSamples, long MostSamples,
     string? Cohort = null)
@@ -35,7 +35,7 @@ public sealed record StudyApproved(
 /// <param name="Seen">Last head that the site saw.</param>
 /// <param name="RefusedBy">The person who rejects it.</param>
 /// <param name="Reason">The reason that the site gives.</param>
-public sealed record StudyRefused(SiteId Site, long Number, Head Seen, string Study, string RefusedBy, string Reason)
+internal sealed record StudyRefused(SiteId Site, long Number, Head Seen, string Study, string RefusedBy, string Reason)
     : SiteStatement(Site, Number, Seen);
 
 /// <summary>The site revokes its approval, with immediate effect even during a round.</summary>
@@ -43,7 +43,7 @@ public sealed record StudyRefused(SiteId Site, long Number, Head Seen, string St
 /// <param name="Seen">Last head that the site saw.</param>
 /// <param name="RevokedBy">The person who revokes it.</param>
 /// <param name="Reason">The reason that the site gives.</param>
-public sealed record ApprovalRevoked(SiteId Site, long Number, Head Seen, string Study, string RevokedBy, string Reason)
+internal sealed record ApprovalRevoked(SiteId Site, long Number, Head Seen, string Study, string RevokedBy, string Reason)
     : SiteStatement(Site, Number, Seen);
 
 /// <summary>The site checked the study on its own data. Not binding; numbers and error texts stay at the site.</summary>
@@ -51,5 +51,5 @@ public sealed record ApprovalRevoked(SiteId Site, long Number, Head Seen, string
 /// <param name="Seen">Last head that the site saw.</param>
 /// <param name="Code">Error code of the result; empty: passed.</param>
 /// <param name="TrainingPatients">Training patients in the smallest split; null if the site's policy does not disclose them.</param>
-public sealed record DataChecked(SiteId Site, long Number, Head Seen, string Study, string Code, long? TrainingPatients)
+internal sealed record DataChecked(SiteId Site, long Number, Head Seen, string Study, string Code, long? TrainingPatients)
     : SiteStatement(Site, Number, Seen);

@@ -4,20 +4,20 @@ namespace Lamella.Federation;
 /// <param name="Attempt">Its number, from 1.</param>
 /// <param name="Sites">The sites that every round needs, in site-id order.</param>
 /// <param name="Reason">Why the attempt before has ended; empty for the first.</param>
-public sealed record AttemptOpened(string Study, int Attempt, ImmutableArray<SiteId> Sites, string Reason) : LedgerEvent;
+internal sealed record AttemptOpened(string Study, int Attempt, ImmutableArray<SiteId> Sites, string Reason) : LedgerEvent;
 
 /// <summary>A site takes part in an attempt, with a fresh key for its masks.</summary>
 /// <param name="Number">Number of the statement.</param>
 /// <param name="Seen">Last head that the site saw.</param>
 /// <param name="PublicKey">See <see cref="MaskKey.PublicKey"/>.</param>
-public sealed record MaskKeyOffered(SiteId Site, long Number, Head Seen, string Study, int Attempt, string PublicKey)
+internal sealed record MaskKeyOffered(SiteId Site, long Number, Head Seen, string Study, int Attempt, string PublicKey)
     : SiteStatement(Site, Number, Seen);
 
 /// <summary>A run abandons its open round and enters the study's attempt. A regression starts again; other models continue.</summary>
-public sealed record RunRestarted(RunId Run, int Attempt) : LedgerEvent;
+internal sealed record RunRestarted(RunId Run, int Attempt) : LedgerEvent;
 
 /// <summary>What the sum of a masked round tells besides the next model.</summary>
-public sealed record MaskedTotals
+internal sealed record MaskedTotals
 {
     /// <summary>Gets the mean training loss; null if no site sent one.</summary>
     public double? Loss { get; init; }

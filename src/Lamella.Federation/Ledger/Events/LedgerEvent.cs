@@ -48,7 +48,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(RunRestarted), "run-restarted")]
 [JsonDerivedType(typeof(QuestionAsked), "question-asked")]
 [JsonDerivedType(typeof(QuestionAnswered), "question-answered")]
-public abstract record LedgerEvent
+internal abstract record LedgerEvent
 {
     private protected LedgerEvent()
     {

@@ -13,7 +13,7 @@ namespace Lamella.Federation;
 /// The federated model minus the site's own under all seeds of the strategy, signed with the last one; null elsewhere.
 /// </param>
 /// <param name="Calibration">Calibration of the federated model under the first seed; null elsewhere.</param>
-public sealed record ModelScored(
+internal sealed record ModelScored(
     SiteId Site, long Number, Head Seen, RunId Run, string Arm, string Model, long Patients, string Withheld,
     ImmutableArray<ScoredMetric> Metrics, SiteDifference? Difference = null, SiteCalibration? Calibration = null)
     : SiteStatement(Site, Number, Seen)

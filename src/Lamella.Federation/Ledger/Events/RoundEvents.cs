@@ -8,44 +8,44 @@ namespace Lamella.Federation;
 /// <param name="Heads">
 /// The heads that sites have signed, in site-id order: a site sees whether another one was shown a different history.
 /// </param>
-public sealed record RoundOpened(RunId Run, int Round, RoundKind Kind, string Model, ImmutableArray<string> ServerState,
+internal sealed record RoundOpened(RunId Run, int Round, RoundKind Kind, string Model, ImmutableArray<string> ServerState,
     ImmutableArray<SiteHead> Heads) : LedgerEvent;
 
 /// <summary>A head a site has signed.</summary>
-public sealed record SiteHead(SiteId Site, Head Head);
+internal sealed record SiteHead(SiteId Site, Head Head);
 
 /// <summary>R2: the sites invited to the round, and the excluded ones with the reason.</summary>
 /// <param name="Excluded">Sites that the strategy selects but that may not take part, in site-id order.</param>
-public sealed record SitesSelected(RunId Run, int Round, ImmutableArray<SiteId> Invited, ImmutableArray<ExcludedSite> Excluded)
+internal sealed record SitesSelected(RunId Run, int Round, ImmutableArray<SiteId> Invited, ImmutableArray<ExcludedSite> Excluded)
     : LedgerEvent;
 
 /// <param name="Reason">Why.</param>
-public sealed record ExcludedSite(SiteId Site, string Reason);
+internal sealed record ExcludedSite(SiteId Site, string Reason);
 
 /// <summary>R3: the round's files are ready; invited sites may start.</summary>
 /// <param name="Bytes">Length of the model file.</param>
-public sealed record ModelPublished(RunId Run, int Round, long Bytes) : LedgerEvent;
+internal sealed record ModelPublished(RunId Run, int Round, long Bytes) : LedgerEvent;
 
 /// <summary>R4: a site reported its first step.</summary>
-public sealed record SiteStarted(RunId Run, int Round, SiteId Site) : LedgerEvent;
+internal sealed record SiteStarted(RunId Run, int Round, SiteId Site) : LedgerEvent;
 
 /// <summary>A site makes no progress; rounds no longer wait for it. It is not excluded.</summary>
 /// <param name="Reason">How long it was silent, compared with its usual pace.</param>
-public sealed record SiteSuspected(SiteId Site, string Reason) : LedgerEvent;
+internal sealed record SiteSuspected(SiteId Site, string Reason) : LedgerEvent;
 
 /// <summary>A suspected site is active again.</summary>
-public sealed record SiteReturned(SiteId Site) : LedgerEvent;
+internal sealed record SiteReturned(SiteId Site) : LedgerEvent;
 
 /// <summary>R5: an update is valid and will be aggregated when the round closes.</summary>
 /// <param name="Update">Blob of the update.</param>
 /// <param name="Norm">Euclidean norm of its delta.</param>
-public sealed record UpdateAccepted(RunId Run, int Round, SiteId Site, string Update, double Norm) : LedgerEvent;
+internal sealed record UpdateAccepted(RunId Run, int Round, SiteId Site, string Update, double Norm) : LedgerEvent;
 
 /// <summary>R5: an update was rejected.</summary>
 /// <param name="Update">Blob of the update.</param>
 /// <param name="Code">Stable code.</param>
 /// <param name="Reason">What was wrong.</param>
-public sealed record UpdateRejected(RunId Run, int Round, SiteId Site, string Update, string Code, string Reason) : LedgerEvent;
+internal sealed record UpdateRejected(RunId Run, int Round, SiteId Site, string Update, string Code, string Reason) : LedgerEvent;
 
 /// <summary>An update arrived after its round had closed.</summary>
 /// <param name="Round">The round it was made for.</param>
@@ -53,10 +53,10 @@ public sealed record UpdateRejected(RunId Run, int Round, SiteId Site, string Up
 /// <param name="Use">What happens to it.</param>
 /// <param name="Norm">Norm of its delta; 0 if it was set aside unread.</param>
 /// <param name="Reason">Reason why it was set aside; empty if used.</param>
-public sealed record UpdateLate(RunId Run, int Round, SiteId Site, string Update, LateUse Use, double Norm, string Reason) : LedgerEvent;
+internal sealed record UpdateLate(RunId Run, int Round, SiteId Site, string Update, LateUse Use, double Norm, string Reason) : LedgerEvent;
 
 /// <summary>What happens to a late update.</summary>
-public enum LateUse
+internal enum LateUse
 {
     /// <summary>It is aggregated in the next round that closes, with the protocol's lower weight.</summary>
     NextRound,
@@ -67,25 +67,25 @@ public enum LateUse
 
 /// <summary>R4: a site was excluded from the round: its approval expired or was revoked, or its identity was revoked.</summary>
 /// <param name="Reason">Why.</param>
-public sealed record SiteExcluded(RunId Run, int Round, SiteId Site, string Reason) : LedgerEvent;
+internal sealed record SiteExcluded(RunId Run, int Round, SiteId Site, string Reason) : LedgerEvent;
 
 /// <summary>R6: the round is closed.</summary>
 /// <param name="Result">Complete, or without some sites.</param>
 /// <param name="Contributions">The aggregated updates, in site-id order; a site's late update comes before its current one.</param>
-public sealed record RoundClosed(RunId Run, int Round, RoundResult Result, ImmutableArray<CountedUpdate> Contributions) : LedgerEvent;
+internal sealed record RoundClosed(RunId Run, int Round, RoundResult Result, ImmutableArray<CountedUpdate> Contributions) : LedgerEvent;
 
 /// <summary>An aggregated update.</summary>
 /// <param name="Round">The round it was made for.</param>
 /// <param name="Update">Blob of the update.</param>
 /// <param name="Samples">Its training patients.</param>
 /// <param name="Weight">1, or less for a late one.</param>
-public sealed record CountedUpdate(SiteId Site, int Round, string Update, long Samples, double Weight);
+internal sealed record CountedUpdate(SiteId Site, int Round, string Update, long Samples, double Weight);
 
 /// <summary>R7: the next model is ready.</summary>
 /// <param name="Model">Blob of the next model.</param>
 /// <param name="ServerState">Blobs of the next server state.</param>
 /// <param name="Aggregates">Blob of the totals; preparation rounds only.</param>
-public sealed record RoundAggregated(RunId Run, int Round, string Model, ImmutableArray<string> ServerState, string? Aggregates)
+internal sealed record RoundAggregated(RunId Run, int Round, string Model, ImmutableArray<string> ServerState, string? Aggregates)
     : LedgerEvent
 {
     /// <summary>Gets what else the sum of a masked round tells; null without masks.</summary>
@@ -93,4 +93,4 @@ public sealed record RoundAggregated(RunId Run, int Round, string Model, Immutab
 }
 
 /// <summary>R8: the round is complete.</summary>
-public sealed record RoundRecorded(RunId Run, int Round) : LedgerEvent;
+internal sealed record RoundRecorded(RunId Run, int Round) : LedgerEvent;

@@ -6,8 +6,8 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Number">Number of the statement at this site, from 1.</param>
 /// <param name="Seen">The head of the site's copy of the ledger when it signed.</param>
-public abstract record SiteStatement(SiteId Site, long Number, Head Seen) : LedgerEvent;
+internal abstract record SiteStatement(SiteId Site, long Number, Head Seen) : LedgerEvent;
 
 /// <summary>Confirms the head that the site saw.</summary>
 /// <inheritdoc cref="SiteStatement(SiteId, long, Head)"/>
-public sealed record HeadSeen(SiteId Site, long Number, Head Seen) : SiteStatement(Site, Number, Seen);
+internal sealed record HeadSeen(SiteId Site, long Number, Head Seen) : SiteStatement(Site, Number, Seen);

@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 /// <param name="Purpose">The purpose of the results; sites approve it with the protocol.</param>
 /// <param name="Metrics">Figures about its patients that a site is asked for, from <see cref="SiteMetrics"/>.</param>
 /// <param name="ProposedBy">The person who proposes it.</param>
-public sealed record StudyProposed(string Study, string Protocol, string Purpose, ImmutableArray<string> Metrics, string ProposedBy)
+internal sealed record StudyProposed(string Study, string Protocol, string Purpose, ImmutableArray<string> Metrics, string ProposedBy)
     : LedgerEvent
 {
     /// <summary>Gets the hash of the proposal of which this is a corrected version; null for a first version.</summary>
@@ -18,4 +18,4 @@ public sealed record StudyProposed(string Study, string Protocol, string Purpose
 
 /// <summary>A study was cancelled; its open runs end.</summary>
 /// <param name="CancelledBy">The person who cancelled it.</param>
-public sealed record StudyCancelled(string Study, string CancelledBy, string Reason) : LedgerEvent;
+internal sealed record StudyCancelled(string Study, string CancelledBy, string Reason) : LedgerEvent;

@@ -12,7 +12,7 @@ namespace Lamella.Federation;
 /// <param name="Loss">Mean training loss; null if not requested.</param>
 /// <param name="HoldoutLoss">Loss of the base model on validation patients; null if not requested.</param>
 /// <param name="HoldoutSamples">Number of validation patients.</param>
-public sealed record UpdateSubmitted(
+internal sealed record UpdateSubmitted(
     SiteId Site, long Number, Head Seen, RunId Run, int Round, string Base, string Update, long Bytes, long Samples, long FirstStep,
     long Steps, double? Loss,
     double? HoldoutLoss, long HoldoutSamples, long BytesReceived) : SiteStatement(Site, Number, Seen);
@@ -22,5 +22,5 @@ public sealed record UpdateSubmitted(
 /// <param name="Seen">Last head that the site saw.</param>
 /// <param name="Code">Stable code.</param>
 /// <param name="Final">Whether the site gives up on this round.</param>
-public sealed record WorkFailed(SiteId Site, long Number, Head Seen, RunId Run, int Round, string Code, bool Final)
+internal sealed record WorkFailed(SiteId Site, long Number, Head Seen, RunId Run, int Round, string Code, bool Final)
     : SiteStatement(Site, Number, Seen);

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Study">Hash of the study that the event belongs to; null if it concerns the whole federation.</param>
 /// <param name="Names">The event's names that the first format lacks, each with the format that introduced it.</param>
-public sealed record LedgerFormat(string? Study, ImmutableSortedDictionary<string, int> Names)
+internal sealed record LedgerFormat(string? Study, ImmutableSortedDictionary<string, int> Names)
 {
     /// <summary>The format that every release reads.</summary>
     public const int First = 1;

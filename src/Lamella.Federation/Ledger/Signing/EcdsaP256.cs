@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// ECDSA on P-256 (FIPS 186-5): signatures are r and s, 32 bytes each (IEEE P1363); a public key is its SubjectPublicKeyInfo (RFC 5480) in
 /// base64. Of the two valid values of s only the lower is accepted, so that nobody can derive a second signature without the key.
 /// </summary>
-public static class EcdsaP256
+internal static class EcdsaP256
 {
     private const int Half = 32;
 

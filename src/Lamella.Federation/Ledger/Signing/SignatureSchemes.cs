@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Lists the signature schemes.</summary>
-public static class SignatureSchemes
+internal static class SignatureSchemes
 {
     /// <summary>Gets a scheme by name; null if it is unknown.</summary>
     public static ISignatureScheme? Find(string name) => name switch

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Signatures for simulations: cheap and reproducible, but no proof, because the secret is the name. The ledger's first entry names the
 /// scheme, and every verifier warns about it.
 /// </summary>
-public static class SimulatedSignatures
+internal static class SimulatedSignatures
 {
     /// <summary>Name of the scheme in a ledger.</summary>
     public const string SchemeName = "simulated";

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Tells from a learning curve whether training had come to its end. A difference between models that had not says more about the learning
 /// rate than about the patients.
 /// </summary>
-public static class Convergence
+internal static class Convergence
 {
     /// <summary>Share of the whole decrease that the last quarter of a finished training may still add.</summary>
     private const double LastShare = 0.05;

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>A sign that a variable is not known at diagnosis. Drafts, checks and reports all judge variables here.</summary>
 /// <param name="Reason">The sign, as a clause about the variable. It contains no patient's value.</param>
 /// <param name="IsLikely">False where an honest, strong predictor gives the same sign.</param>
-public sealed record OutcomeLeak(string Reason, bool IsLikely)
+internal sealed record OutcomeLeak(string Reason, bool IsLikely)
 {
     /// <summary>Judges a variable by its values and its name; null without any sign.</summary>
     /// <param name="task">What is predicted.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Chooses among settings by the losses of patients who took no part in the training.</summary>
-public static class SettingChoice
+internal static class SettingChoice
 {
     /// <summary>
     /// Gets each patient's loss: -log of the probability of the observed class, the squared error, or, for an event, -log of the chance

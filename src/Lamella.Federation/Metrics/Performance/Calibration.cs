@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// <param name="Observed">Share that was positive.</param>
 /// <param name="Low">Lower 95 % limit of that share (Wilson 1927).</param>
 /// <param name="High">Upper limit.</param>
-public readonly record struct CalibrationGroup(double Predicted, double Observed, double Low, double High, int Patients);
+internal readonly record struct CalibrationGroup(double Predicted, double Observed, double Low, double High, int Patients);
 
 /// <summary>
 /// Logistic recalibration (Cox 1958): logit of the outcome = Intercept + Slope x logit of the prediction; 0 and 1 are perfect.
@@ -13,10 +13,10 @@ public readonly record struct CalibrationGroup(double Predicted, double Observed
 /// <param name="Intercept">Fitted together with the slope.</param>
 /// <param name="Slope">Below 1: predictions are too extreme; above 1: too cautious.</param>
 /// <param name="SlopeError">Standard error of the slope.</param>
-public readonly record struct CalibrationLine(double Intercept, double Slope, double SlopeError);
+internal readonly record struct CalibrationLine(double Intercept, double Slope, double SlopeError);
 
 /// <summary>Compares predicted probabilities with the observed share of positive patients.</summary>
-public static class Calibration
+internal static class Calibration
 {
     /// <summary>
     /// Groups patients by probability into groups of nearly equal size: at most <paramref name="groups"/>, and at least five patients each

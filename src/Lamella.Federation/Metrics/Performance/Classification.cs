@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Metrics of the predicted class: binary, positive at probability .5 or more; multiclass, the class of highest probability (the first of
 /// equals).
 /// </summary>
-public static class Classification
+internal static class Classification
 {
     /// <summary>Predicts the class of each patient.</summary>
     public static int[] Predict(ScoredPatients patients)

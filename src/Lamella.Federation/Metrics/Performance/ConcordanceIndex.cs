@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// the higher score; equal scores count half. A pair is comparable if the shorter time ends in an event; at equal times, if exactly one of
 /// the two had the event, who then counts as first. Undefined without comparable pairs.
 /// </summary>
-public static class ConcordanceIndex
+internal static class ConcordanceIndex
 {
     /// <summary>
     /// Computes the C-index; <paramref name="events"/> is 1 for an observed event, a higher score means higher risk. O(n log n).

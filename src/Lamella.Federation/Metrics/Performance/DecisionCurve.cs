@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Net benefit of decisions by a model (Vickers and Elkin 2006, Med Decis Making 26:565).</summary>
-public static class DecisionCurve
+internal static class DecisionCurve
 {
     /// <summary>
     /// Gets the net benefit for each patient when those at or above a threshold are treated: true positives minus false positives, these

@@ -7,13 +7,13 @@ namespace Lamella.Federation;
 /// <param name="Survival">Estimated share without the event after it.</param>
 /// <param name="Low">Lower 95 % limit.</param>
 /// <param name="High">Upper 95 % limit.</param>
-public readonly record struct SurvivalStep(double Time, int AtRisk, int Events, int Censored, double Survival, double Low, double High);
+internal readonly record struct SurvivalStep(double Time, int AtRisk, int Events, int Censored, double Survival, double Low, double High);
 
 /// <summary>
 /// Product-limit estimate of Kaplan and Meier 1958; variance by Greenwood 1926, with 95 % limits on the log(-log) scale (Kalbfleisch and
 /// Prentice 1980), which stay within 0 and 1.
 /// </summary>
-public static class KaplanMeier
+internal static class KaplanMeier
 {
     /// <summary>Computes the curve, one step per distinct time; <paramref name="events"/> is 1 for an observed event.</summary>
     public static ImmutableArray<SurvivalStep> Of(ReadOnlySpan<float> times, ReadOnlySpan<float> events)

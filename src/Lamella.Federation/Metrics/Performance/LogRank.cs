@@ -5,10 +5,10 @@ namespace Lamella.Federation;
 /// <param name="P">Two-sided p-value.</param>
 /// <param name="Observed">Events seen in the first group.</param>
 /// <param name="Expected">Events expected in the first group if the groups did not differ.</param>
-public readonly record struct LogRankResult(double ChiSquare, double P, int Observed, double Expected);
+internal readonly record struct LogRankResult(double ChiSquare, double P, int Observed, double Expected);
 
 /// <summary>The log-rank test (Mantel 1966; Peto and Peto 1972) with the hypergeometric variance.</summary>
-public static class LogRank
+internal static class LogRank
 {
     /// <summary>
     /// Compares the patients with <paramref name="inFirst"/> with the others; null if a group is empty or no event separates them.

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>A named metric.</summary>
-public sealed class Metric
+internal sealed class Metric
 {
     private readonly Func<ScoredPatients, Statistic> prepare;
     private readonly Func<ScoredPatients, double[]>? slopes;

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Names of the metrics in results.</summary>
-public static class MetricNames
+internal static class MetricNames
 {
     /// <summary>Area under the ROC curve; for several classes the mean of one class against the rest.</summary>
     public const string Auc = "auc";

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The metrics of a task. Arms are compared by the first, for which a higher value is always better.</summary>
-public sealed class MetricSet
+internal sealed class MetricSet
 {
     private static readonly MetricSet Binary = new(
         new(MetricNames.Auc, true, p => RocAuc.Prepare(p.Scores, p.Outcome), p => RocAuc.Slopes(p.Scores, p.Outcome)),

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Area under the ROC curve: the probability that a positive patient scores above a negative one, ties counted half (Hanley and McNeil
 /// 1982, Radiology 143:29). Undefined with only one class.
 /// </summary>
-public static class RocAuc
+internal static class RocAuc
 {
     /// <summary>Computes the AUC; <paramref name="outcome"/> is 1 for positive patients. O(n log n).</summary>
     public static double? Of(ReadOnlySpan<float> scores, ReadOnlySpan<float> outcome)

@@ -3,10 +3,10 @@ namespace Lamella.Federation;
 /// <summary>A point of a ROC curve.</summary>
 /// <param name="FalsePositiveRate">1 - specificity.</param>
 /// <param name="TruePositiveRate">Sensitivity.</param>
-public readonly record struct RocPoint(double FalsePositiveRate, double TruePositiveRate);
+internal readonly record struct RocPoint(double FalsePositiveRate, double TruePositiveRate);
 
 /// <summary>The ROC curve: one point per distinct score, from (0, 0) to (1, 1).</summary>
-public static class RocCurve
+internal static class RocCurve
 {
     /// <summary>Computes the curve; empty with only one class. <paramref name="outcome"/> is 1 for positive patients.</summary>
     public static ImmutableArray<RocPoint> Of(ReadOnlySpan<float> scores, ReadOnlySpan<float> outcome)

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Patients with their outcomes and a model's scores: the input of every metric. One entry per patient, never per slide or tile.
 /// </summary>
-public sealed class ScoredPatients
+internal sealed class ScoredPatients
 {
     /// <summary>Wraps the given columns; their lengths must match.</summary>
     /// <param name="outcome">Binary: 1 positive, 0 negative. Multiclass: class index. Survival: 1 event, 0 censored. Regression: the

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Names of arms in results: <c>local:{site}</c>, <c>ensemble</c>, <c>federated</c>, <c>pooled</c>, <c>left-out</c>,
 /// <c>fine-tuned</c>; <c>local</c> for every site's own model on its own patients.
 /// </summary>
-public static class ArmNames
+internal static class ArmNames
 {
     /// <summary>Mean of the local models' predictions.</summary>
     public const string Ensemble = "ensemble";

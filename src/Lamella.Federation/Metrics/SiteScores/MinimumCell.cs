@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Suppresses small cells: withholds metrics when an outcome class (event or censored, for survival) has fewer patients than the minimum,
 /// because they would describe single patients. A minimum of 0 or 1 withholds nothing.
 /// </summary>
-public static class MinimumCell
+internal static class MinimumCell
 {
     /// <summary>
     /// Gets the reason why the metrics of these patients are withheld; null if they may be shown. The reason does not disclose the count.

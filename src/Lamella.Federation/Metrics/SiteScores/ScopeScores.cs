@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// <param name="Patients">Test patients.</param>
 /// <param name="Withheld">Reason why values are withheld; otherwise null.</param>
 /// <param name="Metrics">Every metric of the task, in the order of <see cref="MetricSet"/>.</param>
-public sealed record ScopeScores(int Patients, string? Withheld, ImmutableArray<ScoredMetric> Metrics)
+internal sealed record ScopeScores(int Patients, string? Withheld, ImmutableArray<ScoredMetric> Metrics)
 {
     /// <summary>
     /// Gets whether a hospital's figures take its folds together, as the totals do. R² divides by the variance of the outcomes, which can

@@ -5,4 +5,4 @@ namespace Lamella.Federation;
 /// <param name="Value">Its value; null where undefined or withheld.</param>
 /// <param name="Low">Lower end of the 95 % interval; null where there is none.</param>
 /// <param name="High">Upper end.</param>
-public sealed record ScoredMetric(string Name, double? Value, double? Low, double? High);
+internal sealed record ScoredMetric(string Name, double? Value, double? Low, double? High);

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// <param name="Expected">Sum of the probabilities: the expected number of positive patients, to one decimal.</param>
 /// <param name="Line">Calibration line, to four decimals; null if there is none.</param>
 /// <param name="Bins">All test patients by predicted probability.</param>
-public sealed record SiteCalibration(double Expected, CalibrationLine? Line, ImmutableArray<ProbabilityBin> Bins)
+internal sealed record SiteCalibration(double Expected, CalibrationLine? Line, ImmutableArray<ProbabilityBin> Bins)
 {
     /// <summary>Counts patients. Neighbouring bins are merged until no count is between 0 and the minimum.</summary>
     /// <param name="patients">At least the minimum of each outcome.</param>
@@ -60,7 +60,7 @@ public sealed record SiteCalibration(double Expected, CalibrationLine? Line, Imm
 /// <param name="From">Where it begins, in bins of the protocol.</param>
 /// <param name="Positives">Positive patients.</param>
 /// <param name="Negatives">Negative patients.</param>
-public sealed record ProbabilityBin(int From, long Positives, long Negatives)
+internal sealed record ProbabilityBin(int From, long Positives, long Negatives)
 {
     internal ProbabilityBin Add(ProbabilityBin other) => new(From, Positives + other.Positives, Negatives + other.Negatives);
 

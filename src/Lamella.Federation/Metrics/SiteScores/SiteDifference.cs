@@ -12,7 +12,7 @@ namespace Lamella.Federation;
 /// seeds.
 /// </param>
 /// <param name="IsSmall">Whether fewer than <see cref="SmallGroup"/> patients of the rarer outcome were tested.</param>
-public sealed record SiteDifference(ImmutableArray<double> PerSeed, double PatientVariance, bool IsSmall)
+internal sealed record SiteDifference(ImmutableArray<double> PerSeed, double PatientVariance, bool IsSmall)
 {
     /// <summary>Is <see cref="Of"/> or <see cref="OfDifferentInputs"/>.</summary>
     internal delegate SiteDifference? Comparison(StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare);

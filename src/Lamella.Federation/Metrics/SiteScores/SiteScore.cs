@@ -10,7 +10,7 @@ namespace Lamella.Federation;
 /// The federated model minus the site's own under all seeds; only with the federated model of the last seed that is scored.
 /// </param>
 /// <param name="Calibration">Calibration of the federated model; null if the study does not ask for it.</param>
-public sealed record SiteScore(string Arm, string Model, int Patients, string Withheld, ImmutableArray<ScoredMetric> Metrics,
+internal sealed record SiteScore(string Arm, string Model, int Patients, string Withheld, ImmutableArray<ScoredMetric> Metrics,
     SiteDifference? Difference = null, SiteCalibration? Calibration = null)
 {
     /// <summary>Gets the federated model minus the one on clinical variables alone; only with the last seed that is scored.</summary>

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// The 95 % interval of an AUC. It contains the true AUC often enough also near 1 and with few patients, and describes other patients and
 /// the same models.
 /// </summary>
-public static class AucInterval
+internal static class AucInterval
 {
     /// <summary>Averages the AUC over seeds; patients who are tested under several seeds count once.</summary>
     /// <param name="seeds">The arm's scores, one entry per seed.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Percentile bootstrap over patients (Efron and Tibshirani 1993, chapter 13).</summary>
-public static class Bootstrap
+internal static class Bootstrap
 {
     /// <summary>Minimum share of defined replicates for an interval.</summary>
     public const double MinDefinedShare = 0.9;

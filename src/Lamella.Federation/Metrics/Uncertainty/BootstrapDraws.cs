@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// censored), as in pROC (Robin et al. 2011), so that class counts stay as observed. Two arms with the same draws are compared patient by
 /// patient. Every replicate has its own random stream.
 /// </summary>
-public sealed class BootstrapDraws
+internal sealed class BootstrapDraws
 {
     private readonly int[] counts;
 

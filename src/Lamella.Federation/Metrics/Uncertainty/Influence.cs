@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Measures how much each patient moves a metric (infinitesimal jackknife, Efron 1982). The sum of the squares is the metric's variance
 /// over patients; for the AUC it equals that of DeLong et al. 1988.
 /// </summary>
-public static class Influence
+internal static class Influence
 {
     /// <summary>How often each patient counts; one more or less is then a tiny change of weight.</summary>
     private const int Weight = 1 << 14;

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>An interval, both ends included.</summary>
 /// <param name="Low">Lower end.</param>
 /// <param name="High">Upper end.</param>
-public readonly record struct Interval(double Low, double High)
+internal readonly record struct Interval(double Low, double High)
 {
     /// <summary>Standard errors from the middle of a 95 % interval to its ends, where errors are normal.</summary>
     public const double Z95 = 1.959963984540054;

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>The odds of a property in one group, divided by those in another.</summary>
 /// <param name="Value">Above 1: the first group has it more often.</param>
 /// <param name="Interval">The 95 % interval.</param>
-public readonly record struct OddsRatio(double Value, Interval Interval)
+internal readonly record struct OddsRatio(double Value, Interval Interval)
 {
     /// <summary>
     /// Gets the ratio common to several tables, one for each hospital (Mantel and Haenszel 1959): with cells a, b, c, d and n in all, the

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// draw to every seed's test set (and to both arms of a difference), and averages over the seeds. The interval describes other patients
 /// with the same seeds; patients shared between seeds do not count as independent evidence.
 /// </summary>
-public static class SeedBootstrap
+internal static class SeedBootstrap
 {
     /// <summary>Averages <paramref name="metric"/> over seeds.</summary>
     /// <param name="task">Decides the strata.</param>

@@ -5,4 +5,4 @@ namespace Lamella.Federation;
 /// <param name="Interval">95 % interval over patients.</param>
 /// <param name="PerSeed">Value of every seed, in the order given; null where undefined.</param>
 /// <param name="Patients">Distinct patients.</param>
-public sealed record SeedMean(double? Mean, Interval? Interval, ImmutableArray<double?> PerSeed, int Patients);
+internal sealed record SeedMean(double? Mean, Interval? Interval, ImmutableArray<double?> PerSeed, int Patients);

@@ -3,13 +3,13 @@ namespace Lamella.Federation;
 /// <summary>An arm's scores under one seed.</summary>
 /// <param name="Patients">Key of each patient, unique in the study, e.g. site and id.</param>
 /// <param name="Scored">Their outcomes and scores, in the same order.</param>
-public sealed record SeedScores(ImmutableArray<string> Patients, ScoredPatients Scored);
+internal sealed record SeedScores(ImmutableArray<string> Patients, ScoredPatients Scored);
 
 /// <summary>Two arms' scores of the same patients under one seed.</summary>
 /// <param name="Patients">Key of each patient, unique in the study, e.g. site and id.</param>
 /// <param name="First">Scores of the first arm.</param>
 /// <param name="Second">Scores of the second arm, same patients in the same order.</param>
-public sealed record PairedScores(ImmutableArray<string> Patients, ScoredPatients First, ScoredPatients Second)
+internal sealed record PairedScores(ImmutableArray<string> Patients, ScoredPatients First, ScoredPatients Second)
 {
     /// <summary>Joins the runs that test one fold each to complete cross-validations; other splits stay as they are.</summary>
     public static SortedDictionary<ulong, PairedScores> JoinFolds(SplitSpec split, IReadOnlyDictionary<ulong, PairedScores> runs) =>

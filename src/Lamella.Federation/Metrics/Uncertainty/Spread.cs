@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// <param name="Deviation">Standard deviation with n - 1; null with fewer than two values.</param>
 /// <param name="Least">Smallest value.</param>
 /// <param name="Greatest">Largest value.</param>
-public readonly record struct Spread(int Count, double? Mean, double? Deviation, double? Least, double? Greatest)
+internal readonly record struct Spread(int Count, double? Mean, double? Deviation, double? Least, double? Greatest)
 {
     /// <summary>Summarises values, without the undefined ones.</summary>
     public static Spread Of(IEnumerable<double?> values)

@@ -5,4 +5,4 @@ namespace Lamella.Federation;
 /// null if undefined. Not thread-safe: it may use scratch space.
 /// </summary>
 /// <param name="counts">How often each patient counts, in the order of the patients.</param>
-public delegate double? Statistic(ReadOnlySpan<int> counts);
+internal delegate double? Statistic(ReadOnlySpan<int> counts);

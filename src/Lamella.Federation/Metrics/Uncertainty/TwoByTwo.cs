@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// <param name="Without">Members of the first group without it.</param>
 /// <param name="OthersWith">Members of the second group with it.</param>
 /// <param name="OthersWithout">Members of the second group without it.</param>
-public sealed record TwoByTwo(double With, double Without, double OthersWith, double OthersWithout)
+internal sealed record TwoByTwo(double With, double Without, double OthersWith, double OthersWithout)
 {
     /// <summary>
     /// Gets how many times the variance of the odds ratio is that of independent members: above 1 if members come in groups that are alike.

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Elementwise functions.</summary>
-public enum ActivationKind
+internal enum ActivationKind
 {
     /// <summary>max(0, x).</summary>
     Relu,
@@ -19,7 +19,7 @@ public enum ActivationKind
 }
 
 /// <summary>Elementwise activation.</summary>
-public sealed record ActivationBlock(ActivationKind Function) : Block
+internal sealed record ActivationBlock(ActivationKind Function) : Block
 {
     /// <summary>The slope of <see cref="ActivationKind.LeakyRelu"/> below 0.</summary>
     internal const float Leak = 0.3f;

@@ -17,7 +17,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(TakeClassTokenBlock), "takeClassToken")]
 [JsonDerivedType(typeof(NystromAttentionBlock), "nystromAttention")]
 [JsonDerivedType(typeof(PositionConvolutionBlock), "positionConvolution")]
-public abstract record Block
+internal abstract record Block
 {
     private protected Block()
     {

@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Adds a learned row before the tiles. Matrix [n, k] to [n + 1, k]. Parameter: token [1, k], normal with standard deviation .02.
 /// </summary>
-public sealed record ClassTokenBlock : Block
+internal sealed record ClassTokenBlock : Block
 {
     /// <summary>Standard deviation of the initial class token, as is usual for transformers.</summary>
     private const double TokenDeviation = 0.02;

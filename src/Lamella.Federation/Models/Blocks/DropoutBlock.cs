@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>Inverted dropout while training; masks come from the run's own generator.</summary>
 /// <param name="Rate">Share dropped, 0 to below 1.</param>
-public sealed record DropoutBlock(double Rate) : Block
+internal sealed record DropoutBlock(double Rate) : Block
 {
     internal override bool NeedsMatrix => false;
 

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Hidden">1 to 8192.</param>
 /// <param name="Dropout">After each of the two layers.</param>
-public sealed record FeedForwardBlock(int Hidden, double Dropout = 0) : Block
+internal sealed record FeedForwardBlock(int Hidden, double Dropout = 0) : Block
 {
     internal override bool NeedsMatrix => false;
 

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Hidden">Width of the attention, 1 to 4096.</param>
 /// <param name="Gated">Whether there is a sigmoid gate.</param>
-public sealed record GatedAttentionBlock(int Hidden, bool Gated = true) : Block
+internal sealed record GatedAttentionBlock(int Hidden, bool Gated = true) : Block
 {
     internal override bool NeedsMatrix => true;
 

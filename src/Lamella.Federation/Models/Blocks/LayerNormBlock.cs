@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Layer normalisation over the last dimension, eps 1e-5. Parameters: weight [k] ones, bias [k] zeros.</summary>
-public sealed record LayerNormBlock : Block
+internal sealed record LayerNormBlock : Block
 {
     internal override bool NeedsMatrix => false;
 

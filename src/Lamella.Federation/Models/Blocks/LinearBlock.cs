@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Linear layer from k to <paramref name="Out"/>, with bias. Parameters: weight [Out, k], bias [Out], both U(-1/sqrt(k), 1/sqrt(k)).
 /// </summary>
 /// <param name="Out">Outputs, 1 to 8192; 0: the task's number of outputs.</param>
-public sealed record LinearBlock(int Out) : Block
+internal sealed record LinearBlock(int Out) : Block
 {
     internal override bool NeedsMatrix => false;
 

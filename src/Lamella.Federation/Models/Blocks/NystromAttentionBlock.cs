@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Heads">Divides k.</param>
 /// <param name="Landmarks">1 to 1024.</param>
-public sealed record NystromAttentionBlock(int Heads, int Landmarks) : Block
+internal sealed record NystromAttentionBlock(int Heads, int Landmarks) : Block
 {
     /// <summary>Kernel size of the residual convolution of the values.</summary>
     private const int ResidualTaps = 33;

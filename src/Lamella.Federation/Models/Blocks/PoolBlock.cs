@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>How rows become a vector.</summary>
-public enum PoolKind
+internal enum PoolKind
 {
     /// <summary>Mean over rows.</summary>
     Mean,
@@ -14,7 +14,7 @@ public enum PoolKind
 }
 
 /// <summary>Pools a matrix into a vector.</summary>
-public sealed record PoolBlock(PoolKind Function) : Block
+internal sealed record PoolBlock(PoolKind Function) : Block
 {
     internal override bool NeedsMatrix => true;
 

@@ -5,7 +5,7 @@ namespace Lamella.Federation;
 /// by the first tiles, pass depthwise convolutions of 7, 5 and 3, summed with the input. Parameters: c7.weight [k, 1, 7, 7], c7.bias, c5,
 /// c3 alike.
 /// </summary>
-public sealed record PositionConvolutionBlock : Block
+internal sealed record PositionConvolutionBlock : Block
 {
     internal override bool NeedsMatrix => true;
 

@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Heads">Divides k.</param>
 /// <param name="Dropout">On the output of the projection.</param>
-public sealed record SelfAttentionBlock(int Heads, double Dropout = 0) : Block
+internal sealed record SelfAttentionBlock(int Heads, double Dropout = 0) : Block
 {
     internal override bool NeedsMatrix => true;
 

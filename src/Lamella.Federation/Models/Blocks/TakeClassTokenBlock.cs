@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Returns the first row as the vector.</summary>
-public sealed record TakeClassTokenBlock : Block
+internal sealed record TakeClassTokenBlock : Block
 {
     internal override bool NeedsMatrix => true;
 

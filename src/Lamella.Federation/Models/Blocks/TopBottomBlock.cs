@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Top">1 to 1000.</param>
 /// <param name="Bottom">0 to 1000.</param>
-public sealed record TopBottomBlock(int Top, int Bottom) : Block
+internal sealed record TopBottomBlock(int Top, int Bottom) : Block
 {
     internal override bool NeedsMatrix => true;
 

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Federation;
 
 /// <summary>Reads dates as people and spreadsheets write them. A time of day is ignored.</summary>
-public static partial class DateCell
+internal static partial class DateCell
 {
     /// <summary>Values of <see cref="TableMap.Dates"/>.</summary>
     public const string DayFirst = "dmy", MonthFirst = "mdy";

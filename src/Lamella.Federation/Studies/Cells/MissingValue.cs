@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Federation;
 
 /// <summary>Knows how people, spreadsheets and portals write that a value is unknown.</summary>
-public static partial class MissingValue
+internal static partial class MissingValue
 {
     private static readonly double[] Numbers =
         [99, 777, 888, 997, 998, 999, 8888, 9998, 9999, 99999, -7, -8, -9, -77, -88, -98, -99, -999, -9999];

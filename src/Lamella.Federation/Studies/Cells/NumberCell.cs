@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// Reads numbers as people write them: with a decimal point or comma, marks between thousands, a percent sign, or as a limit
 /// (<c>&lt;5</c>). Only a cell like <c>1.026</c> or <c>1,026</c> needs to be told its decimal mark.
 /// </summary>
-public static partial class NumberCell
+internal static partial class NumberCell
 {
     /// <summary>Gets a cell's finite number, and of a limit the limit itself; NaN if it has none.</summary>
     /// <param name="mark">The decimal mark of ambiguous cells; null: they have no number.</param>

@@ -3,7 +3,7 @@ using System.Text.Unicode;
 namespace Lamella.Federation;
 
 /// <summary>Decodes a file that a person saved: by its byte-order mark, else as UTF-8 if that is valid, else as Windows-1252.</summary>
-public static class TextBytes
+internal static class TextBytes
 {
     /// <summary>Western words rarely have so many letters in a row that are not ASCII.</summary>
     private const int ForeignRun = 3;

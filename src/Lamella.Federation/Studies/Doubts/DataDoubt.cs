@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 /// <param name="Words">The sign, as sentences.</param>
 /// <param name="Key">The key of a map that would correct the column.</param>
 /// <param name="Change">What stands behind the variable under that key.</param>
-public sealed record DataDoubt(string Variable, string Words, string Key, string Change)
+internal sealed record DataDoubt(string Variable, string Words, string Key, string Change)
 {
     /// <summary>Gets the conversion that the change makes; null if the doubt is not about a unit.</summary>
     public UnitConversion? Conversion { get; init; }

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Converts a hospital's numbers to the study's unit: multiplies, divides, and then adds.</summary>
-public sealed record UnitConversion
+internal sealed record UnitConversion
 {
     public double MultiplyBy { get; init; } = 1;
 

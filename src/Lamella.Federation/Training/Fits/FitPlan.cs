@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// The server's optimiser for sums of gradients, with all fits of a run in one vector. A step is a pure function of the state and the sum,
 /// in scalar arithmetic, so that coordinator and sites compute the same bytes.
 /// </summary>
-public abstract class FitPlan
+internal abstract class FitPlan
 {
     private readonly ParameterManifest model, weights, memory;
 

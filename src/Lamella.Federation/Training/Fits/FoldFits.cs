@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Numbers the fits of a masked regression: first the fit on all training patients, then the folds of each seed of a cross-validation.
 /// </summary>
-public static class FoldFits
+internal static class FoldFits
 {
     /// <summary>Gets the number of folds of a seed; 0 without cross-validation.</summary>
     public static int FoldsOf(StudyProtocol protocol) => (protocol.Split as CrossValidation)?.Folds ?? 0;

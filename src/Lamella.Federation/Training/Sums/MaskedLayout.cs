@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Defines what the sites of a masked run add up in each kind of round. Every value is a sum over patients; a training round ends in the
 /// sums behind its losses.
 /// </summary>
-public sealed class MaskedLayout
+internal sealed class MaskedLayout
 {
     /// <summary>Values behind the two losses of a round: each a split sum, and its patients.</summary>
     public const int LossValues = 6;

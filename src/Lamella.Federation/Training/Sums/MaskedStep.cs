@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// </summary>
 /// <param name="Files">The next model and server state; empty if the round does not change them.</param>
 /// <param name="Aggregates">The totals for scaling; null unless it is a preparation round.</param>
-public sealed record MaskedStep(ImmutableArray<byte[]> Files, byte[]? Aggregates, MaskedTotals Totals)
+internal sealed record MaskedStep(ImmutableArray<byte[]> Files, byte[]? Aggregates, MaskedTotals Totals)
 {
     /// <param name="dropped">The columns that the attempt has dropped.</param>
     /// <param name="open">Opens a file by its hash, seekable.</param>

@@ -3,7 +3,7 @@ using PureHDF;
 namespace Lamella.Pathology;
 
 /// <summary>Writes a store's bags as other programs write theirs, so that they read them unchanged.</summary>
-public static class BagExport
+internal static class BagExport
 {
     /// <summary>Writes all bags, named as in the store's <c>slides.csv</c>.</summary>
     /// <param name="store">The store.</param>

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Options for creating bags from tiles.</summary>
-public sealed record BagBuildOptions
+internal sealed record BagBuildOptions
 {
     public required string TileFolder { get; init; }
 
@@ -29,12 +29,12 @@ public sealed record BagBuildOptions
 /// <param name="TilesTotal">Tiles of the index.</param>
 /// <param name="PatientsDone">Bags written or already present.</param>
 /// <param name="PatientsTotal">Patients of the index.</param>
-public readonly record struct BagProgress(int TilesDone, int TilesTotal, int PatientsDone, int PatientsTotal);
+internal readonly record struct BagProgress(int TilesDone, int TilesTotal, int PatientsDone, int PatientsTotal);
 
 /// <param name="Made">Bags written.</param>
 /// <param name="KeptCount">Existing bags with the same contract and tiles.</param>
 /// <param name="TilesLeftOut">Tiles skipped because they are smaller than half the tile size.</param>
 /// <param name="PatientsWithoutBag">Patients without usable tiles.</param>
 /// <param name="PatientsFile">The table of patients.</param>
-public sealed record BagBuildResult(
+internal sealed record BagBuildResult(
     int Made, int KeptCount, int TilesEncoded, int TilesLeftOut, IReadOnlyList<string> PatientsWithoutBag, string PatientsFile);

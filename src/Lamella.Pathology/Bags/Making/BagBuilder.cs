@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Creates one bag per patient from an index of tiles. Other threads decode tiles and write bags, so the encoder never waits. Existing bags
 /// with the same contract and tiles are kept.
 /// </summary>
-public static class BagBuilder
+internal static class BagBuilder
 {
     private const int MaxConcurrentWrites = 8;
 

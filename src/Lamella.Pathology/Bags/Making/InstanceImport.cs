@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>Options for importing bags from a table of instances.</summary>
-public sealed record InstanceImportOptions
+internal sealed record InstanceImportOptions
 {
     /// <summary>Gets the table: one instance per row, with features in all columns except those of bag and outcome.</summary>
     public required string File { get; init; }
@@ -23,7 +23,7 @@ public sealed record InstanceImportOptions
 }
 
 /// <summary>Imports bags from a table of instances, the usual format of multiple-instance data sets such as MUSK.</summary>
-public static class InstanceImport
+internal static class InstanceImport
 {
     /// <summary>Writes the bags and <c>patients.csv</c>; returns the number of bags and instances.</summary>
     /// <exception cref="LamellaException">The table is missing, a row is invalid, a bag has two outcomes, or the disk is full.</exception>

@@ -2,7 +2,7 @@ namespace Lamella.Pathology;
 
 /// <summary>The result of adding an encoder.</summary>
 /// <param name="WasThere">True if the encoder was already registered.</param>
-public sealed record EncoderAddition(RegisteredEncoder Encoder, bool WasThere)
+internal sealed record EncoderAddition(RegisteredEncoder Encoder, bool WasThere)
 {
     /// <summary>Gets the precisions that an encoder has gained which was already registered.</summary>
     internal ImmutableArray<EncoderPrecision> Gained { get; init; } = [];

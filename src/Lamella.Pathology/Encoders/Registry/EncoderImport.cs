@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// Prepares an encoder for the <see cref="EncoderRegistry"/>. This is the step that parses and runs a file from others, and it writes
 /// only to its own folder, so that it can run in a sandbox.
 /// </summary>
-public static class EncoderImport
+internal static class EncoderImport
 {
     private const int ProbeSide = 224, TestTiles = 4;
 

@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// folder <c>{sha256}</c> with them. An encoder is added with its licence,
 /// after a check by <see cref="OnnxGuard"/> and a test run. Its hash is verified whenever it is used.
 /// </summary>
-public sealed class EncoderRegistry
+internal sealed class EncoderRegistry
 {
     private const string RecordExtension = ".json", ImportPrefix = "adding-";
     private const int MinPrefixLength = 4, MaxNameLength = 64, MaxLicenceLength = 1000;

@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// <param name="Cosine">The lowest cosine between the features of both precisions, over test tiles.</param>
 /// <param name="Difference">The largest difference between them, relative to the features' length.</param>
 /// <param name="SpeedUp">How many times as fast it was on this machine.</param>
-public sealed record Int8Variant(string Sha256, double Cosine, double Difference, double SpeedUp)
+internal sealed record Int8Variant(string Sha256, double Cosine, double Difference, double SpeedUp)
 {
     /// <summary>
     /// The lowest cosine for a new contract, and the one below which the features are lost, so that no contract may use them.

@@ -5,7 +5,7 @@ namespace Lamella.Pathology;
 /// <param name="Dimension">Features per tile.</param>
 /// <param name="TileSize">Side in pixels of the tiles to cut, at <see cref="MicronsPerPixel"/>; they are resized to the input.</param>
 /// <param name="Output">What of the model's output the features are.</param>
-public sealed record KnownEncoder(string Name, int InputSide, int Dimension, InputScaling Scaling, int TileSize, string Output)
+internal sealed record KnownEncoder(string Name, int InputSide, int Dimension, InputScaling Scaling, int TileSize, string Output)
 {
     /// <summary>Resolution of the tiles, the same for all.</summary>
     public const double MicronsPerPixel = 0.5;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Pathology;
 
 /// <summary>An encoder in the registry, as stored in <c>{sha256}.json</c>.</summary>
-public sealed record RegisteredEncoder
+internal sealed record RegisteredEncoder
 {
     /// <summary>Gets the SHA-256 in lower-case hex (<see cref="EncoderDigest"/>), which identifies the encoder in a contract.</summary>
     public required string Sha256 { get; init; }

@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Runs jobs that belong to no study, in workers that have no network access and see only what a job names.</summary>
 /// <param name="allowsUnconfinedWork">Whether workers may run if the sandbox is not active.</param>
 /// <param name="alternative">How a person can allow that, for the error; null: in the hospital's policy.</param>
-public sealed class ConfinedJobs(WorkerSandbox sandbox, bool allowsUnconfinedWork, string? alternative, TimeProvider time)
+internal sealed class ConfinedJobs(WorkerSandbox sandbox, bool allowsUnconfinedWork, string? alternative, TimeProvider time)
 {
     /// <summary>Runs a job on this machine.</summary>
     /// <param name="read">Gets the answer from a result; null if it is invalid.</param>

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// <param name="count">The number of workers.</param>
 /// <param name="cluster">The cluster that runs them; null: this machine.</param>
 /// <exception cref="LamellaException">The number is out of range.</exception>
-public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSettings? cluster, TimeProvider time)
+internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSettings? cluster, TimeProvider time)
 {
     private const int MaxWorkers = 1000;
 

@@ -2,4 +2,4 @@ namespace Lamella.Site;
 
 /// <summary>Requests a check of a study with a cohort.</summary>
 /// <param name="Study">The study's hash.</param>
-public sealed record CheckRequest(string Study, string Cohort, bool ReportsResult);
+internal sealed record CheckRequest(string Study, string Cohort, bool ReportsResult);

@@ -2,4 +2,4 @@ namespace Lamella.Site;
 
 /// <summary>Requests the information that an approval depends on.</summary>
 /// <param name="Study">The study's hash.</param>
-public sealed record ReviewRequest(string Study, string Cohort);
+internal sealed record ReviewRequest(string Study, string Cohort);

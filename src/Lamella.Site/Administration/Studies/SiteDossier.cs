@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// <param name="Review">What the approval depends on, with the hash that it names.</param>
 /// <param name="Worker">Where the site runs its jobs, and how they are isolated.</param>
 /// <param name="IsConfined">Whether they run in a sandbox.</param>
-public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Review, string Worker, bool IsConfined)
+internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Review, string Worker, bool IsConfined)
 {
     /// <summary>Gets the hospital's other studies and confirmed keys. They keep changing, so the review's hash omits them.</summary>
     public DossierHistory? History { get; init; }

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Creates a running site's dossiers of studies.</summary>
 /// <param name="executor">Runs the site's jobs; a dossier describes its sandbox, whoever asks.</param>
-public sealed class SiteDossiers(SiteAdministration administration, SiteHost host, IExecutor executor)
+internal sealed class SiteDossiers(SiteAdministration administration, SiteHost host, IExecutor executor)
 {
     /// <summary>Creates the dossier of a study with a cohort.</summary>
     /// <exception cref="LamellaException">The study or cohort does not exist, or the data do not fit the study.</exception>

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Contains a hospital's answer to a study.</summary>
-public sealed record StudyAnswer
+internal sealed record StudyAnswer
 {
     /// <summary>Gets the study's hash.</summary>
     public required string Study { get; init; }

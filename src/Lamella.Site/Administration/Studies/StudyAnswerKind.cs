@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Lists the answers that a hospital can give to a study.</summary>
-public enum StudyAnswerKind
+internal enum StudyAnswerKind
 {
     Approve,
 

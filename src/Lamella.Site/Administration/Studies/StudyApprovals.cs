@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// second person if the policy requires it, binds the cohort, and records who answered with which account.
 /// </summary>
 /// <param name="cohortService">Describes the hospital's cohorts.</param>
-public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies policies, CohortService cohortService, TimeProvider time)
+internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies policies, CohortService cohortService, TimeProvider time)
 {
     private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// <param name="PolicyObjection">Why the hospital's policy forbids the study; null when it allows it.</param>
 /// <param name="Code">Code of the first error; empty when there are no problems.</param>
 /// <param name="ReportedPatients">Number of training patients for the coordinator; null when it may not know.</param>
-public sealed record StudyCheck(CohortCheck Result, string? PolicyObjection, string Code, long? ReportedPatients)
+internal sealed record StudyCheck(CohortCheck Result, string? PolicyObjection, string Code, long? ReportedPatients)
 {
     /// <summary>Gets the warning of requested figures that the policy withholds; null for none.</summary>
     public string? Warning { get; init; }

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// Contains everything that an approval of a study depends on, as the site itself determined it. An approval names its hash, so people sign
 /// exactly what they read.
 /// </summary>
-public sealed record StudyReview
+internal sealed record StudyReview
 {
     /// <summary>Gets the hash of the study's protocol.</summary>
     public required string Study { get; init; }

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// <param name="Key">Which tile is which.</param>
 /// <param name="Readers">The answers of each reader.</param>
 /// <param name="Seen">The counts that a person has agreed to send; null before.</param>
-public sealed record TileCountsRequest(string Study, TileKey Key, ImmutableArray<TileAnswers> Readers, TileCounts? Seen = null)
+internal sealed record TileCountsRequest(string Study, TileKey Key, ImmutableArray<TileAnswers> Readers, TileCounts? Seen = null)
 {
     /// <summary>Gets what happens to results without each kind of tissue.</summary>
     public ImmutableArray<TestedTissue> Tissues { get; init; } = [];

@@ -2,4 +2,4 @@ namespace Lamella.Site;
 
 /// <summary>Counts of decisive tiles for a study.</summary>
 /// <param name="IsSent">Whether the site has signed them already.</param>
-public sealed record TileRelease(TileCounts Counts, bool IsSent);
+internal sealed record TileRelease(TileCounts Counts, bool IsSent);

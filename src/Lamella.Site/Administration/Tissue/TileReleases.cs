@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// Releases what tissue pathologists saw in the tiles that decide a study's results: counts that the site computes itself, once for a
 /// study. Asked again, it gives the same ones, whatever readers have answered by then.
 /// </summary>
-public sealed class TileReleases(SiteFolder folder, SiteId site)
+internal sealed class TileReleases(SiteFolder folder, SiteId site)
 {
     private readonly ReleaseRegister releases = new(folder);
     private readonly CohortStore cohorts = new(folder);

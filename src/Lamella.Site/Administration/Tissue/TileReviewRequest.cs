@@ -8,7 +8,7 @@ namespace Lamella.Site;
 /// <param name="ModelFile">The federated model of the first strategy and seed.</param>
 /// <param name="Totals">The sums that scale its inputs; null if it needs none.</param>
 /// <param name="Output">The folder of the reading.</param>
-public sealed record TileReviewRequest(string Study, string? Model, string ModelFile, ColumnSums? Totals, string Output)
+internal sealed record TileReviewRequest(string Study, string? Model, string ModelFile, ColumnSums? Totals, string Output)
 {
     /// <summary>Gets whether the tiles are drawn already, so that the job only tests them.</summary>
     [JsonInclude]

@@ -11,7 +11,7 @@ namespace Lamella.Site;
 /// <param name="confinement">The workers' sandbox.</param>
 /// <param name="site">The site's folder, which workers cannot see.</param>
 /// <exception cref="LamellaException">The settings are invalid.</exception>
-public sealed class ClusterExecutor(ClusterSettings settings, WorkerCommand command, WorkerSandbox confinement, string site,
+internal sealed class ClusterExecutor(ClusterSettings settings, WorkerCommand command, WorkerSandbox confinement, string site,
     TimeProvider time) : WorkerExecutor
 {
     /// <summary>Where the site does not know how much memory the scheduler gives to a job, only the scheduler limits it.</summary>

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// How a site runs its jobs on the hospital's cluster: by three commands, or by the settings of Slurm, from which they are made. A command
 /// gets <c>{name}</c>, and the one that submits also <c>{script}</c>.
 /// </summary>
-public sealed partial record ClusterSettings
+internal sealed partial record ClusterSettings
 {
     /// <summary>Gets the command that puts a script into the queue under a name.</summary>
     public string? Submit { get; init; }

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 /// <remarks>
 /// The state comes from squeue, because sacct needs an accounting database that many clusters lack.
 /// </remarks>
-public sealed record SlurmSettings
+internal sealed record SlurmSettings
 {
     /// <summary>Gets the partition, such as <c>gpu</c>.</summary>
     public string? Partition { get; init; }

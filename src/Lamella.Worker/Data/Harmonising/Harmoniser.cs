@@ -5,7 +5,7 @@ namespace Lamella.Worker;
 /// aside first, so that sites with more severe cases keep their higher values. It needs counts, sums and sums of squares by site and
 /// outcome.
 /// </summary>
-public static class Harmoniser
+internal static class Harmoniser
 {
     private const int MaxSteps = 200;
 

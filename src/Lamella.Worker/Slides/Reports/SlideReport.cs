@@ -5,7 +5,7 @@ using Verdict = Lamella.Pathology.SlideVerdict;
 namespace Lamella.Worker;
 
 /// <summary>Options for a store's report.</summary>
-public sealed record SlideReportOptions
+internal sealed record SlideReportOptions
 {
     /// <summary>
     /// Gets a value indicating whether to include names of files and patients. Keep such a page inside the hospital. Default: no.
@@ -20,7 +20,7 @@ public sealed record SlideReportOptions
 /// Writes a page about a store: verdicts, images with masks and tiles, and stains by scanner. It is one file without scripts and contains
 /// only pseudonyms by default. Labels, macro images, dates and devices are never included, because the store does not contain them.
 /// </summary>
-public static class SlideReport
+internal static class SlideReport
 {
     /// <summary>Name of the page in the store.</summary>
     public const string FileName = "report.html";

@@ -8,7 +8,7 @@ namespace Lamella.Testing;
 /// </summary>
 /// <param name="identity">Who it is.</param>
 /// <param name="head">Head of the coordinator's ledger, so that hello is answered without the whole of it.</param>
-public sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDisposable
+internal sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDisposable
 {
     private const int Calls = 6;
 

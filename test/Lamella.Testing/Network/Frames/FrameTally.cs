@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Lamella.Testing;
 
 /// <summary>What came back for frames that were thrown at a coordinator.</summary>
-public sealed class FrameTally
+internal sealed class FrameTally
 {
     /// <summary>What stands for an answer that is no refusal.</summary>
     public const string Answered = "answered";

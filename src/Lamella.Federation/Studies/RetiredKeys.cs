@@ -1,0 +1,85 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// The keys and values with which no study runs. Stored protocols can have them, so their records remain as data.
+/// </summary>
+internal static class RetiredKeys
+{
+    public static readonly RetiredKey NoMasks = new("secureAggregation: off",
+        "Remove the key. Every study between hospitals masks its updates.");
+
+    public static readonly RetiredKey OlderTotals = new("analyses without version 2",
+        "Remove 'analyses.version', so that the report gets the totals over all hospitals.");
+
+    public static readonly RetiredKey PrivateValidation = new("privacy in a validation", "Remove 'privacy'. The totals stay masked.");
+
+    public static readonly RetiredKey UnblendedRidge = new("blendRidge: false",
+        "Remove the key. The penalties are then averaged by their losses.");
+
+    public static readonly RetiredKey Aggregation = new("aggregation",
+        "Remove the key. Masks hide single updates, so the coordinator takes their weighted mean.");
+
+    public static readonly RetiredKey Late = new("late", "Remove the key. The masks of a round cancel only in that round.");
+
+    public static readonly RetiredKey NormFactor = new("normFactor", "Remove the key. Masks hide the norm of a single update.");
+
+    public static readonly RetiredKey UpdatePrecision = new("updatePrecision", "Remove the key. Masked updates are exact integers.");
+
+    public static readonly RetiredKey Cyclic = new("kind: cyclic", "Write 'kind: fedavg'. Masks cannot hide hospitals that train in turn.");
+
+    public static readonly RetiredKey Tune = new("tune",
+        "Remove the key. List the candidates under 'models', or let a regression choose its penalty with 'chooseRidge: true'.");
+
+    public static readonly RetiredKey Harmonised = new("standardise: harmonised", "Write 'standardise: site'.");
+
+    public static readonly RetiredKey Reusable = new("standardise: reusable", "Write 'standardise: noisy'.");
+
+    public static readonly RetiredKey LeftOut = new("leftOut",
+        "Remove the key. To test the model at a hospital that does not train it, give that site 'role: external'.");
+
+    public static readonly RetiredKey FineTuned = new("fineTuned",
+        "Remove the key. To fit a finished model's risks to a hospital, use 'validate --adjust'.");
+
+    public static readonly RetiredKey KeepLocal = new("keepLocal", "Remove the key. All hospitals then share the whole model.");
+
+    public static readonly RetiredKey SmallestGroup = new("smallestGroup",
+        "Remove the key. Rare codes are counted over all hospitals, and merged.");
+
+    public static readonly RetiredKey Folds = new("split: folds", "Write 'split: {kind: cross-validation, folds: 5}'.");
+
+    public static readonly RetiredKey ProbabilityBins = new("probabilityBins",
+        "Remove the key. The report shows the calibration over all hospitals.");
+
+    /// <summary>Lists what is retired in a protocol.</summary>
+    public static IEnumerable<RetiredKey> Find(StudyProtocol study)
+    {
+        var trainings = (study.Models ?? []).Select(model => model.Training).Append(study.Training).ToList();
+        Standardisation?[] scales = [study.Inputs.Standardise, study.Inputs.Bags?.Standardise];
+        (bool IsUsed, RetiredKey Key)[] rows =
+        [
+            (study.SecureAggregation is null, NoMasks),
+            (study.Analyses?.Version is null, OlderTotals),
+            (study.Privacy is not null && study.IsEvaluation, PrivateValidation),
+            (study.Strategies.Any(spec => spec is LbfgsSpec { ChooseRidge: true, BlendRidge: not true }), UnblendedRidge),
+            (study.Aggregation is not null, Aggregation),
+            (study.Late is not null, Late),
+            (study.NormFactor is not null, NormFactor),
+            (trainings.Exists(training => training.UpdatePrecision is not null), UpdatePrecision),
+            (study.Strategies.Any(spec => spec is CyclicSpec), Cyclic),
+            (study.Tune is not null, Tune),
+            (scales.Contains(Standardisation.Harmonised), Harmonised),
+            (scales.Contains(Standardisation.Reusable), Reusable),
+            (study.Baselines.LeftOut is true, LeftOut),
+            (study.Baselines.FineTuned is true, FineTuned),
+            (trainings.Exists(training => !training.KeepLocal.IsEmpty), KeepLocal),
+            (study.Inputs.SmallestGroup is not null, SmallestGroup),
+            (study.Split is FoldSplit, Folds),
+            (study.Reporting.ProbabilityBins is not null, ProbabilityBins),
+        ];
+        return rows.Where(row => row.IsUsed).Select(row => row.Key);
+    }
+}
+
+/// <param name="Name">The key, with its value if other values still run.</param>
+/// <param name="Remedy">What to change in a protocol, so that it runs.</param>
+internal sealed record RetiredKey(string Name, string Remedy);
