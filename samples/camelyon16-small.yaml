@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Uses the same table as camelyon16.yaml. Each hospital's map selects 20 training slides with the run's seed.
 #   ./lamella simulate samples/camelyon16-small.yaml --data <folder of camelyon16_slide_features.csv>
 study: camelyon16-small

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Two real hospitals, official split, 30 features per slide from a tumour probability map. Each slide counts as a patient.
 #   ./lamella simulate samples/camelyon16.yaml --data <folder of camelyon16_slide_features.csv>
 study: camelyon16

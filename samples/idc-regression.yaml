@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # The patients of idc.yaml, with the tiles of each pooled to one row.
 #   ./lamella simulate samples/idc-regression.yaml --data <folder of bags; see idc.yaml>
 study: idc
@@ -25,4 +24,3 @@ model: {head: logistic}
 training: {rounds: 24, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
 strategies:
   - {kind: lbfgs}
-reporting: {verdict: {margin: 0.05}}

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Patients with breast histology (tiles of 50 px) in three simulated hospitals, one bag of tile features per patient.
 #   ./lamella bags make ...   writes the bags and patients.csv into a folder: patient, id_block, outcome (docs/reference/tables.md)
 #   ./lamella simulate samples/idc.yaml --data <that folder>

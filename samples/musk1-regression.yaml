@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # The molecules of musk1.yaml with a regression, whose penalty is chosen on training molecules: a cross-validation within a cross-validation.
 #   ./lamella simulate samples/musk1-regression.yaml --data <folder of bags; see musk1.yaml>
 study: musk1
-title: MUSK1, five 10-fold cross-validations of a regression
+title: MUSK1, 10-fold cross-validation of a regression
 question: Does a regression on pooled features reach the published accuracy of attention on a public multiple-instance data set?
 caution: A check of the method on molecules, not a federated study; there is one site.
-seeds: [1, 2, 3, 4, 5]
+seeds: [1]
 sites:
   - {id: musk, name: MUSK1}
 dictionary:
@@ -14,12 +13,9 @@ dictionary:
 task: {kind: binary, outcome: outcome, positive: 1}
 inputs:
   bags: {dimension: 166, standardise: site, pool: [mean, spread, quartiles]}
-split: {kind: folds, folds: 10}
+split: {kind: cross-validation, folds: 10}
 model: {head: logistic}
 training: {rounds: 24, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
 strategies:
-  - {kind: lbfgs}
-tune:
-  folds: 5
-  settings: [strategies.L-BFGS.ridge=8, strategies.L-BFGS.ridge=0.8]
+  - {kind: lbfgs, chooseRidge: true}
 baselines: {local: false, ensemble: false}

@@ -1,14 +1,13 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # MUSK1 (Dietterich et al. 1997): a molecule is a bag of shapes, and smells of musk if one of its shapes does. It is the classic test of
-# attention-based multiple-instance learning; seeds 0 to 9 are one 10-fold cross-validation.
+# attention-based multiple-instance learning.
 #   ./lamella bags import ...   writes the bags and patients.csv into a folder (docs/reference/tables.md)
 #   ./lamella simulate samples/musk1.yaml --data <that folder>
 study: musk1
 title: MUSK1, 10-fold cross-validation of attention MIL
 question: Does the attention head reach its published accuracy on a public multiple-instance data set?
 caution: A check of the head on molecules, not a federated study; there is one site.
-seeds: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
+seeds: [1]
 sites:
   - {id: musk, name: MUSK1}
 dictionary:
@@ -16,7 +15,7 @@ dictionary:
 task: {kind: binary, outcome: outcome, positive: 1}
 inputs:
   bags: {dimension: 166}
-split: {kind: folds, folds: 10, seed: 1}
+split: {kind: cross-validation, folds: 10}
 model:
   blocks:             # embedding of Ilse et al. 2018 for the classic data sets, on features normalised per instance
     - layerNorm

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Slides assembled from real tiles with planted tumour, two simulated hospitals, one bag of tile features per slide.
 #   lamella slides build ..., lamella slides extract ...   create slides and stores for both hospitals (bench/sections/samples.sh has every command)
 #   ./lamella simulate samples/pcam-slides.yaml --data <folder with north/ and south/>

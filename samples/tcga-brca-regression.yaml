@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # The same patients as in tcga-brca.yaml, as a careful analyst would treat them first: a Cox regression with ridge, fitted to its end.
 #   ./lamella simulate samples/tcga-brca-regression.yaml --data <folder of Fed-TCGA-BRCA>
 study: tcga-brca
@@ -8,7 +7,7 @@ question: Do six regions predict survival after breast cancer better together th
 caution: >-
   Two of the benchmark's covariates say whether a patient was treated, which is decided after diagnosis. Without them the C-index is about
   .03 lower.
-seeds: [42, 43, 44, 45, 46]   # the split is fixed and a fit has no chance in it, so all seeds agree
+seeds: [42]   # the split is fixed, so further seeds would share one fit
 sites:
   - {id: region-0, name: Northeast}
   - {id: region-1, name: South}
@@ -33,12 +32,11 @@ dictionary:
     type: number
     knownAt: diagnosis
   - {name: E, meaning: 1 when the patient died, type: number, knownAt: later}
-  - {name: T, meaning: Days from diagnosis to death or last contact, type: number, unit: days, knownAt: later}
-task: {kind: survival, time: T, event: E}
+  - {name: T, meaning: Days from diagnosis to death or last contact, type: number, unit: days, typical: 1000, spread: 1000, knownAt: later}
+task: {kind: survival, time: T, event: E, loss: breslow}
 inputs: {clinical: all, standardise: federated}
 split: {kind: column}
 model: {head: cox}
 training: {rounds: 24, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
 strategies:
   - {kind: lbfgs, ridge: 10}
-reporting: {verdict: {margin: 0.05}}

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Breast cancer survival in six regions, with the patients, splits, model, rounds and learning rates of the published Fed-TCGA-BRCA benchmark
 # (FLamby, NeurIPS 2022), so that results are comparable.
 #   ./lamella simulate samples/tcga-brca.yaml --data <folder of FLamby's fed_tcga_brca>
@@ -37,9 +36,9 @@ dictionary:
     type: number
     knownAt: diagnosis
   - {name: E, meaning: 1 when the patient died, type: number, knownAt: later}
-  - {name: T, meaning: Days from diagnosis to death or last contact, type: number, unit: days, knownAt: later}
+  - {name: T, meaning: Days from diagnosis to death or last contact, type: number, unit: days, typical: 1000, spread: 1000, knownAt: later}
 task: {kind: survival, time: T, event: E, loss: batchMean}
-inputs: {clinical: all}
+inputs: {clinical: all, standardise: none}
 split: {kind: column}
 model: {head: cox}
 training:
@@ -54,7 +53,6 @@ strategies:
   - {kind: fedadagrad, serverLearningRate: 1.0, beta2: 0.999, tau: 1e-8, optimiser: {learningRate: 0.01}}
   - {kind: fedadam, serverLearningRate: 0.1, beta2: 0.999, tau: 1e-8, optimiser: {learningRate: 0.01}}
   - {kind: fedyogi, serverLearningRate: 0.1, beta2: 0.999, tau: 1e-8, optimiser: {learningRate: 0.01}}
-  - {kind: cyclic, optimiser: {learningRate: 0.01}}
 baselines:
   epochs: 30
   optimiser: {kind: adam, learningRate: 0.1}

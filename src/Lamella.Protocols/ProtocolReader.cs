@@ -13,25 +13,26 @@ internal static class ProtocolReader
     /// </param>
     public static ProtocolReading Read(string text, IEnumerable<string>? overrides = null) => Read(text, "the protocol", overrides);
 
-    /// <param name="hasRun">Whether the text records a finished study, whose inputs stay scaled as they were.</param>
-    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides, bool hasRun = false)
+    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides)
     {
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)
             return new ProtocolReading(null, faults.Sorted());
-        ApplySettings(root, text, [.. overrides ?? []], faults);
-        StudySchema.Root.Check(root, "", faults);
-        var protocol = root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
-        if (protocol is not null && root["tune"] is { } tune)
-            protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);
-        var asked = protocol is null ? null : RecipeSettings.Apply(protocol, root);
-        protocol = asked is null || hasRun ? asked : RemovedMasks.Apply(PrivateInputs.Apply(asked));
-        foreach (var (key, fault, allowed) in protocol is null ? [] : MaskRequirements.FindConflicts(protocol))
-            faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
+        if (text.StartsWith(ProtocolEncoding.StoredHeading, StringComparison.Ordinal))
+            RespellStored(root);
+
+        var settings = (overrides ?? []).SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting));
+        Overrides.Apply(root, settings, NameOf, faults);
+        RefuseRemovedMasks(root, faults);
+
+        var isDeployed = root["runs"] is { } runs ? runs.Text == "deployed" : (bool?)null;
+        if (Build(root, faults) is not { } written)
+            return new ProtocolReading(null, faults.Sorted()) { IsDeployed = isDeployed };
+        var protocol = Complete(DefaultSettings.Apply(written), root, faults);
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
         {
-            IsDeployed = root["runs"] is { } runs ? runs.Text == "deployed" : null,
-            Asked = asked,
+            IsDeployed = isDeployed,
+            Begun = ReadAsBegun(written, root),
         };
     }
 
@@ -49,10 +50,15 @@ internal static class ProtocolReader
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
     public static StudyProtocol ParseOrThrow(string text, string source) => Require(Read(text, source, null), source);
 
-    /// <summary>Reads the protocol in the results of a study.</summary>
+    /// <summary>Reads the protocol in the results of a study. It has every setting, and may have retired ones.</summary>
     /// <exception cref="LamellaException">As for <see cref="ReadOrThrow"/>.</exception>
-    internal static StudyProtocol ReadFinished(string path) =>
-        Require(Read(SourceFile.ReadText(path, "study protocol"), path, null, hasRun: true), path);
+    internal static StudyProtocol ReadFinished(string path)
+    {
+        var faults = new FaultList { AcceptsRetired = true };
+        var root = DocumentReader.Read(SourceFile.ReadText(path, "study protocol"), path, faults);
+        var protocol = root is null ? null : Build(root, faults);
+        return Require(new ProtocolReading(protocol, faults.Sorted()), path);
+    }
 
     /// <summary>Checks the sections of a document against each other, and builds its protocol; null if there is any fault.</summary>
     internal static StudyProtocol? ReadOneModel(DocumentNode root, FaultList faults)
@@ -68,15 +74,71 @@ internal static class ProtocolReader
     internal static StudyProtocol Require(ProtocolReading reading, string source) =>
         reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, reading.Faults);
 
-    private static void ApplySettings(DocumentNode root, string text, List<string> settings, FaultList faults)
+    /// <summary>Builds the protocol that a document spells out; null if there is any fault.</summary>
+    private static StudyProtocol? Build(DocumentNode root, FaultList faults)
     {
-        if (settings.Count == 0)
-            return;
+        StudySchema.Root.Check(root, "", faults);
+        return root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
+    }
 
-        var unused = UnusedColumns.Insert(root, text);
-        Overrides.Apply(root, settings.SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting)), NameOf, faults);
-        UnusedColumns.RemoveUntouched(root, unused);
-        DependentKeys.Adapt(root);
+    /// <summary>The results of 0.6.0 and earlier spell two keys as the ledger does.</summary>
+    private static void RespellStored(DocumentNode root)
+    {
+        root["privacy"]?.Entries.RemoveAll(entry => entry is { Key: "sharedBy", Value.Integer: 1 });
+        var masks = root["secureAggregation"]?.Entries ?? [];
+        var blur = masks.FindIndex(entry => entry.Key == "blur");
+        if (blur >= 0)
+            masks[blur] = masks[blur] with { Key = "perturbation" };
+    }
+
+    private static void RefuseRemovedMasks(DocumentNode root, FaultList faults)
+    {
+        if (root["secureAggregation"] is not { Text: "off" or "false" or "none" } masks)
+            return;
+        faults.AddRetired(masks, "secureAggregation", RetiredKeys.NoMasks.Name, RetiredKeys.NoMasks.Remedy);
+        root.Entries.RemoveAll(entry => entry.Value == masks);
+    }
+
+    /// <summary>Writes out what the recipe implies, and adds a fault for each setting that it cannot work with.</summary>
+    private static StudyProtocol? Complete(StudyProtocol asked, DocumentNode root, FaultList faults)
+    {
+        foreach (var retired in RetiredKeys.Find(asked))
+            faults.AddRetired(root, "", retired.Name, retired.Remedy);
+        if (faults.Count > 0)
+            return null;
+
+        var protocol = ApplyRecipe(asked);
+        foreach (var (key, fault, allowed) in MaskRequirements.FindConflicts(protocol))
+            faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
+        return protocol;
+    }
+
+    /// <summary>Lets one line turn any draft into a study with a guarantee. Otherwise drops the keys that have no effect.</summary>
+    private static StudyProtocol ApplyRecipe(StudyProtocol study)
+    {
+        if (study.Privacy is not null)
+            return GuaranteeSettings.Apply(study);
+
+        // Only the guarantee counts outliers.
+        var analyses = study.Analyses! with { CountOutliers = null };
+        var isIdle = analyses.Exact is true && !study.Plan.Recipe.PermitsExactTotals;
+        return study with { Analyses = isIdle ? analyses with { Exact = null } : analyses };
+    }
+
+    /// <inheritdoc cref="ProtocolReading.Begun"/>
+    private static StudyProtocol? ReadAsBegun(StudyProtocol written, DocumentNode root)
+    {
+        if (written.Privacy is not null)
+            written = written with { SecureAggregation = written.SecureAggregation ?? new SecureAggregationSpec() };
+        if (written.IsRetired)
+            return null;
+        if (written.Analyses!.Exact is false)
+            written = written with { Analyses = written.Analyses with { Exact = null } };
+        if (root["reporting"]?["minimumCell"] is null)
+            written = written with { Reporting = written.Reporting with { MinimumCell = 1 } };
+        if (written.Task is SurvivalTask survival && root["task"]!["loss"] is null)
+            written = written with { Task = survival with { Loss = CoxLoss.Breslow, TypicalTime = null } };
+        return ApplyRecipe(written);
     }
 
     private static string? NameOf(DocumentNode element) => element["id"]?.Text ?? StudyBuilder.StrategyName(element);

@@ -10,17 +10,8 @@ internal sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<P
     /// </summary>
     public bool? IsDeployed { get; init; }
 
-    /// <summary>Gets the protocol with the scaling and the totals that the file asks for, which its protection may rule out.</summary>
-    internal StudyProtocol? Asked { get; init; }
-
-    /// <summary>Gets the warnings about settings of the file that the protocol replaces.</summary>
-    internal IEnumerable<string> Warnings
-    {
-        get
-        {
-            if (Asked is null)
-                return [];
-            return RemovedMasks.FindWarning(Asked) is { } unmasked ? [unmasked] : PrivateInputs.ListWarnings(Asked);
-        }
-    }
+    /// <summary>
+    /// Gets the protocol as a study that began before 0.7.0 has it, in which an omitted key was not filled in; null if that is retired.
+    /// </summary>
+    public StudyProtocol? Begun { get; init; }
 }

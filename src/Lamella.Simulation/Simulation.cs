@@ -16,7 +16,10 @@ public static class Simulation
     {
         TorchEngine.UseCard(options.CudaRuntime);
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
+        study = study.AsBegunIn(options.Output);
         var protocol = study.Protocol;
+        if (RetiredKeys.Find(protocol).FirstOrDefault() is { } retired)
+            throw new LamellaException(ErrorCodes.ProtocolInvalid, $"The study has '{retired.Name}', which is retired.", retired.Remedy);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Parallel, 1);
         if (protocol.Plan.Methods.FirstOrDefault(m => m.Custom is { Code: null }) is { } lacking)
             throw new LamellaException(ErrorCodes.UsageWrong, $"The custom strategy '{lacking.Name}' has no code.",
@@ -25,15 +28,10 @@ public static class Simulation
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {options.Output} already has a study. One with a "
                 + "custom strategy never continues, because its code may have changed.", "Delete the folder, or choose an empty one.");
 
-        if (RemovedMasks.FindWarning(study.Asked) is { } unmasked)
-            options.Progress.WriteNote(unmasked);
-
         // Seeds that the folder already contains stay in the results.
-        var asked = options.Seeds.Count == 0 ? protocol.Seeds
-            : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;
+        var asked = options.Seeds.Count == 0 ? protocol.Seeds : options.Seeds;
         var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
-        var seeded = NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study;
-        study = StartedScaling.Choose(seeded, study.Asked, options);
+        study = NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study;
         protocol = study.Protocol;
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
@@ -136,6 +134,6 @@ public static class Simulation
     /// <summary>Gets whether other seeds make another study: one run trains the fits of all.</summary>
     private static bool NeedsOwnSeeds(StudyProtocol protocol, List<ulong> seeds) =>
         (protocol.Split is CrossValidation && seeds.Except(protocol.Seeds).Any())
-        || (protocol.Analyses is not null && seeds[0] != protocol.Seeds.Min()) || protocol.Strategies.Any(strategy =>
+        || seeds[0] != protocol.Seeds.Min() || protocol.Strategies.Any(strategy =>
             FoldFits.FindLeader(protocol, new RunId("", strategy.Name, seeds[0])) is not null);
 }

@@ -38,8 +38,8 @@ public sealed class Study
     /// <summary>Gets the sites that train, in site-id order.</summary>
     public ImmutableArray<SiteId> TrainingSites => [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
-    /// <inheritdoc cref="ProtocolReading.Asked"/>
-    internal StudyProtocol? Asked { get; private init; }
+    /// <inheritdoc cref="ProtocolReading.Begun"/>
+    internal StudyProtocol? Begun { get; private init; }
 
     /// <summary>Reads protocol and maps; <see cref="SiteMapLocator"/> finds the maps.</summary>
     /// <param name="protocolFile">The protocol, YAML or JSON.</param>
@@ -47,14 +47,14 @@ public sealed class Study
     public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null)
     {
         var reading = ProtocolReader.ReadFile(protocolFile, overrides);
-        return Locate(ProtocolReader.Require(reading, protocolFile), protocolFile, dataFolder, reading.Asked);
+        return Locate(ProtocolReader.Require(reading, protocolFile), protocolFile, dataFolder, reading.Begun);
     }
 
     /// <summary>Checks a protocol that a program has built as one in a file is checked, and reads the maps.</summary>
     /// <param name="dataFolder">Has a folder for each site, with its <c>map.yaml</c>.</param>
     /// <exception cref="LamellaException">The protocol or a map is invalid.</exception>
     public static Study Create(StudyProtocol protocol, string dataFolder) =>
-        Locate(Check(protocol), Path.Combine(dataFolder, ProtocolYaml.FileName), dataFolder, protocol);
+        Locate(Check(protocol), Path.Combine(dataFolder, ProtocolYaml.FileName), dataFolder);
 
     /// <summary>Gets a study on the same data with a changed protocol, which may have fewer sites.</summary>
     /// <exception cref="LamellaException">The changed protocol is invalid, or names a further site.</exception>
@@ -69,12 +69,13 @@ public sealed class Study
     /// <summary>Reads a protocol back from its text, which has everything but the code of strategies.</summary>
     private static StudyProtocol Check(StudyProtocol built)
     {
-        var read = ProtocolReader.ParseOrThrow(ProtocolYaml.Write(built, built.Seeds), "the program's protocol");
-        var own = built.Plan.Methods.Select(m => m.Custom).ToList();
+        var complete = DefaultSettings.Apply(built);
+        var read = ProtocolReader.ParseOrThrow(ProtocolYaml.Write(complete, complete.Seeds), "the program's protocol");
+        var own = complete.Plan.Methods.Select(m => m.Custom).ToList();
         return read with { Strategies = [.. read.Strategies.Select(s => own.Find(custom => custom?.Name == s.Name) ?? s)] };
     }
 
-    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder, StudyProtocol? asked = null)
+    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder, StudyProtocol? begun = null)
     {
         if (!Directory.Exists(dataFolder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The data folder {dataFolder} does not exist.", "Choose it with --data.");
@@ -86,7 +87,7 @@ public sealed class Study
             sites[site.Id] = new SiteSource(MapReader.ReadOrThrow(mapFile), mapFile, folder) { Trained = trained };
         }
 
-        return new Study(protocol, protocolFile, sites.ToImmutable()) { Asked = asked };
+        return new Study(protocol, protocolFile, sites.ToImmutable()) { Begun = begun };
     }
 
     /// <summary>Loads the study of an output folder, with the sites' random draws if the folder has them.</summary>
@@ -124,6 +125,13 @@ public sealed class Study
         return ColumnSums.Read(file, Protocol, ModelFiles[^1]);
     }
 
+    /// <summary>Gets the study as an output folder has begun it, so that today's defaults do not make it another study.</summary>
+    internal Study AsBegunIn(string output)
+    {
+        var hasBegun = Begun is not null && OutputFolder.ReadProtocolHash(output) == ProtocolEncoding.Hash(Begun);
+        return hasBegun ? With(Begun!) : this;
+    }
+
     /// <summary>Gets each model as a study of its own; they share the sites' open bags.</summary>
     internal IEnumerable<Study> EachModel()
     {
@@ -150,5 +158,5 @@ public sealed class Study
                     $"Site {s.Key} has not yet worked on this study: '{secret}' is missing.",
                     "Choose the folder that contains the sites' folders, after they have worked on the study.");
         }))
-    { Asked = Asked };
+    { Begun = Begun };
 }

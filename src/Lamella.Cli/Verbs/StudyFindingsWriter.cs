@@ -23,7 +23,7 @@ internal static class StudyFindingsWriter
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
         if (found.OutcomeWarning is { } warning)
             output.WriteLine(warning);
-        foreach (var line in found.Reading.Warnings.Concat(found.CodeWarnings))
+        foreach (var line in found.CodeWarnings)
             output.WriteLine(line);
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
             output.WriteLine($"Warning: {doubt}");

@@ -8,8 +8,8 @@ namespace Lamella.Coordinator;
 /// <param name="Purpose">What the study is for.</param>
 /// <param name="By">Who proposed the study.</param>
 /// <param name="Runs">The runs, in the order in which they were queued.</param>
-internal sealed record StudyView(string Study, string Name, string Purpose, string By, StudyStatus Status, IReadOnlyList<StudySiteView> Sites,
-    IReadOnlyList<RunView> Runs)
+internal sealed record StudyView(string Study, string Name, string Purpose, string By, StudyStatus Status,
+    IReadOnlyList<StudySiteView> Sites, IReadOnlyList<RunView> Runs)
 {
     /// <summary>Gets the names of the models of a study with several; empty in a study with one.</summary>
     public IReadOnlyList<string> Models { get; init; } = [];

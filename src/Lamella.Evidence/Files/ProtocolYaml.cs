@@ -61,9 +61,14 @@ internal static partial class ProtocolYaml
             RemoveZero(training["earlyStopping"], "share");
         }
 
+        if (root["secureAggregation"] is JsonObject masks && masks.Remove("blur", out var perturbs))
+            masks["perturbation"] = perturbs;
+        if (root["privacy"] is JsonObject privacy && (int?)privacy["sharedBy"] == 1)
+            privacy.Remove("sharedBy");
+
         if (protocol.Models is { } models)
             MoveIntoModels(root, models);
-        var text = new StringBuilder($"# The protocol with every setting. SHA-256: {ProtocolEncoding.Hash(protocol)}\n");
+        var text = new StringBuilder($"{ProtocolEncoding.StoredHeading}{ProtocolEncoding.Hash(protocol)}\n");
         if (!seeds.SequenceEqual(protocol.Seeds))
             text.Append($"# Run with these seeds instead: {string.Join(", ", SeedsAsWritten(protocol.Split, seeds))}\n");
         foreach (var (key, value) in Entries(root))

@@ -188,6 +188,8 @@ public sealed record InputSpec
     /// <summary>The <see cref="SmallestGroup"/> of drafts.</summary>
     public const int UsualSmallestGroup = 10;
 
+    private readonly Standardisation? statedScale;
+
     /// <summary>Gets the names of dictionary variables, in column order; each known at diagnosis.</summary>
     public ImmutableArray<string> Clinical { get; init; } = [];
 
@@ -195,7 +197,14 @@ public sealed record InputSpec
     public BagInput? Bags { get; init; }
 
     /// <summary>Gets how the numbers among the clinical variables are standardised.</summary>
-    public Standardisation Standardise { get; init; } = Standardisation.None;
+    public Standardisation Standardise
+    {
+        get => statedScale ?? Standardisation.None;
+        init => statedScale = value;
+    }
+
+    /// <summary>Gets whether <see cref="Standardise"/> was set. Otherwise a new protocol gets the default.</summary>
+    internal bool StatesScale => statedScale is not null;
 
     /// <summary>
     /// Gets how many training patients of a hospital must have a code, or a 0 or 1, for it to be a predictor there; null: one. What a model

@@ -9,6 +9,9 @@ namespace Lamella.Federation;
 /// </summary>
 internal static class ProtocolEncoding
 {
+    /// <summary>How the protocol file in a study's results begins. The protocol's hash follows.</summary>
+    public const string StoredHeading = "# The protocol with every setting. SHA-256: ";
+
     private static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,

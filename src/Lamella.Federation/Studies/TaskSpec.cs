@@ -74,10 +74,10 @@ public enum CoxLoss
 }
 
 /// <summary>Time to event; one log-risk score, higher is worse.</summary>
-/// <param name="Time">A variable that is 1 (or the code <c>1</c>) for an observed event, 0 if censored.</param>
+/// <param name="Time">A number variable, not negative.</param>
 /// <param name="Event">A variable that is 1 (or the code <c>1</c>) when the event was seen, 0 when censored.</param>
-/// <param name="Loss">The partial likelihood.</param>
-public sealed record SurvivalTask(string Time, string Event, CoxLoss Loss = CoxLoss.Breslow) : TaskSpec
+/// <param name="Loss">The likelihood that training maximises.</param>
+public sealed record SurvivalTask(string Time, string Event, CoxLoss Loss = CoxLoss.Exponential) : TaskSpec
 {
     /// <summary>Gets the unit of time of <see cref="CoxLoss.Exponential"/>: the typical time of the dictionary. Otherwise null.</summary>
     public double? TypicalTime { get; init; }

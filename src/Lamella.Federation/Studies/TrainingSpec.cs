@@ -206,7 +206,7 @@ public sealed record BaselineSpec
 public sealed record ReportingSpec
 {
     /// <summary>Gets the smallest cell: metrics are withheld if a class (or outcome group) has fewer test patients at a site.</summary>
-    public int MinimumCell { get; init; } = 1;
+    public int MinimumCell { get; init; } = 5;
 
     /// <summary>Gets the number of bootstrap replicates of each interval.</summary>
     public int Bootstrap { get; init; } = 1000;

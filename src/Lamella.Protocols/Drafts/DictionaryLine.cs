@@ -42,7 +42,7 @@ internal static class DictionaryLine
     {
         if (plan.IsVariable(column))
             return "";
-        return plan.Uses[column].Role == ColumnRole.LeftOut ? "left out: " : UnusedColumns.Mark;
+        return plan.Uses[column].Role == ColumnRole.LeftOut ? "left out: " : "not used: ";
     }
 
     /// <summary>Gets the unit that a number's dates, cells or name show; empty for none.</summary>

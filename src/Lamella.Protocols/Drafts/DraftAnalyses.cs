@@ -45,10 +45,7 @@ internal static partial class DraftAnalyses
 
     public static AnalysesSpec Build(DraftBasis basis, IReadOnlySet<SiteId> training, bool hasBags)
     {
-        var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion, Exact = true };
-        if (basis.Task is RegressionTask)
-            return analyses with { CountOutliers = true };
-
+        var analyses = new AnalysesSpec();
         var time = FindScaledTime(basis);
         var hasRatios = basis.Task is BinaryTask || time is not null;
         if (!hasRatios)

@@ -8,9 +8,6 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
 
     private const ulong Seed = 42;
 
-    /// <summary>A difference in the study's metric that does not matter.</summary>
-    private const double Margin = 0.05;
-
     private readonly DraftModels choice = new(basis, options);
 
     public StudyProtocol Build(ImmutableArray<SiteSpec> sites)
@@ -19,8 +16,6 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         var patients = basis.Hospitals.Where(hospital => training.Contains(hospital.Id)).Sum(hospital => hospital.ForTraining);
         var models = choice.Build(patients);
 
-        // Only slides that Lamella extracts can be corrected in it.
-        bool? countsCorrections = options.Extraction is null ? null : true;
         var study = new StudyProtocol
         {
             Study = options.Study,
@@ -39,16 +34,14 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Training = models[0].Training,
             Strategies = [.. models.Select(choice.ChooseStrategy)],
             Baselines = new BaselineSpec(),
-            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags) with { CountCorrections = countsCorrections },
-            SecureAggregation = BuildMasks(),
-            Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = Margin } },
+            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags),
         };
 
         if (options.Epsilon is { } epsilon)
-            return AddGuarantee(study, epsilon);
+            return AddGuarantee(DefaultSettings.Apply(study), epsilon);
         if (choice.IsSingle)
-            return study with { Inputs = models[0].Select(study.Inputs) };
-        return study with { Models = models, Primary = choice.Primary };
+            return DefaultSettings.Apply(study with { Inputs = models[0].Select(study.Inputs) });
+        return DefaultSettings.Apply(study with { Models = models, Primary = choice.Primary });
     }
 
     private static StudyProtocol AddGuarantee(StudyProtocol study, double epsilon)
@@ -70,7 +63,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
 
         var typicalTime = basis.GetVariable(survival.Time).Typical;
         if (typicalTime is not > 0)
-            return survival;
+            return survival with { Loss = CoxLoss.Breslow };
 
         // Under Cox's loss a hospital of three would teach next to nothing, and the scores of each fold would have another offset.
         return survival with { Loss = CoxLoss.Exponential, TypicalTime = typicalTime };
@@ -95,10 +88,4 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Extraction = options.Extraction,
         };
     }
-
-    private SecureAggregationSpec BuildMasks() => new()
-    {
-        CommonCode = basis.Clinical.IsEmpty ? null : RareCodes.MinCommon,
-        MergeRareCodes = MergedCodes.ListMergeable(basis.Dictionary, basis.Clinical).Any() ? true : null,
-    };
 }

@@ -8,12 +8,6 @@ internal sealed class DraftModels
 {
     private const string MainRegression = "regression";
 
-    /// <summary>
-    /// A patient adds about ten times as much to the curvature of the squared error as to that of the logistic loss. So a gradient that is
-    /// ten times as large in square leaves the weights equally far from the optimum.
-    /// </summary>
-    private const double NumberTolerance = 10;
-
     private readonly DraftBasis basis;
     private readonly DraftOptions options;
 
@@ -72,13 +66,10 @@ internal sealed class DraftModels
 
         // Slides give many columns, so the penalty matters. Folds can choose it without the tested patients.
         var readsSlides = HasBags && model.Reads != ModelInputs.Clinical;
-        bool? choosesRidge = readsSlides ? true : null;
         return new LbfgsSpec
         {
             Name = IsSingle ? StrategySchemas.PublishedNames["lbfgs"] : model.Name,
-            ChooseRidge = choosesRidge,
-            BlendRidge = choosesRidge,
-            Tolerance = readsSlides && basis.Task is RegressionTask ? NumberTolerance : null,
+            ChooseRidge = readsSlides ? true : null,
         };
     }
 

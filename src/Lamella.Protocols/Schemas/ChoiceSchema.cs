@@ -8,6 +8,9 @@ internal sealed class ChoiceSchema(params string[] values) : SchemaNode
 {
     public override string Allowed => string.Join(", ", values);
 
+    /// <summary>Gets the further words that only the protocols in finished results may have.</summary>
+    public Dictionary<string, RetiredKey> Retired { get; } = [];
+
     /// <summary>The words of an enum, spelled as in files.</summary>
     public static ChoiceSchema Of<T>()
         where T : struct, Enum => new([.. Enum.GetValues<T>().Select(WordOf)]);
@@ -20,6 +23,8 @@ internal sealed class ChoiceSchema(params string[] values) : SchemaNode
     {
         if (node.Text is not { } text)
             Refuse(node, path, faults);
+        else if (Retired.TryGetValue(text, out var retired))
+            faults.AddRetired(node, path, retired.Name, retired.Remedy);
         else if (!values.Contains(text))
             faults.Add(node, path, $"{Describe(node)} does not fit.{Spelling.Suggest(text, values)}", $"Allowed: {Allowed}.");
     }

@@ -6,7 +6,9 @@ namespace Lamella.Protocols;
 /// <param name="fields">The keys.</param>
 internal sealed class GroupSchema(params Field[] fields) : SchemaNode
 {
-    public override string Allowed => "a group of the keys " + string.Join(", ", fields.Select(f => f.Name));
+    private readonly Field[] offered = Array.FindAll(fields, field => field.Schema is not RetiredSchema);
+
+    public override string Allowed => "a group of the keys " + string.Join(", ", offered.Select(f => f.Name));
 
     public override void Check(DocumentNode node, string path, FaultList faults)
     {
@@ -22,8 +24,8 @@ internal sealed class GroupSchema(params Field[] fields) : SchemaNode
             if (Array.Find(fields, f => f.Name == entry.Key) is { } field)
                 CheckValue(field, entry, at, faults);
             else
-                faults.Add(entry.Line, at, $"'{entry.Key}' is not known here.{Spelling.Suggest(entry.Key, fields.Select(f => f.Name))}",
-                    $"Allowed: {string.Join(", ", fields.Select(f => f.Name))}.");
+                faults.Add(entry.Line, at, $"'{entry.Key}' is not known here.{Spelling.Suggest(entry.Key, offered.Select(f => f.Name))}",
+                    $"Allowed: {string.Join(", ", offered.Select(f => f.Name))}.");
         }
 
         foreach (var field in fields.Where(f => f.Required && !node.Entries.Exists(e => e.Key == f.Name) && node[f.Unless ?? ""] is null))
@@ -43,7 +45,7 @@ internal sealed class GroupSchema(params Field[] fields) : SchemaNode
     public override JsonObject Schema()
     {
         var properties = new JsonObject();
-        foreach (var field in fields)
+        foreach (var field in offered)
         {
             var schema = field.Schema.Schema();
             schema["description"] = field.Description;

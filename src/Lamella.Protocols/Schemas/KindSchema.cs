@@ -6,7 +6,10 @@ namespace Lamella.Protocols;
 /// <param name="members">The members of the family.</param>
 internal sealed class KindSchema(params (string Kind, string Description, Field[] Fields)[] members) : SchemaNode
 {
-    public override string Allowed => "a group with kind: " + string.Join(", ", members.Select(m => m.Kind));
+    public override string Allowed => $"a group with kind: {Kinds}";
+
+    /// <summary>Gets the members that only the protocols in finished results may have, by their kind.</summary>
+    public Dictionary<string, RetiredKey> Retired { get; } = [];
 
     public override void Check(DocumentNode node, string path, FaultList faults)
     {
@@ -23,26 +26,31 @@ internal sealed class KindSchema(params (string Kind, string Description, Field[
             return;
         }
 
+        if (Retired.TryGetValue(kind.Raw, out var retired))
+            faults.AddRetired(kind, at, retired.Name, retired.Remedy);
+
         var member = Array.FindIndex(members, m => m.Kind == kind.Text);
         if (member < 0)
-            faults.Add(kind, at, $"{Describe(kind)} does not fit.{Spelling.Suggest(kind.Raw, members.Select(m => m.Kind))}",
-                $"Allowed: {Kinds}.");
+            faults.Add(kind, at, $"{Describe(kind)} does not fit.{Spelling.Suggest(kind.Raw, OfferedKinds)}", $"Allowed: {Kinds}.");
         else
             GroupOf(member).Check(node, path, faults);
     }
 
     public override JsonNode Json(DocumentNode node) => GroupOf(Array.FindIndex(members, m => m.Kind == node["kind"]!.Text)).Json(node);
 
-    public override JsonObject Schema() => new() { ["anyOf"] = new JsonArray([.. members.Select((m, i) => (JsonNode)MemberSchema(i))]) };
+    public override JsonObject Schema() => new() { ["anyOf"] = new JsonArray([.. OfferedKinds.Select(MemberSchema)]) };
 
-    private string Kinds => string.Join(", ", members.Select(m => m.Kind));
+    private IEnumerable<string> OfferedKinds => members.Select(m => m.Kind).Except(Retired.Keys);
+
+    private string Kinds => string.Join(", ", OfferedKinds);
 
     private GroupSchema GroupOf(int member) =>
         new([new Field("kind", new ChoiceSchema(members[member].Kind), members[member].Description, Required: true),
             .. members[member].Fields]);
 
-    private JsonObject MemberSchema(int member)
+    private JsonObject MemberSchema(string kind)
     {
+        var member = Array.FindIndex(members, m => m.Kind == kind);
         var schema = GroupOf(member).Schema();
         schema["description"] = members[member].Description;
         return schema;

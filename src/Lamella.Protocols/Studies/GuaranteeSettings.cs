@@ -24,10 +24,10 @@ internal static class GuaranteeSettings
         Task = ChooseTask(study),
         Split = ChooseSplit(study.Split),
         Seeds = [study.Seeds[0]],
-        SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false, CommonCode = null, MergeRareCodes = null },
+        SecureAggregation = study.SecureAggregation! with { Blur = false, CommonCode = null, MergeRareCodes = null },
         Analyses = new AnalysesSpec { Version = study.Analyses!.Version, CountOutliers = study.Analyses.CountOutliers },
         Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
-        Reporting = study.Reporting with { Verdict = null, ProbabilityBins = null },
+        Reporting = study.Reporting with { Verdict = null },
     };
 
     /// <summary>Only the rounds matter, but every protocol has a batch and an optimiser.</summary>

@@ -31,7 +31,7 @@ internal static class InputChecks
         if (!(table && bags) && inputs["fusion"] is { Text: "early" or "late" } needless)
             faults.Add(needless, "inputs.fusion", "There is nothing to fuse: only one kind of input is given.",
                 "Allowed: none, or both clinical and bags.");
-        if (!table && bags && inputs["standardise"] is { Text: "site" or "federated" or "declared" or "harmonised" } scaled)
+        if (!table && bags && inputs["standardise"] is { Text: "site" or "federated" or "declared" } scaled)
             faults.Add(scaled, "inputs.standardise", "There are no clinical variables to standardise.", "Allowed: none.");
         if (inputs["standardise"] is { Text: "declared" } declared && root["dictionary"] is not null)
         {
@@ -46,11 +46,9 @@ internal static class InputChecks
             }
         }
 
-        Harmonised(root, inputs, faults);
         CheckExtraction(inputs["bags"], faults);
-        if (inputs["bags"]?["standardise"]?.Text is "reusable" or "noisy"
-            && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
-            faults.Add(summed, "inputs.bags.pool", "Noisy and reusable sums give no scale for 'max'.",
+        if (inputs["bags"]?["standardise"]?.Text == "noisy" && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
+            faults.Add(summed, "inputs.bags.pool", "Noisy sums give no scale for 'max'.",
                 "Allowed: without max, or inputs.bags.standardise: site.");
         if (inputs["bags"]?["pool"] is { } pool && pool.Texts.Contains("share")
             && (inputs["bags"]!["standardise"] is null || !pool.Texts.Contains("mean")))
@@ -71,25 +69,6 @@ internal static class InputChecks
         if (bags["contractSha256"] is { Text: { } hash } contract && hash != extraction.ContractSha256)
             faults.Add(contract, "inputs.bags.contractSha256", "The extraction gives bags with another contract.",
                 $"Allowed: {extraction.ContractSha256}, or bags without 'extraction'.");
-    }
-
-    private static void Harmonised(DocumentNode root, DocumentNode inputs, FaultList faults)
-    {
-        foreach (var (section, path, other) in new[]
-                 {
-                     (inputs, "inputs.standardise", inputs["bags"]),
-                     (inputs["bags"], "inputs.bags.standardise", inputs),
-                 })
-        {
-            if (section?["standardise"] is not { Text: "harmonised" } harmonised)
-                continue;
-            if (root["task"]?["kind"]?.Text is "survival" or "regression")
-                faults.Add(harmonised, path, "The outcome's effect is set aside class by class, and this task has none.",
-                    "Allowed: site, or a binary or multiclass task.");
-            if (other?["standardise"]?.Text is "federated" or "reusable" or "noisy")
-                faults.Add(harmonised, path, "Clinical variables and bags cannot be scaled one harmonised, the other federated.",
-                    "Allowed: harmonised for both, or site beside it.");
-        }
     }
 
     private static void Predictors(DocumentNode? clinical, DictionaryView dictionary, List<string> outcomes, FaultList faults)

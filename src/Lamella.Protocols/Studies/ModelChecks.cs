@@ -33,7 +33,7 @@ internal static class ModelChecks
         try
         {
             var columns = CovariateLayout.Columns(dictionary, inputs.Clinical).Length;
-            ModelShape.Create(model, inputs, task, columns, [.. root["training"]?["keepLocal"]?.Texts ?? []]);
+            ModelShape.Create(model, inputs, task, columns, []);
         }
         catch (LamellaException e)
         {

@@ -53,25 +53,21 @@ internal static class SeveralModelsReader
                 faults.Add(misplaced, path, $"Each model has its own {key}.", $"Allowed: models.{names.LastOrDefault("NAME")}.{key}");
         }
 
-        foreach (var key in new[] { "start", "tune" }.Where(key => root[key] is not null))
-            faults.Add(root[key]!, key, $"'{key}' is for a study with one model.", $"Allowed: {key}, or models, not both.");
+        if (root["start"] is { } start)
+            faults.Add(start, "start", "'start' is for a study with one model.", "Allowed: start, or models, not both.");
 
         var (primary, named) = (root["primary"], string.Join(", ", names));
-        if (primary?.Text == StudyModels.ByResult && !names.Contains(primary.Text))
+        if (primary?.Text == StudyModels.ByValidation)
         {
-            if (root["analyses"] is null || (root["secureAggregation"] ?? root["privacy"]) is null)
-                faults.Add(primary, "primary", "There is no figure over all patients to choose by.",
-                    $"Allowed: with analyses and secureAggregation; or {named}.");
+            if (root["split"]?["validationShare"] is null)
+                faults.Add(primary, "primary", "There are no validation patients to choose.",
+                    $"Allowed: with split.validationShare; or {named}.");
         }
-        else if (primary?.Text != StudyModels.ByValidation)
+        else if (primary?.Text != StudyModels.ByResult && !names.Contains(primary?.Text))
         {
-            if (!names.Contains(primary?.Text))
-                faults.Add(primary ?? root["models"]!, "primary", "'primary' must say beforehand which model answers the study.",
-                    $"Allowed: {named}, {StudyModels.ByResult} or {StudyModels.ByValidation}.");
+            faults.Add(primary ?? root["models"]!, "primary", "'primary' must say beforehand which model answers the study.",
+                $"Allowed: {named}, {StudyModels.ByResult} or {StudyModels.ByValidation}.");
         }
-        else if (root["split"]?["validationShare"] is null)
-            faults.Add(primary, "primary", "There are no validation patients to choose.",
-                $"Allowed: with split.validationShare; or {named}.");
     }
 
     private static StudyProtocol? ReadModel(DocumentNode root, DocumentNode element, string path, FaultList faults)
@@ -87,11 +83,11 @@ internal static class SeveralModelsReader
             inputs = With(inputs, ("clinical", null), ("standardise", null), ("smallestGroup", null));
         var strategies = new DocumentNode { Kind = NodeKind.List, Line = element.Line };
         strategies.Elements.Add(With(element["strategy"]!, ("name", element["name"])));
-        var single = With(root, ("models", null), ("primary", null), ("start", null), ("tune", null), ("model", element["model"]),
+        var single = With(root, ("models", null), ("primary", null), ("start", null), ("model", element["model"]),
             ("training", element["training"]), ("strategies", strategies),
             ("inputs", With(inputs, ("bags", bags is null ? null : With(bags, ("pool", element["pool"]))), ("fusion", element["fusion"]))));
 
-        var own = new FaultList();
+        var own = new FaultList { AcceptsRetired = faults.AcceptsRetired };
         StudySchema.Root.Check(single, "", own);
         var protocol = ProtocolReader.ReadOneModel(single, own);
         foreach (var fault in own.Sorted())

@@ -15,8 +15,6 @@ internal static class StartChecks
             return;
         }
 
-        if (root["tune"] is { } tune)
-            faults.Add(tune, "tune", "A finished model has its settings.", "Allowed: tune, or start, not both.");
         foreach (var key in new[] { "local", "ensemble", "pooled" }.Where(key => root["baselines"]?[key]?.Flag != false))
             faults.Add(root["baselines"] ?? start, $"baselines.{key}", "Other models do not start from the given weights, so they are not "
                 + "comparable.", $"Allowed with start: {key}: false.");
@@ -42,27 +40,17 @@ internal static class StartChecks
                 faults.Add(node, path, "Nothing is trained.", Allowed);
         }
 
-        foreach (var key in new[] { "leftOut", "fineTuned" })
-        {
-            if (root["baselines"]?[key] is { Flag: true } other)
-                faults.Add(other, $"baselines.{key}", "Nothing is trained.", Allowed);
-        }
-
         foreach (var key in new[] { "seeds", "strategies" })
         {
             if (root[key] is { Elements.Count: > 1 } several)
                 faults.Add(several, key, "The same model would be tested again.", "Allowed with training.rounds: 0: one.");
         }
 
-        if (root["split"] is { } split && split["kind"]?.Text == "folds")
-            faults.Add(split, "split", "Every patient is tested once.", "Allowed with training.rounds: 0: column or seeded.");
         if ((root["sites"]?.Elements ?? []).Find(s => s["role"]?.Text != "external") is { } site)
             faults.Add(site, "sites", "Nothing is trained, so no site trains.", "Allowed with training.rounds: 0: role: external.");
         string?[] scales = [root["inputs"]?["standardise"]?.Text, root["inputs"]?["bags"]?["standardise"]?.Text];
-        if (scales.Any(s => s is "federated" or "reusable" or "noisy") && start["scaling"] is null)
+        if (scales.Any(s => s is "federated" or "noisy") && start["scaling"] is null)
             faults.Add(start, "start.scaling", "The model's inputs are scaled by sums of its training patients, which are not given.",
                 "Allowed: the SHA-256 of scaling.json in the model's folder.");
-        if (scales.Contains("harmonised"))
-            faults.Add(start, "start", "Inputs are harmonised among the hospitals that train.", "Allowed: other values of standardise.");
     }
 }

@@ -50,7 +50,7 @@ internal static class StrategySchemas
             new("momentum", Decay, "Server momentum (default 0.9)."),
             new("serverLearningRate", Rate, "Server step (default 1)."),
         ]),
-        ("cyclic", "Cyclic weight transfer, Chang et al. 2018.", Shared),
+        ("cyclic", "", Shared),
         ("custom", "A C# program's own strategy, for simulations only (docs/guides/researcher/csharp.md).",
             [.. Shared, new("description", new TextSchema(@"^\S.{0,499}$", "one line of text"), "What it does, for the report.", true)]),
         ("lbfgs", "Linear head fitted to convergence, Liu and Nocedal 1989; a round is one gradient of each site.",
@@ -61,9 +61,12 @@ internal static class StrategySchemas
                     + "Default: 0.1 for each column."),
             new("chooseRidge", Flag,
                 "In a cross-validation: slides and clinical variables get separate penalties, which training patients choose."),
-            new("blendRidge", Flag, "With chooseRidge: four other folds judge the penalties, and their fits are averaged by their losses."),
+            new("blendRidge", Flag, "Follows from chooseRidge: four other folds judge the penalties, and their fits are averaged."),
             new("tolerance", new NumberSchema(1, 100),
                 "A fit on masked sums, or with chooseRidge, ends when its loss can hardly fall further. This multiplies that limit. "
-                    + "Default: 1."),
-        ]));
+                    + "Default: 1; for a number from slides, 10."),
+        ]))
+    {
+        Retired = { ["cyclic"] = RetiredKeys.Cyclic },
+    };
 }

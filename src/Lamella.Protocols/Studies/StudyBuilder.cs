@@ -8,11 +8,10 @@ namespace Lamella.Protocols;
 /// </summary>
 internal static class StudyBuilder
 {
-    /// <summary>The whole protocol, without the settings of <c>tune</c>.</summary>
+    /// <summary>The whole protocol.</summary>
     public static StudyProtocol Build(DocumentNode root)
     {
         var study = StudySchema.Root.Json(root);
-        study.AsObject().Remove("tune");
         // These sections have shorthands of their own and are decoded below.
         (study["dictionary"], study["task"], study["model"]) = (new JsonArray(), null, null);
         if (study["secureAggregation"] is JsonObject masks && masks.Remove("perturbation", out var perturbation))

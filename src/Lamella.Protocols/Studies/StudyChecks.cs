@@ -14,7 +14,7 @@ internal static class StudyChecks
         InputChecks.Check(root, dictionary, faults);
         ModelChecks.Check(root, faults);
         TrainingChecks.Check(root, dictionary, faults);
-        RoundChecks.Check(root, faults);
+        QuorumChecks.Check(root, faults);
         StartChecks.Check(root, faults);
         Unique(root["seeds"], "seeds", "Seed", e => e.Integer?.ToString(System.Globalization.CultureInfo.InvariantCulture), faults);
         Unique(root["reporting"]?["tileCategories"], "reporting.tileCategories", "The category", e => e.Text, faults);
@@ -61,8 +61,5 @@ internal static class StudyChecks
         if (isTrained && sites.Elements.Count > 0 && sites.Elements.TrueForAll(s => s["role"]?.Text == "external"))
             faults.Add(sites, "sites", "Every site is external: there is nothing to train on.",
                 "Allowed: at least one site with role train.");
-        if (root["training"]?["keepLocal"] is { Elements.Count: > 0 } kept && sites.Elements.Exists(s => s["role"]?.Text == "external"))
-            faults.Add(kept, "training.keepLocal", "An external site never trains, so it would have no value for a parameter that is "
-                + "kept local.", "Allowed: keepLocal, or external sites, not both.");
     }
 }

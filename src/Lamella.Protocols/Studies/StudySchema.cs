@@ -18,7 +18,7 @@ internal static class StudySchema
         new("dictionary", new ListSchema(VariableSchema(), 1, 100_000), "Every variable the study reads.", true),
         new("include", new ListSchema(CriterionSchema(), 1, 100), "Inclusion criteria that every patient must meet. Default: none."),
         new("stain", Text, "The stain of the study's slides: H&E, the name of another stain, or any. A slide whose row states another "
-            + "stain is left out. Default: any."),
+            + "stain is left out. Default: H&E."),
         new("requireSlides", Flag, "Whether patients without a bag are excluded. By default, such a patient is an error."),
         new("task", TaskSchema(), "What is predicted.", true),
         new("inputs", InputSchema(), "What the outcome is predicted from.", true),
@@ -37,31 +37,29 @@ internal static class StudySchema
         new("primary", Id, "The name of the model that answers the study. With result, the figure over all patients chooses it. With "
             + "validation, the validation patients do."),
         new("baselines", TrainingSchemas.Baselines, "The other ways of training with which the federated model is compared."),
-        new("tune", TrainingSchemas.Tune, "Settings among which every arm chooses on its training patients. Default: no choice."),
         new("quorum", RoundSchemas.Quorum, "The conditions for closing a round, all of which must hold."),
-        new("secureAggregation", RoundSchemas.SecureAggregation, "Masks updates, so that only their sum can be read. Default: none."),
+        new("secureAggregation", RoundSchemas.SecureAggregation, "Settings of the masks, with which only the sum of updates can be read."),
         new("privacy", RoundSchemas.Privacy,
-            "Differential privacy, whatever other keys say. With analyses.version 2, one private regression replaces all models and "
-            + "analyses. Otherwise it sets secure aggregation, the first seed, one split and 40 steps. Default: none."),
-        new("aggregation", RoundSchemas.Aggregation, "How the sites' updates become one. Default: the strategy's weighted mean."),
-        new("late", RoundSchemas.Late, "Updates that come after their round count in the next one. By default, they are set aside."),
-        new("normFactor", RoundSchemas.NormFactor,
-            "An update whose norm is more than this many times the expected one is rejected. Default: 10."),
-        new("analyses", AnalysesSchema(),
-            "Federated evaluation: figures over all hospitals. By default, a report rests on the figures of single hospitals."),
-        new("reporting", ReportingSchema(), "What is reported and what is withheld."));
+            "Differential privacy, whatever other keys say: one private regression replaces all models and analyses. Default: none."),
+        new("analyses", AnalysesSchema(), "Federated evaluation: figures over all hospitals."),
+        new("reporting", ReportingSchema(), "What is reported and what is withheld."),
+        RetiredSchema.Key("tune", stored: null, RetiredKeys.Tune.Remedy),
+        RetiredSchema.Key("aggregation", stored: null, RetiredKeys.Aggregation.Remedy),
+        RetiredSchema.Key("late", stored: null, RetiredKeys.Late.Remedy),
+        RetiredSchema.Key("normFactor", stored: null, RetiredKeys.NormFactor.Remedy));
 
     private static GroupSchema AnalysesSchema() => new(
         new("version", new IntegerSchema(AnalysesSpec.NewestVersion, AnalysesSpec.NewestVersion),
-            "With 2, held-out patients get the same totals as those who train, and the slides are compared with all clinical "
-                + "data. It needs secure aggregation, and allows it for any number of hospitals. Default: the totals of Lamella 0.3.0."),
+            "The version of the totals, which is 2."),
         new("exact", new FlagSchema(),
-            "With true, counts have no noise if all hospitals allow exact totals, and no difference would expose a few patients. It has "
-                + "no effect with privacy, with a single split, or without version 2."),
+            "With true (the default), counts have no noise if all hospitals allow exact totals, and no difference would expose a few "
+                + "patients. It has no effect with privacy, or with a single split."),
         new("countOutliers", new FlagSchema(),
-            "With true and privacy, the hospitals count extreme errors of a predicted number, and R2 is withheld if there are many."),
+            "With true (the default) and privacy, the hospitals count extreme errors of a predicted number, and R2 is withheld if there "
+                + "are many."),
         new("countCorrections", new FlagSchema(),
-            "With true, the report counts the slides that were excluded or outlined by hand. It has no effect with privacy."),
+            "With true, the report counts the slides that were excluded or outlined by hand. It has no effect with privacy. Default: true "
+                + "if the bags have an extraction."),
         new("earlierModel", new TextSchema(),
             "In a retraining: the earlier study's model with which the new ones are compared on the new patients. It has no effect with "
                 + "privacy."),
@@ -138,8 +136,8 @@ internal static class StudySchema
         [
             new("time", Text, "A number variable, not negative.", true),
             new("event", Text, "A variable that is 1 when the event was seen and 0 when censored.", true),
-            new("loss", ChoiceSchema.Of<CoxLoss>(), "breslow (the default) is Cox's loss within each hospital. exponential has one "
-                + "constant baseline hazard, so that very small hospitals count too. batchMean is the loss of the published TCGA-BRCA "
+            new("loss", ChoiceSchema.Of<CoxLoss>(), "exponential (the default) has one constant baseline hazard, so that very small "
+                + "hospitals count too. breslow is Cox's loss within each hospital. batchMean is the loss of the published TCGA-BRCA "
                 + "benchmark."),
             new("competingEvents", Flag, "Whether patients with a competing event, such as death from another cause, are among the "
                 + "censored. The report then says that its results are cause-specific. Default: false."),
@@ -150,12 +148,11 @@ internal static class StudySchema
         new("clinical", new EitherSchema(new ChoiceSchema("all"), Texts),
             "Names of variables, or all: every number and code known at diagnosis that is not the outcome."),
         new("bags", BagSchema(), "Feature bags, one per patient."),
-        new("standardise", new ChoiceSchema("none", "site", "federated", "declared", "harmonised"),
+        new("standardise", ScaleSchema("none", "site", "federated", "declared"),
             "How clinical numbers are scaled. declared uses the dictionary's typical value and spread, and site each hospital's own "
-                + "training patients. federated uses exact sums, which a hospital releases only once. harmonised removes differences "
-                + "between laboratories, in simulations only. Default: none."),
-        new("smallestGroup", Count(1000), "Each hospital hides a code, or a 0 or 1, that fewer than this many of its training patients "
-            + "have. By default, nothing is hidden."),
+                + "training patients. federated uses exact sums, which a hospital releases only once. Default: declared if the "
+                + "dictionary allows it, or else none."),
+        RetiredSchema.Key("smallestGroup", Count(1000), RetiredKeys.SmallestGroup.Remedy),
         FusionField());
 
     private static Field FusionField() =>
@@ -169,11 +166,15 @@ internal static class StudySchema
             "The hash of the extraction contract that all bags must have. Default: that of 'extraction', or else of the first site."),
         ExtractionSchema.Key,
         new("maxTiles", CountOrZero(1_000_000), "At most this many tiles of a patient, by a seeded draw; 0: all."),
-        new("standardise", new ChoiceSchema("site", "federated", "harmonised", "reusable", "noisy"),
+        new("standardise", ScaleSchema("site", "federated", "noisy"),
             "How features are scaled. With noisy, each hospital releases one set of sums with noise for each extraction contract, which "
-            + "serves all models and later studies. With reusable, the sums are exact, and leave only once for the same patients. The "
-            + "other values work as in inputs.standardise. By default, features are not scaled."),
+            + "serves all models and later studies. The other values work as in inputs.standardise. By default, features are not scaled."),
         PoolField());
+
+    private static ChoiceSchema ScaleSchema(params string[] scales) => new(scales)
+    {
+        Retired = { ["harmonised"] = RetiredKeys.Harmonised, ["reusable"] = RetiredKeys.Reusable },
+    };
 
     private static Field PoolField() =>
         new("pool", new ListSchema(ChoiceSchema.Of<TileStatistic>(), 1, 5), "Statistics that summarise a patient's tiles in one row, for "
@@ -191,32 +192,28 @@ internal static class StudySchema
             new("seed", Seed, "Fixed seed of the draw. Default: the run's seed, so every seed has its own split."),
             ValidationField(),
         ]),
-        ("cross-validation", "With secure aggregation: every patient trains and is tested, and one run trains the models of all folds.",
+        ("cross-validation", "Every patient trains and is tested, and one run trains the models of all folds.",
         [
             new("folds", new IntegerSchema(1, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5; with privacy, 1."),
             new("testSet", Flag, "Whether each hospital's map marks a test set. Its patients are in no fold, and test the released "
-                + "model. It needs analyses.version 2. Default: false."),
+                + "model. Default: false."),
             new("outsideTestSet", new ListSchema(Id, 1, 1000), "With testSet: the external hospitals that are reported apart, with all "
                 + "their patients. By default, an external hospital adds its test patients to the test set."),
         ]),
-        ("folds", "Cross-validation with one run for each fold. Each seed assigns the patients to the folds again.",
-        [
-            new("folds", new IntegerSchema(2, 1000), "Number of folds.", true),
-            new("seed", Seed, "Fixes the folds for all runs. The run of seed s then tests only fold s mod folds."),
-            ValidationField(),
-        ]));
+        ("folds", "", [new("folds", Count(1000), ""), new("seed", Seed, ""), ValidationField()]))
+    {
+        Retired = { ["folds"] = RetiredKeys.Folds },
+    };
 
     private static GroupSchema ReportingSchema() => new(
         new("minimumCell", CountOrZero(1_000_000),
-            "A hospital withholds its metrics if a class has fewer test patients than this."),
+            "A hospital withholds its metrics if a class has fewer test patients than this. Default: 5."),
         new("bootstrap", CountOrZero(1_000_000), "Bootstrap replicates behind each interval that needs them."),
         new("verdict", new GroupSchema(
             new Field("margin", new NumberSchema(0, 1, isMinExclusive: true),
                 "The largest loss in the first metric at which the federated model still counts as not inferior.")),
-            "Sites sign by how much the federated model is better than their own, so that the report can answer."),
-        new("probabilityBins", new IntegerSchema(2, 50),
-            "Binary tasks: sites sign the calibration of the federated model, and count their test patients in so many ranges of "
-                + "predicted probability."),
+            "The rule by which the federated model is compared with the hospitals' own. Default: a margin of 0.05."),
+        RetiredSchema.Key("probabilityBins", Count(50), RetiredKeys.ProbabilityBins.Remedy),
         new("tileCategories",
             new ListSchema(new TextSchema(TissueKinds.NamePattern, TissueKinds.NameRule), TissueKinds.MinCount, TissueKinds.MaxCount),
             "The kinds of tissue among which pathologists choose in a blinded tile review, such as tumour, stroma and fat."),

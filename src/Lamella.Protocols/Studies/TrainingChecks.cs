@@ -24,20 +24,9 @@ internal static class TrainingChecks
         if (root["baselines"] is { } baselines && baselines["local"]?.Flag == false && baselines["ensemble"]?.Flag != false)
             faults.Add(baselines, "baselines.ensemble", "The ensemble is made of the local models, and local is false.",
                 "Allowed: ensemble: false, or local: true.");
-        if (root["baselines"]?["leftOut"] is { Flag: true } leftOut)
-        {
-            if ((root["sites"]?.Elements ?? []).Count(s => s["role"]?.Text is null or "train") < 2)
-                faults.Add(leftOut, "baselines.leftOut", "Without the only hospital there is nothing to train on.",
-                    "Allowed: with two training sites or more.");
-            if (root["training"]?["keepLocal"] is { Elements.Count: > 0 })
-                faults.Add(leftOut, "baselines.leftOut", "A hospital that is left out has no value for a parameter that is kept local.",
-                    "Allowed: leftOut, or keepLocal, not both.");
-        }
 
         var strategies = root["strategies"]?.Elements ?? [];
-        EarlyStopping(root, strategies, faults);
-        if (root["tune"] is { } tune && root["split"]?["validationShare"] is not null)
-            faults.Add(tune, "tune", "Settings are chosen in folds of their own.", "Allowed: tune, or split.validationShare, not both.");
+        EarlyStopping(root, faults);
         if (root["task"]?["kind"]?.Text == "survival" && root["training"]?["batch"] is { Integer: 1 } one)
             faults.Add(one, "training.batch", "With one patient in a batch the partial likelihood has nobody to compare with: nothing "
                 + "would be learnt.", "Allowed for survival: 2 or more.");
@@ -49,19 +38,13 @@ internal static class TrainingChecks
         }
     }
 
-    private static void EarlyStopping(DocumentNode root, List<DocumentNode> strategies, FaultList faults)
+    private static void EarlyStopping(DocumentNode root, FaultList faults)
     {
         if (root["training"]?["earlyStopping"] is not { } stopping)
             return;
         if (stopping.Kind == NodeKind.Map && (stopping["share"] is null) == (root["split"]?["validationShare"] is null))
             faults.Add(stopping, "training.earlyStopping.share", stopping["share"] is null ? "'share' is missing."
                 : "The split has validation patients already.", "Allowed: either earlyStopping.share or split.validationShare.");
-        if (root["training"]!["keepLocal"] is { Elements.Count: > 0 })
-            faults.Add(stopping, "training.earlyStopping", "The best round's model cannot be returned to: parameters that are kept local "
-                + "stand where the last round left them.", "Allowed: earlyStopping, or keepLocal, not both.");
-        if (strategies.Exists(s => s["kind"]?.Text == "cyclic"))
-            faults.Add(stopping, "training.earlyStopping", "Each visit of cyclic is judged by another site's patients, so its rounds "
-                + "cannot be compared.", "Allowed: earlyStopping without the strategy cyclic.");
     }
 
     /// <summary>Its control is (x - y)/(K rate), which is the mean gradient only where every step is plain descent of that rate.</summary>
@@ -89,9 +72,6 @@ internal static class TrainingChecks
                 $"Allowed with lbfgs: up to {MaxRounds} rounds; 24 are enough for most studies.");
         if (strategy["kind"]?.Text == "lbfgs" && root["model"]?["head"]?.Text is not ("linear" or "logistic" or "cox"))
             faults.Add(strategy, path, "L-BFGS fits linear heads only.", "Allowed with lbfgs: head linear, logistic or cox.");
-        if (strategy["kind"]?.Text == "lbfgs" && root["training"]?["updatePrecision"] is { Text: "bfloat16" } precision)
-            faults.Add(precision, "training.updatePrecision", "L-BFGS learns from small differences between gradients, which rounding "
-                + "would hide.", "Allowed with lbfgs: float32.");
         if (strategy["chooseRidge"] is { Flag: true } && strategy["ridge"] is { } ridge)
             faults.Add(ridge, path + ".ridge", "The penalties are chosen.", "Allowed: ridge, or chooseRidge, not both.");
         if (strategy["kind"]?.Text == "lbfgs" && root["inputs"]?["fusion"]?.Text == "late")

@@ -17,28 +17,21 @@ internal static class TrainingSchemas
         new("accumulate", Count(10_000), "Mini-batches whose gradients are averaged before a step (default 1)."),
         new("tilesPerStep", Count(1_000_000),
             "At most this many tiles of a patient in a training step, drawn again at each. Default: all."),
-        new("updatePrecision", ChoiceSchema.Of<UpdatePrecision>(), "The numbers of sites' updates: float32 (default), or bfloat16 with "
-            + "error feedback, which halves their size."),
         new("optimiser", Optimiser(whole: true), "The sites' optimiser.", true),
         new("classWeights", new ListSchema(new NumberSchema(0, 1e6, isMinExclusive: true), 2, 1000),
             "Loss weight per class (binary: negative, positive)."),
         new("clipGradient", new NumberSchema(0, 1e9), "Norm to which a batch's gradient is clipped; 0: not clipped."),
         new("earlyStopping", StoppingSchema(), "Stop when the loss of held-out training patients no longer falls."),
-        new("keepLocal", Texts, "Parameters kept at the site: names, prefixes ending in *, or the word normalisation."));
-
-    /// <summary>The section <c>tune</c>.</summary>
-    public static readonly GroupSchema Tune = new(
-        new("folds", new IntegerSchema(2, 20), "Inner folds of the training patients.", true),
-        new("settings", new ListSchema(new EitherSchema(Text, Texts), 1, TuneChecks.MaxSettings), "Alternatives to the protocol's own "
-            + "settings, from simple to complex; each as on the command line, path=value, or a list of these.", true));
+        RetiredSchema.Key("updatePrecision", ChoiceSchema.Of<UpdatePrecision>(), RetiredKeys.UpdatePrecision.Remedy),
+        RetiredSchema.Key("keepLocal", Texts, RetiredKeys.KeepLocal.Remedy));
 
     /// <summary>The section <c>baselines</c>.</summary>
     public static readonly GroupSchema Baselines = new(
         new("local", Flag, "Train each site alone (default true)."),
         new("ensemble", Flag, "Mean of the local models, in simulations only (default true)."),
         new("pooled", Flag, "Train on all sites' rows together; in simulation only (default true)."),
-        new("leftOut", Flag, "Train federated models also without each hospital, and test them there; in simulation only (default false)."),
-        new("fineTuned", Flag, "Each site also trains the federated model further on its own patients, and tests that (default false)."),
+        RetiredSchema.Key("leftOut", Flag, RetiredKeys.LeftOut.Remedy),
+        RetiredSchema.Key("fineTuned", Flag, RetiredKeys.FineTuned.Remedy),
         new("epochs", CountOrZero(1_000_000), "Passes over the training patients; 0: as many steps as the federated arms."),
         new("batch", CountOrZero(1_000_000), "Batch; 0: as federated."),
         new("optimiser", Partial, "Optimiser; what it leaves out is taken from training.optimiser."));

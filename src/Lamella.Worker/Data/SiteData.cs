@@ -5,8 +5,8 @@ namespace Lamella.Worker;
 /// <param name="Notes">What was skipped, and why.</param>
 /// <param name="Sums">The site's sums for the preparation round; null if the study needs none or the site does not train.</param>
 /// <param name="WithTotals">Gets the patients, scaled by the totals of the preparation round; pass null in a study without one.</param>
-internal sealed record SiteData(SiteSpec Site, DrawSource Draws, PatientCounts ReportedCounts, ImmutableArray<string> Notes, ColumnSums? Sums,
-    Func<ColumnSums?, SiteExamples> WithTotals)
+internal sealed record SiteData(SiteSpec Site, DrawSource Draws, PatientCounts ReportedCounts, ImmutableArray<string> Notes,
+    ColumnSums? Sums, Func<ColumnSums?, SiteExamples> WithTotals)
 {
     /// <summary>Gets the share of the site's patients that are tested at a time.</summary>
     public double TestShare { get; init; }

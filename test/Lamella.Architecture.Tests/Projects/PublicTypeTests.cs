@@ -15,7 +15,9 @@ public sealed class PublicTypeTests
     public void Each_public_type_has_a_summary_and_is_in_the_guide()
     {
         var page = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs/guides/researcher/csharp.md"));
-        var offered = ListPublicTypes().Where(type => !type.IsNested && !ParametersOfPages.Contains(type.Name)).ToList();
+
+        // The web framework makes the class of a program public, outside any namespace.
+        var offered = ListPublicTypes().Where(type => type.Namespace is not null && !ParametersOfPages.Contains(type.Name)).ToList();
 
         Assert.InRange(offered.Count, 50, 100);
         Assert.All(offered, type =>

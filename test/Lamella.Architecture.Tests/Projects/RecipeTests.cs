@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Architecture.Tests;
 
-/// <summary>A recipe decides what kind of study runs, and the older ones stay apart (docs/adr/0044-one-training-plan.md).</summary>
+/// <summary>A recipe decides what kind of study runs (docs/adr/0044-one-training-plan.md).</summary>
 public sealed partial class RecipeTests
 {
     /// <summary>The lines that still ask what kind of study they serve. Lower it when you move some into the recipes.</summary>
@@ -11,24 +11,7 @@ public sealed partial class RecipeTests
     /// <summary>The lines of Evidence that still ask where a study takes place.</summary>
     private const int MaxSettingTests = 27;
 
-    /// <summary>Where each project chooses its part of a recipe: the rules, the texts, a file's settings, and the worker's sums.</summary>
-    private static readonly string[] Choosers =
-        ["StudyRecipes.cs", "RecipeWording.cs", "RecipeSettings.cs", "TrainingWork.cs", "RidgeChoice.cs"];
-
     private static readonly List<SourceLine> Lines = ReadSource();
-
-    [Fact]
-    public void Only_the_code_that_chooses_a_recipe_names_a_legacy_type()
-    {
-        var declarations = Lines.Where(line => line.IsLegacy).Select(line => Declaration().Match(line.Text));
-        var types = declarations.Where(match => match.Success).Select(match => match.Groups["name"].Value).ToList();
-        var legacyType = new Regex($@"\b({string.Join('|', types)})\b");
-
-        var naming = Lines.Where(line => !line.IsLegacy && legacyType.IsMatch(line.Text)).Select(line => line.File).Distinct();
-
-        Assert.Contains("PrivateGradient", types);
-        Assert.Equal(Choosers.Order(), naming.Order());
-    }
 
     [Fact]
     public void Tests_for_the_kind_of_study_only_become_rarer()
@@ -68,9 +51,6 @@ public sealed partial class RecipeTests
            select new SourceLine(folders, text),
     ];
 
-    [GeneratedRegex(@"^(internal|public) [a-z ]*(class|record|struct|enum|interface) (?<name>\w+)")]
-    private static partial Regex Declaration();
-
     [GeneratedRegex(@"HasTotals|HasJointTotals|IsMasked|\.IsFull:|\.Recipe is |(Guarantee|Analyses|Tariff)( is|:) (not )?(null|\{ )")]
     private static partial Regex KindTest();
 
@@ -83,7 +63,5 @@ public sealed partial class RecipeTests
     private sealed record SourceLine(string[] Folders, string Text)
     {
         public string File => Folders[^1];
-
-        public bool IsLegacy => Folders.Contains("Legacy");
     }
 }

@@ -35,10 +35,7 @@ internal static class StudyProposeVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             var person = StudyVerbOptions.RequireName(parsed.GetValue(by), parsed.GetRequiredValue(at));
-            var reading = ProtocolReader.ReadFile(parsed.GetRequiredValue(file), parsed.GetValue(set) ?? []);
-            var protocol = ProtocolReader.Require(reading, parsed.GetRequiredValue(file));
-            foreach (var warning in reading.Warnings)
-                parsed.InvocationConfiguration.Error.WriteLine(warning);
+            var protocol = ProtocolReader.ReadOrThrow(parsed.GetRequiredValue(file), parsed.GetValue(set) ?? []);
             var start = StartFiles.Find(parsed.GetRequiredValue(file), protocol);
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             RequireKnownKeys(protocol, (await client.GetFederationAsync(cancellation)).LedgerFormat);

@@ -7,7 +7,8 @@ namespace Lamella.Site;
 /// <param name="Regions">Full path of a folder of drawn regions, without which results are also given; null for none.</param>
 /// <param name="Cases">Maximum number of patients to show on slides.</param>
 /// <param name="IsForeign">Whether another federation's coordinator may have signed the model.</param>
-internal sealed record ExplainRequest(string Model, string Cohort, string Output, string? Slides, string? Regions, int Cases, bool IsForeign)
+internal sealed record ExplainRequest(string Model, string Cohort, string Output, string? Slides, string? Regions, int Cases,
+    bool IsForeign)
 {
     public PageChoices Choices { get; init; } = new();
 }

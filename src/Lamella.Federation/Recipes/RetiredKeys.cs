@@ -50,6 +50,9 @@ internal static class RetiredKeys
     public static readonly RetiredKey ProbabilityBins = new("probabilityBins",
         "Remove the key. The report shows the calibration over all hospitals.");
 
+    public static readonly RetiredKey PrivateSteps = new("a key of privacy beside epsilon",
+        "Remove the key. The private regression has no other setting.");
+
     /// <summary>Lists what is retired in a protocol.</summary>
     public static IEnumerable<RetiredKey> Find(StudyProtocol study)
     {
@@ -60,6 +63,7 @@ internal static class RetiredKeys
             (study.SecureAggregation is null, NoMasks),
             (study.Analyses?.Version is null, OlderTotals),
             (study.Privacy is not null && study.IsEvaluation, PrivateValidation),
+            (study.Privacy is { } privacy && privacy != new PrivacySpec { Epsilon = privacy.Epsilon }, PrivateSteps),
             (study.Strategies.Any(spec => spec is LbfgsSpec { ChooseRidge: true, BlendRidge: not true }), UnblendedRidge),
             (study.Aggregation is not null, Aggregation),
             (study.Late is not null, Late),
