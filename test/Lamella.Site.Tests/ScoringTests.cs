@@ -53,7 +53,7 @@ public sealed class ScoringTests : FolderTests
         ledger.CompleteRun(RunOf("fedavg", 1));
         Push();
         var order = hands.Scored!;
-        ledger.OpenRound(RunOf("fedavg", 2), Me, Other);
+        ledger.OpenRound(RunOf("fedavg", 2));
         Push();
         Assert.Null(hands.Scored);
         Assert.NotNull(hands.Trained);

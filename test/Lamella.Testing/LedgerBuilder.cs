@@ -20,6 +20,9 @@ internal sealed class LedgerBuilder
     /// <summary>Time of the next entry, milliseconds since 1970 UTC; a minute on with each.</summary>
     public long Time { get; set; } = 1_790_000_000_000;
 
+    /// <summary>Gets or sets the function that gives the cells of a tally's total; by default they are 0.</summary>
+    internal Func<RunId, Tally, double[]> GetCells { get; set; } = (_, tally) => new double[tally.Cells];
+
     /// <summary>The coordinator says it.</summary>
     public void Append(LedgerEvent e) => AppendEntry(Signer.Coordinator, EventEncoding.Encode(e), null);
 
@@ -46,15 +49,30 @@ internal sealed class LedgerBuilder
         return study;
     }
 
-    /// <summary>A run begins, and sites are asked for its first round.</summary>
-    public void OpenRound(RunId run, params SiteId[] sites)
+    /// <summary>A study's first attempt begins with all sites that have approved, unless it has begun. Each offers its key.</summary>
+    public void BeginAttempt(string study)
     {
-        var start = CreateBlobName($"{run} 0");
+        if (State.Studies[study].Attempt is not null)
+            return;
+        var sites = AttemptRules.GetAbleSites(State, State.Studies[study], Time);
+        Append(new AttemptOpened(study, 1, sites, ""));
+        foreach (var site in sites)
+            AppendStatement(site, (number, seen) => new MaskKeyOffered(site, number, seen, study, 1, MaskedFiles.PublicKeyOf(site)));
+    }
+
+    /// <summary>A run is queued and begins, in its study's attempt.</summary>
+    public void OpenRun(RunId run)
+    {
         Append(new RunQueued(run, "Dr Study"));
-        Append(new RunOpened(run, start, []));
-        Append(new RoundOpened(run, 1, RoundKind.Training, start, [], []));
-        Append(new SitesSelected(run, 1, [.. sites], []));
-        Append(new ModelPublished(run, 1, 100));
+        BeginAttempt(run.ProtocolSha256);
+        Append(new RunOpened(run, State.StudyOf(run).Protocol.Start?.Model ?? CreateBlobName($"{run} 0"), []));
+    }
+
+    /// <summary>A run begins, and the sites of its attempt are asked for its first round.</summary>
+    public void OpenRound(RunId run)
+    {
+        OpenRun(run);
+        Ask(run, FindNextRound(run)!.Value);
     }
 
     /// <summary>A run from its beginning to its end, every training site in every round.</summary>
@@ -66,24 +84,17 @@ internal sealed class LedgerBuilder
         return State.RunOf(run).Model;
     }
 
-    /// <summary>All rounds of a run, which is not ended.</summary>
+    /// <summary>All rounds of a run and of its tally. The run is not ended.</summary>
     public void CompleteRounds(RunId run)
     {
-        var study = State.StudyOf(run);
-        Append(new RunQueued(run, "Dr Study"));
-        Append(new RunOpened(run, CreateBlobName($"{run} 0"), []));
-        for (var round = 1; round <= study.Protocol.Training.Rounds; round++)
+        OpenRun(run);
+        while (FindNextRound(run) is { } round)
         {
-            var start = State.RunOf(run).Model;
-            Append(new RoundOpened(run, round, RoundKind.Training, start, [], []));
-            Append(new SitesSelected(run, round, study.TrainingSites, []));
-            Append(new ModelPublished(run, round, 400_000));
-            foreach (var site in study.TrainingSites)
-                Update(run, round, start, site);
-            Append(new RoundClosed(run, round, RoundResult.Complete,
-                [.. study.TrainingSites.Select(s => new CountedUpdate(s, round, CreateBlobName($"{run} {round} {s}"), SamplesOf(s), 1))]));
-            Append(new RoundAggregated(run, round, CreateBlobName($"{run} {round}"), [], null));
-            Append(new RoundRecorded(run, round));
+            Ask(run, round);
+            var sites = State.StudyOf(run).ListMasking(State.RunOf(run).CurrentRound!.Kind);
+            foreach (var site in sites)
+                Update(run, round, site);
+            Close(run, round);
         }
     }
 
@@ -102,13 +113,54 @@ internal sealed class LedgerBuilder
 
     private static long SamplesOf(SiteId site) => 80 + (10 * site.Value.Length);
 
-    private void Update(RunId run, int round, string start, SiteId site)
+    private int? FindNextRound(RunId run)
+    {
+        var study = State.StudyOf(run);
+        return RunLength.GetNextRound(study.Protocol, State.RunOf(run), RunLength.Rounds(study.Protocol, study.Plan[run.Strategy].Spec));
+    }
+
+    private void Ask(RunId run, int round)
+    {
+        var study = State.StudyOf(run);
+        var kind = study.Plan[run.Strategy].KindOf(round);
+        Append(new RoundOpened(run, round, kind, State.RunOf(run).Model, [], []));
+        var invited = study.ListMasking(kind);
+        var excluded = study.ListAsked(kind).Except(invited).Select(site => new ExcludedSite(site, "is not in attempt 1"));
+        Append(new SitesSelected(run, round, invited, [.. excluded]));
+        Append(new ModelPublished(run, round, 400_000));
+    }
+
+    private void Update(RunId run, int round, SiteId site)
     {
         var update = CreateBlobName($"{run} {round} {site}");
-        var loss = 0.3 + (0.4 * Math.Exp(-round)) + (0.01 * (run.Seed % 5));
-        AppendStatement(site, (number, seen) => new UpdateSubmitted(site, number, seen, run, round, start, update, 400_000, SamplesOf(site),
-            20 * (round - 1), 20, loss, null, 0, 400_000));
-        Append(new UpdateAccepted(run, round, site, update, 1));
+        var samples = State.StudyOf(run).IsTester(site) ? 0 : SamplesOf(site);
+        AppendStatement(site, (number, seen) => new UpdateSubmitted(site, number, seen, run, round, State.RunOf(run).Model, update, 400_000,
+            samples, 20 * Math.Max(0, round - 1), 20, null, null, 0, 400_000));
+        Append(new UpdateAccepted(run, round, site, update, 0));
+    }
+
+    private void Close(RunId run, int round)
+    {
+        var open = State.RunOf(run).CurrentRound!;
+        var result = open.Accepted.Count() == open.Sites.Count ? RoundResult.Complete : RoundResult.Degraded;
+        var counted = open.Accepted.Select(site => new CountedUpdate(site.Site, round, site.Update!.Update, site.Update.Samples, 1));
+        Append(new RoundClosed(run, round, result, [.. counted]));
+
+        var model = open.Kind == RoundKind.Training ? CreateBlobName($"{run} {round}") : open.Base;
+        var sums = open.Kind == RoundKind.Preparation ? CreateBlobName($"{run} sums") : null;
+        Append(new RoundAggregated(run, round, model, [], sums) { Totals = CreateTotals(run, open) });
+        Append(new RoundRecorded(run, round));
+    }
+
+    private MaskedTotals CreateTotals(RunId run, RoundState round)
+    {
+        if (round.Kind == RoundKind.Training)
+            return new MaskedTotals { Loss = 0.3 + (0.4 * Math.Exp(-round.Round)) + (0.01 * (run.Seed % 5)) };
+        if (round.Kind != RoundKind.Tally)
+            return new MaskedTotals { Dropped = round.Kind == RoundKind.Counting ? [] : null };
+
+        var tallies = State.StudyOf(run).Plan[run.Strategy].Tally!.OfRound(State.RunOf(run).Masks!.TallyRounds);
+        return new MaskedTotals { Tally = [.. tallies.Select(tally => new TallyTotal(tally.Name, [.. GetCells(run, tally)]))] };
     }
 
     private void AppendEntry(Signer signer, ImmutableArray<byte> body, ImmutableArray<byte>? signature)

@@ -1,8 +1,12 @@
 namespace Lamella.Testing;
 
-/// <summary>A small valid study that tests change by <c>with</c>: a logistic head on numbers known at diagnosis.</summary>
+/// <summary>A small valid study that tests change by <c>with</c>: a logistic head on numbers, with masks and without perturbation.</summary>
 internal static class SampleStudy
 {
+    /// <summary>Gets the variable that the study predicts.</summary>
+    public static Variable Outcome { get; } =
+        new() { Name = "y", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later };
+
     /// <summary>Creates the study of these training sites.</summary>
     /// <param name="name">Name and title.</param>
     /// <param name="sites">The training sites.</param>
@@ -17,7 +21,11 @@ internal static class SampleStudy
             Title = name,
             Seeds = [1],
             Sites = [.. sites.Select(s => new SiteSpec(s, SiteRole.Train))],
-            Dictionary = [.. names.Select(n => new Variable { Name = n, Type = VariableType.Number, KnownAt = KnownAt.Diagnosis })],
+            Dictionary =
+            [
+                .. names.Select(n => new Variable { Name = n, Type = VariableType.Number, KnownAt = KnownAt.Diagnosis }),
+                Outcome,
+            ],
             Task = new BinaryTask("y", "yes"),
             Inputs = new InputSpec { Clinical = [.. names] },
             Split = new ColumnSplit(),
@@ -26,6 +34,8 @@ internal static class SampleStudy
                 new TrainingSpec { Rounds = rounds, RoundSteps = 10, Batch = 4, Optimiser = new OptimiserSpec { LearningRate = 0.1 } },
             Strategies = [new FedAvgSpec { Name = "fedavg" }],
             Baselines = new BaselineSpec(),
+            SecureAggregation = new SecureAggregationSpec { Blur = false },
+            Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion },
         };
     }
 

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using static Lamella.Federation.Tests.MaskedFiles;
+using static Lamella.Testing.MaskedFiles;
 
 namespace Lamella.Federation.Tests;
 

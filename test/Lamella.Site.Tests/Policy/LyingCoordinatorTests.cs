@@ -58,7 +58,7 @@ public sealed class LyingCoordinatorTests : IDisposable
     [Fact]
     public void What_was_approved_is_worked_on()
     {
-        Told.OpenRound(run, Me, Other);
+        Told.OpenRound(run);
         site.Hear();
         Assert.Equal((run, 1), (site.Hands.Trained!.Run, site.Hands.Trained.Round));
         Assert.Equal([SiteMetrics.TrainingLoss], site.Hands.Trained.Metrics);
@@ -68,7 +68,7 @@ public sealed class LyingCoordinatorTests : IDisposable
     public void A_run_with_a_seed_that_the_protocol_has_not_is_not_worked_on()
     {
         var other = run with { Seed = 2 };
-        Told.OpenRound(other, Me, Other);
+        Told.OpenRound(other);
         site.Hear();
         Assert.Null(site.Agent.StopReason);
         Assert.Null(site.Hands.Trained);
@@ -115,7 +115,7 @@ public sealed class LyingCoordinatorTests : IDisposable
     [Fact]
     public void A_revocation_that_the_coordinator_does_not_take_holds_here_and_is_said_again()
     {
-        Told.OpenRound(run, Me, Other);
+        Told.OpenRound(run);
         site.Hear();
         Assert.NotNull(site.Hands.Trained);
         site.Agent.Revoke(study, "Dr North", "consent");
@@ -133,7 +133,7 @@ public sealed class LyingCoordinatorTests : IDisposable
     [Fact]
     public void A_refused_update_is_not_asked_again_at_once()
     {
-        Told.OpenRound(run, Me, Other);
+        Told.OpenRound(run);
         site.Hear();
         site.Agent.Complete(site.Hands.Take(site.Hands.Trained!), new UpdateMade(EgressStudy.Blob, 100, 6, 0, 10, null, null, 0, 0));
         var said = site.Agent.Unsent[0].Statement;
@@ -155,7 +155,7 @@ public sealed class LyingCoordinatorTests : IDisposable
     [Fact]
     public void A_cancelled_study_is_not_trained_for()
     {
-        Told.OpenRound(run, Me, Other);
+        Told.OpenRound(run);
         site.Hear();
         Told.Append(new StudyCancelled(study, "Dr Study", "over"));
         site.Hear();

@@ -18,7 +18,7 @@ public sealed class NarrowedPolicyTests : FolderTests
         agent = hands.AgentOf(Folder, store, rule, scores: true);
         hands.Now = DateTimeOffset.FromUnixTimeMilliseconds(ledger.Time);
         study = ledger.Propose(Protocol, Me, Other);
-        ledger.OpenRound(Run, Me, Other);
+        ledger.OpenRound(Run);
     }
 
     public override void Dispose()

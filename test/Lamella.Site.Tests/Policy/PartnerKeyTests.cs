@@ -15,7 +15,7 @@ public sealed class PartnerKeyTests : IDisposable
         var study = site.Ledger.Propose(PolicedSite.Protocol, Other);
         site.Hear();
         Approve();
-        site.Ledger.OpenRound(new RunId(study, "fedavg", 1), Me, Other);
+        site.Ledger.OpenRound(new RunId(study, "fedavg", 1));
         site.Hear();
         Assert.NotNull(site.Hands.Trained);
 

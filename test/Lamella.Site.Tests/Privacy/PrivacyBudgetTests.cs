@@ -58,7 +58,7 @@ public sealed class PrivacyBudgetTests : FolderTests
         using var key = new MaskKey(MaskKey.ToSecret(new byte[32]));
         ledger.Append(new AttemptOpened(run.ProtocolSha256, 1, [North], ""));
         ledger.AppendStatement(North, (number, seen) => new MaskKeyOffered(North, number, seen, run.ProtocolSha256, 1, key.PublicKey));
-        ledger.OpenRound(run, North);
+        ledger.OpenRound(run);
         for (var step = 1; step < PrivacySpec.Steps; step++)
             ledger.AppendStatement(North, (number, seen) =>
                 new UpdateSubmitted(North, number, seen, run, step, seen.Hash, seen.Hash, 72, 50, 0, 1, null, null, 0, 100));

@@ -27,7 +27,7 @@ public class LateOrderTests : FolderTests
         agent.Receive(ledger.Entries);
         hands.Now = DateTimeOffset.FromUnixTimeMilliseconds(ledger.Time);
         Assert.Equal(isPurged, hands.Scored is null);
-        ledger.OpenRound(late, Me, Other);
+        ledger.OpenRound(late);
         agent.Receive(ledger.Entries);
         Assert.Equal(isPurged, hands.Trained is null);
         agent.Tick();

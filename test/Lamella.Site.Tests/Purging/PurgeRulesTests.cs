@@ -25,7 +25,7 @@ public class PurgeRulesTests
     public void A_study_that_runs_is_not_over_until_this_site_withdraws_whatever_others_do()
     {
         var study = ledger.Propose(Protocol, Me, Other);
-        ledger.OpenRound(Run, Me, Other);
+        ledger.OpenRound(Run);
         ledger.AppendStatement(Other, (number, seen) => new ApprovalRevoked(Other, number, seen, study, "Dr Port", "moved"));
         Assert.NotNull(GetBlockingReason(study));
         Assert.Null(EndOf(study));

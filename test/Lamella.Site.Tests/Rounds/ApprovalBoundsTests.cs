@@ -14,7 +14,7 @@ public class ApprovalBoundsTests : FolderTests
         var agent = hands.AgentOf(Folder, store);
         hands.Now = DateTimeOffset.FromUnixTimeMilliseconds(ledger.Time);
         var study = ledger.Propose(Protocol, Me, Other);
-        ledger.OpenRound(Run, Me, Other);
+        ledger.OpenRound(Run);
         agent.Receive(ledger.Entries);
         var most = agent.View.Studies[study].ApprovalOf(Me, hands.Ticks)!.MostSamples;
 
@@ -45,7 +45,7 @@ public class ApprovalBoundsTests : FolderTests
         using var key = new MaskKey(MaskKey.ToSecret(new byte[32]));
         ledger.Append(new AttemptOpened(study, 1, [Me], ""));
         ledger.AppendStatement(Me, (number, seen) => new MaskKeyOffered(Me, number, seen, study, 1, key.PublicKey));
-        ledger.OpenRound(new RunId(study, protocol.Strategies[0].Name, protocol.Seeds[0]), Me);
+        ledger.OpenRound(new RunId(study, protocol.Strategies[0].Name, protocol.Seeds[0]));
         agent.Receive(ledger.Entries);
         var most = agent.View.Studies[study].ApprovalOf(Me, hands.Ticks)!.MostSamples;
 
