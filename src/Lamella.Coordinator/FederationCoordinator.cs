@@ -116,7 +116,7 @@ internal sealed class FederationCoordinator
             return;
         }
 
-        if (result is JobFailed { Code: not (ErrorCodes.TooFewUpdates or ErrorCodes.TrainingDiverged or ErrorCodes.SumInvalid) } failed)
+        if (result is JobFailed { Code: not (ErrorCodes.TrainingDiverged or ErrorCodes.SumInvalid) } failed)
         {
             // Only this run is blocked; the next tick tries it again.
             stuck[job.Run] = new LamellaException(failed.Code, failed.Reason, "The run continues when the problem is solved.");
@@ -270,8 +270,8 @@ internal sealed class FederationCoordinator
             foreach (var run in ledger.State.OpenRuns.Where(r => !stuck.ContainsKey(r)))
                 OrHoldBack(run, () => runner.Advance(run, ledger.Now));
             foreach (var run in ledger.State.Runs.Values.Where(
-                r => r.Phase == RunPhase.Ended && !r.LateUpdatesToJudge.IsEmpty && !stuck.ContainsKey(r.Run)))
-                OrHoldBack(run.Run, () => runner.ResolveLateUpdates(run.Run, ledger.Now));
+                r => r.Phase == RunPhase.Ended && !r.LateUpdates.IsEmpty && !stuck.ContainsKey(r.Run)))
+                OrHoldBack(run.Run, () => runner.SetLateUpdatesAside(run.Run));
             foreach (var (job, result) in jobs.RunShortJobs())
                 Apply(job, result);
         }

@@ -170,9 +170,6 @@ internal static class ErrorCodes
     /// <summary>A blob does not match its hash.</summary>
     public const string BlobCorrupt = "LML8006";
 
-    /// <summary>A robust rule has too few updates.</summary>
-    public const string TooFewUpdates = "LML8007";
-
     /// <summary>The coordinator rejected a request that contradicts the current state.</summary>
     public const string RequestRefused = "LML8008";
 

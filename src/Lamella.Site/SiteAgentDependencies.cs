@@ -22,7 +22,7 @@ internal sealed record SiteAgentDependencies
     /// <summary>Gets the hospital's policy; null allows everything.</summary>
     public IWorkPolicy? Policy { get; init; }
 
-    /// <summary>Gets the mask keys of the site's pipeline; null: it enters no attempt of a masked study.</summary>
+    /// <summary>Gets the mask keys of the site's pipeline; null at a stopped site, which enters no attempt.</summary>
     public SiteMasks? Masks { get; init; }
 
     /// <summary>Gets the privacy budget of the site's pipeline, which catches up from the ledger; null for none.</summary>

@@ -16,10 +16,10 @@ public class OneRoundTests
         Assert.Equal([("alpha", 7L), ("beta", 10L), ("gamma", 5L)], round.Sites.Select(s => (s.Site.Value, s.Samples)));
         Assert.Equal(result.Model, round.ModelSha256);
 
-        // What crossed the line is weights and nothing else: model out, delta back, both about 4 bytes a parameter.
+        // What crossed the line is weights: the model out, and the masked delta back, at 4 and 8 bytes a parameter.
         var weights = 4L * federation.Shape.Manifest.SharedCount;
         Assert.All(round.Sites, s => Assert.InRange(s.BytesIn, weights, weights + 2048));
-        Assert.All(round.Sites, s => Assert.InRange(s.BytesOut, weights, weights + 2048));
+        Assert.All(round.Sites, s => Assert.InRange(s.BytesOut, 2 * weights, (2 * weights) + 2048));
 
         // The committed folder at each site holds update, state and report; no other file was left.
         foreach (var (site, _) in federation.Hospitals)

@@ -2,7 +2,10 @@ using System.Collections.Concurrent;
 
 namespace Lamella.EndToEnd.Tests;
 
-/// <summary>Three hospitals with small made-up bags, the production runner and handlers, and a folder of their own.</summary>
+/// <summary>
+/// Three hospitals with small made-up bags, the production runner and handlers, and a folder of their own. The run is that of the study's
+/// second seed, which ends without a tally.
+/// </summary>
 internal sealed class SmallFederation : IDisposable
 {
     private const int Dimension = 12;
@@ -41,9 +44,9 @@ internal sealed class SmallFederation : IDisposable
     {
         Study = "small",
         Title = "Small",
-        Seeds = [Seed],
+        Seeds = [1, Seed],
         Sites = [.. Hospitals.Select(h => new SiteSpec(new SiteId(h.Site), SiteRole.Train))],
-        Dictionary = [],
+        Dictionary = [SampleStudy.Outcome with { Name = "response" }],
         Task = Task,
         Inputs = Inputs,
         Split = new ColumnSplit(),
@@ -52,6 +55,8 @@ internal sealed class SmallFederation : IDisposable
         Strategies = [Spec],
         Baselines = new BaselineSpec(),
         Quorum = new QuorumSpec { Sites = Quorum },
+        SecureAggregation = new SecureAggregationSpec { Blur = false },
+        Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion },
     };
 
     /// <summary>Plain descent.</summary>

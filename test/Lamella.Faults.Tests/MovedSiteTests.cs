@@ -9,21 +9,13 @@ public class MovedSiteTests
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
-    public void A_masked_study_waits_for_a_replaced_hospital_and_spends_one_attempt(int quorum)
+    public void A_study_waits_for_a_replaced_hospital_and_spends_one_attempt(int quorum)
     {
         var played = new Played(MaskedPlays.Network(quorum, Replacement));
 
         Assert.Equal(RunStatus.Completed, played.Run.Status);
         Assert.Equal(["", "site-c has joined with a new key"], played.Events.OfType<AttemptOpened>().Select(a => a.Reason));
         Assert.Contains(played.Events.OfType<RunWaiting>(), w => w.Reason.Contains("to approve again, because site-c has joined"));
-    }
-
-    [Fact]
-    public void A_study_without_masks_waits_too_and_ends_in_the_same_model()
-    {
-        var played = new Played(Played.Of(4, 4, Replacement));
-
-        Assert.Equal((RunStatus.Completed, played.UndisturbedModel), (played.Run.Status, played.Run.Model));
         Assert.Equal(8, played.Events.OfType<StudyApproved>().Count());
     }
 
@@ -32,7 +24,7 @@ public class MovedSiteTests
     [InlineData(4, RunStatus.Completed)]
     internal void After_the_deadline_only_a_hospital_that_the_quorum_needs_is_waited_for(int quorum, RunStatus status)
     {
-        var played = new Played(MaskedPlays.Network(quorum, Replacement) with { FaultsEnd = 3 * MaskedScenarios.Deadline },
+        var played = new Played(MaskedPlays.Network(quorum, Replacement) with { FaultsEnd = 3 * DrawnScenarios.Deadline },
             federation => e => federation.SiteOf(B).IsWithholdingApproval |= e is AttemptOpened { Attempt: 1 });
 
         Assert.Equal(status, played.Run.Status);
@@ -56,7 +48,7 @@ public class MovedSiteTests
     }
 
     [Fact]
-    public void A_masked_study_starts_as_soon_as_the_last_silent_hospital_is_revoked()
+    public void A_study_starts_as_soon_as_the_last_silent_hospital_is_revoked()
     {
         var played = new Played(MaskedPlays.Network(3, MaskedPlays.Fault(FaultKind.LateApproval, C, 0, 30),
             MaskedPlays.Fault(FaultKind.SiteRevoked, C, 300, 1)));

@@ -27,34 +27,26 @@ public class NamedScenarioTests
     }
 
     [Fact]
-    public void A_site_cut_off_for_two_and_a_half_hours_is_explained_and_takes_part_again()
+    public void A_site_cut_off_for_less_than_the_deadline_is_explained_and_takes_part_again()
     {
-        var cut = new PlannedFault(FaultKind.ConnectionCut, B, TimeSpan.FromMinutes(20), TimeSpan.FromHours(2.5), 0);
-        var played = new Played(Played.Of(rounds: 200, quorum: 3, cut));
-        Assert.Equal(RunStatus.CompletedDegraded, played.Run.Status);
+        var cut = new PlannedFault(FaultKind.ConnectionCut, B, TimeSpan.FromMinutes(5), TimeSpan.FromHours(2.5), 0);
+        var study = Played.Study("study", rounds: 8, quorum: 3) with { SecureAggregation = new SecureAggregationSpec() };
+        var played = new Played(Played.Of([study], cut));
 
         var suspected = Assert.Single(played.Events.OfType<SiteSuspected>(), s => s.Site == B);
         Assert.Contains("no progress for", suspected.Reason);
         Assert.Single(played.Events.OfType<SiteReturned>(), r => r.Site == B);
-
-        // Every round says what became of it: it contributed, was at work, or was asked and silent.
-        var rounds = played.Events.OfType<RoundClosed>().ToList();
-        Assert.Equal(200, rounds.Count);
-        var without = rounds.Where(r => r.Contributions.All(c => c.Site != B)).Select(r => r.Round).ToList();
-        Assert.InRange(without.Count, 50, 150);
-        Assert.All(rounds.Where(r => without.Contains(r.Round)), r => Assert.Equal(RoundResult.Degraded, r.Result));
-        Assert.Equal(Enumerable.Range(without[0], without.Count), without);
-        Assert.Equal(200, played.RoundsOf(B)[^1]);
-        Assert.Equal($"{without.Count} rounds lacked a site", played.Run.Reason);
+        Assert.Equal(Enumerable.Range(1, 8), played.RoundsOf(B));
+        Assert.Equal((RunStatus.Completed, played.UndisturbedModel), (played.Run.Status, played.Run.Model));
     }
 
     [Fact]
     public void A_site_that_must_take_part_and_is_cut_off_is_waited_for_and_nothing_is_lost()
     {
         var cut = new PlannedFault(FaultKind.ConnectionCut, B, TimeSpan.FromMinutes(5), TimeSpan.FromHours(2.5), 0);
-        var played = new Played(Played.Of(rounds: 20, quorum: 4, cut));
+        var played = new Played(Played.Of(rounds: 8, quorum: 4, cut));
         var waiting = Assert.Single(played.Events.OfType<RunWaiting>());
-        Assert.Contains("3 of at least 4 sites", waiting.Reason);
+        Assert.Contains("3 of the 4 sites whose masks must cancel", waiting.Reason);
         Assert.Contains("site-b: no progress for", waiting.Reason);
         Assert.Single(played.Events.OfType<RunContinued>());
         Assert.Equal(RunStatus.Completed, played.Run.Status);

@@ -9,21 +9,14 @@ public class PlantedBugTests
     private static readonly Dictionary<string, (int Seed, PlantedBug Bug)> Bugs = new()
     {
         ["an append returns before it is durable"] = (2, new() { ForgetsLastAppend = true }),
-        ["a site commits its state apart from its update"] = (2, new() { CommitsStateApart = true }),
-        ["a site keeps nothing when it commits"] = (1, new() { CommitsNothing = true }),
         ["an update is counted twice after a restart"] = (3, new()
         {
             Do = (jobs, job, plan, run, restarted) =>
                 jobs.Execute(job, plan, restarted && job is AggregateRound ? Counting(run, c => c.Add(c[0])) : run)
         }),
-        ["updates are summed in another order"] = (75, new()
-        {
-            Do = (jobs, job, plan, run, _) => jobs.Execute(job, plan, job is AggregateRound ? Counting(run, c => [.. c.Reverse()]) : run)
-        }),
         ["every update is found valid"] =
-            (144, new() { Do = (jobs, job, plan, run, _) => job is JudgeUpdate ? new UpdateValid(1) : jobs.Execute(job, plan, run) }),
+            (144, new() { Do = (jobs, job, plan, run, _) => job is JudgeUpdate ? new UpdateValid() : jobs.Execute(job, plan, run) }),
         ["quorum is read before updates are judged"] = (1, new() { Rules = new WrongRules { ClosesOnSubmitted = true } }),
-        ["a late update is dropped"] = (11, new() { Rules = new WrongRules { DropsLate = true } }),
         ["a short run is called complete"] = (5, new() { Rules = new WrongRules { CallsAllComplete = true } }),
         ["a site that revoked is invited"] = (5, new() { Rules = new WrongRules { InvitesAll = true } }),
         ["a run that waits cannot go on"] = (2, new() { Machine = Without(RunPhase.Waiting, RunStep.Continue) }),
@@ -39,7 +32,7 @@ public class PlantedBugTests
     {
         var (pinned, bug) = Bugs[name];
         var seed = Enumerable.Range(1, Seeds).Prepend(pinned)
-            .FirstOrDefault(seed => FaultRuns.Run(FaultScenario.Draw((ulong)seed), bug).Violations.Count > 0);
+            .FirstOrDefault(seed => FaultRuns.Run(DrawnScenarios.Draw((ulong)seed), bug).Violations.Count > 0);
         Assert.True(seed > 0, $"{Seeds} seeds do not find that {name}.");
         if (seed != pinned)
             TestContext.Current.AddWarning($"Seed {pinned} no longer finds that {name}. Pin seed {seed}, which saves the search.");
@@ -58,24 +51,22 @@ public class PlantedBugTests
 
         public bool ClosesOnSubmitted { get; init; }
 
-        public bool DropsLate { get; init; }
-
         public bool CallsAllComplete { get; init; }
 
         public bool InvitesAll { get; init; }
 
         public bool CanOpen(FederationState state, RunState run, long time) => right.CanOpen(state, run, time);
 
-        public SitesSelected SelectSites(FederationState state, RunState run, IFederatedStrategy strategy, long time)
+        public SitesSelected SelectSites(FederationState state, RunState run, long time)
         {
-            var selected = right.SelectSites(state, run, strategy, time);
+            var selected = right.SelectSites(state, run, time);
             return InvitesAll ? selected
                 with
             { Invited = [.. selected.Invited.Concat(selected.Excluded.Select(x => x.Site)).Order()], Excluded = [] } : selected;
         }
 
-        public string? FaultOf(StudyState study, RunState run, RoundState round, UpdateSubmitted update, long time) =>
-            right.FaultOf(study, run, round, update, time);
+        public string? FaultOf(StudyState study, RoundState round, UpdateSubmitted update, long time) =>
+            right.FaultOf(study, round, update, time);
 
         public RoundDecision DecideRound(FederationState state, RunState run) =>
             ClosesOnSubmitted && run.CurrentRound!.Sites.Values.All(s => s.Stage is SiteStage.Submitted or SiteStage.Accepted
@@ -83,14 +74,7 @@ public class PlantedBugTests
                 ? new CloseRound(RoundResult.Degraded)
                 : right.DecideRound(state, run);
 
-        public ImmutableArray<CountedUpdate> SelectContributions(StudyState study, RunState run)
-        {
-            var counted = right.SelectContributions(study, run);
-            return DropsLate ? counted.RemoveAll(c => c.Round < run.CurrentRound!.Round) : counted;
-        }
-
-        public string? GetDiscardReason(FederationState state, RunState run, UpdateSubmitted late, long time) =>
-            right.GetDiscardReason(state, run, late, time);
+        public ImmutableArray<CountedUpdate> SelectContributions(RunState run) => right.SelectContributions(run);
 
         public RunEnded? DecideRunEnd(StudyState study, RunState run, int totalRounds) =>
             right.DecideRunEnd(study, run, totalRounds) is { } end && CallsAllComplete && end.Status == RunStatus.CompletedDegraded

@@ -29,9 +29,10 @@ internal sealed class Played
     /// <summary>The model of the same federation to which nothing happens.</summary>
     public string UndisturbedModel => RunOf(undisturbed.Value).Model;
 
-    /// <summary>Rounds in which a site's update counts.</summary>
+    /// <summary>Rounds before the tally in which a site's update counts.</summary>
     public IReadOnlyList<int> RoundsOf(SiteId site) =>
-        [.. Events.OfType<RoundClosed>().SelectMany(c => c.Contributions).Where(c => c.Site == site).Select(c => c.Round)];
+        [.. Events.OfType<RoundClosed>().SelectMany(c => c.Contributions)
+            .Where(c => c.Site == site && c.Round <= Federation.PlanOf(Run.Run).TotalRounds).Select(c => c.Round)];
 
     public static SiteId Site(char letter) => new($"site-{letter}");
 
@@ -50,6 +51,7 @@ internal sealed class Played
         Seeds = [7],
         Strategies = [new FedAvgSpec { Name = "fed" }],
         Quorum = new QuorumSpec { Sites = quorum },
+        SecureAggregation = new SecureAggregationSpec { DeadlineHours = DrawnScenarios.Deadline.TotalHours, Attempts = 1 },
     };
 
     private static RunState RunOf(SimulatedFederation federation) => federation.Coordinator.State!.RunOf(federation.Runs.Single());

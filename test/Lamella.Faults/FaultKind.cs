@@ -63,7 +63,7 @@ internal enum FaultKind
     /// <summary>A site's work fails for a reason that passes.</summary>
     WorkFails,
 
-    /// <summary>A patient withdraws consent. This and the next three kinds happen only under masks.</summary>
+    /// <summary>A patient withdraws consent.</summary>
     ConsentWithdrawn,
 
     /// <summary>A site's disk is replaced by an older backup.</summary>
@@ -75,10 +75,10 @@ internal enum FaultKind
     /// <summary>A site's work gives other bytes each time, and the site dies once between masking an update and signing for it.</summary>
     WorkDiffers,
 
-    /// <summary>A hospital joins again with a new key, on an empty machine or in its folder. With and without masks.</summary>
+    /// <summary>A hospital joins again with a new key, on an empty machine or in its folder.</summary>
     SiteReplaced,
 
-    /// <summary>The coordinator revokes a hospital. With and without masks.</summary>
+    /// <summary>The coordinator revokes a hospital.</summary>
     SiteRevoked,
 
     /// <summary>A copy of a site's folder gets the connection for a while, and then the original gets it back.</summary>

@@ -5,12 +5,7 @@ internal static class FaultRuns
 {
     /// <param name="tell">Told of what happens when, for people; null: nobody.</param>
     public static FaultReport Run(ulong seed, Action<TimeSpan, string>? tell = null) =>
-        Run(SiteMoves.AddTo(FaultScenario.Draw(seed)), null, tell);
-
-    /// <summary>Runs a seed whose studies are masked.</summary>
-    /// <param name="tell">Told of what happens when, for people; null: nobody.</param>
-    public static FaultReport RunMasked(ulong seed, Action<TimeSpan, string>? tell = null) =>
-        Run(SiteMoves.AddTo(MaskedScenarios.Draw(seed)), null, tell);
+        Run(SiteMoves.AddTo(DrawnScenarios.Draw(seed)), null, tell);
 
     internal static FaultReport Run(FaultScenario scenario, PlantedBug? bug, Action<TimeSpan, string>? tell = null)
     {

@@ -8,27 +8,23 @@ internal static class FaultsVerb
     /// <summary>Fresh seeds start above those that tests and people commonly run.</summary>
     private const int MinFreshSeed = 1_000_000;
 
-    private static readonly Option<bool> Masks =
-        new("--masks") { Description = "Masks every study, and adds the faults that end an attempt." };
-
     public static Command Run()
     {
         var seeds = new Option<string?>("--seeds") { Description = "Seeds, A..B." };
         var fresh = new Option<int?>("--fresh") { Description = "Runs so many seeds from a random start, and prints their range." };
-        var command = new Command("run", "Runs seeds and says what does not hold.") { seeds, fresh, Masks };
+        var command = new Command("run", "Runs seeds and says what does not hold.") { seeds, fresh };
         command.SetAction(parsed =>
         {
-            var isMasked = parsed.GetValue(Masks);
             var (first, last) = (parsed.GetValue(seeds), parsed.GetValue(fresh)) switch
             {
                 ({ } range, null) => Range(range),
-                (null, { } count) => DrawRange(count, isMasked),
+                (null, { } count) => DrawRange(count),
                 _ => throw new LamellaException(ErrorCodes.UsageWrong, "The command needs exactly one of --seeds and --fresh.",
                     "Write --seeds 1..1000 for these seeds, or --fresh 1000 for new ones."),
             };
-            var kinds = isMasked ? Enum.GetValues<FaultKind>() : [.. FaultScenario.PlainKinds, .. SiteMoves.KindsOf(isMasked)];
+            var kinds = Enum.GetValues<FaultKind>();
             var reports = ParallelEnumerable.Range(0, checked((int)(last - first + 1)))
-                .Select(i => RunSeed(first + (ulong)i, isMasked)).ToList();
+                .Select(i => FaultRuns.Run(first + (ulong)i)).ToList();
             foreach (var kind in kinds)
                 Console.WriteLine($"{kind,-22} {reports.Sum(r => r.Faults.GetValueOrDefault(kind)),10}");
             var covered = reports.SelectMany(r => r.Covered).ToHashSet();
@@ -40,7 +36,7 @@ internal static class FaultsVerb
             var bad = reports.Where(r => r.Violations.Count > 0).OrderBy(r => r.Seed).ToList();
             foreach (var report in bad)
                 Console.WriteLine($"seed {report.Seed}: {string.Join("; ", report.Violations)}. "
-                    + $"See it: ./lamella faults replay {report.Seed}{(isMasked ? " --masks" : "")}");
+                    + $"See it: ./lamella faults replay {report.Seed}");
             Console.WriteLine($"{reports.Count} seeds, {bad.Count} with violations");
             return bad.Count == 0 ? 0 : 1;
         });
@@ -50,11 +46,10 @@ internal static class FaultsVerb
     public static Command Replay()
     {
         var seed = new Argument<ulong>("seed") { Description = "The seed." };
-        var command = new Command("replay", "Shows one seed as a timeline.") { seed, Masks };
+        var command = new Command("replay", "Shows one seed as a timeline.") { seed };
         command.SetAction(parsed =>
         {
-            var report = RunSeed(parsed.GetValue(seed), parsed.GetValue(Masks),
-                (at, what) => Console.WriteLine($"{at:d\\.hh\\:mm\\:ss}  {what}"));
+            var report = FaultRuns.Run(parsed.GetValue(seed), (at, what) => Console.WriteLine($"{at:d\\.hh\\:mm\\:ss}  {what}"));
             foreach (var violation in report.Violations)
                 Console.WriteLine($"VIOLATION: {violation}");
             return report.Violations.Count == 0 ? 0 : 1;
@@ -62,17 +57,14 @@ internal static class FaultsVerb
         return command;
     }
 
-    private static FaultReport RunSeed(ulong seed, bool isMasked, Action<TimeSpan, string>? tell = null) =>
-        isMasked ? FaultRuns.RunMasked(seed, tell) : FaultRuns.Run(seed, tell);
-
     /// <summary>Draws a range, and prints it before any seed runs, so that an interrupted run can be repeated too.</summary>
-    private static (ulong First, ulong Last) DrawRange(int count, bool isMasked)
+    private static (ulong First, ulong Last) DrawRange(int count)
     {
         if (count < 1)
             throw new LamellaException(ErrorCodes.UsageWrong, $"--fresh {count} is too few seeds.", "Write it as --fresh 1000.");
         var first = (ulong)RandomNumberGenerator.GetInt32(MinFreshSeed, int.MaxValue);
         var last = first + (ulong)count - 1;
-        Console.WriteLine($"To repeat these seeds: ./lamella faults run --seeds {first}..{last}{(isMasked ? " --masks" : "")}");
+        Console.WriteLine($"To repeat these seeds: ./lamella faults run --seeds {first}..{last}");
         return (first, last);
     }
 

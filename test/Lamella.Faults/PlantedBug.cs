@@ -12,12 +12,6 @@ internal sealed record PlantedBug
     /// <summary>The coordinator's store says that an entry is durable when it is not.</summary>
     public bool ForgetsLastAppend { get; init; }
 
-    /// <summary>A site commits its state apart from its update: a retry trains on from the new state.</summary>
-    public bool CommitsStateApart { get; init; }
-
-    /// <summary>A site keeps nothing when it commits.</summary>
-    public bool CommitsNothing { get; init; }
-
     /// <summary>A site's mask record forgets which data were behind its files.</summary>
     public bool ForgetsData { get; init; }
 

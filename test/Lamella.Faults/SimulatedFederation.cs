@@ -94,8 +94,8 @@ internal sealed class SimulatedFederation
             told = state.Head.Index;
             if (taken is { } row)
                 Log.Covered.UnionWith(underWay.Where(f => Time.Now <= f.Until).Select(f => (row.Phase, row.Step, f.Kind)));
-            foreach (var blob in e is RoundAggregated { Totals: not null } masked ? masked.ServerState.Add(masked.Model) : [])
-                Truth.Masks.Models[blob] = Coordinator.Disk.Blobs[blob];
+            foreach (var blob in e is RoundAggregated result ? result.ServerState.Add(result.Model) : [])
+                Truth.Models[blob] = Coordinator.Disk.Blobs[blob];
             Happened?.Invoke(e);
         }
 

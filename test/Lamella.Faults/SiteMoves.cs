@@ -3,16 +3,14 @@ namespace Lamella.Faults;
 /// <summary>Replaces, revokes and clones the sites of a simulated federation.</summary>
 internal static class SiteMoves
 {
-    public static FaultKind[] KindsOf(bool isMasked) =>
-        isMasked ? [FaultKind.SiteReplaced, FaultKind.SiteRevoked, FaultKind.SiteCloned] : [FaultKind.SiteReplaced, FaultKind.SiteRevoked];
+    public static ImmutableArray<FaultKind> Kinds { get; } = [FaultKind.SiteReplaced, FaultKind.SiteRevoked, FaultKind.SiteCloned];
 
     /// <summary>Adds moves to half of the scenarios, at most one for each site.</summary>
     public static FaultScenario AddTo(FaultScenario scenario)
     {
         var random = new RandomStream(scenario.Seed, "", "site-moves", 0);
-        var kinds = KindsOf(scenario.Studies[0].Plan.Sum.IsMasked);
         var moves = Enumerable.Range(0, Math.Max(0, random.NextInt(4) - 1)).Select(_ => new PlannedFault(
-                kinds[random.NextInt(kinds.Length)], scenario.Sites.Keys.ElementAt(random.NextInt(scenario.Sites.Count)),
+                Kinds[random.NextInt(Kinds.Length)], scenario.Sites.Keys.ElementAt(random.NextInt(scenario.Sites.Count)),
                 TimeSpan.FromSeconds(random.NextInt(600)), TimeSpan.FromSeconds(10 + random.NextInt(500)), random.NextInt(40)))
             .DistinctBy(move => move.Site).ToList();
         return scenario with

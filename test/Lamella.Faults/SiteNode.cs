@@ -37,7 +37,7 @@ internal sealed class SiteNode : ICoordinatorConnection
 
     public bool IsSlow { get; set; }
 
-    /// <summary>How it lies; null: not at all.</summary>
+    /// <summary>Gets or sets how it lies; null: not at all.</summary>
     public int? Lie { get; set; }
 
     public bool WorkFails { get; set; }
@@ -104,8 +104,8 @@ internal sealed class SiteNode : ICoordinatorConnection
         }), starting: true);
         if (agent is null)
             return;
-        var files = new DiskSiteFiles(Disk);
-        var pipeline = new UpdatePipeline(new ReleaseRegister(SiteFolder.Locate(Site.Value), files), files) { Masks = masks };
+        var files = new DiskSiteFiles(Disk, cutsUpdates: () => Lie is 1);
+        var pipeline = new UpdatePipeline(new ReleaseRegister(SiteFolder.Locate(Site.Value), files), files, masks);
         var runner = new OrderRunner(pipeline, PrepareAsync,
             act => federation.Time.After(TimeSpan.Zero, () => RunIn(mine, act)), OnEnded, NullLogger.Instance);
         runner.Serve(agent);
@@ -164,8 +164,8 @@ internal sealed class SiteNode : ICoordinatorConnection
     {
         var update = statement.Statement as UpdateSubmitted;
         var file = update is null ? null : Disk.Blobs.GetValueOrDefault(update.Update);
-        if (file is not null && federation.PlanOf(update!.Run).Protocol.SecureAggregation is not null)
-            federation.Truth.Masks.CheckLeaving(Site, file);
+        if (file is not null)
+            federation.Truth.CheckLeaving(Site, file);
         federation.Network.Send(Site, () => federation.Coordinator.Receive(Site, statement, file,
             reply => federation.Network.Send(Site, () => RunGuarded(() => agent!.Receive(statement.Statement.Number, reply)))));
     }
@@ -196,13 +196,13 @@ internal sealed class SiteNode : ICoordinatorConnection
 
     private async Task<IOrderWork> PrepareAsync(SiteOrder order, StudyState study, CancellationToken cancellation)
     {
-        if (order is not RoundOrder { Attempt.Run.Masks: { } masks } round)
-            return new ToyWork(this, federation, order.Run, await FetchAsync(RoundFiles.HashesOf(order).Model, cancellation));
+        var round = (RoundOrder)order;
+        var masks = round.Attempt.Run!.Masks!;
         var files = new Dictionary<string, byte[]>();
         string?[] needed = [.. masks.GetPreviousFiles(), round.ModelSha256, round.ControlSha256, round.AggregatesSha256];
         foreach (var sha256 in needed.OfType<string>())
             files[sha256] = await FetchAsync(sha256, cancellation);
-        return new MaskedToyWork(this, federation, round, files);
+        return new ToyWork(this, federation, round, files);
     }
 
     /// <summary>A file comes over the line; what is lost is asked for again.</summary>

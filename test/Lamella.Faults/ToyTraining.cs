@@ -29,17 +29,6 @@ internal static class ToyTraining
     public static Memory<float>[] InitialServerState(RunPlan plan) => [.. Enumerable.Range(0, plan.Strategy.ServerStateVectors)
         .Select(v => Enumerable.Repeat((float)plan.Strategy.InitialServerState(v), plan.Manifest.TotalCount).ToArray())];
 
-    /// <summary>The file of an update.</summary>
-    public static byte[] File(ParameterManifest manifest, float[] delta, bool withControl)
-    {
-        using var stream = new MemoryStream();
-        if (withControl)
-            Safetensors.Write(stream, manifest, [(UpdateLayout.Delta, delta), (UpdateLayout.Control, Control(delta))]);
-        else
-            Safetensors.Write(stream, manifest, [(UpdateLayout.Delta, delta)]);
-        return stream.ToArray();
-    }
-
     public static string NameOf(byte[] file) => Convert.ToHexStringLower(SHA256.HashData(file));
 
     /// <summary>Bytes that are no update.</summary>

@@ -26,7 +26,7 @@ internal sealed class DirectFederation : IJobRunner, ISiteConnections, IDisposab
         DurableWrites theirs, Action<LedgerEvent>? told = null)
     {
         this.protocol = protocol;
-        run = new RunId(ProtocolEncoding.Hash(protocol), protocol.Strategies[0].Name, protocol.Seeds[0]);
+        run = new RunId(ProtocolEncoding.Hash(protocol), protocol.Strategies[0].Name, protocol.Seeds[^1]);
         Directory.CreateDirectory(folder);
         Blobs = new CountedBlobStore(new FileBlobStore(Path.Combine(folder, "blobs")), ours);
         store = new CountedEventStore(new SqliteEventStore(Path.Combine(folder, "ledger.db")), ours);

@@ -12,12 +12,15 @@ internal sealed class DirectSite : ICoordinatorConnection, IDisposable
     private readonly DurableWrites writes;
     private readonly CountedEventStore copy;
     private readonly SiteAgent agent;
-    private readonly Dictionary<string, string> updates = new();
+    private readonly SiteMasks masks;
+    private readonly UpdateStore updates;
 
     public DirectSite(SiteId site, int samples, string folder, DirectFederation federation, ITrainer trainer, DurableWrites writes)
     {
         (this.site, this.samples, this.federation, this.trainer, this.writes) = (site, samples, federation, trainer, writes);
         copy = new CountedEventStore(new SqliteEventStore(Path.Combine(folder, "ledger.db")), writes);
+        masks = new SiteMasks(site, new MaskFiles(new SiteFolder(folder)));
+        updates = new UpdateStore(new SiteFolder(folder));
         agent = new SiteAgent(new SiteAgentDependencies
         {
             Site = site,
@@ -25,6 +28,7 @@ internal sealed class DirectSite : ICoordinatorConnection, IDisposable
             Coordinator = LedgerOwner.Of(SimulatedSignatures.Scheme, SimulatedSignatures.SignerOf("coordinator")),
             LedgerStore = copy,
             Outbox = new CountedOutbox(new FileOutbox(Path.Combine(folder, "outbox")), writes),
+            Masks = masks,
             Connection = this,
             Time = TimeProvider.System,
         })
@@ -57,22 +61,26 @@ internal sealed class DirectSite : ICoordinatorConnection, IDisposable
         using var model = federation.Blobs.OpenRead(order.ModelSha256);
         var (made, path) = trainer.Train(order, model);
         writes.Written();
-        updates[made.Update] = path;
-        agent.Complete(order, made);
+        var study = agent.View.StudyOf(order.Run);
+        var strategy = study.Plan[order.Run.Strategy].Strategy;
+        using var plain = File.OpenRead(path);
+        var masked = new UpdateMasker(masks, write => updates.Save(order.Run, write), order, study, strategy, data: "").Import(made, plain);
+        writes.Written();
+        agent.Complete(order, masked!);
     });
 
     public void Send(SiteReport report) => federation.Post(() => federation.Coordinator.Receive(report));
 
     public void Send(SignedStatement statement) => federation.Post(() =>
     {
-        var update = (statement.Statement as UpdateSubmitted)?.Update;
-        if (update is not null && !federation.Blobs.Contains(update))
+        var update = statement.Statement as UpdateSubmitted;
+        if (update is not null && !federation.Blobs.Contains(update.Update))
             Upload(update);
         var reply = federation.Coordinator.Receive(site, statement.Body.AsMemory(), statement.Signature.AsMemory());
         if (reply.Kind == StatementReplyKind.Rejected)
             throw new InvalidOperationException(reply.Reason);
         if (update is not null)
-            federation.Incoming.Remove(update);
+            federation.Incoming.Remove(update.Update);
     });
 
     public void Dispose()
@@ -82,11 +90,11 @@ internal sealed class DirectSite : ICoordinatorConnection, IDisposable
         copy.Dispose();
     }
 
-    private void Upload(string update)
+    private void Upload(UpdateSubmitted update)
     {
-        federation.Incoming.Add(update);
+        federation.Incoming.Add(update.Update);
         using var writer = federation.Blobs.Create();
-        using (var file = File.OpenRead(updates.TryGetValue(update, out var path) ? path : trainer.Find(update)))
+        using (var file = File.OpenRead(updates.Find(update.Run, update.Update)!))
             file.CopyTo(writer);
         writer.Commit();
     }

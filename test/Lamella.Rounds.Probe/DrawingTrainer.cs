@@ -12,11 +12,10 @@ internal sealed class DrawingTrainer(ParameterManifest manifest, SiteId site, st
         using var file = new MemoryStream();
         Safetensors.Write(file, manifest, [(UpdateLayout.Delta, (ReadOnlyMemory<float>)delta)]);
         var update = Convert.ToHexStringLower(SHA256.HashData(file.ToArray()));
-        DurableFile.Replace(Find(update), file.WriteTo);
-        return (new UpdateMade(update, file.Length, samples, order.Round - 1, 1, 0.5, null, 0, 0), Find(update));
+        var path = Path.Combine(folder, update);
+        DurableFile.Replace(path, file.WriteTo);
+        return (new UpdateMade(update, file.Length, samples, order.Round - 1, 1, 0.5, null, 0, 0), path);
     }
-
-    public string Find(string update) => Path.Combine(folder, update);
 
     public void Dispose()
     {

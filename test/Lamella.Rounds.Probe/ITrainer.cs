@@ -5,7 +5,4 @@ internal interface ITrainer : IDisposable
 {
     /// <summary>Trains and commits; a second time it gives the same.</summary>
     (UpdateMade Update, string Path) Train(RoundOrder order, Stream model);
-
-    /// <summary>Where a committed update is, after a restart.</summary>
-    string Find(string update);
 }

@@ -18,8 +18,6 @@ internal sealed class IdleTrainer : ITrainer
 
     public (UpdateMade Update, string Path) Train(RoundOrder order, Stream model) => (made, path);
 
-    public string Find(string update) => path;
-
     public void Dispose()
     {
     }

@@ -40,10 +40,15 @@ static StudyProtocol Study(int sites, StrategySpec strategy, int rounds) => new(
 {
     Study = "probe",
     Title = "Probe",
-    Seeds = [1],
+    // The probe runs the second seed, which ends without a tally.
+    Seeds = [0, 1],
     Sites = [.. Enumerable.Range(0, sites).Select(i => new SiteSpec(new SiteId($"site-{i}"), SiteRole.Train))],
-    Dictionary = [.. Enumerable.Range(0, RealTrainer.Covariates)
-        .Select(i => new Variable { Name = $"x{i}", Type = VariableType.Number, KnownAt = KnownAt.Diagnosis })],
+    Dictionary =
+    [
+        .. Enumerable.Range(0, RealTrainer.Covariates)
+            .Select(i => new Variable { Name = $"x{i}", Type = VariableType.Number, KnownAt = KnownAt.Diagnosis }),
+        new Variable { Name = "y", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later },
+    ],
     Task = new BinaryTask("y", "yes"),
     Inputs = new InputSpec { Clinical = [.. Enumerable.Range(0, RealTrainer.Covariates).Select(i => $"x{i}")] },
     Split = new ColumnSplit(),
@@ -57,4 +62,6 @@ static StudyProtocol Study(int sites, StrategySpec strategy, int rounds) => new(
     },
     Strategies = [strategy],
     Baselines = new BaselineSpec(),
+    SecureAggregation = new SecureAggregationSpec(),
+    Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion },
 };

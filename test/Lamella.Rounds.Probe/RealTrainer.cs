@@ -5,38 +5,31 @@ internal sealed class RealTrainer : ITrainer
 {
     public const int Patients = 8, Covariates = 2;
 
-    private readonly string folder;
     private readonly LocalTrainer trainer;
     private readonly SiteRoundHandler handler;
 
     public RealTrainer(StudyProtocol protocol, SiteId site, string folder)
     {
-        this.folder = Path.Combine(folder, "rounds");
         var shape = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, Covariates);
         var patients = new SiteExamples(PatientsOf(site), []);
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training);
         var plan = new SiteRunPlan
         {
             Site = site,
-            Run = new RunId(ProtocolEncoding.Hash(protocol), protocol.Strategies[0].Name, protocol.Seeds[0]),
+            Run = new RunId(ProtocolEncoding.Hash(protocol), protocol.Strategies[0].Name, protocol.Seeds[^1]),
             Strategy = FederatedStrategies.Create(protocol.Strategies[0]),
             Manifest = shape.Manifest,
             Training = protocol.Training,
             Optimiser = protocol.Training.Optimiser,
             Patients = _ => patients,
         };
-        handler = new SiteRoundHandler(plan, trainer, new SiteStateStore(this.folder));
+        handler = new SiteRoundHandler(plan, trainer, new SiteStateStore(Path.Combine(folder, "rounds")));
     }
 
     public (UpdateMade Update, string Path) Train(RoundOrder order, Stream model) =>
         handler.Handle(order, new RoundInputs(model), null, CancellationToken.None);
 
-    public string Find(string update) =>
-        Directory.EnumerateFiles(folder, "update.safetensors", SearchOption.AllDirectories).Single(path => HashOf(path) == update);
-
     public void Dispose() => trainer.Dispose();
-
-    private static string HashOf(string path) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
 
     private static List<Example> PatientsOf(SiteId site)
     {

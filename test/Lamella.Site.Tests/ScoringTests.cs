@@ -117,26 +117,6 @@ public sealed class ScoringTests : FolderTests
         Assert.Equal(2, Said().Count);
     }
 
-    [Theory]
-    [InlineData("test-metrics", false)]
-    [InlineData("test-metrics test-calibration", true)]
-    public void A_calibration_leaves_where_the_approval_allows_it(string metrics, bool leaves)
-    {
-        var asked = protocol with { Reporting = new ReportingSpec { ProbabilityBins = 10 } };
-        var other = ledger.Propose(asked, Me, Other);
-        ledger.CompleteRun(new RunId(other, "fedavg", 1));
-        ledger.AppendStatement(Me, (number, seen) => new StudyApproved(Me, number, seen, other, "research", [.. metrics.Split(' ')],
-            "Dr North", "data steward", null, 1, 1000));
-        Push();
-        var order = hands.Take();
-        var calibration = new SiteCalibration(20, null, [new(0, 0, 20), new(5, 20, 0)]);
-        agent.SubmitScores(order,
-            [.. Scores(order).Select(s => s.Arm == ArmNames.Federated ? s with { Calibration = calibration } : s)]);
-        var said = agent.Unsent.Select(s => s.Statement).OfType<ModelScored>().ToList();
-        Assert.Equal(2, said.Count);
-        Assert.Equal(leaves, said[0].Calibration is not null);
-    }
-
     [Fact]
     public void A_score_that_waits_for_the_line_does_not_leave_after_the_approval_was_revoked()
     {

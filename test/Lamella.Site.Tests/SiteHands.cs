@@ -1,8 +1,10 @@
 namespace Lamella.Site.Tests;
 
-/// <summary>Line, worker, scorer and clock of the site.</summary>
-internal sealed class SiteHands : TimeProvider, ICoordinatorConnection
+/// <summary>Line, worker, scorer, clock and mask keys of the site. The file of each order is <see cref="EgressStudy.Blob"/>.</summary>
+internal sealed class SiteHands : TimeProvider, ICoordinatorConnection, IMaskStore
 {
+    private MaskRecord masked = new(1, MaskedFiles.SecretOf(EgressStudy.Me));
+
     public DateTimeOffset Now { get; set; }
 
     public long Ticks => Now.ToUnixTimeMilliseconds();
@@ -27,6 +29,7 @@ internal sealed class SiteHands : TimeProvider, ICoordinatorConnection
         LedgerStore = copy,
         Outbox = new FileOutbox(Path.Combine(folder, "outbox")),
         Policy = policy,
+        Masks = new SiteMasks(EgressStudy.Me, this),
         Connection = this,
         Time = this,
     };
@@ -56,6 +59,16 @@ internal sealed class SiteHands : TimeProvider, ICoordinatorConnection
         if (order is null && Trained is not null)
             Stops++;
         (Trained, Scored) = (order as RoundOrder, order as ScoreOrder);
+        if (Trained is { } round)
+            masked = masked with { Files = masked.Files.SetItem(round.Run.ToText(), new(round.Attempt.Context, EgressStudy.Blob)) };
+    }
+
+    public MaskRecord Read(string study, int attempt) => masked with { Attempt = attempt };
+
+    public void Save(string study, MaskRecord record) => masked = record;
+
+    public void KeepOnly(IReadOnlyCollection<string> studies)
+    {
     }
 
     public void Send(SiteReport report) => Reports.Add(report);

@@ -88,6 +88,12 @@ internal sealed class LedgerBuilder
     public void CompleteRounds(RunId run)
     {
         OpenRun(run);
+        CompleteRest(run);
+    }
+
+    /// <summary>The remaining rounds of a run that is between two rounds.</summary>
+    public void CompleteRest(RunId run)
+    {
         while (FindNextRound(run) is { } round)
         {
             Ask(run, round);

@@ -1,27 +1,23 @@
 namespace Lamella.Bench;
 
-/// <summary>What masks add to a round that only moves a large model, and whether memory grows with the model or the sites.</summary>
-internal sealed class MaskedLargeBenchmark(RealSizeOptions options) : IBenchmark
+/// <summary>Whether the memory of masking and of summing grows with the model or the sites.</summary>
+internal sealed class MaskedLargeBenchmark : IBenchmark
 {
-    private const int Sites = 4, ManySites = 40, Millions = 25, Rounds = 4, Warm = 1;
+    private const int Sites = 4, ManySites = 40, Millions = 25;
 
     /// <summary>The most that a peak may exceed that of the small round, in mebibytes: a sixth of one large masked file.</summary>
     private const double MaxGrowth = 32;
 
     public string Name => "masked-large";
 
-    public string Summary => $"rounds without training, {Millions} million values, {Sites} sites with mutual TLS on loopback; masked "
-        + "against plain, and the peak memory of masking and of summing alone";
+    public string Summary => $"the peak memory of masking and of summing, for up to {Millions} million values and {ManySites} sites";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
-        // Memory comes first, while the process has never held more.
         var small = MaskedRoundCost.Measure(scratch, Sites, 1);
         var (large, many) = (MaskedRoundCost.Measure(scratch, Sites, Millions), MaskedRoundCost.Measure(scratch, ManySites, 1));
-        var study = MaskedRoundCost.CreateStudy(Sites, Millions, Warm + Rounds);
         return
         [
-            .. MaskedComparison.Measure(scratch, study, train: null, Warm, options.Repeats).ToRows(Name, maxRatio: 3),
             .. DescribeMemory("site", small.Site, large.Site, many.Site),
             .. DescribeMemory("coordinator", small.Coordinator, large.Coordinator, many.Coordinator),
         ];

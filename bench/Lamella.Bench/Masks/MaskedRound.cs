@@ -16,7 +16,7 @@ internal sealed class MaskedRound
     {
         (this.folder, blobs, study) = (folder, new FileBlobStore(folder), SampleStudy.StateOf(protocol));
         plan = RunPlan.Of(protocol, new RunId(study.Study, protocol.Strategies[0].Name, 1));
-        var keys = study.TrainingSites.ToImmutableSortedDictionary(site => site, StoredUpdateSite.GetPublicKey);
+        var keys = study.TrainingSites.ToImmutableSortedDictionary(site => site, MaskedFiles.PublicKeyOf);
         study = study with { Attempt = new AttemptState(1, keys, 0, "") { Keys = keys } };
         model = WriteVector("");
         plain = new UpdateMade(WriteVector(UpdateLayout.Delta), new VectorFormat(plan.Manifest, [UpdateLayout.Delta]).Length,
@@ -29,7 +29,7 @@ internal sealed class MaskedRound
     public void Mask(SiteId id)
     {
         var site = new StoredUpdateSite(id, blobs, plain);
-        var pipeline = new UpdatePipeline(new ReleaseRegister(new SiteFolder(folder)), site) { Masks = new SiteMasks(id, site) };
+        var pipeline = new UpdatePipeline(new ReleaseRegister(new SiteFolder(folder)), site, new SiteMasks(id, site));
         var order = new RoundOrder(plan.Run, 1, RoundKind.Training, model, null, null, 1, [])
         {
             Attempt = new AttemptOrder(1, study.TrainingSites.Length, [], KeepsState: true) { Context = new Head(1, model), Run = Run },
@@ -41,11 +41,7 @@ internal sealed class MaskedRound
     /// <summary>Creates the next model from the masked files of all sites.</summary>
     public void Aggregate()
     {
-        var round = new RoundState(1, RoundKind.Training, model, [])
-        {
-            Contributions = [.. masked],
-            Population = new Population(masked.Count, masked.Sum(update => update.Samples)),
-        };
+        var round = new RoundState(1, RoundKind.Training, model, []) { Contributions = [.. masked] };
         var run = Run with { CurrentRound = round };
         if (new RoundJobExecutor(blobs).Execute(new AggregateRound(plan.Run, 1), plan, run) is JobFailed failed)
             throw new InvalidOperationException($"{failed.Code}: {failed.Reason}");

@@ -10,14 +10,14 @@ internal sealed record MaskedRoundCost(ProcessCost Site, ProcessCost Coordinator
     /// <summary>The width of a head with just over a million values.</summary>
     private const int WidthPerMillion = 244;
 
-    /// <summary>Creates a study without masks whose model has so many million values.</summary>
+    /// <summary>Creates a study whose model has so many million values.</summary>
     public static StudyProtocol CreateStudy(int sites, int millions, int rounds) =>
         NetworkRounds.CreateStudy(sites, millions * WidthPerMillion, isLarge: true, rounds);
 
     public static MaskedRoundCost Measure(string scratch, int sites, int millions)
     {
         var folder = Directory.CreateDirectory(Path.Combine(scratch, "masked-round"));
-        var study = CreateStudy(sites, millions, rounds: 1) with { SecureAggregation = new SecureAggregationSpec() };
+        var study = CreateStudy(sites, millions, rounds: 1);
         var round = new MaskedRound(folder.FullName, study);
         var costs = study.Sites.Select(site => Watch(() => round.Mask(site.Id))).ToList();
         var site = new ProcessCost(costs.Max(c => c.ProcessorSeconds), costs.Max(c => c.Seconds), costs.Max(c => c.Mebibytes));

@@ -1,7 +1,7 @@
 namespace Lamella.Bench;
 
 /// <summary>How the cost of masks grows with the number of sites: each adds one mask for every other.</summary>
-internal sealed class MaskedSitesBenchmark(RealSizeOptions options) : IBenchmark
+internal sealed class MaskedSitesBenchmark : IBenchmark
 {
     private const int Rounds = 3, Warm = 1;
 
@@ -13,7 +13,7 @@ internal sealed class MaskedSitesBenchmark(RealSizeOptions options) : IBenchmark
     public string Name => "masked-sites";
 
     public string Summary => $"rounds without training, 1 million values, {string.Join(", ", SiteCounts)} sites with mutual TLS on "
-        + "loopback in one process; masked against plain, and the processor time of masking and of summing alone";
+        + "loopback in one process; and the processor time of masking and of summing alone";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
@@ -25,13 +25,12 @@ internal sealed class MaskedSitesBenchmark(RealSizeOptions options) : IBenchmark
     private BenchmarkRow[] Measure(string scratch, int sites)
     {
         var (name, alone) = ($"{Name}/{sites}", MaskedRoundCost.Measure(scratch, sites, 1));
-        var rounds = MaskedComparison.Measure(scratch, MaskedRoundCost.CreateStudy(sites, 1, Warm + Rounds), null, Warm, options.Repeats);
+        var rounds = RoundTimes.MeasureAsync(Path.Combine(scratch, "rounds"), MaskedRoundCost.CreateStudy(sites, 1, Warm + Rounds),
+            train: null, Warm).GetAwaiter().GetResult();
         var masking = BenchmarkRow.Plain($"{name}/one-site-masks", alone.Site.ProcessorSeconds, "processor-s");
         return
         [
-            BenchmarkRow.Plain($"{name}/plain-round", 1000 * rounds.Plain.Median, "ms"),
-            BenchmarkRow.Plain($"{name}/masked-round", 1000 * rounds.Masked.Median, "ms"),
-            BenchmarkRow.Plain($"{name}/masked-over-plain", rounds.Ratio, "times"),
+            BenchmarkRow.Plain($"{name}/masked-round", 1000 * rounds.Median, "ms"),
             sites == SiteCounts[^1] ? BenchmarkRow.AtMost(masking.Name, masking.Value, masking.Unit, MaxSeconds) : masking,
             BenchmarkRow.Plain($"{name}/coordinator-sums", alone.Coordinator.ProcessorSeconds, "processor-s"),
         ];

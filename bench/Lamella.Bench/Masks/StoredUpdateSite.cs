@@ -4,15 +4,9 @@ namespace Lamella.Bench;
 /// <param name="plain">The report of the plain update.</param>
 internal sealed class StoredUpdateSite(SiteId site, FileBlobStore blobs, UpdateMade plain) : IOrderWork, IUpdateStore, IMaskStore
 {
-    private MaskRecord current = new(1, SecretOf(site));
+    private MaskRecord current = new(1, MaskedFiles.SecretOf(site));
 
     public long ReceivedBytes => plain.BytesReceived;
-
-    public static string GetPublicKey(SiteId site)
-    {
-        using var key = new MaskKey(SecretOf(site));
-        return key.PublicKey;
-    }
 
     public Task<string> DescribeDataAsync(CancellationToken cancellation) => Task.FromResult("");
 
@@ -32,14 +26,10 @@ internal sealed class StoredUpdateSite(SiteId site, FileBlobStore blobs, UpdateM
 
     public void KeepOnly(IReadOnlyCollection<string> studies) => throw new NotSupportedException();
 
-    public void Save(RunId run, string sha256, Action<Stream> write) => throw new NotSupportedException();
-
     public Task<SummedPatients> DescribeSumsAsync(byte[] nameKey, CancellationToken cancellation) => throw new NotSupportedException();
 
     public Stream OpenPrevious(string sha256) => throw new NotSupportedException();
 
     public Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, CancellationToken cancellation) =>
         throw new NotSupportedException();
-
-    private static byte[] SecretOf(SiteId site) => MaskKey.ToSecret(SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(site.Value)));
 }

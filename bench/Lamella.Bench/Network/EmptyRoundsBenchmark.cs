@@ -9,10 +9,11 @@ internal sealed class EmptyRoundsBenchmark(int sites, int rounds, double maxOfOt
     private const int FewSites = 4;
 
     /// <summary>
-    /// Flushes one after the other in a round. At the site: the worker's state, report and two folders; the update and the outbox, each
-    /// with its folder; the ledger's copy; the egress log. At the coordinator: update and model, each with its folder; the entries.
+    /// Flushes one after the other in a round. At the site: the worker's state, report and two folders; the update, its mask record and
+    /// the outbox, each with its folder; the ledger's copy; the egress log. At the coordinator: update and
+    /// model, each with its folder; the entries.
     /// </summary>
-    private const int FlushesOnPath = 4 + 4 + 1 + 1 + 4 + 1;
+    private const int FlushesOnPath = 4 + 6 + 1 + 1 + 4 + 1;
 
     public string Name => sites == FewSites ? "empty-rounds" : $"empty-rounds-{sites}";
 

@@ -7,6 +7,7 @@ internal sealed class LargeRoundsBenchmark(int sites, int rounds, RealSizeOption
 {
     private const int Width = 6_400;
     private const double ModelBytes = 4096.0 * Width * sizeof(float);
+    private const double UpdateBytes = 4096.0 * Width * sizeof(ulong);
 
     public string Name => $"large-rounds-{sites}";
 
@@ -18,7 +19,7 @@ internal sealed class LargeRoundsBenchmark(int sites, int rounds, RealSizeOption
         var times = RoundsComparison.Measure(Name, scratch, options,
             () => RoundTimes.MeasureAsync(Path.Combine(scratch, "rounds"), sites, Width, isLarge: true, rounds, warm: sites > 4 ? 1 : 3),
             () => BareSeconds(scratch));
-        var moved = 2 * sites * ModelBytes / 1e6;
+        var moved = sites * (ModelBytes + UpdateBytes) / 1e6;
         var rates = new Alternated(moved / times.Ours.Median, moved / times.Limit);
         return [BenchmarkRow.OfLimit($"{Name}/rate", rates, "MB/s", leastRatio: 0.8), .. times.ToRows(maxOfOther: 0.4)];
     }
@@ -31,7 +32,7 @@ internal sealed class LargeRoundsBenchmark(int sites, int rounds, RealSizeOption
         {
             var start = Stopwatch.GetTimestamp();
             // Down and up: each site gets the model and sends an update.
-            BareCopy.RunAsync(folder.FullName, sites, 2 * (long)ModelBytes).GetAwaiter().GetResult();
+            BareCopy.RunAsync(folder.FullName, sites, (long)(ModelBytes + UpdateBytes)).GetAwaiter().GetResult();
             seconds[i] = Stopwatch.GetElapsedTime(start).TotalSeconds;
         }
 

@@ -25,15 +25,15 @@ internal sealed class NetworkRounds : IAsyncDisposable
     /// <summary>Entries a round has in the ledger.</summary>
     public double EntriesPerRound => (double)coordinator.State.Head.Index / protocol.Training.Rounds;
 
-    /// <summary>Creates a study without masks.</summary>
+    /// <summary>Creates a study whose second seed is run, because that run ends without a tally.</summary>
     /// <param name="width">Width of the head: the model has about 4096 x width numbers when large.</param>
     public static StudyProtocol CreateStudy(int siteCount, int width, bool isLarge, int rounds) => new()
     {
         Study = "network",
         Title = "Rounds without training",
-        Seeds = [1],
+        Seeds = [0, 1],
         Sites = [.. Enumerable.Range(0, siteCount).Select(i => new SiteSpec(new SiteId($"site-{i:000}"), SiteRole.Train))],
-        Dictionary = [],
+        Dictionary = [SampleStudy.Outcome with { Name = "response" }],
         Task = new BinaryTask("response", "yes"),
         Inputs = new InputSpec { Bags = new BagInput { Dimension = isLarge ? 4096 : 8 } },
         Split = new ColumnSplit(),
@@ -47,6 +47,8 @@ internal sealed class NetworkRounds : IAsyncDisposable
         },
         Strategies = [new FedAvgSpec { Name = "FedAvg" }],
         Baselines = new BaselineSpec(),
+        SecureAggregation = new SecureAggregationSpec(),
+        Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion },
     };
 
     /// <summary>Begins the study of <see cref="CreateStudy"/>, without training.</summary>

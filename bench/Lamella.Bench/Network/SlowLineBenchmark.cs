@@ -3,12 +3,14 @@ using System.Diagnostics;
 namespace Lamella.Bench;
 
 /// <summary>
-/// A model of 20 MB down and an update up over 2 Mbit/s with 300 ms on the way, cut every 20 s: what goes over the line beside what has to.
+/// A model of 20 MB down and a masked update of 40 MB up over 2 Mbit/s with 300 ms on the way, cut every 20 s:
+/// what goes over the line beside what has to.
 /// </summary>
 internal sealed class SlowLineBenchmark : IBenchmark
 {
     private const int Width = 1220;
     private const double ModelBytes = 4096.0 * Width * sizeof(float);
+    private const double UpdateBytes = 4096.0 * Width * sizeof(ulong);
 
     public string Name => "slow-line";
 
@@ -31,11 +33,11 @@ internal sealed class SlowLineBenchmark : IBenchmark
         [
             BenchmarkRow.Plain("slow-line/model", ModelBytes / 1e6, "MB"),
             BenchmarkRow.AtMost("slow-line/down", relay.BytesDown / 1e6, "MB", most: 1.25 * ModelBytes / 1e6),
-            BenchmarkRow.AtMost("slow-line/up", relay.BytesUp / 1e6, "MB", most: 1.25 * ModelBytes / 1e6),
+            BenchmarkRow.AtMost("slow-line/up", relay.BytesUp / 1e6, "MB", most: 1.25 * UpdateBytes / 1e6),
             BenchmarkRow.Plain("slow-line/cuts", relay.Cuts, "times"),
             BenchmarkRow.Plain("slow-line/connections", relay.Connections, "connections"),
             BenchmarkRow.Plain("slow-line/time", seconds, "s"),
-            BenchmarkRow.Plain("slow-line/time-at-full-rate", 2 * ModelBytes / shape.BytesPerSecond, "s"),
+            BenchmarkRow.Plain("slow-line/time-at-full-rate", (ModelBytes + UpdateBytes) / shape.BytesPerSecond, "s"),
         ];
     }
 }

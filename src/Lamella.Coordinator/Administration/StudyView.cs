@@ -15,7 +15,7 @@ internal sealed record StudyView(string Study, string Name, string Purpose, stri
     public IReadOnlyList<string> Models { get; init; } = [];
 
     /// <summary>Gets what the coordinator sees of the hospitals' updates.</summary>
-    public string Disclosure { get; init; } = Federation.Disclosure.ForEveryone;
+    public string Disclosure { get; init; } = "";
 
     /// <summary>Describes the current attempt of a masked study; null for none.</summary>
     public string? Attempt { get; init; }

@@ -50,7 +50,7 @@ internal static partial class CoordinatorLog
     [LoggerMessage(2017, LogLevel.Warning, "{Site} was revoked (account {Account}): {Reason}")]
     public static partial void SiteRevoked(this ILogger log, SiteId site, LogText account, LogText reason);
 
-    [LoggerMessage(2018, LogLevel.Warning, "{Site} makes no progress, and runs continue without it where they can: {Reason}")]
+    [LoggerMessage(2018, LogLevel.Warning, "{Site} makes no progress, and its runs wait for it: {Reason}")]
     public static partial void SiteSuspected(this ILogger log, SiteId site, LogText reason);
 
     [LoggerMessage(2019, LogLevel.Information, "{Site} makes progress again.")]

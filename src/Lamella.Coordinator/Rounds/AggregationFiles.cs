@@ -1,27 +1,24 @@
 namespace Lamella.Coordinator;
 
-/// <summary>Reads the input files of an aggregation in slices, and checks their hashes at the same time.</summary>
+/// <summary>Reads the model and the server's state in slices, and checks their hashes at the same time.</summary>
 internal sealed class AggregationFiles : IDisposable
 {
     private readonly IBlobStore blobs;
     private readonly ParameterManifest manifest;
-    private readonly VectorFormat updateFormat;
     private readonly List<BlobSlices> all = [];
     private readonly VectorFile model;
-    private readonly List<VectorFile> updates;
     private readonly List<VectorFile> state;
     private readonly CancellationTokenSource stop = new();
     private readonly Task verification;
 
-    public AggregationFiles(IBlobStore blobs, ParameterManifest manifest, string model, ImmutableArray<string> serverState,
-        IEnumerable<string> updates, VectorFormat updateFormat)
+    public AggregationFiles(IBlobStore blobs, ParameterManifest manifest, string model, ImmutableArray<string> serverState)
     {
-        (this.blobs, this.manifest, this.updateFormat) = (blobs, manifest, updateFormat);
+        this.blobs = blobs;
+        this.manifest = manifest;
         var modelFormat = new VectorFormat(manifest, [""]);
         try
         {
             this.model = Open(model, modelFormat);
-            this.updates = [.. updates.Select(u => Open(u, updateFormat))];
             state = [.. serverState.Select(s => Open(s, modelFormat))];
         }
         catch
@@ -37,18 +34,6 @@ internal sealed class AggregationFiles : IDisposable
             return ValueTask.CompletedTask;
         });
     }
-
-    /// <summary>Gets the number of values of a vector.</summary>
-    public long Count => manifest.TotalCount;
-
-    /// <summary>Gets the number of values of a slice.</summary>
-    public int SliceLength => Math.Min(ModelAggregator.SliceLength, manifest.TotalCount);
-
-    /// <summary>Lists the reads of a pass over the deltas only: slice by slice, for each update.</summary>
-    public IEnumerable<Action<float[]>> ReadDeltas() => ListReads(Count);
-
-    /// <summary>Lists the reads in the order in which they are summed: slice by slice, each update's parts.</summary>
-    public IEnumerable<Action<float[]>> ReadUpdates() => ListReads(updateFormat.Count);
 
     /// <summary>Reads a slice of the model and of each vector of the server's state.</summary>
     public void ReadServer(long from, Span<float> weights, Memory<float>[] vectors)
@@ -76,23 +61,6 @@ internal sealed class AggregationFiles : IDisposable
         verification.ContinueWith(static task => task.Exception, TaskScheduler.Default).GetAwaiter().GetResult();
         stop.Dispose();
         all.ForEach(f => f.Dispose());
-    }
-
-    /// <param name="end">How many values of each update are read.</param>
-    private IEnumerable<Action<float[]>> ListReads(long end)
-    {
-        for (long from = 0; from < Count; from += SliceLength)
-        {
-            var count = (int)Math.Min(SliceLength, Count - from);
-            foreach (var update in updates)
-            {
-                for (var next = from; next < end; next += Count)
-                {
-                    var first = next;
-                    yield return buffer => update.Read(buffer.AsSpan(0, count), first);
-                }
-            }
-        }
     }
 
     private VectorFile Open(string blob, VectorFormat format)

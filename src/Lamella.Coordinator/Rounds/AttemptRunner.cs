@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>
-/// Appends what masked runs need between their rounds: new attempts, and the start of runs whose fits another has trained.
+/// Appends what runs need between their rounds: new attempts, and the start of runs whose fits another has trained.
 /// </summary>
 internal sealed class AttemptRunner(CoordinatorLedger ledger)
 {
@@ -17,7 +17,7 @@ internal sealed class AttemptRunner(CoordinatorLedger ledger)
             ledger.Append(new RunRestarted(id, attempt.Number));
         run = ledger.State.RunOf(id);
         if (run.Phase == RunPhase.Ready && AttemptRules.GetFailureReason(ledger.State, ledger.State.StudyOf(id), now) is { } reason)
-            RunCompletion.Append(ledger, run, new RunEnded(id, RunStatus.Failed, run.Model, reason));
+            ledger.Append(new RunEnded(id, RunStatus.Failed, run.Model, reason));
     }
 
     /// <summary>Opens a run with the model of its leader when that has ended, or ends it likewise.</summary>

@@ -41,12 +41,12 @@ internal abstract record CoordinatorJobResult
 /// <param name="Aggregates">Blob of a preparation round's totals; null otherwise.</param>
 internal sealed record ModelCreated(string Model, ImmutableArray<string> ServerState, string? Aggregates = null) : CoordinatorJobResult
 {
-    /// <summary>Gets what else the sum of a masked round tells; null without masks.</summary>
+    /// <summary>Gets what else the sum of a round tells; null for the initial model.</summary>
     public MaskedTotals? Totals { get; init; }
 }
 
-/// <param name="Norm">Euclidean norm of its delta.</param>
-internal sealed record UpdateValid(double Norm) : CoordinatorJobResult;
+/// <summary>Reports a file that has the hash and the length of its round's masked files.</summary>
+internal sealed record UpdateValid : CoordinatorJobResult;
 
 /// <summary>Reports an invalid update.</summary>
 /// <param name="Code">Stable code.</param>

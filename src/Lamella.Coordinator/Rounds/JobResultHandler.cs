@@ -19,22 +19,14 @@ internal static class JobResultHandler
                 && ledger.State.StateMachine.CanTake(run.Phase, RunStep.AcceptUpdate)
                 && round.Sites.GetValueOrDefault(check.Site) is { Stage: SiteStage.Submitted } site && site.Update!.Update == check.Update:
                 // Check the site's statement again: its approval may have expired during the job.
-                if (rules.FaultOf(ledger.State.StudyOf(run.Run), run, round, site.Update, now) is { } fault)
+                if (rules.FaultOf(ledger.State.StudyOf(run.Run), round, site.Update, now) is { } fault)
                     result = new UpdateInvalid(ErrorCodes.UpdateRefused, fault);
                 ledger.Append(result switch
                 {
-                    UpdateValid holds => new UpdateAccepted(run.Run, check.Round, check.Site, check.Update, holds.Norm),
+                    UpdateValid => new UpdateAccepted(run.Run, check.Round, check.Site, check.Update, Norm: 0),
                     UpdateInvalid fails => new UpdateRejected(run.Run, check.Round, check.Site, check.Update, fails.Code, fails.Reason),
                     _ => throw new InvalidOperationException($"A judged update cannot give {result}."),
                 });
-                break;
-            case (JudgeUpdate check, _) when run.LateUpdatesToJudge.FirstOrDefault(
-                u => u.Site == check.Site && u.Round == check.Round && u.Update == check.Update) is { } late:
-                var aside = rules.GetDiscardReason(ledger.State, run, late, now)
-                    ?? (result is UpdateInvalid bad ? $"{bad.Code}: {bad.Reason}" : null);
-                ledger.Append(new UpdateLate(
-                    run.Run, late.Round, late.Site, late.Update, aside is null ? LateUse.NextRound : LateUse.SetAside,
-                    aside is null ? ((UpdateValid)result).Norm : 0, aside ?? ""));
                 break;
             case (AggregateRound aggregate, ModelCreated made) when run.Phase == RunPhase.Closed
                 && run.CurrentRound!.Round == aggregate.Round:
@@ -43,7 +35,7 @@ internal static class JobResultHandler
                 break;
             case (AggregateRound aggregate, JobFailed failed) when run.Phase == RunPhase.Closed
                 && run.CurrentRound!.Round == aggregate.Round:
-                RunCompletion.Append(ledger, run, new RunEnded(run.Run, RunStatus.Failed, run.Model, $"{failed.Code}: {failed.Reason}"));
+                ledger.Append(new RunEnded(run.Run, RunStatus.Failed, run.Model, $"{failed.Code}: {failed.Reason}"));
                 break;
         }
     }

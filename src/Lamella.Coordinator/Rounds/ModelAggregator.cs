@@ -4,18 +4,15 @@ using System.Runtime.InteropServices;
 namespace Lamella.Coordinator;
 
 /// <summary>
-/// Applies a round's <see cref="UpdateSum"/> to the model and the server's state (R7), slice by slice in reused buffers; reading, summing
-/// and writing overlap. Memory does not depend on the model's size, and grows by at most one slice per site.
+/// Applies the mean of a round's updates to the model and the server's state (R7), slice by slice in reused buffers; summing and writing
+/// overlap. Memory does not depend on the model's size.
 /// </summary>
-internal sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationRule rule, ParameterManifest manifest, IBlobStore blobs)
+internal sealed class ModelAggregator(IFederatedStrategy strategy, ParameterManifest manifest, IBlobStore blobs)
 {
     /// <summary>Number of values in a slice: 1 MiB of float32.</summary>
     public const int SliceLength = 1 << 18;
 
     private readonly int length = Math.Min(SliceLength, manifest.TotalCount);
-
-    /// <summary>Gets the numbers of the updates; null: float32.</summary>
-    public UpdatePrecision? Precision { get; init; }
 
     /// <summary>Creates the initial server state, as blobs.</summary>
     public ImmutableArray<string> InitialServerState()
@@ -38,29 +35,15 @@ internal sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationR
     /// <summary>Combines updates into the next model.</summary>
     /// <param name="model">Blob of the base model.</param>
     /// <param name="serverState">Blobs of the server state.</param>
-    /// <param name="updates">Updates in the order in which they are summed: by site id, a site's late update first.</param>
-    /// <param name="population">All sites that could have contributed.</param>
+    /// <param name="sum">The sum of the sites' weighted updates.</param>
+    /// <param name="patients">The training patients of each of these sites, in site-id order.</param>
     /// <returns>Blobs of the next model and server state.</returns>
-    /// <exception cref="LamellaException">An input does not match its hash, or the rule has too few updates; nothing is
-    /// written.</exception>
-    public (string Model, ImmutableArray<string> ServerState) Aggregate(string model, ImmutableArray<string> serverState,
-        IReadOnlyList<CountedUpdate> updates, Population population)
+    /// <exception cref="LamellaException">An input does not match its hash, or the masks do not cancel; nothing is written.</exception>
+    public (string Model, ImmutableArray<string> ServerState) Aggregate(string model, ImmutableArray<string> serverState, MaskedSum sum,
+        IEnumerable<long> patients)
     {
-        if (strategy.HasControl && (rule.IsPerCoordinate || rule.RequiredMeasures != UpdateMeasures.None))
-            throw new ArgumentException($"{strategy.Spec.Name} sends a control variate, which a robust rule cannot combine.",
-                nameof(updates));
-        return Aggregate(model, serverState, updates.Select(u => u.Update), files =>
-            new UpdateSum(strategy, rule, files, updates, population));
-    }
-
-    /// <param name="updates">Blobs of the updates that are not masked.</param>
-    /// <param name="combine">Combines the updates.</param>
-    internal (string Model, ImmutableArray<string> ServerState) Aggregate(string model, ImmutableArray<string> serverState,
-        IEnumerable<string> updates, Func<AggregationFiles, IUpdateMean> combine)
-    {
-        using var files = new AggregationFiles(blobs, manifest, model, serverState, updates,
-            new VectorFormat(manifest, UpdateLayout.Parts(strategy), Precision));
-        using var sum = combine(files);
+        var mean = new MaskedMean(sum, strategy, manifest.TotalCount, patients);
+        using var files = new AggregationFiles(blobs, manifest, model, serverState);
         using var outputs = new AggregationOutputs(files, strategy.ServerStateVectors, length);
         var baseModel = new float[length];
         for (long from = 0; from < manifest.TotalCount; from += length)
@@ -69,7 +52,7 @@ internal sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationR
             var state = Array.ConvertAll(output.State, vector => vector.AsMemory(0, count));
             files.ReadServer(from, baseModel.AsSpan(0, count), state);
 
-            var (delta, control) = sum.Next(count);
+            var (delta, control) = mean.Next(count);
             strategy.Apply(baseModel.AsSpan(0, count), delta.Span, control.Span, state, output.Model.AsSpan(0, count));
             RequireFinite(output.Model.AsSpan(0, count), state);
             outputs.Write(output, count);
@@ -87,8 +70,7 @@ internal sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationR
         foreach (var vector in state)
             isFinite &= IsFinite(vector.Span);
         if (!isFinite)
-            throw new LamellaException(ErrorCodes.TrainingDiverged, "The next model is not finite.",
-                "Lower the learning rates, or use a robust aggregation rule.");
+            throw new LamellaException(ErrorCodes.TrainingDiverged, "The next model is not finite.", "Lower the learning rates.");
     }
 
     /// <summary>

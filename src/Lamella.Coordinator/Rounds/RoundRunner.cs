@@ -4,12 +4,12 @@ namespace Lamella.Coordinator;
 /// Runs the steps of a round at the coordinator. SiteRoundHandler marks the site's steps in the same way.
 /// <list type="number">
 /// <item>R1 open: the next round starts from the current model.</item>
-/// <item>R2 select sites: by the strategy and the approvals.</item>
+/// <item>R2 select sites: by the attempt and the approvals.</item>
 /// <item>R3 publish model: selected sites see it in their copy of the ledger and download its files.</item>
 /// <item>R4 train at site: each site trains behind its firewall; sites that may no longer take part are excluded.</item>
-/// <item>R5 receive and validate updates, late ones too.</item>
-/// <item>R6 close on quorum: there are enough updates, and no other site is worth waiting for; below quorum the run waits.</item>
-/// <item>R7 aggregate: the strategy combines the updates into the next model.</item>
+/// <item>R5 receive and validate updates; late ones are set aside.</item>
+/// <item>R6 close on quorum: every site of the attempt has sent its update; while one is silent the run waits.</item>
+/// <item>R7 aggregate: the strategy turns the sum of the updates into the next model.</item>
 /// <item>R8 record: only now is the round complete.</item>
 /// </list>
 /// Each step reads the ledger and appends an event, so a restart continues where the last process stopped. The decisions are made in
@@ -57,7 +57,7 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
 
         // R2 select sites
         if (Stands(RunPhase.Opened))
-            ledger.Append(rules.SelectSites(ledger.State, Run(), plan.Strategy, now));
+            ledger.Append(rules.SelectSites(ledger.State, Run(), now));
 
         // R3 publish model
         if (Stands(RunPhase.Selected))
@@ -71,7 +71,9 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
             ExcludeUnapprovedSites(Run(), now);
 
         // R5 receive and validate updates
-        ValidateUpdates(plan, Run(), now);
+        if (Stands(RunPhase.Collecting) || Stands(RunPhase.Waiting))
+            ValidateUpdates(plan, Run(), now);
+        SetLateUpdatesAside(id);
 
         // R6 close on quorum
         attempts.KeepCurrent(id, now);
@@ -87,11 +89,11 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
             ledger.Append(new RoundRecorded(id, Run().CurrentRound!.Round));
     }
 
-    /// <summary>Handles late updates, also of runs that have ended.</summary>
-    public void ResolveLateUpdates(RunId id, long now)
+    /// <summary>Sets late updates aside, also those of runs that have ended. Masks cancel only in their own round.</summary>
+    public void SetLateUpdatesAside(RunId id)
     {
-        var run = ledger.State.RunOf(id);
-        ValidateLate(jobs.PlanOf(ledger.State.StudyOf(id).Protocol, id), run, now);
+        foreach (var late in ledger.State.RunOf(id).LateUpdates)
+            ledger.Append(new UpdateLate(id, late.Round, late.Site, late.Update, LateUse.SetAside, Norm: 0, "its round is over"));
     }
 
     /// <summary>Gets the round that can open now; null while the run waits for a key, or for the models that it is compared with.</summary>
@@ -108,8 +110,8 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
     {
         if (rules.DecideRunEnd(ledger.State.StudyOf(run.Run), run, plan.TotalRounds) is not { } end)
             return false;
-        RunCompletion.Append(ledger, run, end);
-        ResolveLateUpdates(run.Run, now);
+        ledger.Append(end);
+        SetLateUpdatesAside(run.Run);
         return true;
     }
 
@@ -121,40 +123,17 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
             if (study.GetBlockingReason(ledger.State.Sites.GetValueOrDefault(site.Site), now) is { } reason)
                 ledger.Append(new SiteExcluded(run.Run, run.CurrentRound.Round, site.Site, reason));
         }
-
-        foreach (var late in run.LateUpdatesToCount.Select(l => l.Update))
-        {
-            if (study.GetBlockingReason(ledger.State.Sites.GetValueOrDefault(late.Site), now) is { } reason)
-                ledger.Append(new UpdateLate(run.Run, late.Round, late.Site, late.Update, LateUse.SetAside, 0, reason));
-        }
     }
 
     private void ValidateUpdates(RunPlan plan, RunState run, long now)
     {
-        if (run.Phase is RunPhase.Collecting or RunPhase.Waiting)
+        var round = run.CurrentRound!;
+        foreach (var site in round.Sites.Values.Where(s => s.Stage == SiteStage.Submitted))
         {
-            var round = run.CurrentRound!;
-            foreach (var site in round.Sites.Values.Where(s => s.Stage == SiteStage.Submitted))
-            {
-                if (rules.FaultOf(ledger.State.StudyOf(run.Run), run, round, site.Update!, now) is { } fault)
-                    ledger.Append(new UpdateRejected(run.Run, round.Round, site.Site, site.Update!.Update,
-                        Federation.ErrorCodes.UpdateRefused, fault));
-                else
-                    jobs.Enqueue(new JudgeUpdate(run.Run, round.Round, site.Site, site.Update!.Update), plan, run);
-            }
-        }
-
-        ValidateLate(plan, run, now);
-    }
-
-    private void ValidateLate(RunPlan plan, RunState run, long now)
-    {
-        foreach (var late in run.LateUpdatesToJudge)
-        {
-            if (rules.GetDiscardReason(ledger.State, ledger.State.RunOf(run.Run), late, now) is { } reason)
-                ledger.Append(new UpdateLate(run.Run, late.Round, late.Site, late.Update, LateUse.SetAside, 0, reason));
+            if (rules.FaultOf(ledger.State.StudyOf(run.Run), round, site.Update!, now) is { } fault)
+                ledger.Append(new UpdateRejected(run.Run, round.Round, site.Site, site.Update!.Update, ErrorCodes.UpdateRefused, fault));
             else
-                jobs.Enqueue(new JudgeUpdate(run.Run, late.Round, late.Site, late.Update), plan, run);
+                jobs.Enqueue(new JudgeUpdate(run.Run, round.Round, site.Site, site.Update!.Update), plan, run);
         }
     }
 
@@ -163,19 +142,10 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
         var round = run.CurrentRound!.Round;
         switch (rules.DecideRound(ledger.State, run))
         {
-            case RejectOutliers reject:
-                foreach (var (site, reason) in reject.Outliers)
-                    ledger.Append(new UpdateRejected(run.Run, round, site, run.CurrentRound.Sites[site].Update!.Update,
-                        Federation.ErrorCodes.UpdateRefused, reason));
-                foreach (var (late, reason) in reject.Late)
-                    ledger.Append(new UpdateLate(run.Run, late.Update.Round, late.Update.Site, late.Update.Update, LateUse.SetAside,
-                        late.Norm, reason));
-                CloseOrWait(ledger.State.RunOf(run.Run));
-                break;
             case CloseRound close:
                 if (run.Phase == RunPhase.Waiting)
                     ledger.Append(new RunContinued(run.Run));
-                ledger.Append(new RoundClosed(run.Run, round, close.Result, rules.SelectContributions(ledger.State.StudyOf(run.Run), run)));
+                ledger.Append(new RoundClosed(run.Run, round, close.Result, rules.SelectContributions(run)));
                 break;
             case WaitForSites wait when run.Phase == RunPhase.Collecting:
                 ledger.Append(new RunWaiting(run.Run, wait.Reason));
@@ -184,7 +154,7 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
                 ledger.Append(new RunContinued(run.Run));
                 break;
             case FailRun fail:
-                RunCompletion.Append(ledger, run, new RunEnded(run.Run, RunStatus.Failed, run.Model, fail.Reason));
+                ledger.Append(new RunEnded(run.Run, RunStatus.Failed, run.Model, fail.Reason));
                 break;
         }
     }

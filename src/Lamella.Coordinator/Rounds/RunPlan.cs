@@ -18,9 +18,6 @@ internal sealed record RunPlan
     /// <summary>Gets the number of training rounds.</summary>
     public required int TotalRounds { get; init; }
 
-    /// <summary>Gets the number of rounds in which each site trains: the protocol's number of rounds.</summary>
-    public required int VisitsPerSite { get; init; }
-
     /// <exception cref="LamellaException">The protocol's model is invalid.</exception>
     public static RunPlan Of(StudyProtocol protocol, RunId run)
     {
@@ -33,7 +30,6 @@ internal sealed record RunPlan
             Model = method.Shape.Manifest,
             Manifest = method.Shape.Manifest.Shared(),
             TotalRounds = RunLength.Rounds(protocol, method.Spec),
-            VisitsPerSite = RunLength.Visits(protocol, method.Spec),
         };
     }
 }

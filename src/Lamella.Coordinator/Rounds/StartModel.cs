@@ -9,8 +9,8 @@ internal static class StartModel
     {
         if (protocol.Start is not { } start)
             return;
-        new UpdateValidator(UpdateLayout.ShapeOf(protocol).Finished.Shared(), [""])
-            .Measure(blobs, start.Model, "The model that the study starts from");
+        using (var model = blobs.OpenRead(start.Model))
+            Safetensors.Read(model, UpdateLayout.ShapeOf(protocol).Finished.Shared(), "The model that the study starts from");
         if (start.Scaling is null)
             return;
         using var sums = blobs.OpenRead(start.Scaling);

@@ -1,59 +1,86 @@
 namespace Lamella.Coordinator;
 
-/// <summary>Executes the jobs of a run whose updates can be read one by one.</summary>
-internal class SumJobs(IBlobStore blobs, RunPlan plan, ModelAggregator aggregator)
+/// <summary>Executes the jobs of a run. Only the sum of all files can be read, so a single file is checked by its length.</summary>
+internal sealed class SumJobs(IBlobStore blobs, RunPlan plan)
 {
-    protected IBlobStore Blobs => blobs;
-
-    protected RunPlan Plan => plan;
-
-    protected ModelAggregator Aggregator => aggregator;
+    private readonly MaskedLayout layout = plan.Protocol.Plan[plan.Run.Strategy].Layout;
+    private readonly ModelAggregator aggregator = new(plan.Strategy, plan.Manifest, blobs);
 
     /// <summary>Creates the first model and server state.</summary>
-    public virtual ModelCreated Prepare()
+    public ModelCreated Prepare()
     {
-        if (plan.Protocol.Start is not null)
-            StartModel.Require(plan.Protocol, blobs);
+        if (layout.Fits is { } fits)
+            return Save(fits.Encode(fits.Start(plan.Run.Seed)));
+        StartModel.Require(plan.Protocol, blobs);
         var model = plan.Protocol.Start?.Model ?? Save(file =>
             Safetensors.Write(file, plan.Manifest, plan.Model.InitialWeights(plan.Run.Seed).AsMemory(0, plan.Manifest.TotalCount)));
         return new ModelCreated(model, aggregator.InitialServerState());
     }
 
-    public virtual CoordinatorJobResult Validate(JudgeUpdate job, BlobSlices file)
-    {
-        var what = $"The update of {job.Site} for round {job.Round}";
-        var validator =
-            new UpdateValidator(plan.Manifest, UpdateLayout.Parts(plan.Strategy)) { Precision = plan.Protocol.Training.UpdatePrecision };
-        if (job.Round <= 0)
-            ReadSums(job.Update, what);
-        return new UpdateValid(job.Round > 0 ? validator.Measure(blobs, job.Update, what) : 0);
-    }
-
-    public virtual ModelCreated Aggregate(RunState run)
+    /// <summary>Checks the hash of an update's file, and its length against the site's statement and the round's layout.</summary>
+    public CoordinatorJobResult Validate(JudgeUpdate job, RunState run)
     {
         var round = run.CurrentRound!;
-        if (round.Kind == RoundKind.Preparation)
+        try
         {
-            var total = ColumnSums.Add([.. round.Contributions.Select(c => ReadSums(c.Update, $"The sums of {c.Site}"))],
-                CovariateLayout.Summed(plan.Protocol).Length);
-            return new ModelCreated(round.Base, round.ServerState, Save(total.Write));
+            var said = round.Sites[job.Site].Update!.Bytes;
+            using var file = blobs.OpenSlices(job.Update);
+            if (file.Length != said)
+                return new UpdateInvalid(ErrorCodes.UpdateRefused, $"it is said to have {said} bytes, and has {file.Length}");
+            file.Verify(CancellationToken.None);
+            var due = layout.LengthOf(round.Kind);
+            return file.Length == due ? new UpdateValid()
+                : new UpdateInvalid(ErrorCodes.UpdateRefused, $"it has {file.Length} bytes, and a masked file of this round has {due}");
         }
-
-        var (model, state) = round.Contributions.IsEmpty ? (round.Base, round.ServerState)
-            : aggregator.Aggregate(round.Base, round.ServerState, round.Contributions, round.Population);
-        return new ModelCreated(model, state);
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.BlobCorrupt)
+        {
+            return new UpdateInvalid(fault.Code, fault.Fault);
+        }
     }
 
-    protected string Save(Action<Stream> write)
+    /// <summary>Sums the files of a closed round, and computes what follows from the sum.</summary>
+    public ModelCreated Aggregate(RunState run)
+    {
+        // U7 sum and step
+        var round = run.CurrentRound!;
+        if (round.Kind == RoundKind.Training && layout.Fits is null)
+            return AggregateNetwork(round);
+        var step = MaskedStep.Compute(layout, round, run.Masks!.Dropped, blobs.OpenRead);
+        return (step.Files.IsEmpty ? new ModelCreated(round.Base, round.ServerState) : Save(step.Files)) with
+        {
+            Aggregates = step.Aggregates is null ? null : Save(step.Aggregates),
+            Totals = step.Totals,
+        };
+    }
+
+    private ModelCreated AggregateNetwork(RoundState round)
+    {
+        var files = new List<BlobSlices>();
+        try
+        {
+            foreach (var contribution in round.Contributions)
+                files.Add(blobs.OpenSlices(contribution.Update));
+            files.ForEach(file => file.Verify(CancellationToken.None));
+            var sum = new MaskedSum(files.ConvertAll<Action<Span<byte>, long>>(file => file.Read));
+            var (model, state) = aggregator.Aggregate(round.Base, round.ServerState, sum, round.Contributions.Select(c => c.Samples));
+            var losses = new double[MaskedLayout.LossValues];
+            sum.Read(losses, layout.CountOf(round.Kind) - losses.Length);
+            return new ModelCreated(model, state) { Totals = MaskedLayout.DecodeLosses(losses) };
+        }
+        finally
+        {
+            files.ForEach(file => file.Dispose());
+        }
+    }
+
+    private ModelCreated Save(ImmutableArray<byte[]> files) => new(Save(files[0]), [.. files.Skip(1).Select(Save)]);
+
+    private string Save(byte[] content) => Save(file => file.Write(content));
+
+    private string Save(Action<Stream> write)
     {
         using var writer = blobs.Create();
         write(writer);
         return writer.Commit();
-    }
-
-    private ColumnSums ReadSums(string blob, string what)
-    {
-        using var file = blobs.OpenRead(blob);
-        return ColumnSums.Read(file, plan.Protocol, what);
     }
 }

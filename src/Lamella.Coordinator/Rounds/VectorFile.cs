@@ -2,11 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace Lamella.Coordinator;
 
-/// <summary>Reads the values of an update or a model in slices.</summary>
+/// <summary>Reads the values of a model, or of a vector of the server's state, in slices.</summary>
 internal sealed class VectorFile
 {
     private readonly BlobSlices file;
-    private readonly VectorFormat format;
     private readonly long start;
 
     /// <param name="file">The file; the caller disposes it.</param>
@@ -16,13 +15,10 @@ internal sealed class VectorFile
     {
         var header = SafetensorsBlob.ReadHeader(file, what);
         format.Require(header, what);
-        (this.file, this.format, start) = (file, format, header.DataStart);
+        this.file = file;
+        start = header.DataStart;
     }
 
-    /// <param name="first">The place of the first value, counted over all vectors.</param>
-    public void Read(Span<float> values, long first)
-    {
-        file.Read(MemoryMarshal.AsBytes(values)[..(values.Length * format.ValueBytes)], start + (first * format.ValueBytes));
-        format.Widen(values);
-    }
+    /// <param name="first">The place of the first value.</param>
+    public void Read(Span<float> values, long first) => file.Read(MemoryMarshal.AsBytes(values), start + (first * sizeof(float)));
 }

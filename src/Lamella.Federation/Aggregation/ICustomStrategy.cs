@@ -9,7 +9,10 @@ public interface ICustomStrategy
     /// <summary>Gets the number of vectors that a run keeps for the strategy between rounds. They start at 0.</summary>
     int StateVectors => 0;
 
-    /// <summary>Gets the weight of a hospital in the mean of the updates; the weights are then divided by their sum.</summary>
+    /// <summary>
+    /// Gets the weight of a hospital in the mean of the updates; the weights are then divided by their sum. Each hospital applies its
+    /// weight before it masks its update, so equal numbers of patients must give equal weights.
+    /// </summary>
     /// <param name="patients">Its training patients.</param>
     double Weigh(long patients) => patients;
 
@@ -19,29 +22,4 @@ public interface ICustomStrategy
     /// <param name="state">The same slice of each kept vector, to be changed in place.</param>
     /// <param name="next">Receives the next weights.</param>
     void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanChange, ReadOnlySpan<Memory<float>> state, Span<float> next);
-}
-
-/// <summary>Runs a program's own strategy. One that was read from a ledger has no code, and only serves to count rounds.</summary>
-internal sealed class CustomStrategy(CustomStrategySpec spec) : IFederatedStrategy
-{
-    public StrategySpec Spec => spec;
-
-    public int ServerStateVectors => Math.Max(0, spec.Code?.StateVectors ?? 0);
-
-    public double[] Weights(ReadOnlySpan<Contribution> contributions)
-    {
-        double[] weights = [.. contributions.ToArray().Select(c => spec.Code!.Weigh(c.Samples))];
-        var sum = weights.Sum();
-        return double.IsFinite(sum) && sum > 0 && weights.Min() >= 0 ? Array.ConvertAll(weights, weight => weight / sum)
-            : throw new LamellaException(ErrorCodes.TrainingDiverged, $"The strategy gave the weights {string.Join(", ", weights)}.",
-                "Let Weigh return finite numbers of 0 or more, and not 0 for all hospitals.");
-    }
-
-    public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanDelta, ReadOnlySpan<double> controlChange,
-        ReadOnlySpan<Memory<float>> state, Span<float> next)
-    {
-        // A weight that the strategy forgets then fails the run.
-        next.Fill(float.NaN);
-        spec.Code!.Apply(model, meanDelta, state, next);
-    }
 }

@@ -10,15 +10,6 @@ internal interface IFederatedStrategy
     StrategySpec Spec { get; }
 
     /// <summary>
-    /// Gets the number of rounds in the ledger for <paramref name="rounds"/> rounds of the protocol; Cyclic has one per site and protocol
-    /// round.
-    /// </summary>
-    int RoundsOnRecord(int rounds, int sites) => rounds;
-
-    /// <summary>Selects the sites of round <paramref name="round"/> (from 1) from the training sites in site-id order.</summary>
-    IReadOnlyList<SiteId> Select(int round, IReadOnlyList<SiteId> sites) => sites;
-
-    /// <summary>
     /// Gets the number of vectors [P] that the coordinator stores between rounds; they start at <see cref="InitialServerState"/>.
     /// </summary>
     int ServerStateVectors => 0;
@@ -32,10 +23,7 @@ internal interface IFederatedStrategy
     /// </summary>
     bool HasControl => false;
 
-    /// <summary>
-    /// Gets whether a site sends minus the gradient over all of its patients, instead of training. Such a strategy needs the whole model at
-    /// once, which one slice has room for.
-    /// </summary>
+    /// <summary>Gets whether a site sends the gradient over all of its patients, instead of training.</summary>
     bool SendsGradient => false;
 
     /// <summary>Gets the correction of local training; runs at the site before training.</summary>
@@ -58,16 +46,14 @@ internal interface IFederatedStrategy
         long steps, double learningRate) =>
         throw new NotSupportedException($"{Spec.Name} has no control variate.");
 
-    /// <summary>Gets the weights of the contributions; they sum to 1. By default they follow the samples.</summary>
-    double[] Weights(ReadOnlySpan<Contribution> contributions) => SampleWeights.BySamples(contributions);
-
-    /// <summary>Gets the weights of the control changes; equal to <see cref="Weights"/> when no site is absent.</summary>
-    double[] ControlWeights(ReadOnlySpan<Contribution> contributions, Population population) => Weights(contributions);
+    /// <summary>Gets the weight of a site in the means. The site multiplies its update by it, since masks hide single updates.</summary>
+    /// <param name="patients">Its training patients.</param>
+    double Weigh(long patients) => patients;
 
     /// <summary>Computes the next model at the coordinator, for any slice of the vectors. By default it adds the mean delta.</summary>
     /// <param name="model">Base model x.</param>
     /// <param name="meanDelta">Weighted mean of the deltas.</param>
-    /// <param name="controlChange">Weighted sum of the control changes; empty without control.</param>
+    /// <param name="controlChange">Weighted mean of the control changes; empty without control.</param>
     /// <param name="state">Server state vectors, updated in place.</param>
     void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanDelta, ReadOnlySpan<double> controlChange,
         ReadOnlySpan<Memory<float>> state, Span<float> next) =>

@@ -3,7 +3,8 @@ namespace Lamella.Federation;
 /// <summary>
 /// Karimireddy et al. 2020, "SCAFFOLD: Stochastic controlled averaging for federated learning", Algorithm 1 with option II. At the site the
 /// gradient becomes g + c - c_k; after K steps of rate eta, c_k+ = c_k - c + (x - y)/(K eta). The server computes x + eta_g sum of w_k (y_k
-/// - x) and c + (sum over contributors of their share of the whole population times (c_k+ - c_k)). Server state 0 is c.
+/// - x) and c + sum of w_k (c_k+ - c_k), because every site of an attempt takes part in every round.
+/// Server state 0 is c.
 /// </summary>
 internal sealed class Scaffold(ScaffoldSpec spec) : IFederatedStrategy
 {
@@ -40,17 +41,7 @@ internal sealed class Scaffold(ScaffoldSpec spec) : IFederatedStrategy
         }
     }
 
-    public double[] Weights(ReadOnlySpan<Contribution> contributions) =>
-        spec.Weighting == ScaffoldWeighting.Uniform ? SampleWeights.Uniform(contributions) : SampleWeights.BySamples(contributions);
-
-    public double[] ControlWeights(ReadOnlySpan<Contribution> contributions, Population population)
-    {
-        var weights = new double[contributions.Length];
-        for (var i = 0; i < weights.Length; i++)
-            weights[i] = spec.Weighting == ScaffoldWeighting.Uniform ? 1.0 / population.Sites
-                : (double)contributions[i].Samples / population.Samples;
-        return weights;
-    }
+    public double Weigh(long patients) => spec.Weighting == ScaffoldWeighting.Uniform ? 1 : patients;
 
     public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanDelta, ReadOnlySpan<double> controlChange,
         ReadOnlySpan<Memory<float>> state, Span<float> next)

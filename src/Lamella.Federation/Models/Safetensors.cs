@@ -49,16 +49,12 @@ internal static class Safetensors
     }
 
     /// <summary>Checks that the file contains exactly the manifest's tensors in its order, once per part.</summary>
-    public static void RequireLayout(SafetensorsHeader header, ParameterManifest manifest, IEnumerable<string> parts, string what) =>
-        RequireLayout(header, manifest, parts, "F32", what);
-
-    internal static void RequireLayout(SafetensorsHeader header, ParameterManifest manifest, IEnumerable<string> parts, string type,
-        string what)
+    public static void RequireLayout(SafetensorsHeader header, ParameterManifest manifest, IEnumerable<string> parts, string what)
     {
         var expected = Layout(manifest, parts).ToList();
         for (var i = 0; i < Math.Max(expected.Count, header.Tensors.Length); i++)
         {
-            var due = i < expected.Count ? $"{expected[i].Name} {type}[{string.Join(',', expected[i].Shape)}]" : "nothing more";
+            var due = i < expected.Count ? $"{expected[i].Name} F32[{string.Join(',', expected[i].Shape)}]" : "nothing more";
             var found = i < header.Tensors.Length
                 ? $"{header.Tensors[i].Name} {header.Tensors[i].Dtype}[{string.Join(',', header.Tensors[i].Shape)}]" : "nothing more";
             if (due != found)

@@ -23,12 +23,8 @@ internal sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Im
 
     /// <summary>Encodes a header for consecutive float32 tensors; pads it with spaces so that data start at a multiple of 8.</summary>
     public static byte[] Encode(IEnumerable<(string Name, ImmutableArray<int> Shape)> tensors,
-        IReadOnlyDictionary<string, string>? metadata = null) => Encode(tensors, UpdatePrecision.Float32, metadata);
-
-    internal static byte[] Encode(IEnumerable<(string Name, ImmutableArray<int> Shape)> tensors, UpdatePrecision precision,
-        IReadOnlyDictionary<string, string>? metadata)
+        IReadOnlyDictionary<string, string>? metadata = null)
     {
-        var (type, valueBytes) = TypeOf(precision);
         using var stream = new MemoryStream();
         using (var json = new Utf8JsonWriter(stream))
         {
@@ -45,7 +41,7 @@ internal sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Im
             foreach (var (name, shape) in tensors)
             {
                 json.WriteStartObject(name);
-                json.WriteString("dtype", type);
+                json.WriteString("dtype", "F32");
                 json.WriteStartArray("shape");
                 long count = 1;
                 foreach (var extent in shape)
@@ -57,7 +53,7 @@ internal sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Im
                 json.WriteEndArray();
                 json.WriteStartArray("data_offsets");
                 json.WriteNumberValue(offset);
-                offset += count * valueBytes;
+                offset += count * sizeof(float);
                 json.WriteNumberValue(offset);
                 json.WriteEndArray();
                 json.WriteEndObject();
@@ -139,10 +135,6 @@ internal sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Im
             throw Corrupt(what, "a tensor's name appears twice");
         return new(ordered, metadata.ToImmutable(), dataStart);
     }
-
-    /// <summary>Gets the name and size of a precision's numbers.</summary>
-    internal static (string Name, int Bytes) TypeOf(UpdatePrecision precision) =>
-        precision == UpdatePrecision.Bfloat16 ? ("BF16", sizeof(ushort)) : ("F32", sizeof(float));
 
     private static long? ByteCount(TensorEntry tensor)
     {

@@ -9,16 +9,11 @@ internal static class UpdateLayout
     /// <summary>The change of the site's control variate.</summary>
     public const string Control = "control";
 
-    /// <summary>Maximum size of an update's header, in bytes.</summary>
+    /// <summary>Maximum size of a file's header, in bytes.</summary>
     private const int HeaderBytes = 1 << 20;
 
     /// <summary>Gets the vectors in a strategy's updates.</summary>
     public static IReadOnlyList<string> Parts(IFederatedStrategy strategy) => strategy.HasControl ? [Delta, Control] : [Delta];
-
-    /// <summary>Validates the file of a training update without masks: returns the fault, or null.</summary>
-    /// <param name="file">The file, seekable.</param>
-    public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy) =>
-        protocol.Plan[strategy].Format.GetFormatError(file);
 
     /// <summary>Gets the number of shared parameters of all models together.</summary>
     public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
@@ -26,10 +21,8 @@ internal static class UpdateLayout
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
     public static long Length(StudyProtocol protocol, string strategy) => protocol.Plan[strategy].UpdateBytes;
 
-    /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
-    public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
-        protocol.Plan[strategy] is var method && protocol.Plan.Sum.IsMasked ? method.Releases.Max(r => r.Bytes)
-        : HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(method.Model) * sizeof(float) * Parts(method.Strategy).Count);
+    /// <summary>Gets the maximum size of a strategy's masked files, in bytes.</summary>
+    public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) => protocol.Plan[strategy].Releases.Max(r => r.Bytes);
 
     /// <summary>
     /// Gets the maximum size of a file that a site receives in a round (model, control, totals or fits), in bytes, header included.
@@ -37,7 +30,7 @@ internal static class UpdateLayout
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
         HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
             protocol.EachModel().Sum(m => (long)ShapeOf(m).Finished.SharedCount) * sizeof(float))
-        + protocol.Plan.Methods.Max(m => m.Layout?.Fits is not { } fits ? m.Layout?.Tally?.Format.Count * sizeof(long) ?? 0
+        + protocol.Plan.Methods.Max(m => m.Layout.Fits is not { } fits ? m.Layout.Tally?.Format.Count * sizeof(long) ?? 0
             : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, m.Name));
 
     /// <summary>Gets the model that a study trains.</summary>

@@ -5,28 +5,22 @@ namespace Lamella.Federation;
 /// <summary>The format of a safetensors file with one or more flat vectors of a model, such as an update.</summary>
 /// <param name="manifest">Names and shapes of each vector's tensors.</param>
 /// <param name="parts">Names of the vectors; an empty name adds no prefix.</param>
-internal sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<string> parts, UpdatePrecision? precision = null)
+internal sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<string> parts)
 {
-    private readonly UpdatePrecision numbers = precision ?? UpdatePrecision.Float32;
-    private readonly Lazy<byte[]> header =
-        new(() => SafetensorsHeader.Encode(Safetensors.Layout(manifest, parts), precision ?? UpdatePrecision.Float32, null));
-
-    /// <summary>Gets the size of a value, in bytes.</summary>
-    public int ValueBytes => SafetensorsHeader.TypeOf(numbers).Bytes;
+    private readonly Lazy<byte[]> header = new(() => SafetensorsHeader.Encode(Safetensors.Layout(manifest, parts)));
 
     /// <summary>Gets the number of values of all vectors.</summary>
     public long Count => (long)manifest.TotalCount * parts.Count;
 
     /// <summary>Gets the length of a file, in bytes.</summary>
-    public long Length => header.Value.Length + (Count * ValueBytes);
+    public long Length => header.Value.Length + (Count * sizeof(float));
 
     /// <summary>Creates the bytes before the values.</summary>
     public byte[] CreateHeader() => [.. header.Value];
 
     /// <summary>Checks that a file has this format.</summary>
     /// <param name="what">Its name, for error messages.</param>
-    public void Require(SafetensorsHeader header, string what) =>
-        Safetensors.RequireLayout(header, manifest, parts, SafetensorsHeader.TypeOf(numbers).Name, what);
+    public void Require(SafetensorsHeader header, string what) => Safetensors.RequireLayout(header, manifest, parts, what);
 
     /// <summary>
     /// Validates a file: returns the fault, or null with the file at its first value. Everything before the values has a fixed content, so
@@ -49,17 +43,6 @@ internal sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<str
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, Count);
         stream.Write(CreateHeader());
-        stream.Write(numbers == UpdatePrecision.Float32 ? MemoryMarshal.AsBytes(values.AsSpan())
-            : MemoryMarshal.AsBytes(Array.ConvertAll(values, Bfloat16.Round).AsSpan()));
-    }
-
-    /// <summary>Converts values in place, whose stored bytes are at the start of their buffer.</summary>
-    public void Widen(Span<float> values)
-    {
-        if (numbers == UpdatePrecision.Float32)
-            return;
-        var stored = MemoryMarshal.Cast<float, ushort>(values);
-        for (var i = values.Length - 1; i >= 0; i--)
-            values[i] = Bfloat16.Widen(stored[i]);
+        stream.Write(MemoryMarshal.AsBytes(values.AsSpan()));
     }
 }

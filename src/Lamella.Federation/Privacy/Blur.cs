@@ -43,7 +43,7 @@ internal sealed class Blur
     /// </summary>
     internal RandomStream OpenNoise(RoundOrder order) => draws.Open(order.Run.Seed,
         $"{Purposes.GradientNoise}:{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}:"
-            + $"{order.Attempt!.Sites}:{JsonSerializer.Serialize(order.Attempt.Dropped)}", (ulong)order.Round);
+            + $"{order.Attempt.Sites}:{JsonSerializer.Serialize(order.Attempt.Dropped)}", (ulong)order.Round);
 
     /// <summary>
     /// Adds the noise of a tally. Equal cells about the same subject get equal noise, so that asking again averages nothing away, and any

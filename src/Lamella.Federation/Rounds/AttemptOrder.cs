@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Federation;
 
-/// <summary>What an order has only under masks.</summary>
+/// <summary>What an order says about its attempt.</summary>
 /// <param name="Number">The attempt.</param>
 /// <param name="Sites">The number of its training sites.</param>
 /// <param name="Dropped">The clinical columns that the attempt has dropped.</param>

@@ -1,11 +1,11 @@
 namespace Lamella.Federation;
 
-/// <summary>Applies the events of attempts to a masked study and its runs; rejects contradictions with earlier events.</summary>
+/// <summary>Applies the events of attempts to a study and its runs; rejects contradictions with earlier events.</summary>
 internal static class AttemptReducer
 {
     public static StudyState Open(StudyState study, AttemptOpened e, FederationState state, long time)
     {
-        RunReducer.Require(study is { Plan.Sum.IsMasked: true, Cancellation: null }, "The study has no attempts.");
+        RunReducer.Require(study.Cancellation is null, "The study was cancelled.");
         RunReducer.Require(e.Attempt == (study.Attempt?.Number ?? 0) + 1, $"Attempt {e.Attempt} is not the next one.");
         RunReducer.Require(e.Sites.SequenceEqual(AttemptRules.GetAbleSites(state, study, time).Where(e.Sites.Contains)),
             "The attempt includes a site that may not take part.");
@@ -35,7 +35,7 @@ internal static class AttemptReducer
         };
     }
 
-    /// <summary>Applies a site's answer to a masked study: each approval covers further attempts.</summary>
+    /// <summary>Applies a site's answer to a study: each approval covers further attempts.</summary>
     public static StudyState Answer(StudyState study, SiteStatement answer, long time) => study with
     {
         AnsweredAt = time,

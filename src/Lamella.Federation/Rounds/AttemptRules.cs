@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Decides when an attempt of a masked study begins, and with whom. The quorum decides who is in it; afterwards every round needs all.
+/// Decides when an attempt of a study begins, and with whom. The quorum decides who is in it; afterwards every round needs all.
 /// </summary>
 internal static class AttemptRules
 {
@@ -85,7 +85,7 @@ internal static class AttemptRules
                     + (left == 0 ? "which needs a new approval" : $"and the approval covers {left} more"));
     }
 
-    /// <summary>Describes whom a masked run waits for, and what happens when; null if no deadline applies.</summary>
+    /// <summary>Describes whom a run waits for, and what happens when; null if no deadline applies.</summary>
     public static string? DescribeWait(FederationState state, RunState run, long time)
     {
         var study = state.StudyOf(run.Run);
@@ -116,11 +116,8 @@ internal static class AttemptRules
     {
         var needed = study.Plan.Sum.MinSites;
         // Hospitals that only test hide no update, so they do not count.
-        var main = study.Protocol.MainSites;
-        sites = [.. sites.Where(main.Contains)];
-        var approved = main.ToDictionary(s => s, s => study.ApprovalOf(s, time)?.MostSamples ?? 0);
-        return sites.Length < needed ? $"{sites.Length} of at least {needed} sites"
-            : Quorum.GetShortfall(study.Protocol, main, sites.ToDictionary(s => s, s => approved[s]), approved.Values.Sum());
+        sites = [.. sites.Where(study.Protocol.MainSites.Contains)];
+        return sites.Length < needed ? $"{sites.Length} of at least {needed} sites" : Quorum.GetShortfall(study, sites, time);
     }
 
     /// <summary>Gets whether a site has left the attempt, and not the study.</summary>

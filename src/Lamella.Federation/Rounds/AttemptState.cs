@@ -1,6 +1,6 @@
 namespace Lamella.Federation;
 
-/// <summary>The current attempt of a masked study.</summary>
+/// <summary>The current attempt of a study.</summary>
 /// <param name="Sites">Its sites, each with the key that signs its statements.</param>
 /// <param name="OpenedAt">Milliseconds since 1970 UTC.</param>
 /// <param name="Reason">Why the attempt before has ended.</param>
@@ -13,7 +13,7 @@ internal sealed record AttemptState(int Number, ImmutableSortedDictionary<SiteId
     public bool HasAllKeys => Keys.Count == Sites.Count;
 }
 
-/// <summary>What a site has done in a masked study.</summary>
+/// <summary>What a site has done in a study.</summary>
 /// <param name="Attempts">The attempts that it has entered since its last approval.</param>
 /// <param name="Shortenings">Those of them that lacked a site of the one before.</param>
 /// <param name="LastAttempt">The last attempt for which it offered a key.</param>

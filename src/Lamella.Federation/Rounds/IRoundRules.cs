@@ -9,19 +9,16 @@ internal interface IRoundRules
     bool CanOpen(FederationState state, RunState run, long time);
 
     /// <summary>R2: selects the sites.</summary>
-    SitesSelected SelectSites(FederationState state, RunState run, IFederatedStrategy strategy, long time);
+    SitesSelected SelectSites(FederationState state, RunState run, long time);
 
     /// <summary>R5: validates an update by its statement: returns the fault, or null.</summary>
-    string? FaultOf(StudyState study, RunState run, RoundState round, UpdateSubmitted update, long time);
+    string? FaultOf(StudyState study, RoundState round, UpdateSubmitted update, long time);
 
     /// <summary>R6: decides how the open round continues.</summary>
     RoundDecision DecideRound(FederationState state, RunState run);
 
     /// <summary>R6: gets the updates to aggregate when the round closes.</summary>
-    ImmutableArray<CountedUpdate> SelectContributions(StudyState study, RunState run);
-
-    /// <summary>Gets the reason why a late update is set aside regardless of its content; null if it may be used.</summary>
-    string? GetDiscardReason(FederationState state, RunState run, UpdateSubmitted late, long time);
+    ImmutableArray<CountedUpdate> SelectContributions(RunState run);
 
     /// <summary>Gets how the run ends, between two rounds; null if it continues.</summary>
     RunEnded? DecideRunEnd(StudyState study, RunState run, int totalRounds);

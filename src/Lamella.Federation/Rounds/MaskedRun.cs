@@ -1,6 +1,6 @@
 namespace Lamella.Federation;
 
-/// <summary>What the state of a run has only under masks.</summary>
+/// <summary>What the masked sums of an open run have given, and the attempt that they belong to.</summary>
 /// <param name="Attempt">The attempt in which its rounds take place.</param>
 internal sealed record MaskedRun(int Attempt)
 {

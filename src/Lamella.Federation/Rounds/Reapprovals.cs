@@ -44,8 +44,8 @@ internal static class Reapprovals
     };
 
     /// <summary>
-    /// Describes whose new approval a run waits for; null if it does not wait. It waits as long as it needs them for its quorum. Under
-    /// masks it also waits for the others until the deadline, because a hospital that an attempt leaves out cannot return.
+    /// Describes whose new approval a run waits for; null if it does not wait. It waits as long as it needs them for its quorum. It
+    /// also waits for the others until the deadline, because a hospital that an attempt leaves out cannot return.
     /// </summary>
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public static string? DescribeWait(FederationState state, RunState run, long time)
@@ -54,8 +54,7 @@ internal static class Reapprovals
         if (study.Lapsed.IsEmpty)
             return null;
 
-        bool IsAsked(SiteId site) => study.Attempt?.Sites.ContainsKey(site)
-            ?? run.CurrentRound?.Sites.GetValueOrDefault(site)?.Stage != SiteStage.Excluded;
+        bool IsAsked(SiteId site) => study.Attempt?.Sites.ContainsKey(site) ?? true;
         var awaited = study.SummingSites.Where(s => IsDue(state, study, s) && IsAsked(s)).ToList();
         ImmutableArray<SiteId> ready = [.. AttemptRules.GetAbleSites(state, study, time).Except(awaited).Where(IsAsked)];
         if (awaited.Count == 0 || AttemptRules.GetShortfall(study, [.. ready, .. awaited], time) is not null)
@@ -64,7 +63,7 @@ internal static class Reapprovals
         var wait = $"waits for {AttemptRules.Names(awaited)} to approve again, because {study.KeyChange!.Describe()}";
         var deadline = AttemptRules.DeadlineOf(study, study.KeyChange.Time);
         return AttemptRules.GetShortfall(study, ready, time) is not null ? wait
-            : study.Plan.Sum.IsMasked && time < deadline ? $"{wait}; continues without them on {AttemptRules.Date(deadline)}" : null;
+            : time < deadline ? $"{wait}; continues without them on {AttemptRules.Date(deadline)}" : null;
     }
 }
 

@@ -11,12 +11,6 @@ internal abstract record RoundDecision
 /// <summary>Continue to collect: sites are working, or updates are being checked.</summary>
 internal sealed record KeepCollecting : RoundDecision;
 
-/// <summary>Reject updates with an extreme norm.</summary>
-/// <param name="Outliers">Their sites, in site-id order, with the reason.</param>
-/// <param name="Late">Late updates with an extreme norm, with the reason.</param>
-internal sealed record RejectOutliers(ImmutableArray<(SiteId Site, string Reason)> Outliers,
-    ImmutableArray<(LateUpdate Update, string Reason)> Late) : RoundDecision;
-
 /// <summary>Close the round: the quorum is reached, and no other site is expected.</summary>
 /// <param name="Result">Complete, or without some sites.</param>
 internal sealed record CloseRound(RoundResult Result) : RoundDecision;

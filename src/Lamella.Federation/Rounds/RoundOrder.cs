@@ -12,6 +12,6 @@ internal sealed record RoundOrder(
     RunId Run, int Round, RoundKind Kind, string ModelSha256, string? ControlSha256, string? AggregatesSha256, int VisitsPerSite,
     ImmutableArray<string> Metrics) : SiteOrder(Run)
 {
-    /// <summary>Gets the attempt of a masked round; null without masks.</summary>
-    public AttemptOrder? Attempt { get; init; }
+    /// <summary>Gets the attempt whose masks hide the update.</summary>
+    public required AttemptOrder Attempt { get; init; }
 }

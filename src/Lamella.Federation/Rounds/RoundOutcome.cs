@@ -27,11 +27,11 @@ internal sealed record RoundOutcome(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsConverged { get; init; }
 
-    /// <summary>Gets the attempt of a masked round; null without masks.</summary>
+    /// <summary>Gets the attempt of the round; null in the results of a retired study without masks.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Attempt { get; init; }
 
-    /// <summary>Gets the clinical columns that a masked round did not use; null without masks.</summary>
+    /// <summary>Gets the clinical columns that the round did not use; null where <see cref="Attempt"/> is.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<string>? Dropped { get; init; }
 

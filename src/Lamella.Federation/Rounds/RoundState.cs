@@ -16,36 +16,20 @@ internal sealed record RoundState(int Round, RoundKind Kind, string Base, Immuta
     /// <summary>Gets the aggregated updates; empty before R6.</summary>
     public ImmutableArray<CountedUpdate> Contributions { get; init; } = [];
 
-    /// <summary>Gets the sites that could have contributed; none before R6.</summary>
-    public Population Population { get; init; }
-
-    /// <summary>
-    /// Gets the entry that published a masked round; its hash is the context of the masks. Null before, and without masks.
-    /// </summary>
+    /// <summary>Gets the entry that published the round; its hash is the context of the masks. Null before.</summary>
     public Head? Context { get; init; }
 
     /// <summary>Gets when the round was published, milliseconds since 1970 UTC.</summary>
     public long PublishedAt { get; init; }
 
-    /// <summary>Gets what the sum of a masked round tells; null before R7, and without masks.</summary>
+    /// <summary>Gets what the sum of the round tells; null before R7.</summary>
     public MaskedTotals? Totals { get; init; }
 
     /// <summary>Gets the sites whose update was accepted so far.</summary>
     public IEnumerable<SiteInRound> Accepted => Sites.Values.Where(s => s.Stage == SiteStage.Accepted);
 
-    /// <summary>Gets the totals of the accepted updates.</summary>
-    internal RoundTotals GetTotals()
-    {
-        var stated = RoundTotals.Of([.. Accepted.Select(s => s.Update!)]);
-        return Totals is null ? stated : stated with { Loss = Totals.Loss, HoldoutLoss = Totals.HoldoutLoss };
-    }
-
     /// <summary>Gets the finished round.</summary>
     /// <param name="model">Its final model.</param>
-    internal RoundOutcome Outcome(string model)
-    {
-        var totals = GetTotals();
-        return new RoundOutcome(Round, Result!.Value, Base, model, [.. Sites.Values.Select(s => s.ToParticipation())], totals.Loss,
-            totals.HoldoutLoss);
-    }
+    internal RoundOutcome Outcome(string model) =>
+        new(Round, Result!.Value, Base, model, [.. Sites.Values.Select(s => s.ToParticipation())], Totals!.Loss, Totals.HoldoutLoss);
 }

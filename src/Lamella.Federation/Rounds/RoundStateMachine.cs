@@ -69,7 +69,7 @@ internal enum RunStep
     /// <summary>A site made a statement about a round that is closed to it.</summary>
     SubmitLate,
 
-    /// <summary>The use of a late update was decided.</summary>
+    /// <summary>A late update was set aside.</summary>
     ResolveLate,
 
     /// <summary>The run is below quorum, and no site makes progress.</summary>
@@ -90,7 +90,7 @@ internal enum RunStep
     /// <summary>Completed, failed or cancelled.</summary>
     End,
 
-    /// <summary>A masked run enters a new attempt.</summary>
+    /// <summary>A run enters a new attempt.</summary>
     Restart,
 }
 

@@ -9,7 +9,7 @@ internal static class RunReducer
         if (FoldFits.FindLeader(study.Protocol, e.Run) is { } leader)
             return Follow(run, e, state.RunOf(leader));
         Require(Quorum.GetApprovalShortfall(state, study, time) is null, "The run starts without the necessary approvals.");
-        Require(!study.AwaitsAttempt, "The masked run starts outside an attempt.");
+        Require(!study.AwaitsAttempt, "The run starts outside an attempt.");
         var (start, method) = (study.Protocol.Start, study.Plan[e.Run.Strategy]);
         Require(start is null || e.Model == start.Model, "The run does not start from the protocol's model.");
         return run with
@@ -19,8 +19,7 @@ internal static class RunReducer
             Aggregates = start?.Scaling,
             Round = -method.PreparationRounds,
             Status = RunStatus.Running,
-            Masks = study.Attempt is null ? null
-                : new MaskedRun(study.Attempt.Number) { FirstFiles = method.RepeatsSteps ? [e.Model, .. e.ServerState] : [] },
+            Masks = new MaskedRun(study.Attempt!.Number) { FirstFiles = method.RepeatsSteps ? [e.Model, .. e.ServerState] : [] },
         };
     }
 
@@ -50,8 +49,7 @@ internal static class RunReducer
         Require(e.Model == run.Model && e.ServerState.SequenceEqual(run.ServerState), "The round does not start from the run's model.");
         Require(e.Kind == study.Plan[e.Run.Strategy].KindOf(e.Round), $"Round {e.Round} cannot be a {e.Kind} round.");
         RequireCurrentAttempt(run, study);
-        Require(study.Attempt?.HasAllKeys is not false && (isTally || run.Masks?.IsConverged is not true),
-            "The attempt lacks a key, or the fits have ended.");
+        Require(study.Attempt!.HasAllKeys && (isTally || !run.Masks!.IsConverged), "The attempt lacks a key, or the fits have ended.");
         return run with
         {
             CurrentRound = new RoundState(e.Round, e.Kind, e.Model, e.ServerState),
@@ -72,10 +70,8 @@ internal static class RunReducer
         foreach (var excluded in e.Excluded)
             Require(study.GetExclusionReason(state.Sites.GetValueOrDefault(excluded.Site), time) is not null,
                 $"{excluded.Site} was excluded without a reason.");
-        var asked = round.Kind != RoundKind.Training ? study.ListAsked(round.Kind)
-            : study.Plan[e.Run.Strategy].Strategy.Select(e.Round, study.TrainingSites);
-        Require(asked.Order().SequenceEqual(e.Invited.Concat(e.Excluded.Select(x => x.Site)).Order()),
-            "The selected sites are not those of the strategy.");
+        Require(study.ListAsked(round.Kind).SequenceEqual(e.Invited.Concat(e.Excluded.Select(x => x.Site)).Order()),
+            "The selected sites are not those of the study.");
         var sites = e.Invited.Select(s => new SiteInRound(s, SiteStage.Invited))
             .Concat(e.Excluded.Select(x => new SiteInRound(x.Site, SiteStage.Excluded, x.Reason))).ToList();
         run = PrimaryChoice.Record(state, run);
@@ -85,7 +81,7 @@ internal static class RunReducer
     public static RunState Publish(RunState run, ModelPublished e, Head head, long time)
     {
         var round = RoundOf(run, e.Round);
-        return run with { CurrentRound = round with { Context = run.Masks is null ? null : head, PublishedAt = time } };
+        return run with { CurrentRound = round with { Context = head, PublishedAt = time } };
     }
 
     public static RunState Move(RunState run, int number, SiteId id, RunStep step, string reason)
@@ -100,7 +96,7 @@ internal static class RunReducer
         return With(run, site with { Stage = SiteStages.Next(site.Stage, RunStep.SubmitUpdate), Reason = "", Update = e });
     }
 
-    public static RunState SubmitLate(RunState run, UpdateSubmitted e) => run with { LateUpdatesToJudge = run.LateUpdatesToJudge.Add(e) };
+    public static RunState SubmitLate(RunState run, UpdateSubmitted e) => run with { LateUpdates = run.LateUpdates.Add(e) };
 
     public static RunState Accept(RunState run, UpdateAccepted e, StudyState study, long time)
     {
@@ -109,7 +105,7 @@ internal static class RunReducer
         Require(
             study.LimitsOf(e.Site, time) is { } approval && approval.Covers(site.Update!.Samples),
             $"{e.Site} reports more samples than it approved.");
-        return With(run, site with { Stage = SiteStages.Next(site.Stage, RunStep.AcceptUpdate), Norm = e.Norm });
+        return With(run, site with { Stage = SiteStages.Next(site.Stage, RunStep.AcceptUpdate) });
     }
 
     public static RunState Reject(RunState run, UpdateRejected e)
@@ -119,22 +115,13 @@ internal static class RunReducer
         return With(run, site with { Stage = SiteStages.Next(site.Stage, RunStep.RejectUpdate), Reason = $"{e.Code}: {e.Reason}" });
     }
 
+    /// <summary>Sets a late update aside: its masks cancel only in its own round.</summary>
     public static RunState ResolveLate(RunState run, UpdateLate e)
     {
-        var unsettled = run.LateUpdatesToJudge.FirstOrDefault(u => Names(u, e));
-        var toUse = run.LateUpdatesToCount.FirstOrDefault(l => Names(l.Update, e));
-        Require(unsettled is not null || (toUse is not null && e.Use == LateUse.SetAside),
-            $"{e.Site} has no undecided late update {e.Update} for round {e.Round}.");
-        Require(e.Use == LateUse.SetAside || run.GetLateRejectionReason(unsettled!) is null,
-            $"The late update of {e.Site} cannot be used: {(unsettled is null ? "" : run.GetLateRejectionReason(unsettled))}.");
-        return run with
-        {
-            LateUpdatesToJudge = unsettled is null ? run.LateUpdatesToJudge : run.LateUpdatesToJudge.Remove(unsettled),
-            LateUpdatesToCount = e.Use == LateUse.NextRound ? run.LateUpdatesToCount.Add(new LateUpdate(unsettled!, e.Norm)) : toUse is null
-                ? run.LateUpdatesToCount : run.LateUpdatesToCount.Remove(toUse),
-        };
-
-        static bool Names(UpdateSubmitted u, UpdateLate e) => u.Site == e.Site && u.Round == e.Round && u.Update == e.Update;
+        var late = run.LateUpdates.FirstOrDefault(u => u.Site == e.Site && u.Round == e.Round && u.Update == e.Update);
+        Require(late is not null, $"{e.Site} has no undecided late update {e.Update} for round {e.Round}.");
+        Require(e.Use == LateUse.SetAside, $"The late update of {e.Site} cannot be used.");
+        return run with { LateUpdates = run.LateUpdates.Remove(late!) };
     }
 
     public static RunState Close(RunState run, RoundClosed e, FederationState state, long time)
@@ -142,35 +129,27 @@ internal static class RunReducer
         var (round, study) = (RoundOf(run, e.Round), state.StudyOf(e.Run));
         Require(study.Cancellation is null, "The study was cancelled.");
         RequireCurrentAttempt(run, study);
-        Require(run.Masks is null || e.Contributions.All(c => c.Round == e.Round), "A masked round includes a late update.");
+        Require(e.Contributions.All(c => c.Round == e.Round), "The round includes a late update.");
         Require(e.Contributions.Distinct().Count() == e.Contributions.Length, "An update is aggregated twice.");
         foreach (var c in e.Contributions)
         {
-            var known = c.Round == e.Round
-                ? round.Sites.GetValueOrDefault(c.Site) is { Stage: SiteStage.Accepted } site ? site.Update : null
-                : run.LateUpdatesToCount.FirstOrDefault(l => l.Update.Site == c.Site && l.Update.Round == c.Round)?.Update;
+            var known = round.Sites.GetValueOrDefault(c.Site) is { Stage: SiteStage.Accepted } site ? site.Update : null;
             Require(study.GetBlockingReason(state.Sites.GetValueOrDefault(c.Site), time) is null,
                 $"{c.Site}'s update is aggregated, but the site may no longer take part.");
-            Require(known is not null && known.Update == c.Update && known.Samples == c.Samples && c.Weight is > 0 and <= 1,
+            Require(known is not null && known.Update == c.Update && known.Samples == c.Samples && c.Weight == 1,
                 $"Update {c.Update} of {c.Site} was not accepted.");
         }
 
-        Require(round.Accepted.All(s => e.Contributions.Any(c => c.Site == s.Site && c.Round == e.Round && c.Weight == 1)),
-            "An accepted update is not aggregated.");
+        Require(round.Accepted.All(s => e.Contributions.Any(c => c.Site == s.Site)), "An accepted update is not aggregated.");
         Require((e.Result == RoundResult.Complete) == round.Sites.Values.All(s => s.Stage == SiteStage.Accepted),
             $"The round is not {e.Result}.");
-        Require(Quorum.GetShortfall(study, run, round) is null, "The round closes below its quorum.");
+        Require(Quorum.GetShortfall(study, round) is null, "The round closes below its quorum.");
         return run with
         {
             Masks = round.Kind == RoundKind.Tally
                 ? run.Masks! with { Summed = study.ListMasking(round.Kind), Tallied = TallyRules.GetContributors(study, time) }
                 : run.Masks,
-            CurrentRound =
-                round with { Result = e.Result, Contributions = e.Contributions, Population = PopulationOf(run, round, state, time) },
-            LateUpdatesToCount = run.LateUpdatesToCount.RemoveAll(
-                l => e.Contributions.Any(c => c.Site == l.Update.Site && c.Round == l.Update.Round && c.Update == l.Update.Update)),
-            FirstNorms = round.Kind != RoundKind.Training ? run.FirstNorms : run.FirstNorms.AddRange(
-                round.Accepted.Where(s => !run.FirstNorms.ContainsKey(s.Site)).Select(s => KeyValuePair.Create(s.Site, s.Norm))),
+            CurrentRound = round with { Result = e.Result, Contributions = e.Contributions },
             Samples = round.Kind != RoundKind.Training ? run.Samples
                 : run.Samples.SetItems(round.Accepted.Select(s => KeyValuePair.Create(s.Site, s.Update!.Samples))),
         };
@@ -184,17 +163,18 @@ internal static class RunReducer
             "A round of the tally must have its declared totals, and only it.");
         Require((e.Aggregates is not null) == (round.Kind == RoundKind.Preparation), "Preparation rounds must have totals, and only they.");
         Require(round.Kind == RoundKind.Training || e.Model == round.Base, "A preparation round must not change the model.");
-        Require((e.Totals is null) == (run.Masks is null) && (e.Totals?.Dropped is not null) == (round.Kind == RoundKind.Counting),
-            "Masked rounds must have totals, and only counts drop columns.");
-        Require(run.Masks is null || round.Kind == RoundKind.Training || e.ServerState.SequenceEqual(round.ServerState),
+        Require(e.Totals is not null && (e.Totals.Dropped is not null) == (round.Kind == RoundKind.Counting),
+            "Rounds must have totals, and only counts drop columns.");
+        Require(round.Kind == RoundKind.Training || e.ServerState.SequenceEqual(round.ServerState),
             "A preparation round must not change the server's state.");
+        var masks = run.Masks!;
         return run with
         {
             Model = e.Model,
             ServerState = e.ServerState,
             Aggregates = e.Aggregates ?? run.Aggregates,
             CurrentRound = round with { Totals = e.Totals },
-            Masks = run.Masks is not { } masks ? null : masks with
+            Masks = masks with
             {
                 Dropped = e.Totals!.Dropped ?? masks.Dropped,
                 Patients = e.Totals.Patients ?? masks.Patients,
@@ -206,15 +186,15 @@ internal static class RunReducer
 
     public static RunState Record(RunState run, RoundRecorded e, StudyState study)
     {
-        var (round, masks) = (RoundOf(run, e.Round), run.Masks);
+        var (round, masks) = (RoundOf(run, e.Round), run.Masks!);
         if (round.Kind == RoundKind.Tally)
             return RecordTally(run, round, study);
-        var (method, isRegression) = (study.Plan[e.Run.Strategy], masks is { FirstFiles.IsEmpty: false });
+        var (method, isRegression) = (study.Plan[e.Run.Strategy], !masks.FirstFiles.IsEmpty);
         var outcome = round.Outcome(run.Model) with
         {
-            Attempt = masks?.Attempt,
-            Dropped = masks?.Dropped,
-            IsConverged = method.EndsWhenConverged ? masks!.IsConverged : null,
+            Attempt = masks.Attempt,
+            Dropped = masks.Dropped,
+            IsConverged = method.EndsWhenConverged ? masks.IsConverged : null,
         };
 
         // The validation loss of a regression is that of its last weights. The networks of folds keep their best ones themselves.
@@ -223,8 +203,8 @@ internal static class RunReducer
             ? new BestModel(round.Base, round.Round, loss) : run.BestModel;
         run = run with
         {
-            Round = round.Kind == RoundKind.Counting ? masks!.ContinuesAfter : round.Round,
-            Masks = isRegression ? masks! with { Previous = round } : masks,
+            Round = round.Kind == RoundKind.Counting ? masks.ContinuesAfter : round.Round,
+            Masks = isRegression ? masks with { Previous = round } : masks,
             CurrentRound = null,
             LastOutcome = outcome,
             BestModel = best,
@@ -236,7 +216,7 @@ internal static class RunReducer
             ? run with { Model = RunLength.GetFinalModel(study.Protocol, run) } : run;
     }
 
-    /// <summary>Notes a missing site apart from the degraded rounds: ledgers of 0.3.0 call such a run completed, and stay valid.</summary>
+    /// <summary>Notes a missing training site apart from the degraded rounds, because a missing tester degrades no run.</summary>
     private static RunState RecordTally(RunState run, RoundState round, StudyState study)
     {
         var lacksSite = study.TrainingSites.Except(round.Accepted.Select(accepted => accepted.Site)).Any();
@@ -262,7 +242,6 @@ internal static class RunReducer
             e.Status is RunStatus.Failed or RunStatus.Cancelled
                 || RunLength.GetNextRound(study.Protocol, run, RunLength.Rounds(study.Protocol, SpecOf(study, e.Run))) is null,
             $"The run cannot be complete after round {run.Round}.");
-        Require(run.LateUpdatesToCount.IsEmpty, "The use of a late update is undecided.");
         Require(e.Model == run.Model || e.Model == run.BestModel?.Model, "The run ends with an unknown model.");
         var masks = run.Masks is not { } open ? null : open with
         {
@@ -274,26 +253,6 @@ internal static class RunReducer
 
     private static void RequireCurrentAttempt(RunState run, StudyState study) =>
         Require(run.Masks?.Attempt == study.Attempt?.Number, "The run's attempt has ended.");
-
-    /// <summary>
-    /// Gets the sites that may take part, with the training patients of their last update, or before the first the maximum of their
-    /// approval.
-    /// </summary>
-    private static Population PopulationOf(RunState run, RoundState round, FederationState state, long time)
-    {
-        var study = state.StudyOf(run.Run);
-        var population = new Population(0, 0);
-        foreach (var site in study.TrainingSites.Where(s => study.GetExclusionReason(state.Sites.GetValueOrDefault(s), time) is null
-            || round.Sites.GetValueOrDefault(s)?.Stage == SiteStage.Accepted))
-        {
-            var now = round.Sites.GetValueOrDefault(site) is { Stage: SiteStage.Accepted } accepted ? accepted.Update!.Samples
-                : (long?)null;
-            var samples = now ?? (run.Samples.TryGetValue(site, out var known) ? known : study.ApprovalOf(site, time)!.MostSamples);
-            population = new Population(population.Sites + 1, checked(population.Samples + samples));
-        }
-
-        return population;
-    }
 
     private static StrategySpec SpecOf(StudyState study, RunId run) => study.Protocol.Strategies.First(s => s.Name == run.Strategy);
 

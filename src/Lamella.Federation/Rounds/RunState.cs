@@ -23,26 +23,20 @@ internal sealed record RunState(RunId Run)
     /// <summary>Gets the current round; null between rounds.</summary>
     public RoundState? CurrentRound { get; init; }
 
-    /// <summary>Gets what the run has only under masks; null without, and before it opens.</summary>
+    /// <summary>Gets the attempt of the run, and what its sums have given; null before it opens.</summary>
     public MaskedRun? Masks { get; init; }
 
-    /// <summary>Gets the late updates whose use is undecided, in the order of their arrival.</summary>
-    public ImmutableArray<UpdateSubmitted> LateUpdatesToJudge { get; init; } = [];
-
-    /// <summary>Gets the late updates to aggregate in the next round that closes.</summary>
-    public ImmutableArray<LateUpdate> LateUpdatesToCount { get; init; } = [];
+    /// <summary>Gets the late updates that are not set aside yet, in the order of their arrival.</summary>
+    public ImmutableArray<UpdateSubmitted> LateUpdates { get; init; } = [];
 
     /// <summary>Gets the last round about which each site made a late statement.</summary>
     public ImmutableSortedDictionary<SiteId, int> LastLateRounds { get; init; } = ImmutableSortedDictionary<SiteId, int>.Empty;
 
-    /// <summary>Gets the training patients of each site's last accepted update, for sites that are absent.</summary>
+    /// <summary>Gets the training patients of each site's last accepted update.</summary>
     public ImmutableSortedDictionary<SiteId, long> Samples { get; init; } = ImmutableSortedDictionary<SiteId, long>.Empty;
 
     /// <summary>Gets the number of rounds with missing sites so far.</summary>
     public int DegradedRoundCount { get; init; }
-
-    /// <summary>Gets the norm of each site's first accepted update, with which later ones are compared.</summary>
-    internal ImmutableSortedDictionary<SiteId, double> FirstNorms { get; init; } = ImmutableSortedDictionary<SiteId, double>.Empty;
 
     /// <summary>Gets the round with the lowest validation loss of its base model; null without early stopping.</summary>
     public BestModel? BestModel { get; init; }
@@ -67,28 +61,6 @@ internal sealed record RunState(RunId Run)
     /// <summary>Gets a site's score of one of the run's models; null for none.</summary>
     public ModelScored? ScoreOf(SiteId site, string arm) => Scores.FirstOrDefault(s => s.Site == site && s.Arm == arm);
 
-    /// <summary>
-    /// Validates a late update: returns the reason why it cannot be used, or null. Its site must have been selected in its round and not
-    /// excluded, and it must start from that round's model.
-    /// </summary>
-    internal string? GetLateRejectionReason(UpdateSubmitted late)
-    {
-        if (CurrentRound is { } current && current.Round == late.Round)
-        {
-            return !current.Sites.TryGetValue(late.Site, out var site) ? "the site was not asked in that round"
-                : site.Stage == SiteStage.Excluded ? "the site was excluded from that round"
-                : site.Stage == SiteStage.Accepted ? "another update of this site counts for that round"
-                : late.Base != current.Base ? "it starts from another model" : null;
-        }
-
-        if (LastOutcome is not { } last || last.Round != late.Round)
-            return $"round {late.Round} is too far back";
-        return last.Sites.FirstOrDefault(s => s.Site == late.Site) is not { } participation ? "the site was not asked in that round"
-            : participation.Kind == ParticipationKind.Excluded ? "the site was excluded from that round"
-            : participation.Kind == ParticipationKind.Contributed ? "another update of this site counts for that round"
-            : late.Base != last.BaseModelSha256 ? "it starts from another model" : null;
-    }
-
     /// <summary>Gets the blobs that the run still needs.</summary>
     public IEnumerable<string> GetReferencedBlobs()
     {
@@ -100,8 +72,7 @@ internal sealed record RunState(RunId Run)
         if (CurrentRound is not null && Phase != RunPhase.Ended)
             names = [.. names, CurrentRound.Base, .. CurrentRound.ServerState, .. CurrentRound.Sites.Values.Select(s => s.Update?.Update),
                 .. CurrentRound.Contributions.Select(c => c.Update)];
-        return names.Concat(LateUpdatesToJudge.Concat(LateUpdatesToCount.Select(l => l.Update)).Select(u => u.Update))
-            .Where(n => !string.IsNullOrEmpty(n)).Select(n => n!);
+        return names.Where(n => !string.IsNullOrEmpty(n)).Select(n => n!);
     }
 }
 

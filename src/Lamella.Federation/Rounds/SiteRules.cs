@@ -9,18 +9,9 @@ internal static class SiteRules
     public static ImmutableArray<RoundOrder> GetRoundOrders(FederationState view, SiteId me, long time) =>
         [.. view.OpenRuns.Select(view.RunOf).Select(run => OrderOf(view, run, me, time)).OfType<RoundOrder>()];
 
-    /// <summary>Gets whether work on an order is still useful: it is still requested, or late updates are used.</summary>
-    public static bool IsStillUseful(FederationState view, RoundOrder order, SiteId me, long time)
-    {
-        if (view.Runs.GetValueOrDefault(order.Run) is not { Phase: not RunPhase.Ended } run
-            || view.StudyOf(order.Run).GetBlockingReason(view.Sites.GetValueOrDefault(me), time) is not null)
-            return false;
-        if (OrderOf(view, run, me, time) is { } now && (now.Round, now.Attempt?.Context) == (order.Round, order.Attempt?.Context))
-            return true;
-        return view.StudyOf(order.Run).Protocol.Late is not null && order.Kind == RoundKind.Training && LastRound(run) - order.Round <= 1
-            && !(run.CurrentRound is { } current && current.Round == order.Round
-                && current.Sites.GetValueOrDefault(me)?.Stage is SiteStage.Excluded or SiteStage.Accepted or SiteStage.Submitted);
-    }
+    /// <summary>Gets whether work on an order is still useful: the same round still requests it.</summary>
+    public static bool IsStillUseful(FederationState view, RoundOrder order, SiteId me, long time) =>
+        view.Runs.GetValueOrDefault(order.Run) is { } run && OrderOf(view, run, me, time)?.Attempt.Context == order.Attempt.Context;
 
     /// <summary>
     /// Gets the models that a site has yet to score: of finished runs, studies by hash, runs in the order of their requests.
@@ -84,8 +75,6 @@ internal static class SiteRules
         && view.Runs.GetValueOrDefault(run with { Strategy = clinical }) is { } baseline
         && (baseline.Phase != RunPhase.Ended || (baseline.IsScorable && baseline.ScoreOf(me, ArmNames.Federated) is null));
 
-    private static int LastRound(RunState run) => run.CurrentRound?.Round ?? run.Round;
-
     private static RoundOrder? OrderOf(FederationState view, RunState run, SiteId me, long time)
     {
         if (run.Phase is not (RunPhase.Collecting or RunPhase.Waiting)
@@ -96,29 +85,29 @@ internal static class SiteRules
             || study.ApprovalOf(me, time) is not { } approval || run.Masks?.Attempt != study.Attempt?.Number)
             return null;
         var method = study.Plan[run.Run.Strategy];
-        var (isTraining, hasFits) = (run.CurrentRound.Kind == RoundKind.Training, method.Layout?.Fits is not null);
+        var (isTraining, hasFits) = (run.CurrentRound.Kind == RoundKind.Training, method.Layout.Fits is not null);
         var isTally = run.CurrentRound.Kind == RoundKind.Tally;
         var control = (isTraining && (hasFits || method.Strategy.HasControl)) || (isTally && method.HasFinalFit)
             ? run.CurrentRound.ServerState.FirstOrDefault() : null;
         var metrics = SiteMetrics.AskedInRounds(method.Model).Where(metric => metric == SiteMetrics.Analyses
             ? isTally && TallyRules.GetContributors(study, time).Contains(me) : approval.Metrics.Contains(metric));
+        var masks = run.Masks!;
         return new RoundOrder(
             run.Run, run.CurrentRound.Round, run.CurrentRound.Kind, run.CurrentRound.Base, control, run.Aggregates,
             RunLength.Visits(study.Protocol, method.Spec), [.. metrics])
         {
-            Attempt = run.Masks is not { } masks ? null
-                : new AttemptOrder(masks.Attempt, study.ListMasking(RoundKind.Training).Length, masks.Dropped,
-                    KeepsState: isTraining && method is LocalSteps)
-                {
-                    Context = run.CurrentRound.Context!,
-                    Run = study.IsTester(me) ? run with { Masks = masks.ForTester() } : run,
-                    IsForTester = study.IsTester(me),
-                    Members = isTally && !study.Plan.Groups.HeldOut.IsEmpty ? study.ListMasking(RoundKind.Tally) : null,
-                    Tally = isTally ? masks.Tally : null,
-                    Exact = isTally ? CreateExactOrder(study, run, approval) : null,
-                    Earlier = EarlierModel.FindForRound(view, run),
-                    View = view,
-                },
+            Attempt = new AttemptOrder(masks.Attempt, study.ListMasking(RoundKind.Training).Length, masks.Dropped,
+                KeepsState: isTraining && method is LocalSteps)
+            {
+                Context = run.CurrentRound.Context!,
+                Run = study.IsTester(me) ? run with { Masks = masks.ForTester() } : run,
+                IsForTester = study.IsTester(me),
+                Members = isTally && !study.Plan.Groups.HeldOut.IsEmpty ? study.ListMasking(RoundKind.Tally) : null,
+                Tally = isTally ? masks.Tally : null,
+                Exact = isTally ? CreateExactOrder(study, run, approval) : null,
+                Earlier = EarlierModel.FindForRound(view, run),
+                View = view,
+            },
         };
     }
 

@@ -24,8 +24,7 @@ internal enum SiteStage
 
 /// <param name="Reason">The reason if it failed or is excluded.</param>
 /// <param name="Update">Its update, if it has arrived.</param>
-/// <param name="Norm">Norm of the accepted update's delta.</param>
-internal sealed record SiteInRound(SiteId Site, SiteStage Stage, string Reason = "", UpdateSubmitted? Update = null, double Norm = 0)
+internal sealed record SiteInRound(SiteId Site, SiteStage Stage, string Reason = "", UpdateSubmitted? Update = null)
 {
     /// <summary>Gets the result if the round closed now.</summary>
     public Participation ToParticipation() => new(

@@ -41,13 +41,13 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
 
     public StudyCancelled? Cancellation { get; init; }
 
-    /// <summary>Gets the current attempt; null before the first, and without masks.</summary>
+    /// <summary>Gets the current attempt; null before the first.</summary>
     public AttemptState? Attempt { get; init; }
 
-    /// <summary>Gets what each site has done in a masked study.</summary>
+    /// <summary>Gets what each site has done in the study.</summary>
     internal ImmutableSortedDictionary<SiteId, AttemptUse> Uses { get; init; } = ImmutableSortedDictionary<SiteId, AttemptUse>.Empty;
 
-    /// <summary>Gets when a site last answered a masked study, milliseconds since 1970 UTC.</summary>
+    /// <summary>Gets when a site last answered the study, milliseconds since 1970 UTC.</summary>
     internal long AnsweredAt { get; init; }
 
     /// <summary>Gets when the study was proposed, milliseconds since 1970 UTC.</summary>
@@ -69,7 +69,7 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     internal TrainingPlan Plan => Protocol.Plan;
 
     /// <summary>Gets whether no round can open yet, because the masks need an attempt.</summary>
-    internal bool AwaitsAttempt => Plan.Sum.IsMasked && Attempt is null;
+    internal bool AwaitsAttempt => Attempt is null;
 
     /// <summary>Gets whether a site takes part only in the rounds of the tally.</summary>
     internal bool IsTester(SiteId site) => SummingSites.Contains(site) && !TrainingSites.Contains(site);
@@ -81,7 +81,7 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     /// <summary>Finds who has a site's tissue review; null if the site has not said.</summary>
     internal TissueTurn? FindTissueTurn(SiteId site) => TissueReports.GetValueOrDefault(site)?.Turn;
 
-    /// <summary>Gets the sites that a kind of round asks, unless a strategy selects fewer.</summary>
+    /// <summary>Gets the sites that a kind of round asks.</summary>
     internal ImmutableArray<SiteId> ListAsked(RoundKind kind) => kind == RoundKind.Tally ? SummingSites : TrainingSites;
 
     /// <summary>Gets the sites of the current attempt whose masks cancel in a kind of round.</summary>
@@ -94,7 +94,7 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
         return approval is not null && IsTester(site) ? approval with { LeastSamples = 0, MostSamples = 0 } : approval;
     }
 
-    /// <summary>Gets what a site has done in a masked study.</summary>
+    /// <summary>Gets what a site has done in the study.</summary>
     public AttemptUse UseOf(SiteId site) => Uses.GetValueOrDefault(site, AttemptUse.None);
 
     /// <summary>Gets the reason why a site is excluded from rounds at a time; null if it takes part.</summary>

@@ -99,8 +99,8 @@ internal abstract class TallyPlan
     }
 
     /// <summary>Lists the files that a hospital sends in the rounds of the tally.</summary>
-    public IEnumerable<Release> ListReleases(MaskedLayout? layout) =>
-        layout is null ? [] : [new Release(RoundKind.Tally, Rounds, layout.LengthOf(RoundKind.Tally), Protection)];
+    public IEnumerable<Release> ListReleases(MaskedLayout layout) =>
+        [new Release(RoundKind.Tally, Rounds, layout.LengthOf(RoundKind.Tally), Protection)];
 
     /// <summary>Counts the patients of the rarest outcome that a group needs for its figure.</summary>
     public virtual int CountNeeded(PatientGroup group) => Model.Reporting.MinimumCell + NoiseMargin;

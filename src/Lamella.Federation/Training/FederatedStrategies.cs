@@ -12,7 +12,6 @@ internal static class FederatedStrategies
         FedAdamSpec s => new FedAdam(s),
         FedYogiSpec s => new FedYogi(s),
         FedAvgMSpec s => new FedAvgM(s),
-        CyclicSpec s => new Cyclic(s),
         LbfgsSpec s => new Lbfgs(s),
         CustomStrategySpec s => new CustomStrategy(s),
         _ => throw new ArgumentException($"No strategy executes {spec.GetType().Name}.", nameof(spec)),

@@ -58,8 +58,6 @@ internal static class MaskRequirements
         (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks}")),
         (p.Plan.Methods.Any(m => m.TrainsInTurn),
             new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
-        (p.Plan.Methods.Any(m => m.Custom is not null),
-            new("strategies", "Masks need to know how a strategy weighs hospitals.", $"no custom strategy; {WithoutMasks} and privacy")),
         (p.Training.UpdatePrecision == UpdatePrecision.Bfloat16,
             new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
         (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Plan.HasRegression),

@@ -6,14 +6,12 @@ internal static class RunLength
     /// <summary>
     /// Gets the number of training rounds. With early stopping, a round judges the model of the previous one, so that there is one more.
     /// </summary>
-    public static int Rounds(StudyProtocol protocol, StrategySpec spec) =>
-        FederatedStrategies.Create(spec).RoundsOnRecord(Visits(protocol, spec), protocol.Sites.Count(s => s.Role == SiteRole.Train))
-        + ValidationRounds(protocol, spec);
+    public static int Rounds(StudyProtocol protocol, StrategySpec spec) => Visits(protocol, spec) + ValidationRounds(protocol, spec);
 
     /// <summary>Gets the number of rounds that the protocol gives a strategy.</summary>
     public static int Visits(StudyProtocol protocol, StrategySpec spec) => spec.Rounds ?? protocol.ForModel(spec.Name).Training.Rounds;
 
-    /// <summary>Gets the maximum number of training rounds that include a site; where sites train in turn, only its own.</summary>
+    /// <summary>Gets the maximum number of training rounds that include a site.</summary>
     public static long RoundsOfSite(StudyProtocol protocol, StrategySpec spec) =>
         (long)Visits(protocol, spec) + ValidationRounds(protocol, spec);
 

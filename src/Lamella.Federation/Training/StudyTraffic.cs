@@ -37,7 +37,7 @@ internal sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, lo
     private static double SumDownloads(TrainingMethod method)
     {
         double model = new VectorFormat(method.Shape.Finished.Shared(), [""]).Length;
-        var control = method.Layout?.Fits?.WeightsBytes ?? (method.Strategy.HasControl ? model : 0);
+        var control = method.Layout.Fits?.WeightsBytes ?? (method.Strategy.HasControl ? model : 0);
         var published = model + control + RunLength.SumsBytes(method.Model);
 
         // A site that repeats the steps computes these files, but a coordinator of 0.4.0 sends small models unasked.

@@ -129,7 +129,7 @@ internal sealed class StudyWaits(FederationState state, long now)
     {
         if (!wait.IsBlocking || !HasQuorumWithout(study, []))
             return wait;
-        if (!study.Plan.Sum.IsMasked || !HasQuorumWithout(study, blocking))
+        if (!HasQuorumWithout(study, blocking))
             return wait with { IsNeeded = !HasQuorumWithout(study, [new SiteId(wait.Site)]) };
 
         // Each answer gives the others the whole time again, until the first attempt.

@@ -35,7 +35,7 @@ internal static class PolicyObjections
             yield return objection;
         if (protocol.Seeds.Length > policy.MaxSeeds)
             yield return new(CheckMax("updates.maxSeeds", "the study has", protocol.Seeds.Length, policy.MaxSeeds.Value, "seeds"),
-                FewerSeeds(protocol, policy.MaxSeeds.Value));
+                $"List at most {policy.MaxSeeds} seeds.");
         foreach (var objection in PrivacyLimits.Of(policy, protocol))
             yield return objection;
     }
@@ -59,15 +59,13 @@ internal static class PolicyObjections
                 patients > 0 && protocol.Plan.ExposesRows(patients) && rebuilt >= patients
                     ? $"The regressions send {gradients} gradients, one a round; a hospital needs more training patients. "
                         + (FewerRounds(protocol, gradients - patients + 1) ?? testOnly)
-                : gradients > 0 && protocol.Inputs is { Clinical.IsEmpty: false, SmallestGroup: null or < InputSpec.UsualSmallestGroup }
-                    ? $"Hide rare codes: set inputs.smallestGroup={InputSpec.UsualSmallestGroup}"
                 : testOnly);
         }
 
         if (patients > 0 && policy.MaxRebuiltPatients is not null && HasUntriedLayer(protocol, rebuilt))
         {
             yield return new("updates.maxRebuilt: the trial attack was not tried on a hidden layer that clinical values reach",
-                "Let each input enter a linear layer first, remove training.keepLocal, and lower a learning rate that diverges.");
+                "Let each input enter a linear layer first, and lower a learning rate that diverges.");
         }
 
         if (patients > 0 && CheckPatients(policy, protocol, patients) is { } tooFew)
@@ -183,11 +181,6 @@ internal static class PolicyObjections
             yield return new($"updates.maxDropout: the model drops {dropout:0.##} of its units; the maximum is {policy.MaxDropout:0.##}",
                 withoutLayer);
     }
-
-    private static string FewerSeeds(StudyProtocol protocol, int max) =>
-        protocol.Split is not FoldSplit { Seed: null, Folds: var folds } ? $"List at most {max} seeds."
-        : max / (protocol.Seeds.Length / folds) is >= 2 and var fewer ? $"Each fold counts as a seed: set split.folds={fewer}"
-        : $"Each fold counts as a seed: seeds times split.folds may be at most {max}.";
 
     /// <summary>Gets the settings with which the regressions send some gradients fewer; null if too few would be left for a fit.</summary>
     private static string? FewerRounds(StudyProtocol protocol, long excess)

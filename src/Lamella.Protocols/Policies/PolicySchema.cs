@@ -67,12 +67,12 @@ internal static class PolicySchema
         new("maximumParameters", Count(10_000_000_000), "The maximum number of parameters of all models of a study. Default: 10,000,000."),
         new("roundBytes", Count(MaxBytes), "The maximum size of one update in bytes. Default: 100,000,000."),
         new("studyBytes", Count(MaxBytes), "The maximum size of all updates of a study in bytes. Default: 10,000,000,000."),
-        new("minimumSites", Count(10_000), "The minimum number of hospitals in a sum. More than 1 demands secure aggregation. "
+        new("minimumSites", Count(10_000), "The minimum number of hospitals in a sum. With 1, this hospital may train alone. "
             + "Default: 1."),
         new("confirmedSites", Flag,
             "Whether only hospitals that a roll call has confirmed count towards minimumSites and the noise of differential privacy. "
                 + "Default: false."),
-        new("exactSums", Flag, "Whether a regression may run without perturbation although minimumSites demands secure aggregation. "
+        new("exactSums", Flag, "Whether a regression may run without perturbation although minimumSites is more than 1. "
             + "Default: false."));
 
     private static GroupSchema PrivacySchema() => new(

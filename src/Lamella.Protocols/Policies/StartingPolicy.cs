@@ -30,7 +30,7 @@ internal static class StartingPolicy
 
         updates:                    # limits what one update can reveal
           minimumPatients: 10       # minimum number of different training patients behind an update
-          minimumOwnPatients: 1     # with secure aggregation, the minimum above counts all patients in the sum, and this one yours
+          minimumOwnPatients: 1     # from three hospitals, the minimum above counts all patients in the sum, and this one yours
           minBatch: 16              # minimum number of patients in a training step
           maxWidth: 0               # units of a hidden layer with clinical values as input; a unit can reveal one patient's row
           maxDropout: 0.25          # maximum dropout of a model with such a layer
@@ -40,7 +40,7 @@ internal static class StartingPolicy
           maximumParameters: 10000000
           roundBytes: 100000000
           studyBytes: 10000000000
-          minimumSites: 1           # 3: only secure aggregation over at least three hospitals; 1: also studies without it
+          minimumSites: 1           # hospitals in a sum; 3: no single partner can read your updates; 1: you may train alone
 
         privacy:                    # differential privacy; add 'epsilon: 5' to demand it of every study
           budget: 10                # the epsilon that all such studies together may spend of one patient

@@ -23,6 +23,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     private readonly RoundJobExecutor jobs;
     private readonly FederationCoordinator coordinator;
     private readonly TrainingPlan trainingPlan;
+    private readonly long[] trainingPatients;
     private readonly SimulatedChoice? choice;
     private readonly Task loop;
     private Exception? broken;
@@ -40,6 +41,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         Directory.CreateDirectory(folder);
         trainingPlan = protocol.Plan;
+        trainingPatients = [.. protocol.MainSites.Select(site => samples.GetValueOrDefault(site).Most)];
         this.choice = choice;
         Blobs = new FileBlobStore(Path.Combine(folder, "blobs"));
         jobs = new RoundJobExecutor(Blobs);
@@ -104,6 +106,13 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
         return await result.Task.WaitAsync(cancellation);
     }
 
+    /// <summary>Finds the strategy of a run. The ledger's copy of the protocol lacks the code of a program's own one.</summary>
+    public IFederatedStrategy FindStrategy(RunId run)
+    {
+        var method = trainingPlan[run.Strategy];
+        return method.Custom is { } custom ? CustomStrategy.ScaleFor(custom, trainingPatients) : method.Strategy;
+    }
+
     /// <summary>Runs an action on the federation's thread.</summary>
     public void Post(Action action) => queue.Writer.TryWrite(action);
 
@@ -155,8 +164,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         try
         {
-            // The ledger's copy of the protocol lacks the code of a program's own strategy.
-            var result = jobs.Execute(job, plan with { Strategy = trainingPlan[plan.Run.Strategy].Strategy }, run);
+            var result = jobs.Execute(job, plan with { Strategy = FindStrategy(plan.Run) }, run);
             Post(() => coordinator.CompleteJob(job, result));
         }
         catch (Exception fault)

@@ -17,8 +17,12 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
         (this.site, this.federation, this.work) = (site, federation, work);
         memory = new SiteMemory(site);
         var masks = new SiteMasks(site, memory);
-        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(SiteFolder.Locate(site.Value), memory), memory)
-        { Masks = masks, Steps = federation.Steps },
+        var pipeline = new UpdatePipeline(new ReleaseRegister(SiteFolder.Locate(site.Value), memory), memory, masks)
+        {
+            Steps = federation.Steps,
+            FindStrategy = federation.FindStrategy,
+        };
+        runner = new OrderRunner(pipeline,
             (order, _, stop) => Task.Run<IOrderWork>(() => new InProcessWork(site, order, federation.Blobs, work), stop),
             Post, OnEnded, NullLogger.Instance);
         Agent = new SiteAgent(new SiteAgentDependencies

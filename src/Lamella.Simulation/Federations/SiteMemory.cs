@@ -20,13 +20,6 @@ internal sealed class SiteMemory(SiteId site) : IEventStore, IOutbox, IUpdateSto
 
     public void Save(IReadOnlyList<SignedStatement> statements) => outbox = [.. statements];
 
-    public void Save(RunId run, string sha256, Action<Stream> write)
-    {
-        var content = new MemoryStream();
-        write(content);
-        updates[run] = (sha256, content);
-    }
-
     public string Save(RunId run, Action<Stream> write)
     {
         var content = new MemoryStream();

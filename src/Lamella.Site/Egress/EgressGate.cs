@@ -11,7 +11,6 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
     private readonly SiteIdentity identity;
     private readonly EgressLog log;
     private readonly EgressRules rules;
-    private readonly ReleaseRegister releases;
     private readonly IWebProxy? proxy;
     private readonly SiteConnection line;
     private readonly BlobTransfer blobs;
@@ -19,13 +18,12 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
 
     /// <summary>Creates the gate without connecting.</summary>
     /// <param name="log">The egress log; the caller disposes it.</param>
-    /// <param name="releases">The released numbers about patients.</param>
     /// <param name="proxy">The hospital's proxy; null for none.</param>
     /// <param name="versions">The supported protocol versions; null for this program's.</param>
-    public EgressGate(SiteIdentity identity, EgressLog log, SitePolicies policy, ReleaseRegister releases, TimeProvider time,
+    public EgressGate(SiteIdentity identity, EgressLog log, SitePolicies policy, TimeProvider time,
         IWebProxy? proxy, ProtocolVersion? versions = null)
     {
-        (this.identity, this.log, this.releases, this.proxy) = (identity, log, releases, proxy);
+        (this.identity, this.log, this.proxy) = (identity, log, proxy);
         rules = new EgressRules(policy, time);
         line = new SiteConnection(identity, time,
             proxy)
@@ -172,15 +170,7 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
         if (file.Length != update.Bytes)
             return $"the file has {file.Length} bytes instead of {update.Bytes}";
         var method = View.StudyOf(update.Run).Plan[update.Run.Strategy];
-        if (method.Layout is { } masked)
-            return file.Length == masked.LengthOf(method.KindOf(update.Round)) ? null : "it is not a masked file of its round";
-        if (update.Round > 0)
-            return method.Format.GetFormatError(file);
-        if (ColumnSums.GetFormatError(file, method.Model) is { } whyNot)
-            return whyNot;
-        file.Position = 0;
-        return releases.Contains(ColumnSums.Read(file, method.Model, "The file")) ? null
-            : "its sums over patients are not registered as released (releases.json)";
+        return file.Length == method.Layout.LengthOf(method.KindOf(update.Round)) ? null : "it is not a masked file of its round";
     }
 
     private void RequireAllowed(SiteStatement statement, OutgoingFile file) => Require(EgressKinds.Update, file.Named.About,

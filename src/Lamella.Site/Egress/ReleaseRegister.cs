@@ -118,17 +118,6 @@ internal sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         return exact.Append(ReleaseScale(summed, sums.Slice(exact.Count.Length..)));
     }
 
-    /// <summary>Gets whether every column of these sums is registered; other sums may not leave.</summary>
-    public bool Contains(ColumnSums sums)
-    {
-        lock (Writing)
-        {
-            var register = Read();
-            var released = register.Sums.SelectMany(r => r.Columns.Values).Concat(register.Scales.SelectMany(r => r.Columns));
-            return released.ToHashSet().IsSupersetOf(Separate(sums));
-        }
-    }
-
     /// <summary>Gets the released metrics of a run's model; null for none.</summary>
     public ImmutableArray<SiteScore>? ScoresOf(RunId run, string model) =>
         ReadScores(run).FirstOrDefault(t => t.Run == run.ToText() && t.Scores[0].Model == model)?.Scores;

@@ -36,7 +36,7 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
         Faults = new SiteFaults(log);
         stores = new SiteStores(folder, time);
         mailbox = new Mailbox(fault => Faults.Report(SiteFaults.Program, fault));
-        gate = new EgressGate(identity, stores.EgressLog, components.Policies, new ReleaseRegister(folder), time,
+        gate = new EgressGate(identity, stores.EgressLog, components.Policies, time,
             components.Proxy, components.ProtocolVersions);
         dispatcher = new StatementDispatcher(gate,
             (statement, _) => statement is UpdateSubmitted update ? components.Worker.FileOf(update) : null, Faults);

@@ -18,7 +18,7 @@ internal sealed record SiteStudy(
     string? WhyNot, string? Against, DateTimeOffset? Expires, DateTimeOffset? Purged)
 {
     /// <summary>Gets what others see of this hospital's updates.</summary>
-    public string Disclosure { get; init; } = Federation.Disclosure.ForHospital;
+    public string Disclosure { get; init; } = "";
 
     /// <summary>Describes the current attempt of a running masked study; null for none.</summary>
     public string? Attempt { get; init; }

@@ -3,10 +3,6 @@ namespace Lamella.Site;
 /// <summary>Keeps the updates that a site sends, out of the worker's reach.</summary>
 internal interface IUpdateStore
 {
-    /// <summary>Stores an update durably, unless it is stored already.</summary>
-    /// <param name="write">Writes it; if this throws, nothing is stored.</param>
-    void Save(RunId run, string sha256, Action<Stream> write);
-
     /// <summary>Stores an update durably, and returns its hash.</summary>
     /// <param name="write">Writes it; if this throws, nothing is stored.</param>
     string Save(RunId run, Action<Stream> write);

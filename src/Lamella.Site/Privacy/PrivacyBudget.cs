@@ -67,7 +67,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     /// <exception cref="LamellaException">The budget does not cover it (<see cref="ErrorCodes.BudgetSpent"/>).</exception>
     internal async Task BookAsync(StudyState study, RoundOrder order, Func<Task<SummedPatients>> describe)
     {
-        var attempt = order.Attempt!;
+        var attempt = order.Attempt;
         var charge = TariffOf(study).Charge(order.Kind, order.Round);
         var key = charge.PaidRounds > 0 ? TallyKeyOf(study, order.Run.Strategy) : study.Study;
         Account Find(ImmutableDictionary<string, Account> accounts) =>

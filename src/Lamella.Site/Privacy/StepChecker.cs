@@ -26,7 +26,7 @@ internal sealed class StepChecker
         // U2 repeat the step
         lock (gate)
         {
-            if (valid == order.Attempt!.Context)
+            if (valid == order.Attempt.Context)
                 return [];
             var files = Repeat(order, protocol.Plan[order.Run.Strategy], open);
             valid = order.Attempt.Context;
@@ -36,8 +36,8 @@ internal sealed class StepChecker
 
     private static List<ComputedFile> Repeat(RoundOrder order, TrainingMethod method, Func<string, Stream> open)
     {
-        var run = order.Attempt!.Run!;
-        var step = run.Masks!.Previous is { } previous ? MaskedStep.Compute(method.Layout!, previous, run.Masks.Dropped, open) : null;
+        var run = order.Attempt.Run!;
+        var step = run.Masks!.Previous is { } previous ? MaskedStep.Compute(method.Layout, previous, run.Masks.Dropped, open) : null;
         if (step?.Totals.Tally is { } tally)
         {
             var published = run.Masks.Previous!.Totals!.Tally!.Value;

@@ -6,13 +6,15 @@ namespace Lamella.Site;
 /// Masks what the worker made for one order, and stores it. The plain update never gets into the store from which files leave.
 /// </summary>
 /// <param name="store">Stores a file, and returns its hash.</param>
+/// <param name="strategy">Weighs the change of a network.</param>
 /// <param name="data">A hash of the site's data, withdrawals included.</param>
-internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string> store, RoundOrder order, StudyState study, string data)
+internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string> store, RoundOrder order, StudyState study,
+    IFederatedStrategy strategy, string data)
 {
     private const int BufferValues = 1 << 15;
 
     private readonly PairMasks pairs = masks.Open(study, order.Kind, data);
-    private readonly MaskedLayout layout = MaskedLayout.Of(study.Protocol, order.Run.Strategy)!;
+    private readonly MaskedLayout layout = study.Plan[order.Run.Strategy].Layout;
 
     /// <summary>Masks the sums of a preparation round.</summary>
     public UpdateMade Save(ColumnSums sums, UpdateMade report) => Save(report, writer => writer.Write<double>(layout.EncodeColumns(sums)));
@@ -24,6 +26,9 @@ internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string>
         var format = layout.FormatOf(order.Kind);
         if (format.GetFormatError(file) is not null)
             return null;
+
+        // Only the change of a single network is a mean. Everything else is a sum over patients already.
+        var factor = order.Kind == RoundKind.Training && layout.Fits is null ? strategy.Weigh(report.Samples) : 1;
         try
         {
             return Save(report, writer =>
@@ -33,7 +38,7 @@ internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string>
                 {
                     var values = buffer.AsSpan(0, (int)Math.Min(buffer.Length, format.Count - done));
                     file.ReadExactly(MemoryMarshal.AsBytes(values));
-                    writer.Write<float>(values, layout.FactorOf(order.Kind, report.Samples));
+                    writer.Write<float>(values, factor);
                 }
 
                 if (order.Kind == RoundKind.Training)
@@ -48,7 +53,7 @@ internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string>
 
     private UpdateMade Save(UpdateMade report, Action<MaskedWriter> write)
     {
-        var context = order.Attempt!.Context;
+        var context = order.Attempt.Context;
         var sha256 = store(target =>
         {
             using var writer = pairs.Open(target, context.Hash, layout.CountOf(order.Kind));

@@ -42,9 +42,9 @@ internal static class SitePolicyVerb
             if (policy.MaxOutcomesRead is { } outcomes)
                 output.WriteLine($"  a regression: the trial attack may read the outcomes of at most {outcomes} % of the patients");
             output.WriteLine(policy.MinSites > 1
-                ? $"  only studies with secure aggregation, and sums over at least {Number(policy.MinSites)} hospitals"
+                ? $"  only sums over at least {Number(policy.MinSites)} hospitals"
                     + (policy.CountsConfirmedSites ? " that a roll call has confirmed" : "")
-                : $"  studies without secure aggregation are allowed too; in these, {Disclosure.ForHospital}");
+                : "  this hospital may also train alone; the coordinator then sees its model updates");
             output.WriteLine("  differential privacy: "
                 + (policy.MaxEpsilon is { } most ? $"demanded, epsilon at most {most:0.##}; " : "optional; ")
                 + $"each patient has a budget of epsilon {policy.Budget:0.##}, and the most that one has spent is "

@@ -22,7 +22,7 @@ internal sealed class Inbox(SiteFolder site, EgressGate gate, StepChecker steps)
     public async Task<RoundFiles> FetchAsync(SiteOrder order, StudyState study, CancellationToken cancellation)
     {
         var round = order as RoundOrder;
-        var run = round?.Attempt?.Run;
+        var run = round?.Attempt.Run;
         HashSet<string> previous = [.. run?.Masks?.GetPreviousFiles() ?? []];
         if (run is not null && study.Plan[order.Run.Strategy].RepeatsSteps)
         {

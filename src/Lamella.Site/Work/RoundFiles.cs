@@ -34,7 +34,7 @@ internal sealed record RoundFiles(string Model, string? Control, string? Aggrega
     internal static RoundFiles Locate(SiteOrder order, Func<string, string> getPath)
     {
         var (model, control, totals) = HashesOf(order);
-        var earlier = (order as RoundOrder)?.Attempt?.Earlier;
+        var earlier = (order as RoundOrder)?.Attempt.Earlier;
         return new RoundFiles(getPath(model), Find(control), Find(totals))
         {
             Earlier = earlier is null ? null : new StartSpec(getPath(earlier.Model), Find(earlier.Scaling)),

@@ -16,9 +16,8 @@ internal sealed class SiteWorker : IDisposable
         (this.folder, this.site, this.executor, this.cohorts) = (folder, site, executor, cohorts);
         updates = new UpdateStore(folder);
         jobs = new WorkerJobs(folder, executor, time);
-        Pipeline = new UpdatePipeline(new ReleaseRegister(folder), updates)
+        Pipeline = new UpdatePipeline(new ReleaseRegister(folder), updates, new SiteMasks(site, new MaskFiles(folder)))
         {
-            Masks = new SiteMasks(site, new MaskFiles(folder)),
             Budget = new PrivacyBudget(folder),
         };
     }

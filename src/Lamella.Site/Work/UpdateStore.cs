@@ -9,14 +9,6 @@ internal sealed class UpdateStore(SiteFolder site) : IUpdateStore
     /// <summary>Gets the path of an update; null when it no longer exists.</summary>
     public string? Find(RunId run, string sha256) => Path.Combine(FolderOf(run), sha256) is var path && File.Exists(path) ? path : null;
 
-    public void Save(RunId run, string sha256, Action<Stream> write)
-    {
-        if (Find(run, sha256) is not null)
-            return;
-        DurableFile.Replace(Path.Combine(FolderOf(run), sha256), write);
-        DeleteOlder(run, sha256);
-    }
-
     public string Save(RunId run, Action<Stream> write)
     {
         var sha256 = DurableFile.CreateByHash(FolderOf(run), write);

@@ -88,12 +88,9 @@ internal sealed partial class JobFolder(string folder)
     /// <summary>Gets the folder of a run's committed rounds.</summary>
     public string StateOf(RunId run) => Path.Combine(StateFolder, NameOf(run));
 
-    /// <summary>Gets the folder name of a committed round.</summary>
-    public static string NameOf(int round, string modelSha256) => $"round-{round}-{modelSha256[..16]}";
-
-    /// <summary>Gets the folder name of an order's result. Mere sums of a masked round replace each other.</summary>
-    public static string NameOf(RoundOrder order) => order.Attempt is not { } attempt ? NameOf(order.Round, order.ModelSha256)
-        : attempt.KeepsState ? $"{NameOf(order.Round, order.ModelSha256)}-{attempt.Number}" : SumsName;
+    /// <summary>Gets the folder name of an order's result. Mere sums replace each other.</summary>
+    public static string NameOf(RoundOrder order) =>
+        order.Attempt.KeepsState ? $"round-{order.Round}-{order.ModelSha256[..16]}-{order.Attempt.Number}" : SumsName;
 
     /// <summary>Gets the path of the update for an order, which may not exist yet.</summary>
     public string UpdateOf(RoundOrder order) => Path.Combine(StateOf(order.Run), NameOf(order), Update);

@@ -73,7 +73,7 @@ internal static class PrivacyAudit
         var patients = data.ConvertAll(d => model.Inputs.IsHarmonised ? d.WithOwnSums() : d.WithTotals(totals));
 
         // A hospital alone cannot know which codes the federation drops, so it keeps all.
-        if (data.Count == model.MainSites.Length && method.Layout?.Codes is { } codes)
+        if (data.Count == model.MainSites.Length && method.Layout.Codes is { } codes)
         {
             var sites = data.ConvertAll(d => new LocalStatistics(method, d));
             var counts = sites.ConvertAll(s => s.Count(new AttemptOrder(1, data.Count, [], KeepsState: false)));

@@ -33,7 +33,7 @@ internal sealed class SumsAttack
         (this.regression, gradients) = (regression, [.. regression.Hospitals.Select(regression.GradientOf)]);
         columns = [.. Enumerable.Range(0, columnCount).Select(c => (int)((long)c * Width / columnCount))];
         deviation = regression.Method is not PerturbedGradient method ? 0
-            : PerturbedGradient.Noise * method.Layout!.Fits!.Unit / Math.Sqrt(CountRepeats(method));
+            : PerturbedGradient.Noise * method.Layout.Fits!.Unit / Math.Sqrt(CountRepeats(method));
 
         // A fit reaches the mean of a numeric outcome at once.
         start = new float[shape.Manifest.TotalCount];

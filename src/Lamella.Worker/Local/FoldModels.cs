@@ -35,7 +35,7 @@ internal static class FoldModels
     /// <summary>Reads the models of a seed from the fits of a finished run.</summary>
     public static float[] Read(StudyProtocol protocol, RunId run, Stream fits)
     {
-        var plan = MaskedLayout.Of(protocol, run.Strategy)!.Fits!;
+        var plan = protocol.Plan[run.Strategy].Layout.Fits!;
         var all = plan.Read(fits).Weights;
         if (plan is PrivateFit)
             return all;

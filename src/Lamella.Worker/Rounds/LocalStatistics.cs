@@ -10,7 +10,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
     private (int Attempt, Blur Draws)? secret;
     private (SiteExamples Patients, ImmutableArray<string> Dropped, SiteExamples Shown)? hidden;
 
-    public MaskedLayout Layout => method.Layout!;
+    public MaskedLayout Layout => method.Layout;
 
     public TrainingMethod Method => method;
 
@@ -60,7 +60,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
     {
         // The noise depends on the round's files, so that the sums of another model get other noise.
         var subject = $"{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}";
-        var attempt = order.Attempt!;
+        var attempt = order.Attempt;
         return Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round), patients, attempt, DrawsOf(attempt), subject, group);
     }
 

@@ -33,7 +33,7 @@ internal sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, S
         // R4 train at site
         var work = GetWork(order.Kind);
         var round = new SiteRound(plan, trainer, store, order, inputs) { Progress = progress, Cancellation = cancellation };
-        var isCommitted = order.Attempt is not { KeepsState: false };
+        var isCommitted = order.Attempt.KeepsState;
         if (isCommitted && store.FindAnswer(order) is { } answered && answered.Update.Samples == work.CountPatients(round))
             return WithReportedCounts((Approved(answered.Update, order), answered.Path));
         var made = work.Run(round);

@@ -86,8 +86,8 @@ internal sealed record SiteRunPlan
     {
         RoundKind.Preparation => new ColumnSumsWork(),
         RoundKind.Counting => new CodeCountWork(Statistics!),
-        RoundKind.Training when Statistics is null => TrainingWork.ChooseWithoutNoise(Strategy),
-        RoundKind.Training => TrainingWork.Choose(Statistics!, Strategy),
+        RoundKind.Training when Statistics is null => new LocalStepsWork(),
+        RoundKind.Training => TrainingWork.Choose(Statistics),
         RoundKind.Tally => new TallyWork(Statistics!),
         _ => throw new NotSupportedException($"The worker has no work for a round of the kind {kind}."),
     };

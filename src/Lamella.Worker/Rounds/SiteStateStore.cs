@@ -33,7 +33,7 @@ internal sealed class SiteStateStore(string folder)
         var state = new SiteTrainingState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader), null);
         if (reader.ReadBoolean())
             state = state with { Optimiser = new OptimiserState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader)) };
-        return reader.BaseStream.Position < reader.BaseStream.Length ? state with { Lost = ReadArray(reader) } : state;
+        return state;
     }
 
     /// <summary>Writes a result that depends on no state. It is not flushed: a repeated order computes it again.</summary>
@@ -59,7 +59,7 @@ internal sealed class SiteStateStore(string folder)
         var committed = FolderOf(order);
 
         // An earlier attempt may have committed the same round.
-        var earlier = Committed().Where(c => c.Path == committed || (order.Attempt is not null && c.Round == order.Round));
+        var earlier = Committed().Where(c => c.Round == order.Round);
         foreach (var (_, replaced) in earlier.ToList())
             Directory.Delete(replaced, recursive: true);
         DurableFile.PlaceFolder(temporary, committed);
@@ -93,9 +93,6 @@ internal sealed class SiteStateStore(string folder)
             WriteArray(writer, optimiser.First);
             WriteArray(writer, optimiser.Second);
         }
-
-        if (state.Lost.Length > 0)
-            WriteArray(writer, state.Lost);
     }
 
     private static void WriteArray(BinaryWriter writer, float[] values)

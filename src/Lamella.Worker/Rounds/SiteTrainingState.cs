@@ -5,8 +5,4 @@ namespace Lamella.Worker;
 /// <param name="LocalWeights">Parameters kept at the site.</param>
 /// <param name="Control">Scaffold's control variate; empty for other strategies.</param>
 /// <param name="Optimiser">The optimiser's state; null unless the protocol keeps it.</param>
-internal sealed record SiteTrainingState(long Step, float[] LocalWeights, float[] Control, OptimiserState? Optimiser)
-{
-    /// <summary>Gets what rounding has taken from the updates so far; empty for updates in float32.</summary>
-    public float[] Lost { get; init; } = [];
-}
+internal sealed record SiteTrainingState(long Step, float[] LocalWeights, float[] Control, OptimiserState? Optimiser);

@@ -4,21 +4,18 @@ namespace Lamella.Worker;
 internal static class TrainingWork
 {
     /// <summary>Chooses the work of the training rounds. There is no default, which could send more than the dossier declares.</summary>
-    /// <exception cref="NotSupportedException">The worker does not know the method, or its protection lacks the masks.</exception>
-    public static IRoundWork Choose(LocalStatistics statistics, IFederatedStrategy strategy)
+    /// <exception cref="NotSupportedException">The worker does not know the method.</exception>
+    public static IRoundWork Choose(LocalStatistics statistics) => statistics.Method switch
     {
-        var method = statistics.Method;
-        if (method.Plan.Sum.IsMasked && FindMasked(statistics) is { } masked)
-            return masked;
-        if (method is ExactGradient or LocalSteps)
-            return ChooseWithoutNoise(strategy);
-        throw new NotSupportedException(
-            $"The worker has no work for the training method {method.GetType().Name} of '{method.Name}', so it sends nothing.");
-    }
-
-    /// <summary>Chooses the work that a strategy asks for, which may be a program's own.</summary>
-    public static IRoundWork ChooseWithoutNoise(IFederatedStrategy strategy) =>
-        strategy.SendsGradient ? new MeanGradientWork() : new LocalStepsWork();
+        PrivateRegression method => new PrivateRegressionWork(method, statistics),
+        PrivateGradient method => new PrivateGradientWork(method, statistics),
+        PerturbedGradient => new PerturbedGradientWork(statistics),
+        ExactGradient => new ExactGradientWork(statistics),
+        LocalSteps { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
+        LocalSteps => new LocalStepsWork(),
+        var method => throw new NotSupportedException(
+            $"The worker has no work for the training method {method.GetType().Name} of '{method.Name}', so it sends nothing."),
+    };
 
     /// <summary>Tries a method with differential privacy on the patients at hand.</summary>
     /// <param name="unknown">The forecast without figures.</param>
@@ -27,15 +24,5 @@ internal static class TrainingWork
         PrivateRegression method => PrivateTrial.Forecast(regression, method, unknown),
         PrivateGradient => PrivateStepsTrial.Forecast(regression, unknown),
         _ => unknown,
-    };
-
-    private static IRoundWork? FindMasked(LocalStatistics statistics) => statistics.Method switch
-    {
-        PrivateRegression method => new PrivateRegressionWork(method, statistics),
-        PrivateGradient method => new PrivateGradientWork(method, statistics),
-        PerturbedGradient => new PerturbedGradientWork(statistics),
-        ExactGradient => new ExactGradientWork(statistics),
-        LocalSteps { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
-        _ => null,
     };
 }

@@ -3,32 +3,27 @@ namespace Lamella.Coordinator.Tests;
 /// <summary>What sites could send, and disks do, to harm others.</summary>
 public class HostileSiteTests
 {
-    [Theory]
-    [InlineData(float.NaN)]
-    [InlineData(float.PositiveInfinity)]
-    [InlineData(1e30f)]
-    public void A_control_that_cannot_be_is_refused_like_a_delta(float value)
+    [Fact]
+    public void A_file_whose_masks_do_not_cancel_ends_the_run_and_the_last_model_stands()
     {
-        var bad = new ScriptedSite("b",
-            20)
-        { Control = (order, delta) => order.Round == 2 ? [value, .. delta[1..].Select(d => -d)] : [.. delta.Select(d => -d)] };
-        using var federation = new ScriptedFederation
-        {
-            Spec = new ScaffoldSpec { Name = "Scaffold" },
-            Quorum = new QuorumSpec { Sites = 2 },
-            Sites = [new("a", 10), bad, new("c", 30)]
-        };
-        Assert.Equal(RunStatus.CompletedDegraded, federation.Go().Status);
-        var rejected = Assert.Single(federation.Events().OfType<UpdateRejected>());
-        Assert.Equal((bad.Site, 2, ErrorCodes.UpdateRefused), (rejected.Site, rejected.Round, rejected.Code));
+        var files = 0;
+        var bad = new ScriptedSite("b", 20) { Sends = bytes => ++files == 2 ? new byte[bytes.Length] : bytes };
+        using var federation = new ScriptedFederation { Sites = [new("a", 10), bad, new("c", 30)] };
+        var run = federation.Go();
+        Assert.Equal((RunStatus.Failed, Assert.Single(federation.Recorded).ModelSha256), (run.Status, run.Model));
+        Assert.StartsWith(ErrorCodes.SumInvalid, run.Reason);
     }
 
     [Fact]
     public void An_update_whose_length_is_not_what_was_said_is_refused()
     {
         var bad = new ScriptedSite("b", 20) { Says = said => said with { Bytes = said.Bytes - 1 } };
-        using var federation =
-            new ScriptedFederation { Rounds = 1, Quorum = new QuorumSpec { Sites = 2 }, Sites = [new("a", 10), bad, new("c", 30)] };
+        using var federation = new ScriptedFederation
+        {
+            Rounds = 1,
+            Quorum = new QuorumSpec { Sites = 3 },
+            Sites = [new("a", 10), bad, new("c", 30), new("d", 40)],
+        };
         Assert.Equal(RunStatus.CompletedDegraded, federation.Go().Status);
         Assert.Contains("bytes", Assert.Single(federation.Events().OfType<UpdateRejected>()).Reason);
     }
@@ -36,8 +31,7 @@ public class HostileSiteTests
     [Fact]
     public void Finite_updates_whose_model_is_not_finite_end_the_run_and_the_last_model_stands()
     {
-        ScriptedSite Huge(string id) => new(id, 10) { Delta = (_, model) => [.. model.Select(_ => 3e38f)] };
-        using var federation = new ScriptedFederation { Rounds = 3, Sites = [Huge("a"), Huge("b")] };
+        using var federation = new ScriptedFederation { Rounds = 3, Spec = new FedAvgMSpec { Name = "huge", ServerLearningRate = 1e30 } };
         var run = federation.Go();
         Assert.Equal(RunStatus.Failed, run.Status);
         Assert.StartsWith(ErrorCodes.TrainingDiverged, run.Reason);

@@ -4,6 +4,7 @@ public class ModelAggregatorTests : FolderTests
 {
     private const int Size = (2 * ModelAggregator.SliceLength) + 12_345;
     private const string Intrinsics = "DOTNET_EnableHWIntrinsic";
+    private static readonly long[] Patients = [10, 20, 30];
     private static readonly ParameterManifest Manifest = new([new ParameterSpec("w", [Size], InitLaw.Uniform, 1)]);
 
     public static TheoryData<StrategySpec> Strategies =>
@@ -20,13 +21,12 @@ public class ModelAggregatorTests : FolderTests
         var strategy = FederatedStrategies.Create(spec);
         var (model, _) = Aggregate(strategy, new FileBlobStore(Folder), out var store);
 
-        double[] mean = new double[Size], control = strategy.HasControl ? new double[Size] : [];
-        for (var site = 0; site < 3; site++)
-        {
-            WeightedSum.Add(mean, Values(site), strategy.Weights(Contributions)[site]);
-            if (strategy.HasControl)
-                WeightedSum.Add(control, Values(site + 10), strategy.ControlWeights(Contributions, new Population(3, 60))[site]);
-        }
+        var files = Mask(strategy);
+        var weights = Patients.Sum(strategy.Weigh);
+        var scale = strategy.Weigh(Patients[0]) / weights / strategy.Weigh(Patients[0]);
+        var mean = Array.ConvertAll(MaskedFiles.Add(files, Size), sum => scale * sum);
+        var control = strategy.HasControl ? Array.ConvertAll(MaskedFiles.Add(files, Size, first: Size), sum => scale * sum) : [];
+        Assert.Equal(Patients.Select((n, site) => strategy.Weigh(n) * Values(site)[^1]).Sum() / weights, mean[^1], 1e-9);
 
         var state = Enumerable.Range(0, strategy.ServerStateVectors).Select(v =>
         {
@@ -57,26 +57,21 @@ public class ModelAggregatorTests : FolderTests
         Assert.Contains("Total: 1, Errors: 0, Failed: 0, Skipped: 0", run.Text);
     }
 
-    private static readonly Contribution[] Contributions = [new(new SiteId("a"), 10), new(new SiteId("b"), 20), new(new SiteId("c"), 30)];
-
     private static (string Model, System.Collections.Immutable.ImmutableArray<string> State) Aggregate(IFederatedStrategy strategy,
         FileBlobStore blobs, out FileBlobStore store)
     {
         store = blobs;
-        string Blob(IReadOnlyList<(string, ReadOnlyMemory<float>)> parts)
-        {
-            using var writer = blobs.Create();
-            Safetensors.Write(writer, Manifest, parts);
-            return writer.Commit();
-        }
-
-        var aggregator = new ModelAggregator(strategy, AggregationRules.Create(null), Manifest, blobs);
-        var model = Blob([("", Manifest.InitialWeights(1))]);
-        var updates = Contributions.Select((c, site) => new CountedUpdate(
-            c.Site, 1, Blob(strategy.HasControl ? [("delta", Values(site)), ("control", Values(site + 10))] : [("delta", Values(site))]),
-            c.Samples, 1)).ToList();
-        return aggregator.Aggregate(model, aggregator.InitialServerState(), updates, new Population(3, 60));
+        using var writer = blobs.Create();
+        Safetensors.Write(writer, Manifest, Manifest.InitialWeights(1));
+        var aggregator = new ModelAggregator(strategy, Manifest, blobs);
+        return aggregator.Aggregate(writer.Commit(), aggregator.InitialServerState(), MaskedFiles.Open(Mask(strategy)), Patients);
     }
+
+    private static List<byte[]> Mask(IFederatedStrategy strategy) => MaskedFiles.Mask([.. Patients.Select((patients, site) =>
+    {
+        var update = strategy.HasControl ? [.. Values(site), .. Values(site + 10)] : Values(site);
+        return Array.ConvertAll(update, value => strategy.Weigh(patients) * value);
+    })]);
 
     private static float[] Values(int stream)
     {

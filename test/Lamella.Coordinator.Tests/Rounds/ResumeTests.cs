@@ -8,7 +8,6 @@ public class ResumeTests
         new FedAdamSpec { Name = "FedAdam", ServerLearningRate = 0.1 },
         new FedAvgMSpec { Name = "FedAvgM" },
         new ScaffoldSpec { Name = "Scaffold" },
-        new CyclicSpec { Name = "Cyclic" },
     ];
 
     [Theory]
@@ -50,8 +49,7 @@ public class ResumeTests
     public void Early_stopping_keeps_the_model_with_the_least_holdout_loss()
     {
         double[] losses = [5, 3, 2, 4, 4, 1, 1];
-        ScriptedSite Judged(string id, long n) =>
-            new(id, n) { Says = r => r with { HoldoutLoss = losses[r.Round - 1], HoldoutSamples = 5 } };
+        ScriptedSite Judged(string id, long n) => new(id, n) { HoldoutLoss = round => losses[round - 1] };
         using var federation =
             new ScriptedFederation { Rounds = 7, Patience = 1, Sites = [Judged("a", 10), Judged("b", 20), Judged("c", 30)] };
         var result = federation.Go();

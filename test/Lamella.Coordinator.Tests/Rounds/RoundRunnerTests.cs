@@ -22,12 +22,14 @@ public class RoundRunnerTests
     {
         using var federation = new ScriptedFederation
         {
-            Quorum = new QuorumSpec { Sites = 2 },
-            Sites = [new("a", 10), new("b", 20) { Fails = _ => "LML6002" }, new("c", 30)]
+            Quorum = new QuorumSpec { Sites = 3 },
+            Sites = [new("a", 10), new("b", 20) { Fails = _ => "LML6002" }, new("c", 30), new("d", 40)]
         };
         Assert.Equal(RunStatus.CompletedDegraded, federation.Go().Status);
         Assert.Equal(4, federation.Recorded.Count);
-        Assert.All(federation.Recorded, r => Assert.Equal("LML6002; the site's own record says more", r.Sites[1].Reason));
+        Assert.Equal("LML6002", Assert.Single(federation.Events().OfType<WorkFailed>()).Code);
+        Assert.Equal("b can no longer take part", federation.Events().OfType<AttemptOpened>().Last().Reason);
+        Assert.All(federation.Recorded, r => Assert.Equal("is not in attempt 2", r.Sites[1].Reason));
     }
 
     [Fact]
@@ -46,8 +48,7 @@ public class RoundRunnerTests
 
     public static TheoryData<string, string> BadUpdates => new()
     {
-        { "nan", "NaN" }, { "infinite", "Infinity" }, { "cut", "cut off" }, { "samples", "21 samples" }, { "base", "another model" },
-        { "steps", "steps" }, { "shape", ErrorCodes.ManifestMismatch }, { "huge", "norm" },
+        { "cut", "a masked file of this round has" }, { "samples", "21 samples" }, { "base", "another model" }, { "steps", "steps" },
     };
 
     [Theory]
@@ -56,19 +57,7 @@ public class RoundRunnerTests
     {
         var bad = new ScriptedSite("b", 20)
         {
-            Delta = (_, model) => what switch
-            {
-                "nan" => [.. model[..6], float.NaN],
-                "infinite" => [float.PositiveInfinity, .. model[1..]],
-                "huge" => [.. model.Select(_ => 1000f)],
-                _ => model,
-            },
-            Sends = bytes => what switch
-            {
-                "cut" => bytes[..^4],
-                "shape" => Write(new ParameterManifest([new("w", [7], 0, 0), new("v", [1], 0, 0)])),
-                _ => bytes
-            },
+            Sends = bytes => what == "cut" ? bytes[..^4] : bytes,
             Says = r => what switch
             {
                 "samples" => r with { Samples = 21 },
@@ -77,17 +66,18 @@ public class RoundRunnerTests
                 _ => r,
             },
         };
-        var quorum = new QuorumSpec { Sites = 2 };
-        using var with = new ScriptedFederation { Rounds = 2, Quorum = quorum, Sites = [new("a", 10), bad, new("c", 30)] };
+        var quorum = new QuorumSpec { Sites = 3 };
+        using var with =
+            new ScriptedFederation { Rounds = 2, Quorum = quorum, Sites = [new("a", 10), bad, new("c", 30), new("d", 40)] };
         using var without = new ScriptedFederation
         {
             Rounds = 2,
             Quorum = quorum,
-            Sites = [new("a", 10), new("b", 20) { Fails = _ => "LML2005" }, new("c", 30)]
+            Sites = [new("a", 10), new("b", 20) { Fails = _ => "LML2005" }, new("c", 30), new("d", 40)]
         };
         var result = with.Go();
         Assert.Equal(ParticipationKind.Excluded, with.Recorded[0].Sites[1].Kind);
-        Assert.Contains(expected, with.Recorded[0].Sites[1].Reason);
+        Assert.Contains(expected, Assert.Single(with.Events().OfType<UpdateRejected>()).Reason);
         Assert.Equal(without.Go().Model, result.Model);
     }
 
@@ -98,23 +88,5 @@ public class RoundRunnerTests
             new ScriptedFederation { Rounds = 20, Spec = new FedAdamSpec { Name = "FedAdam", ServerLearningRate = 0.1 } };
         federation.Go();
         Assert.InRange(federation.BlobCount(), 1, 5);
-    }
-
-    [Fact]
-    public void Cyclic_trains_one_site_a_round_and_passes_its_model_on()
-    {
-        using var federation = new ScriptedFederation { Rounds = 2, Spec = new CyclicSpec { Name = "Cyclic" } };
-        federation.Go();
-        var rounds = federation.Recorded;
-        Assert.Equal(["a", "b", "c", "a", "b", "c"], rounds.Select(r => r.Sites.Single().Site.Value));
-        Assert.Equal(rounds.Skip(1).Select(r => r.BaseModelSha256), rounds.SkipLast(1).Select(r => r.ModelSha256));
-        Assert.Distinct(rounds.Select(r => r.ModelSha256));
-    }
-
-    private static byte[] Write(ParameterManifest manifest)
-    {
-        using var stream = new MemoryStream();
-        Safetensors.Write(stream, manifest, [("delta", new float[manifest.TotalCount])]);
-        return stream.ToArray();
     }
 }

@@ -1,6 +1,9 @@
 namespace Lamella.Coordinator.Tests;
 
-/// <summary>A coordinator on a real folder with scripted sites, walked step by step until nothing more happens.</summary>
+/// <summary>
+/// A coordinator on a real folder with scripted sites, walked step by step until nothing more happens. The run is that of the study's
+/// second seed, which ends without a tally.
+/// </summary>
 internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDisposable
 {
     private readonly TemporaryFolder folder = new();
@@ -14,10 +17,6 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
     public int Rounds { get; init; } = 4;
 
     public int? Patience { get; init; }
-
-    public LateSpec? Late { get; init; }
-
-    public AggregationSpec? Aggregation { get; init; }
 
     public IReadOnlyList<ScriptedSite> Sites { get; init; } = [new("a", 10), new("b", 20), new("c", 30)];
 
@@ -40,13 +39,12 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
             var sample = SampleStudy.Of("scripted", Sites.Select(s => s.Site), Rounds, variables: 6);
             return sample with
             {
+                Seeds = [0, 1],
                 Sites = [.. sample.Sites, .. Testers.Select(s => new SiteSpec(s, SiteRole.External))],
                 Training =
                     sample.Training with { EarlyStopping = Patience is { } p ? new EarlyStopping(StoppingData.SiteHoldout, 0.2, p) : null },
                 Strategies = [Spec],
                 Quorum = Quorum,
-                Late = Late,
-                Aggregation = Aggregation,
             };
         }
     }
@@ -165,6 +163,13 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
 
     private void Answer(FederationCoordinator coordinator, FileBlobStore blobs, ScriptedSite site)
     {
+        var study = coordinator.State.StudyOf(Run);
+        if (SiteRules.GetAttempts(coordinator.State, site.Site, 0) is [{ Attempt: { } attempt }] && !attempt.Keys.ContainsKey(site.Site))
+        {
+            var key = MaskedFiles.PublicKeyOf(site.Site);
+            Say(coordinator, site, (number, head) => new MaskKeyOffered(site.Site, number, head, study.Study, attempt.Number, key));
+        }
+
         foreach (var order in SiteRules.GetRoundOrders(coordinator.State, site.Site, 0).Where(o => site.Answers(o.Round)))
         {
             if (coordinator.State.RunOf(order.Run).CurrentRound!.Sites[site.Site].Stage == SiteStage.Failed)
@@ -177,13 +182,13 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
             }
 
             using var file = blobs.OpenRead(order.ModelSha256);
-            var bytes = site.Update(order, Safetensors.Read(file, Manifest, "model"), Manifest);
+            var bytes = site.Update(order, Safetensors.Read(file, Manifest, "model"), coordinator.State.StudyOf(Run));
             using var writer = blobs.Create();
             writer.Write(bytes);
             var name = writer.Commit();
             Say(coordinator, site, (number, head) => site.Says(new UpdateSubmitted(
                 site.Site, number, head, order.Run, order.Round, order.ModelSha256, name, bytes.Length, site.Samples,
-                10L * (order.Round - 1), 10, 0.5, null, 0, file.Length)));
+                10L * (order.Round - 1), 10, null, null, 0, file.Length)));
         }
     }
 

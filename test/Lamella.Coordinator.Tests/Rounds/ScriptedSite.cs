@@ -8,8 +8,8 @@ internal sealed class ScriptedSite(string id, long samples)
     public Func<RoundOrder, float[], float[]> Delta { get; init; } = (order, model) =>
         [.. model.Select((w, i) => (float)Math.Sin(i + order.Round + id[0]) - (0.1f * w))];
 
-    /// <summary>The change of its control, where the strategy has one.</summary>
-    public Func<RoundOrder, float[], float[]> Control { get; init; } = (_, delta) => [.. delta.Select(d => -d)];
+    /// <summary>Gets its validation loss in a round; null for none.</summary>
+    public Func<int, double?> HoldoutLoss { get; init; } = _ => null;
 
     /// <summary>Changes what it says of the update.</summary>
     public Func<UpdateSubmitted, UpdateSubmitted> Says { get; init; } = said => said;
@@ -27,14 +27,15 @@ internal sealed class ScriptedSite(string id, long samples)
 
     public long Samples => samples;
 
-    public byte[] Update(RoundOrder order, float[] model, ParameterManifest manifest)
+    /// <summary>Gets its masked file: the weighted delta, the change of the control where there is one, and the losses.</summary>
+    public byte[] Update(RoundOrder order, float[] model, StudyState study)
     {
         var delta = Delta(order, model);
-        using var update = new MemoryStream();
-        if (order.ControlSha256 is not null)
-            Safetensors.Write(update, manifest, [("delta", delta), ("control", Control(order, delta))]);
-        else
-            Safetensors.Write(update, manifest, [("delta", delta)]);
-        return Sends(update.ToArray());
+        var weight = study.Plan[order.Run.Strategy].Strategy.Weigh(samples);
+        var update = order.ControlSha256 is null ? delta : [.. delta, .. delta.Select(d => -d)];
+        var holdout = HoldoutLoss(order.Round);
+        var losses = MaskedLayout.Encode(new UpdateMade("", 0, samples, 0, 10, 0.5, holdout, holdout is null ? 0 : 5, 0));
+        double[] values = [.. update.Select(value => weight * value), .. losses];
+        return Sends(MaskedFiles.Mask(Site, study.Attempt!.Keys, order.Attempt.Context.Hash, values));
     }
 }

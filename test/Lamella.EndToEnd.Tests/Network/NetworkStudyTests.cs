@@ -3,7 +3,7 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>Studies over real sockets with mutual TLS.</summary>
 public class NetworkStudyTests
 {
-    public static TheoryData<string> Strategies => ["FedAvg", "Scaffold", "Cyclic"];
+    public static TheoryData<string> Strategies => ["FedAvg", "Scaffold"];
 
     [Theory]
     [MemberData(nameof(Strategies))]
@@ -12,7 +12,6 @@ public class NetworkStudyTests
         StrategySpec spec = name switch
         {
             "Scaffold" => new ScaffoldSpec { Name = name },
-            "Cyclic" => new CyclicSpec { Name = name },
             _ => new FedAvgSpec { Name = name },
         };
         using var study = new SmallFederation { Spec = spec };

@@ -94,23 +94,28 @@ public class TcgaTraceTests : FolderTests
         // The published weights and batches are not ours to draw, so the rounds are walked by hand: handlers and aggregator are the
         // production ones.
         var blobs = new FileBlobStore(PathOf("blobs"));
-        var aggregator = new ModelAggregator(strategy, AggregationRules.Create(null), shape.Manifest, blobs);
+        var aggregator = new ModelAggregator(strategy, shape.Manifest, blobs);
         var worst = 0.0;
         var final = Weights(run.GetProperty("initial"));
         var (model, state) = (Keep(blobs, stream => Safetensors.Write(stream, shape.Manifest, final)), aggregator.InitialServerState());
         for (var round = 1; round <= 5; round++)
         {
             var order = new RoundOrder(id, round, RoundKind.Training, model, strategy.HasControl ? state[0] : null, null, 5,
-                [SiteMetrics.TrainingLoss]);
-            var updates = sites.Select((site, i) =>
+                [SiteMetrics.TrainingLoss])
+            {
+                Attempt = new AttemptOrder(1, sites.Count, [], KeepsState: true),
+            };
+            var updates = sites.Select(site =>
             {
                 using var published = blobs.OpenRead(model);
                 using var control = order.ControlSha256 is null ? null : blobs.OpenRead(order.ControlSha256);
                 var (made, path) = site.Handle(order, new RoundInputs(published, control), null, default);
-                Assert.Equal(made.Update, Keep(blobs, stream => stream.Write(File.ReadAllBytes(path))));
-                return new CountedUpdate(new SiteId($"client-{i}"), round, made.Update, made.Samples, 1);
-            }).ToList();
-            (model, state) = aggregator.Aggregate(model, state, updates, new Population(clients.Count, clients.Sum(c => c.Count)));
+                using var update = File.OpenRead(path);
+                var parts = Safetensors.ReadParts(update, shape.Manifest, UpdateLayout.Parts(strategy), "update");
+                return parts.SelectMany(part => part).Select(value => strategy.Weigh(made.Samples) * value).ToArray();
+            }).ToArray();
+            var sum = MaskedFiles.Open(MaskedFiles.Mask(updates));
+            (model, state) = aggregator.Aggregate(model, state, sum, clients.Select(c => (long)c.Count));
             using var file = blobs.OpenRead(model);
             final = Safetensors.Read(file, shape.Manifest, "model");
             worst = Math.Max(worst, RelativeDistance(final, Weights(published.GetProperty("rounds")[round - 1])));

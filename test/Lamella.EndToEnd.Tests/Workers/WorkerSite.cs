@@ -22,7 +22,10 @@ internal sealed class WorkerSite : ExecutorMedium
             Safetensors.Write(file, shape.Manifest.Shared(),
                 shape.Manifest.InitialWeights(Run.Seed).AsMemory(0, shape.Manifest.SharedCount));
         Order = new RoundOrder(Run, 1, RoundKind.Training, Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(model))), null, null,
-            3, [SiteMetrics.TrainingLoss]);
+            3, [SiteMetrics.TrainingLoss])
+        {
+            Attempt = new AttemptOrder(1, protocol.Sites.Length, [], KeepsState: true),
+        };
         Directory.CreateDirectory(Home);
         File.WriteAllText(Path.Combine(Home, "key"), "secret");
     }

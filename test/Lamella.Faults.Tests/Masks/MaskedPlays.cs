@@ -1,6 +1,6 @@
 namespace Lamella.Faults.Tests;
 
-/// <summary>Creates named scenarios with masks.</summary>
+/// <summary>Creates named scenarios that end soon after their faults.</summary>
 internal static class MaskedPlays
 {
     /// <summary>Creates a network's study at four sites.</summary>
@@ -19,13 +19,9 @@ internal static class MaskedPlays
     public static PlannedFault Fault(FaultKind kind, SiteId site, int atSeconds, int forMinutes) =>
         new(kind, site, TimeSpan.FromSeconds(atSeconds), TimeSpan.FromMinutes(forMinutes), 0);
 
-    private static FaultScenario Of(StudyProtocol study, PlannedFault[] faults)
+    private static FaultScenario Of(StudyProtocol study, PlannedFault[] faults) => Played.Of([study], faults) with
     {
-        var masks = new SecureAggregationSpec { DeadlineHours = MaskedScenarios.Deadline.TotalHours, Attempts = 1 };
-        return Played.Of([study with { SecureAggregation = masks }], faults) with
-        {
-            FaultsEnd = TimeSpan.FromMinutes(10) + faults.Select(f => f.At + f.For).DefaultIfEmpty().Max(),
-            Settle = TimeSpan.FromMinutes(5),
-        };
-    }
+        FaultsEnd = TimeSpan.FromMinutes(10) + faults.Select(f => f.At + f.For).DefaultIfEmpty().Max(),
+        Settle = TimeSpan.FromMinutes(5),
+    };
 }

@@ -106,7 +106,11 @@ public class MaskedScenarioTests
     public void A_hospital_that_is_lost_between_training_and_analyses_degrades_the_run()
     {
         // One of four hospitals goes away after its last update.
-        var played = new Played(MaskedScenarios.Draw(891877314));
+        var played = new Played(Network(quorum: 3) with { FaultsEnd = TimeSpan.FromHours(1) }, federation => e =>
+        {
+            if (e is RoundClosed { Round: 4 })
+                federation.Network.Cut(D, TimeSpan.FromHours(1));
+        });
 
         Assert.Equal(0, played.Run.DegradedRoundCount);
         Assert.Equal((RunStatus.CompletedDegraded, "the analyses lacked a site that had trained"), (played.Run.Status, played.Run.Reason));

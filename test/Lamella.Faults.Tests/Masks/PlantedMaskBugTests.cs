@@ -67,9 +67,12 @@ public class PlantedMaskBugTests
     {
         var truth = new GroundTruth();
         byte[] file = [.. BitConverter.GetBytes(1L), .. BitConverter.GetBytes(FixedPoint.Encode(-0.25))];
-        var order = new RoundOrder(new RunId("", "fed", 1), 1, RoundKind.Training, "", null, null, 1, []);
-        truth.Masks.RecordMasked(ToyTraining.NameOf(file), new MaskedUpdate(A, order, 0, 1, [-0.25f]));
-        truth.Masks.CheckLeaving(A, file);
+        var order = new RoundOrder(new RunId("", "fed", 1), 1, RoundKind.Training, "", null, null, 1, [])
+        {
+            Attempt = new AttemptOrder(1, 1, [], KeepsState: true),
+        };
+        truth.RecordMasked(ToyTraining.NameOf(file), new MaskedUpdate(A, order, 0, 1, [-0.25f]));
+        truth.CheckLeaving(A, file);
         Assert.Equal(["site-a sent a file that is not masked"], truth.Violations);
     }
 }

@@ -1,21 +1,15 @@
 namespace Lamella.Faults;
 
 /// <summary>A site's updates and its register of releases on a simulated disk.</summary>
-internal sealed class DiskSiteFiles(SimulatedDisk disk) : IUpdateStore, IRecordStore
+/// <param name="cutsUpdates">Says whether the site stores its next update without its end.</param>
+internal sealed class DiskSiteFiles(SimulatedDisk disk, Func<bool> cutsUpdates) : IUpdateStore, IRecordStore
 {
-    public void Save(RunId run, string sha256, Action<Stream> write)
-    {
-        if (disk.Blobs.ContainsKey(sha256))
-            return;
-        using var content = new MemoryStream();
-        write(content);
-        disk.WriteDurably(() => disk.Blobs[sha256] = content.ToArray());
-    }
-
     public string Save(RunId run, Action<Stream> write)
     {
         using var content = new MemoryStream();
         write(content);
+        if (cutsUpdates())
+            content.SetLength(content.Length - sizeof(long));
         var sha256 = ToyTraining.NameOf(content.ToArray());
         disk.WriteDurably(() => disk.Blobs[sha256] = content.ToArray());
         return sha256;

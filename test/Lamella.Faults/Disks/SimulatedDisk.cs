@@ -34,9 +34,6 @@ internal sealed class SimulatedDisk(Action<bool>? dying = null)
     /// <summary>A new list of statements that was half written beside the old one; null: none.</summary>
     public IReadOnlyList<SignedStatement>? UnfinishedOutbox { get; set; }
 
-    /// <summary>A site's committed rounds.</summary>
-    public List<CommittedRound> Commits { get; } = [];
-
     /// <summary>A site's records by their paths.</summary>
     public Dictionary<string, object> Records { get; } = [];
 

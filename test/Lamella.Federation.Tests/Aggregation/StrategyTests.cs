@@ -3,8 +3,7 @@ namespace Lamella.Federation.Tests;
 /// <summary>Compares every strategy with results computed by hand from its paper; one parameter, two sites.</summary>
 public class StrategyTests
 {
-    private static readonly Contribution[] OneToThree = [new(new SiteId("a"), 1), new(new SiteId("b"), 3)];
-    private static readonly SiteId[] Sites = [new("a"), new("b"), new("c")];
+    private static readonly long[] OneToThree = [1, 3];
 
     [Fact]
     public void FedAvg_weighs_by_samples()
@@ -58,14 +57,12 @@ public class StrategyTests
     }
 
     [Fact]
-    public void Scaffold_counts_absent_sites_in_the_control_but_not_in_the_model()
+    public void Scaffold_weighs_sites_equally_unless_it_is_told_to_weigh_by_samples()
     {
         var uniform = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold" });
-        Assert.Equal([0.5, 0.5], uniform.Weights(OneToThree));
-        Assert.Equal([0.25, 0.25], uniform.ControlWeights(OneToThree, new Population(4, 10)));
+        Assert.Equal([1.0, 1.0], OneToThree.Select(uniform.Weigh));
         var samples = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold", Weighting = ScaffoldWeighting.Samples });
-        Assert.Equal([0.25, 0.75], samples.Weights(OneToThree));
-        Assert.Equal([0.1, 0.3], samples.ControlWeights(OneToThree, new Population(4, 10)));
+        Assert.Equal([1.0, 3.0], OneToThree.Select(samples.Weigh));
     }
 
     [Fact]
@@ -120,58 +117,26 @@ public class StrategyTests
         Assert.Equal((12f, 2.5f), (next[0], velocity[0]));
     }
 
-    [Fact]
-    public void Cyclic_visits_one_site_a_round_and_hands_its_model_on()
-    {
-        var cyclic = FederatedStrategies.Create(new CyclicSpec { Name = "c" });
-        Assert.Equal(15, cyclic.RoundsOnRecord(5, 3));
-        Assert.Equal(["a", "b", "c", "a"], Enumerable.Range(1, 4).Select(r => cyclic.Select(r, Sites).Single().Value));
-    }
-
-    [Fact]
-    public void Sums_do_not_depend_on_how_they_are_cut_into_slices()
-    {
-        var stream = new Lamella.Federation.RandomStream(1, "", "test", 0);
-        var values = new float[1003];
-        foreach (ref var v in values.AsSpan())
-            v = (float)stream.NextGaussian();
-        var whole = new double[values.Length];
-        var pieces = new double[values.Length];
-        foreach (var weight in new[] { 0.1, 1.0 / 3, 0.7 })
-        {
-            WeightedSum.Add(whole, values, weight);
-            for (var i = 0; i < values.Length; i += 7)
-                WeightedSum.Add(pieces.AsSpan(i, Math.Min(7, values.Length - i)), values.AsSpan(i, Math.Min(7, values.Length - i)), weight);
-        }
-
-        Assert.Equal(whole, pieces);
-    }
-
     private static (float Next, float[] State) Step(StrategySpec spec, float model, float[] deltas)
     {
         var strategy = FederatedStrategies.Create(spec);
         var state = Enumerable.Range(0, strategy.ServerStateVectors)
             .Select(i => (Memory<float>)new[] { (float)strategy.InitialServerState(i) }).ToArray();
         var next = new float[1];
-        strategy.Apply([model], Mean(strategy.Weights(OneToThree), deltas), [], state, next);
+        strategy.Apply([model], Mean(strategy, OneToThree, deltas), [], state, next);
         return (next[0], [.. state.Select(s => s.Span[0])]);
     }
 
     private static float Aggregate(IFederatedStrategy strategy, float model, float[] deltas, float[] changes, float[] server,
-        Contribution[]? contributions = null)
+        long[]? patients = null)
     {
-        contributions ??= [new(new SiteId("a"), 5), new(new SiteId("b"), 5)];
+        patients ??= [5, 5];
         var next = new float[1];
-        var control = Mean(strategy.ControlWeights(contributions, new Population(2, contributions.Sum(c => c.Samples))), changes);
-        strategy.Apply([model], Mean(strategy.Weights(contributions), deltas), control, new Memory<float>[] { server }, next);
+        var control = Mean(strategy, patients, changes);
+        strategy.Apply([model], Mean(strategy, patients, deltas), control, new Memory<float>[] { server }, next);
         return next[0];
     }
 
-    private static double[] Mean(double[] weights, float[] values)
-    {
-        var sum = new double[1];
-        for (var i = 0; i < values.Length; i++)
-            WeightedSum.Add(sum, [values[i]], weights[i]);
-        return sum;
-    }
+    private static double[] Mean(IFederatedStrategy strategy, long[] patients, float[] values) =>
+        [patients.Zip(values, (count, value) => strategy.Weigh(count) * value).Sum() / patients.Sum(strategy.Weigh)];
 }

@@ -45,7 +45,7 @@ public sealed class AttemptTests
         Assert.Matches("^attempt 1 waits for site-00; on .* UTC a new attempt begins without site-00$", Wait());
         Assert.Null(Next(after: Deadline / 2));
         Assert.ThrowsCode(ErrorCodes.LedgerBroken, () => ledger.Append(
-            new RoundClosed(run, 1, RoundResult.Degraded, new RoundRules().SelectContributions(Study, ledger.State.RunOf(run)))));
+            new RoundClosed(run, 1, RoundResult.Degraded, new RoundRules().SelectContributions(ledger.State.RunOf(run)))));
         Assert.Equal(Sites[1..], Next(after: Deadline)!.Sites);
     }
 
@@ -83,7 +83,7 @@ public sealed class AttemptTests
         OpenRound();
 
         var order = Assert.Single(SiteRules.GetRoundOrders(ledger.State, Sites[1], ledger.Time));
-        Assert.Equal((1, 2, 5), (order.Round, order.Attempt!.Number, order.Attempt.Sites));
+        Assert.Equal((1, 2, 5), (order.Round, order.Attempt.Number, order.Attempt.Sites));
         Assert.NotEqual(context, order.Attempt.Context);
     }
 
@@ -121,13 +121,10 @@ public sealed class AttemptTests
     [Fact]
     public void Hospitals_that_only_test_are_in_the_attempt_but_hide_no_update()
     {
-        var outcome = new Variable { Name = Study.Protocol.Task.OutcomeVariables[0], Type = VariableType.Code, KnownAt = KnownAt.Later };
         var protocol = Study.Protocol with
         {
             Study = "external",
             Sites = [.. Sites.Select((site, i) => new SiteSpec(site, i < 3 ? SiteRole.Train : SiteRole.External))],
-            Dictionary = Study.Protocol.Dictionary.Add(outcome),
-            Analyses = new AnalysesSpec { Version = 2 },
         };
         var hash = ledger.Propose(protocol, Sites);
 
@@ -140,7 +137,7 @@ public sealed class AttemptTests
 
     [Fact]
     public void A_proposal_that_masks_cannot_carry_is_no_valid_entry() => Assert.ThrowsCode(ErrorCodes.LedgerBroken,
-        () => ledger.Propose(Study.Protocol with { Study = "robust", Aggregation = new MedianSpec() }));
+        () => ledger.Propose(Study.Protocol with { Study = "endless", SecureAggregation = new() { Attempts = 0 } }));
 
     private AttemptOpened? Next(long after = 0) => AttemptRules.DecideNext(ledger.State, Study, ledger.Time + after);
 

@@ -8,8 +8,8 @@ public class DishonestLedgerTests
     private static ToldFederation Opened()
     {
         var told = new ToldFederation();
-        told.Begin(A, B, C);
-        told.Tell(new RunOpened(told.Run, Model, []));
+        told.Begin(A, B, C, D);
+        told.Open();
         return told;
     }
 
@@ -17,8 +17,7 @@ public class DishonestLedgerTests
     public void An_honest_history_is_taken()
     {
         var told = Opened();
-        told.Go(1, A, B, C);
-        told.Go(2, A, B, C);
+        told.GoToEnd();
         told.Tell(new RunEnded(told.Run, RunStatus.Completed, Other, ""));
         Assert.Equal(RunStatus.Completed, told.Stand.Status);
     }
@@ -27,7 +26,8 @@ public class DishonestLedgerTests
     public void A_run_does_not_open_without_the_approvals_it_needs()
     {
         var told = new ToldFederation();
-        told.Begin(A);
+        told.Begin(A, B);
+        told.Refuses(new AttemptOpened(told.Study, 1, [A, B], ""));
         told.Refuses(new RunOpened(told.Run, Model, []));
     }
 
@@ -36,16 +36,17 @@ public class DishonestLedgerTests
     {
         var told = Opened();
         told.Refuses(new RunEnded(told.Run, RunStatus.Completed, Model, ""));
-        told.Go(1, A, B, C);
+        told.Go(1);
         told.Refuses(new RunEnded(told.Run, RunStatus.Completed, Other, ""));
     }
 
     [Fact]
     public void A_run_that_lacked_a_site_is_not_called_completed()
     {
-        var told = Opened();
-        told.Go(1, A, B);
-        told.Go(2, A, B, C);
+        var told = new ToldFederation();
+        told.Begin(A, B, C);
+        told.Open();
+        told.GoToEnd();
         told.Refuses(new RunEnded(told.Run, RunStatus.Completed, Other, ""));
         told.Tell(new RunEnded(told.Run, RunStatus.CompletedDegraded, Other, "1 round"));
     }
@@ -55,19 +56,19 @@ public class DishonestLedgerTests
     {
         var told = Opened();
         told.Tell(told.Opening(1));
-        told.Refuses(new SitesSelected(told.Run, 1, [A, B], []));
-        told.Refuses(new SitesSelected(told.Run, 1, [A, A, B, C], []));
-        told.Refuses(new SitesSelected(told.Run, 1, [A, B],
-            [new ExcludedSite(C, "we do not like it")]));
+        told.Refuses(new SitesSelected(told.Run, 1, [A, B, C], []));
+        told.Refuses(new SitesSelected(told.Run, 1, [A, A, B, C, D], []));
+        told.Refuses(new SitesSelected(told.Run, 1, [A, B, C], [new ExcludedSite(D, "we do not like it")]));
     }
 
     [Fact]
-    public void A_round_does_not_close_below_its_quorum()
+    public void A_round_does_not_close_without_a_site_of_its_attempt()
     {
         var told = Opened();
         told.Ask(1);
-        told.Contribute(A, 1);
-        told.Refuses(told.Closing(1, A));
+        foreach (var site in new[] { A, B, C })
+            told.Contribute(site, 1);
+        told.Refuses(told.Closing(1, A, B, C));
     }
 
     [Fact]
@@ -84,10 +85,10 @@ public class DishonestLedgerTests
     {
         var told = Opened();
         told.Ask(1);
-        told.Contribute(A, 1);
-        told.Contribute(B, 1);
+        foreach (var site in new[] { A, B, C, D })
+            told.Contribute(site, 1);
         told.Tell(new ApprovalRevoked(B, told.Next(B), Federation.Head.Empty, told.Study, "Dr Test", "a patient objected"));
-        told.Refuses(told.Closing(1, A, B));
+        told.Refuses(told.Closing(1, A, B, C, D));
     }
 
     [Fact]
@@ -122,7 +123,7 @@ public class DishonestLedgerTests
         told.Tell(told.Approval(A));
         told.Tell(new SiteEnrolled(A, $"key of {A}"));
         told.Tell(told.Opening(1));
-        told.Refuses(new SitesSelected(told.Run, 1, [A, B, C], []));
+        told.Refuses(new SitesSelected(told.Run, 1, [A, B, C, D], []));
     }
 
     [Fact]
@@ -138,53 +139,27 @@ public class DishonestLedgerTests
     }
 
     [Fact]
-    public void A_late_update_counts_only_for_a_site_that_was_asked_and_is_not_out_of_the_round()
+    public void A_late_update_is_set_aside_and_never_counts()
     {
         var told = Opened();
-        told.Ask(1);
-        told.Contribute(A, 1);
-        told.Contribute(B, 1);
-        told.Tell(told.Update(C, 1));
-        told.Tell(new UpdateRejected(told.Run, 1, C, File(C, 1), "LML6003", "too long"));
-        told.Tell(told.Closing(1, A, B));
-
-        // The rejected update again, the site that is only tested on, a second update, and one from another model.
-        Late(C);
-        told.Tell(told.Approval(Tester));
-        Late(Tester);
-        Late(A);
-
-        void Late(SiteId site)
-        {
-            told.Tell(told.Update(site, 1, start: Model));
-            var late = told.Stand.LateUpdatesToJudge[^1];
-            Assert.NotNull(new RoundRules().GetDiscardReason(told.State, told.Stand, late, 1000));
-            told.Refuses(new UpdateLate(told.Run, 1, site, late.Update, LateUse.NextRound, 1, ""));
-            told.Tell(new UpdateLate(told.Run, 1, site, late.Update, LateUse.SetAside, 0, "late"));
-        }
-    }
-
-    [Fact]
-    public void A_late_update_starts_from_the_model_of_its_round()
-    {
-        var told = Opened();
-        told.Go(1, A, B);
-        told.Tell(told.Update(C, 1, start: Other));
-        told.Refuses(new UpdateLate(told.Run, 1, C, File(C, 1), LateUse.NextRound, 1, ""));
-    }
-
-    [Fact]
-    public void A_late_update_far_longer_than_the_rounds_own_is_set_aside()
-    {
-        var told = Opened();
-        told.Go(1, A, B);
+        told.Go(1);
         told.Tell(told.Update(C, 1, start: Model));
-        told.Tell(new UpdateLate(told.Run, 1, C, File(C, 1), LateUse.NextRound, 1e30, ""));
+        told.Refuses(new UpdateLate(told.Run, 1, C, File(C, 1), LateUse.NextRound, 1, ""));
+        told.Tell(new UpdateLate(told.Run, 1, C, File(C, 1), LateUse.SetAside, 0, "late"));
+
         told.Ask(2);
-        foreach (var site in new[] { A, B, C })
+        foreach (var site in new[] { A, B, C, D })
             told.Contribute(site, 2);
-        var verdict = Assert.IsType<RejectOutliers>(new RoundRules().DecideRound(told.State, told.Stand));
-        Assert.Empty(verdict.Outliers);
-        Assert.Equal(C, Assert.Single(verdict.Late).Update.Update.Site);
+        var closing = told.Closing(2, A, B, C, D);
+        told.Refuses(closing with { Contributions = closing.Contributions.Add(new CountedUpdate(C, 1, File(C, 1), 10, 0.5)) });
+        told.Tell(closing);
+    }
+
+    [Fact]
+    public void A_run_does_not_open_outside_an_attempt()
+    {
+        var told = new ToldFederation();
+        told.Begin(A, B, C, D);
+        told.Refuses(new RunOpened(told.Run, Model, []));
     }
 }

@@ -8,7 +8,7 @@ public sealed class EvaluationTests
     private static readonly string Given = new('1', 64), Another = new('2', 64), Scaling = new('3', 64);
 
     [Fact]
-    public void It_starts_with_all_approvals_and_the_named_model_and_has_no_rounds()
+    public void It_starts_with_all_approvals_and_the_named_model_and_has_no_training_rounds()
     {
         var ledger = new LedgerBuilder("test", A, B);
         var study = ledger.Propose(Evaluation, A);
@@ -17,9 +17,11 @@ public sealed class EvaluationTests
         Refused(ledger, new RunOpened(run, Given, []));
         ledger.AppendStatement(B, (number, seen) => new StudyApproved(B, number, seen, study, "research", [SiteMetrics.TestMetrics],
             "Dr B", "data steward", null, 1, 1));
+        ledger.BeginAttempt(study);
         Refused(ledger, new RunOpened(run, Another, []));
         ledger.Append(new RunOpened(run, Given, []));
         Refused(ledger, new RoundOpened(run, 1, RoundKind.Training, Given, [], []));
+        ledger.CompleteRest(run);
         Refused(ledger, new RunEnded(run, RunStatus.Completed, Another, ""));
         ledger.Append(new RunEnded(run, RunStatus.Completed, Given, ""));
 

@@ -56,8 +56,8 @@ public sealed class ScoreTests
     public void Nothing_is_said_before_the_run_is_over_or_of_another_model()
     {
         var told = new ToldFederation();
-        told.Begin(A, B, C);
-        told.Tell(new RunOpened(told.Run, Model, []));
+        told.Begin(A, B, C, D);
+        told.Open();
         told.Refuses(Joint(told, A));
         Assert.Empty(Asked(told, A));
         Finish(told);
@@ -92,21 +92,6 @@ public sealed class ScoreTests
     }
 
     [Fact]
-    public void A_fine_tuned_model_is_scored_where_the_study_asks_for_it_and_the_site_trains()
-    {
-        var plain = Ended();
-        plain.Refuses(Joint(plain, A) with { Arm = ArmNames.FineTuned, Model = OwnModel });
-
-        var told = Ended(baselines: new BaselineSpec { FineTuned = true });
-        Assert.Equal([ArmNames.Federated, ArmNames.OwnModels, ArmNames.FineTuned], Assert.Single(Asked(told, A)).Arms);
-        told.Tell(Joint(told, A) with { Arm = ArmNames.FineTuned, Model = OwnModel });
-        Assert.Equal([ArmNames.Federated, ArmNames.OwnModels], Assert.Single(Asked(told, A)).Arms);
-        told.Tell(told.Approval(Tester));
-        Assert.Equal([ArmNames.Federated], Assert.Single(Asked(told, Tester)).Arms);
-        told.Refuses(Joint(told, Tester) with { Arm = ArmNames.FineTuned, Model = OwnModel });
-    }
-
-    [Fact]
     public void Metrics_are_those_of_the_task_in_their_order_and_possible()
     {
         var told = Ended();
@@ -129,42 +114,6 @@ public sealed class ScoreTests
         told.Tell(Withheld(told, 0));
         Assert.Equal(0, new SiteScore("federated", OwnModel, 9, "few", Metrics).ToReleasable(10).Patients);
         Assert.Empty(new SiteScore("federated", OwnModel, 30, "few", Metrics).ToReleasable(10).Metrics);
-    }
-
-    [Fact]
-    public void A_calibration_is_said_once_for_a_strategy_and_only_where_it_is_approved()
-    {
-        var calibration = new SiteCalibration(17.5, new CalibrationLine(0.1, 0.9, 0.25), [new(0, 0, 20), new(4, 20, 0)]);
-        var plain = Ended();
-        plain.Refuses(Joint(plain, A) with { Calibration = calibration });
-
-        var told = Ended(new ReportingSpec { ProbabilityBins = 10, MinimumCell = 5 });
-        var good = Joint(told, A) with { Calibration = calibration };
-        told.Refuses(Own(told, A) with { Calibration = calibration });
-        told.Refuses(good with { Calibration = calibration with { Bins = [new(0, 3, 20), new(4, 17, 0)] } });
-        told.Refuses(good with { Calibration = calibration with { Bins = [new(0, 0, 20), new(10, 20, 0)] } });
-        told.Refuses(good with { Calibration = calibration with { Expected = 41 } });
-        told.Tell(good);
-        Assert.Equal(good.Calibration.Line, ((ModelScored)EventEncoding.Decode(EventEncoding.Encode(good).AsSpan())).Calibration!.Line);
-
-        told.Tell(told.Approval(B) with { Metrics = [SiteMetrics.TestMetrics] });
-        told.Refuses(Joint(told, B) with { Calibration = calibration });
-        told.Tell(Joint(told, B));
-    }
-
-    [Fact]
-    public void Studies_that_were_proposed_before_models_were_scored_still_hold_and_are_not_scored()
-    {
-        var told = new ToldFederation();
-        var old = SiteMetrics.AskedInRounds(told.Protocol);
-        told.Tell(told.Proposal() with { Metrics = old });
-        foreach (var site in new[] { A, B, C })
-            told.Tell(told.Approval(site) with { Metrics = old });
-        told.Tell(new RunQueued(told.Run, "test"));
-        told.Tell(new RunOpened(told.Run, Model, []));
-        Finish(told);
-        Assert.Empty(Asked(told, A));
-        told.Refuses(Joint(told, A));
     }
 
     /// <summary>Scores that are always invalid.</summary>
@@ -201,27 +150,19 @@ public sealed class ScoreTests
     private static ModelScored Withheld(ToldFederation told, long patients) =>
         Joint(told, A) with { Withheld = "fewer than 10 patients of a class", Patients = patients, Metrics = [] };
 
-    private static ToldFederation Ended(ReportingSpec? reporting = null, BaselineSpec? baselines = null)
+    private static ToldFederation Ended(ReportingSpec? reporting = null)
     {
         var told = new ToldFederation();
-        told = new ToldFederation
-        {
-            Protocol = told.Protocol with
-            {
-                Reporting = reporting ?? told.Protocol.Reporting,
-                Baselines = baselines ?? told.Protocol.Baselines,
-            },
-        };
-        told.Begin(A, B, C);
-        told.Tell(new RunOpened(told.Run, Model, []));
+        told = new ToldFederation { Protocol = told.Protocol with { Reporting = reporting ?? told.Protocol.Reporting } };
+        told.Begin(A, B, C, D);
+        told.Open();
         Finish(told);
         return told;
     }
 
     private static void Finish(ToldFederation told)
     {
-        told.Go(1, A, B, C);
-        told.Go(2, A, B, C);
+        told.GoToEnd();
         told.Tell(new RunEnded(told.Run, RunStatus.Completed, Other, ""));
     }
 }

@@ -45,11 +45,10 @@ public class StatementRulesTests
     [Fact]
     public void A_head_is_named_once_for_each_run_that_ended()
     {
-        told.Begin(A, B, C);
+        told.Begin(A, B, C, D);
         Overtaken(Head());
-        told.Tell(new RunOpened(told.Run, Model, []));
-        told.Go(1, A, B, C);
-        told.Go(2, A, B, C);
+        told.Open();
+        told.GoToEnd();
         told.Tell(new RunEnded(told.Run, RunStatus.Completed, told.Stand.Model, ""));
         Taken(Head());
         Overtaken(Head());
@@ -58,8 +57,8 @@ public class StatementRulesTests
     [Fact]
     public void About_a_round_that_is_closed_a_site_speaks_once()
     {
-        told.Begin(A, B, C);
-        told.Tell(new RunOpened(told.Run, Model, []));
+        told.Begin(A, B, C, D);
+        told.Open();
         told.Ask(1);
         Taken(told.Update(A, 1));
         Taken(told.Update(A, 1));

@@ -95,8 +95,7 @@ public sealed class TileReviewTests
     private static ToldFederation Ended(bool isAsked = true)
     {
         var told = Begun(isAsked);
-        told.Go(1, A, B, C);
-        told.Go(2, A, B, C);
+        told.GoToEnd();
         told.Tell(new RunEnded(told.Run, RunStatus.Completed, Other, ""));
         return told;
     }
@@ -113,8 +112,8 @@ public sealed class TileReviewTests
                 Reporting = new ReportingSpec { MinimumCell = 5, TileCategories = isAsked ? ["tumour", "stroma", "fat"] : null },
             },
         };
-        told.Begin(A, B, C);
-        told.Tell(new RunOpened(told.Run, Model, []));
+        told.Begin(A, B, C, D);
+        told.Open();
         return told;
     }
 }

@@ -1,32 +1,29 @@
 namespace Lamella.Federation.Tests;
 
-/// <summary>
-/// A federation built event by event: three training sites and one that is only tested on, a quorum of two, late updates used.
-/// </summary>
+/// <summary>A federation built event by event: four training sites, a quorum of three, and one site that is only tested on.</summary>
 internal sealed class ToldFederation
 {
     public const string Model = "1111111111111111111111111111111111111111111111111111111111111111",
         Other = "2222222222222222222222222222222222222222222222222222222222222222";
     public const long Least = 5, Most = 20;
 
-    public static readonly SiteId A = new("a"), B = new("b"), C = new("c"), Tester = new("tester");
+    public static readonly SiteId A = new("a"), B = new("b"), C = new("c"), D = new("d"), Tester = new("tester");
     private readonly Dictionary<SiteId, long> said = [];
 
     public ToldFederation()
     {
         Tell(new LedgerOpened("test", "simulated", "key"));
-        foreach (var site in new[] { A, B, C, Tester })
+        foreach (var site in new[] { A, B, C, D, Tester })
             Tell(new SiteEnrolled(site, $"key of {site}"));
     }
 
     public FederationState State { get; private set; } = FederationState.Empty;
 
-    public StudyProtocol Protocol { get; init; } = SampleStudy.Of("told", [A, B, C]) with
+    public StudyProtocol Protocol { get; init; } = SampleStudy.Of("told", []) with
     {
-        Sites = [new(A, SiteRole.Train), new(B, SiteRole.Train), new(C, SiteRole.Train), new(Tester, SiteRole.External)],
+        Sites = [.. new[] { A, B, C, D }.Select(site => new SiteSpec(site, SiteRole.Train)), new(Tester, SiteRole.External)],
         Strategies = [new FedAvgSpec { Name = "fed" }],
-        Quorum = new QuorumSpec { Sites = 2 },
-        Late = new LateSpec(0.5),
+        Quorum = new QuorumSpec { Sites = 3 },
     };
 
     public string Study => ProtocolEncoding.Hash(Protocol);
@@ -34,6 +31,8 @@ internal sealed class ToldFederation
     public RunId Run => new(Study, "fed", 1);
 
     public RunState Stand => State.RunOf(Run);
+
+    private TrainingMethod Method => Protocol.Plan[Run.Strategy];
 
     /// <summary>Names the files of updates.</summary>
     public static string File(SiteId site, int round) =>
@@ -63,7 +62,7 @@ internal sealed class ToldFederation
 
     public UpdateSubmitted Update(SiteId site, int round, long samples = 10, string? start = null) =>
         new(site, Next(site), Head.Empty, Run, round, start ?? Stand.CurrentRound?.Base ?? Stand.Model, File(site, round), 100, samples, 0,
-            10, 0.5, null, 0, 100);
+            10, null, null, 0, 100);
 
     /// <summary>Adds the study, approved by these sites, and queues its run.</summary>
     public void Begin(params SiteId[] approving)
@@ -74,34 +73,54 @@ internal sealed class ToldFederation
         Tell(new RunQueued(Run, "test"));
     }
 
-    public RoundOpened Opening(int round) => new(Run, round, RoundKind.Training, Stand.Model, Stand.ServerState, []);
+    /// <summary>Opens the first attempt with the sites that have approved, and the run in it.</summary>
+    public void Open()
+    {
+        var sites = AttemptRules.GetAbleSites(State, State.StudyOf(Run), 1000);
+        Tell(new AttemptOpened(Study, 1, sites, ""));
+        foreach (var site in sites)
+            Tell(new MaskKeyOffered(site, Next(site), Head.Empty, Study, 1, MaskedFiles.PublicKeyOf(site)));
+        Tell(new RunOpened(Run, Model, []));
+    }
+
+    public RoundOpened Opening(int round) => new(Run, round, Method.KindOf(round), Stand.Model, Stand.ServerState, []);
 
     /// <summary>Starts a round up to the invitation of its sites.</summary>
     public void Ask(int round)
     {
         Tell(Opening(round));
-        Tell(new SitesSelected(Run, round, [A, B, C], []));
+        Tell(new RoundRules().SelectSites(State, Stand, 1000));
         Tell(new ModelPublished(Run, round, 100));
     }
 
     public void Contribute(SiteId site, int round)
     {
         Tell(Update(site, round));
-        Tell(new UpdateAccepted(Run, round, site, File(site, round), 1));
+        Tell(new UpdateAccepted(Run, round, site, File(site, round), 0));
     }
 
     public RoundClosed Closing(int round, params SiteId[] counted) => new(
-        Run, round, counted.Length == 3 ? RoundResult.Complete : RoundResult.Degraded,
+        Run, round, counted.Length == Stand.CurrentRound!.Sites.Count ? RoundResult.Complete : RoundResult.Degraded,
         [.. counted.Select(s => new CountedUpdate(s, round, File(s, round), 10, 1))]);
 
-    /// <summary>Runs a whole round.</summary>
-    public void Go(int round, params SiteId[] contributing)
+    /// <summary>Runs a whole round with the sites of the attempt.</summary>
+    public void Go(int round)
     {
         Ask(round);
-        foreach (var site in contributing)
+        SiteId[] sites = [.. State.StudyOf(Run).ListMasking(Method.KindOf(round))];
+        foreach (var site in sites)
             Contribute(site, round);
-        Tell(Closing(round, contributing));
-        Tell(new RoundAggregated(Run, round, Other, [], null));
+        Tell(Closing(round, sites));
+        var totals = Method.Tally!.OfRound(Stand.Masks!.TallyRounds).Select(t => new TallyTotal(t.Name, [.. new double[t.Cells]]));
+        var isTally = Method.KindOf(round) == RoundKind.Tally;
+        Tell(new RoundAggregated(Run, round, Other, [], null) { Totals = new MaskedTotals { Tally = isTally ? [.. totals] : null } });
         Tell(new RoundRecorded(Run, round));
+    }
+
+    /// <summary>Runs the remaining rounds of the training and of the tally.</summary>
+    public void GoToEnd()
+    {
+        while (RunLength.GetNextRound(Protocol, Stand, Protocol.Training.Rounds) is { } round)
+            Go(round);
     }
 }

@@ -21,8 +21,11 @@ public class EgressCheckTests
         var verdict = Check();
         Assert.Empty(verdict.Mismatches);
         Assert.Empty(verdict.Notes);
-        Assert.Equal((3, 800_000), (verdict.Statements, verdict.UpdateBytes));
-        Assert.Equal([("hello", 1L), ("statement", 3), ("update", 2)], verdict.Kinds.Select(k => (k.Kind, k.Count)));
+
+        // Beside its updates, the site has signed an approval and a mask key.
+        var updates = 2 + Protocol.Plan[Run.Strategy].Tally!.Rounds;
+        Assert.Equal((updates + 2, updates * 400_000), (verdict.Statements, verdict.UpdateBytes));
+        Assert.Equal([("hello", 1L), ("statement", updates + 2), ("update", updates)], verdict.Kinds.Select(k => (k.Kind, k.Count)));
     }
 
     [Fact]

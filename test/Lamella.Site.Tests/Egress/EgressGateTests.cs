@@ -77,34 +77,17 @@ public sealed class EgressGateTests : FolderTests
     public async Task A_file_that_is_not_as_long_as_the_model_of_the_study_does_not_leave()
     {
         Approve([]);
-        await RefusedAsync(Update() with { Bytes = 2 << 20 }, "length", new byte[2 << 20]);
+        await RefusedAsync(Update() with { Bytes = 2 << 20 }, "not a masked file", new byte[2 << 20]);
     }
 
     [Fact]
-    public async Task A_file_with_words_before_its_weights_does_not_leave()
+    public async Task An_update_as_the_worker_wrote_it_does_not_leave()
     {
         Approve([]);
-        var protocol = Protocol;
-        var manifest = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length,
-            protocol.Training.KeepLocal).Manifest;
+        var format = Protocol.Plan[Run.Strategy].Format;
         using var file = new MemoryStream();
-        Safetensors.Write(file, manifest, [(UpdateLayout.Delta, new float[manifest.TotalCount])]);
-        Assert.Null(UpdateLayout.GetFormatError(file, protocol, Run.Strategy));
-        var bytes = file.ToArray();
-        "Smith"u8.CopyTo(bytes.AsSpan(bytes.AsSpan().IndexOf("delta"u8)));
-        await RefusedAsync(Update() with { Bytes = bytes.Length }, "header", bytes);
-    }
-
-    [Theory]
-    [InlineData("""{"Count":[5],"Sum":[1],"SumOfSquares":[1],"Name":"Smith"}""", "other data")]
-    [InlineData("""{"Count":[5],"Sum":[1], "SumOfSquares":[1]}""", "other data")]
-    [InlineData("""{"Count":[5,5],"Sum":[1,1],"SumOfSquares":[1,1]}""", "columns")]
-    [InlineData("Smith", "no column sums")]
-    public async Task Sums_with_anything_beside_them_do_not_leave(string text, string why)
-    {
-        Approve([]);
-        var bytes = System.Text.Encoding.UTF8.GetBytes(text);
-        await RefusedAsync(Update() with { Round = 0, Bytes = bytes.Length }, why, bytes);
+        format.Write(file, new float[format.Count]);
+        await RefusedAsync(Update() with { Bytes = file.Length }, "not a masked file", file.ToArray());
     }
 
     [Fact]
@@ -141,8 +124,7 @@ public sealed class EgressGateTests : FolderTests
         using var log = new EgressLog(PathOf("egress.log"), clock);
         if (!File.Exists(PathOf("policy.yaml")))
             OpenPolicy.Write(PathOf("policy.yaml"));
-        using var gate = new EgressGate(identity, log, new SitePolicies(PathOf("policy.yaml"), Address, clock),
-            new ReleaseRegister(new SiteFolder(Folder)), clock, null);
+        using var gate = new EgressGate(identity, log, new SitePolicies(PathOf("policy.yaml"), Address, clock), clock, null);
         gate.UpdateApprovals(ledger.State);
         var path = PathOf("update");
         await File.WriteAllBytesAsync(path, content ?? new byte[64]);

@@ -12,8 +12,6 @@ public sealed class NoisyReleaseTests : FolderTests
         Assert.Equal(1, Release(Noisy, Ask("first", 0..6), value: 1));
         Assert.Equal(1, Release(Noisy, Ask("first", 1..6), value: 2));
         Assert.Equal(1, Register.Find(Noisy, Ask("first", 0..20, "moved"))!.Sum[0]);
-        Assert.True(Register.Contains(Sums(Noisy, 1)));
-        Assert.False(Register.Contains(Sums(Noisy, 2)));
         Assert.Equal(3, Release(Noisy, Ask("second", 0..6), value: 3));
         Assert.Equal(4, Release(Noisy, Ask("first", 30..36), value: 4));
     }

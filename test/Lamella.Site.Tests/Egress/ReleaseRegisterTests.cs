@@ -17,8 +17,6 @@ public sealed class ReleaseRegisterTests : FolderTests
     {
         Same(First, Release(First, "1", "2", "3", "4"));
         Same(First, Release(Second, "1", "2", "3", "4"));
-        Assert.True(new ReleaseRegister(new SiteFolder(Folder)).Contains(First));
-        Assert.False(new ReleaseRegister(new SiteFolder(Folder)).Contains(Second));
     }
 
     [Fact]

@@ -26,7 +26,7 @@ internal sealed class PolicedSite : IDisposable
               minimumPatients: 6
               maximumParameters: {{UpdateLayout.Parameters(Protocol)}}
               roundBytes: 100000
-              studyBytes: {{2 * UpdateLayout.Length(Protocol, "fedavg")}}
+              studyBytes: {{RunLength.BytesOfSite(Protocol)}}
             """);
         File.WriteAllText(Table, string.Join('\n', Enumerable.Range(1, patients)
             .Select(i => $"{i:000};{i};{(i % 2 == 0 ? "no" : "yes")};{(i > patients - 2 ? "test" : "train")}").Prepend("id;x;y;part")));
@@ -42,8 +42,6 @@ internal sealed class PolicedSite : IDisposable
 
     public static StudyProtocol Protocol { get; } = EgressStudy.Protocol with
     {
-        Dictionary = EgressStudy.Protocol.Dictionary.Add(
-            new Variable { Name = "y", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later }),
         Reporting = EgressStudy.Protocol.Reporting with { MinimumCell = 5 },
     };
 

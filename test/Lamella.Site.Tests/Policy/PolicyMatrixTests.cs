@@ -7,7 +7,8 @@ public sealed class PolicyMatrixTests : FolderTests
 {
     private const string Hub = "hub.example:7443";
     private static readonly long Parameters = UpdateLayout.Parameters(Protocol);
-    private static readonly long Length = UpdateLayout.Length(Protocol, "fedavg");
+    private static readonly long Length = StudyTraffic.Of(Protocol).MaxUpdateBytes;
+    private static readonly long Bytes = RunLength.BytesOfSite(Protocol);
 
     // The study: 2 rounds, 1 seed, 10 steps of 4 patients, minimum cell 5.
     private static readonly SitePolicy Wide = new()
@@ -27,7 +28,7 @@ public sealed class PolicyMatrixTests : FolderTests
         MaxRebuiltPatients = 2,
         MaxParameters = Parameters,
         MaxUpdateBytes = Length,
-        MaxStudyBytes = 2 * Length,
+        MaxStudyBytes = Bytes,
     };
 
     internal static TheoryData<string, Func<SitePolicy, SitePolicy>> Studies => new()
@@ -41,11 +42,11 @@ public sealed class PolicyMatrixTests : FolderTests
         { "smallestCell:", p => p with { MinCellSize = 6 } },
         { "updates.maximumParameters:", p => p with { MaxParameters = Parameters - 1 } },
         { "updates.roundBytes:", p => p with { MaxUpdateBytes = Length - 1 } },
-        { "updates.studyBytes:", p => p with { MaxStudyBytes = (2 * Length) - 1 } },
+        { "updates.studyBytes:", p => p with { MaxStudyBytes = Bytes - 1 } },
         { "updates.minimumPatients:", p => p with { MinPatients = 41 } },
         { "updates.minBatch:", p => p with { MinBatchSize = 5 } },
         { "updates.maxSeeds:", p => p with { MaxSeeds = 0 } },
-        { "updates.minimumSites:", p => p with { MinSites = 2 } },
+        { "updates.minimumSites:", p => p with { MinSites = 3 } },
     };
 
     public static TheoryData<string, string, string, string[], long> Approvals => new()
@@ -103,9 +104,10 @@ public sealed class PolicyMatrixTests : FolderTests
     public void A_study_that_needs_a_figure_which_may_not_leave_is_refused()
     {
         var federated = Protocol with { Inputs = Protocol.Inputs with { Standardise = Standardisation.Federated } };
-        var bytes = (2 * Length) + RunLength.SumsBytes(federated);
-        var reason = Assert.Single(PolicyRules.OfStudy(Wide with { MaxStudyBytes = bytes }, Hub, Study(federated)));
-        Assert.Contains(PolicyRules.OfStudy(Wide with { MaxStudyBytes = bytes - 1 }, Hub, Study(federated)),
+        var bytes = RunLength.BytesOfSite(federated);
+        var roomy = Wide with { MaxUpdateBytes = bytes };
+        var reason = Assert.Single(PolicyRules.OfStudy(roomy with { MaxStudyBytes = bytes }, Hub, Study(federated)));
+        Assert.Contains(PolicyRules.OfStudy(roomy with { MaxStudyBytes = bytes - 1 }, Hub, Study(federated)),
             r => r.StartsWith("updates.studyBytes:", StringComparison.Ordinal));
         Assert.StartsWith("metrics:", reason);
         Assert.Contains(SiteMetrics.ColumnSums, reason);
@@ -152,18 +154,15 @@ public sealed class PolicyMatrixTests : FolderTests
     }
 
     [Theory]
-    [InlineData("test-metrics", false, true)]
-    [InlineData("training-loss", false, false)]
-    [InlineData("test-metrics", true, false)]
-    [InlineData("test-metrics, test-calibration", true, true)]
-    public void Figures_of_a_model_leave_where_the_policy_lists_them(string metrics, bool isCalibrated, bool leaves)
+    [InlineData("test-metrics", true)]
+    [InlineData("training-loss", false)]
+    public void Figures_of_a_model_leave_where_the_policy_lists_them(string metrics, bool leaves)
     {
         File.WriteAllText(PathOf("policy.yaml"), "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\n"
             + $"approval: {{names: ['*'], accounts: ['*']}}\nmetrics: [{metrics}]\nupdates: {{minimumPatients: 1}}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System), Study(Protocol));
         var against = policies.GetBlockingReason(study,
-            new ModelScored(Me, 1, new LedgerBuilder("test").State.Head, Run, ArmNames.Federated, Blob, 9, "", [],
-                Calibration: isCalibrated ? new SiteCalibration(1, null, []) : null));
+            new ModelScored(Me, 1, new LedgerBuilder("test").State.Head, Run, ArmNames.Federated, Blob, 9, "", []));
         Assert.Equal(leaves, against is null);
         Assert.True(leaves || against!.StartsWith("metrics: test-", StringComparison.Ordinal), against);
     }

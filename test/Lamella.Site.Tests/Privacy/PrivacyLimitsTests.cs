@@ -6,10 +6,9 @@ public sealed class PrivacyLimitsTests
 {
     [Theory]
     [InlineData("", 3, "", "")]
-    [InlineData("", 2, "", "updates.minimumSites")]
+    [InlineData("", 2, "", "")]
     [InlineData("", 2, "privacy={epsilon: 5}", "")]
     [InlineData("updates: {minimumSites: 2}", 2, "", "")]
-    [InlineData("updates: {minimumSites: 3}", 3, "secureAggregation=~", "updates.minimumSites")]
     [InlineData("updates: {minimumSites: 4}", 5, "quorum.sites=3", "updates.minimumSites")]
     [InlineData("updates: {minimumSites: 3}", 3, "secureAggregation.blur=off", "updates.exactSums")]
     [InlineData("updates: {minimumSites: 3, exactSums: true}", 3, "secureAggregation.blur=off", "")]
@@ -47,6 +46,7 @@ public sealed class PrivacyLimitsTests
             training: {rounds: 20, roundEpochs: 1, batch: 16, optimiser: {learningRate: 0.1} }
             strategies: [{kind: lbfgs}]
             secureAggregation: {}
+            analyses: {version: 2}
             """, settings);
         Assert.Empty(reading.Faults);
         return reading.Protocol!;

@@ -12,7 +12,7 @@ public sealed class StepCheckerTests
     };
 
     private static readonly RunId Run = new(ProtocolEncoding.Hash(Protocol), "lbfgs", 1);
-    private static readonly MaskedLayout Layout = MaskedLayout.Of(Protocol, Run.Strategy)!;
+    private static readonly MaskedLayout Layout = Protocol.Plan[Run.Strategy].Layout;
     private static readonly FitPlan Fits = Layout.Fits!;
 
     private readonly Dictionary<string, byte[]> blobs = [];

@@ -84,6 +84,7 @@ public class PurgeRulesTests
 
         // It begins with the same weights, as a study of the same model and seed does.
         ledger.Append(new RunQueued(Run with { ProtocolSha256 = second }, "Dr Study"));
+        ledger.BeginAttempt(second);
         ledger.Append(new RunOpened(Run with { ProtocolSha256 = second }, LedgerBuilder.CreateBlobName($"{Run} 0"), []));
         var traces = new StudyTraces(ledger.Entries, Me);
         var alone = traces.Of(study, _ => false);

@@ -22,7 +22,7 @@ public class ApprovalBoundsTests : FolderTests
         for (var time = 0; time < 2; time++)
             agent.Complete(hands.Take(hands.Trained!), new UpdateMade(Blob, 100, most + 1, 0, 10, null, null, 0, 100));
         Assert.Null(hands.Trained);
-        Assert.Equal(new WorkFailed(Me, 2, agent.Head, Run, 1, ErrorCodes.NotApproved, Final: false), hands.Statements[0]);
+        Assert.Equal(new WorkFailed(Me, 3, agent.Head, Run, 1, ErrorCodes.NotApproved, Final: false), hands.Statements[0]);
         Assert.DoesNotContain(agent.Unsent, s => s.Statement is UpdateSubmitted);
         Assert.Contains($"{most + 1} training patients", agent.LastBlockedUpdate!.Fault);
         Assert.Contains($"to {most} are approved", agent.LastBlockedUpdate.Fault);
@@ -42,9 +42,6 @@ public class ApprovalBoundsTests : FolderTests
         hands.Now = DateTimeOffset.FromUnixTimeMilliseconds(ledger.Time);
         var protocol = TrainingWays.Of("private-alone", "sites=[{id: north}]");
         var study = ledger.Propose(protocol, Me);
-        using var key = new MaskKey(MaskKey.ToSecret(new byte[32]));
-        ledger.Append(new AttemptOpened(study, 1, [Me], ""));
-        ledger.AppendStatement(Me, (number, seen) => new MaskKeyOffered(Me, number, seen, study, 1, key.PublicKey));
         ledger.OpenRound(new RunId(study, protocol.Strategies[0].Name, protocol.Seeds[0]));
         agent.Receive(ledger.Entries);
         var most = agent.View.Studies[study].ApprovalOf(Me, hands.Ticks)!.MostSamples;

@@ -49,7 +49,7 @@ public sealed class RebuiltRowsTests(ITestOutputHelper output)
         var made = MadeUpRegression.Create(MadeUpRegression.Study(Numbers + 1), Patients, table);
         Example[] patients = [.. made.Hospitals.SelectMany(h => h)
             .Select((p, i) => p with { Covariates = (float[])[.. p.Covariates.Span[..Numbers], i < Carriers ? 1 : 0] })];
-        var (plan, gradient) = (MaskedLayout.Of(made.Model, "lbfgs")!.Fits!, made.GradientOf(patients));
+        var (plan, gradient) = (made.Model.Plan["lbfgs"].Layout.Fits!, made.GradientOf(patients));
         var (blur, state) = (new Blur($"table {table}", new SiteId("all"), 1, patients.Select(p => p.PatientId)), plan.Start(1));
         var deals = made.Model.Seeds.Select(seed => made.Assign(5, (int)seed).SelectMany(folds => folds).ToArray()).ToList();
         bool IsInFit(int patient, int fit) => fit == 0 || deals[(fit - 1) / 5][patient] != (fit - 1) % 5;

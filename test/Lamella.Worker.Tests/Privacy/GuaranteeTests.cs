@@ -172,7 +172,7 @@ public sealed class GuaranteeTests : FolderTests
     private float[] Send(StudyProtocol study, SiteData data, Action<float[]> choose, int sites = 3)
     {
         var (run, shape) = (new RunId("", study.Strategies[0].Name, study.Seeds[0]), UpdateLayout.ShapeOf(study));
-        var fits = MaskedLayout.Of(study, run.Strategy)!.Fits!;
+        var fits = study.Plan[run.Strategy].Layout.Fits!;
         var state = fits.Start(run.Seed);
         choose(state.Weights);
         var files = fits.Encode(state);

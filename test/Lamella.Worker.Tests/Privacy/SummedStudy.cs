@@ -27,7 +27,7 @@ internal sealed class SummedStudy : IDisposable
             protocol = WithDraftedScale(protocol, Standardiser.FromSums([exact.totals!]));
         }
 
-        (layout, run) = (MaskedLayout.Of(protocol, "fit")!, new RunId("", "fit", protocol.Seeds[0]));
+        (layout, run) = (protocol.Plan["fit"].Layout, new RunId("", "fit", protocol.Seeds[0]));
         sites = [.. protocol.Sites.Select(site =>
         {
             var map = Path.Combine(samples, maps, $"{site.Id}.map.yaml");
@@ -101,7 +101,7 @@ internal sealed class SummedStudy : IDisposable
     {
         var shown = attempt.Dropped.IsEmpty ? patients : summands.Hide(sites[site].Data.WithTotals(totals), attempt.Dropped).Train;
         var order = new RoundOrder(run, round, RoundKind.Training, "", null, null, 1, []) { Attempt = attempt };
-        var work = (SummedGradientWork)TrainingWork.Choose(summands, summands.Method.Strategy);
+        var work = (SummedGradientWork)TrainingWork.Choose(summands);
         return Array.ConvertAll(work.OpenGradients(order, shown, sites[site].Trainer, default)(state, round), sum => (float)sum);
     }
 }

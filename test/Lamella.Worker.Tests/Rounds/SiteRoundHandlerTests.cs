@@ -153,7 +153,10 @@ public class SiteRoundHandlerTests
             using var published = new MemoryStream();
             Safetensors.Write(published, manifest ?? Shape.Manifest, model);
             var hash = orderedHash ?? Convert.ToHexStringLower(SHA256.HashData(published.ToArray()));
-            var order = new RoundOrder(Run, round, RoundKind.Training, hash, null, null, VisitsPerSite: 5, [SiteMetrics.TrainingLoss]);
+            var order = new RoundOrder(Run, round, RoundKind.Training, hash, null, null, VisitsPerSite: 5, [SiteMetrics.TrainingLoss])
+            {
+                Attempt = new AttemptOrder(1, Sites: 3, [], KeepsState: true),
+            };
             published.Position = 0;
             var (report, path) = handler.Handle(order, new RoundInputs(published), step => { StepsTaken++; progress?.Invoke(step); },
                 cancellation);

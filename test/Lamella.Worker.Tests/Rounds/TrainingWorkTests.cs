@@ -6,7 +6,6 @@ public sealed class TrainingWorkTests
     [Theory]
     [InlineData("steps", nameof(LocalStepsWork))]
     [InlineData("steps-masked", nameof(LocalStepsWork))]
-    [InlineData("exact", nameof(MeanGradientWork))]
     [InlineData("exact-masked", nameof(ExactGradientWork))]
     [InlineData("perturbed", nameof(PerturbedGradientWork))]
     [InlineData("private-alone", nameof(PrivateGradientWork))]
@@ -27,16 +26,7 @@ public sealed class TrainingWorkTests
         Assert.Contains(nameof(UnknownMethod), refusal.Message);
     }
 
-    [Fact]
-    public void A_guarantee_without_masks_is_refused()
-    {
-        var study = TrainingWays.Of("private") with { SecureAggregation = null };
-
-        Assert.Throws<NotSupportedException>(() => Choose(study.Plan.Methods[0]));
-    }
-
-    private static IRoundWork Choose(TrainingMethod method) =>
-        TrainingWork.Choose(new LocalStatistics(method, data: null!), method.Strategy);
+    private static IRoundWork Choose(TrainingMethod method) => TrainingWork.Choose(new LocalStatistics(method, data: null!));
 
     private sealed class UnknownMethod(TrainingPlan plan, StrategySpec spec) : TrainingMethod(plan, spec)
     {

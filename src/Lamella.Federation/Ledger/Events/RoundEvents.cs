@@ -15,7 +15,7 @@ internal sealed record RoundOpened(RunId Run, int Round, RoundKind Kind, string 
 internal sealed record SiteHead(SiteId Site, Head Head);
 
 /// <summary>R2: the sites invited to the round, and the excluded ones with the reason.</summary>
-/// <param name="Excluded">Sites that the strategy selects but that may not take part, in site-id order.</param>
+/// <param name="Excluded">Sites of the study that may not take part, in site-id order.</param>
 internal sealed record SitesSelected(RunId Run, int Round, ImmutableArray<SiteId> Invited, ImmutableArray<ExcludedSite> Excluded)
     : LedgerEvent;
 
@@ -29,7 +29,7 @@ internal sealed record ModelPublished(RunId Run, int Round, long Bytes) : Ledger
 /// <summary>R4: a site reported its first step.</summary>
 internal sealed record SiteStarted(RunId Run, int Round, SiteId Site) : LedgerEvent;
 
-/// <summary>A site makes no progress; rounds no longer wait for it. It is not excluded.</summary>
+/// <summary>A site makes no progress; its runs wait for it until their deadline.</summary>
 /// <param name="Reason">How long it was silent, compared with its usual pace.</param>
 internal sealed record SiteSuspected(SiteId Site, string Reason) : LedgerEvent;
 
@@ -38,7 +38,7 @@ internal sealed record SiteReturned(SiteId Site) : LedgerEvent;
 
 /// <summary>R5: an update is valid and will be aggregated when the round closes.</summary>
 /// <param name="Update">Blob of the update.</param>
-/// <param name="Norm">Euclidean norm of its delta.</param>
+/// <param name="Norm">0, because masks hide it. Retired studies have the Euclidean norm of the delta.</param>
 internal sealed record UpdateAccepted(RunId Run, int Round, SiteId Site, string Update, double Norm) : LedgerEvent;
 
 /// <summary>R5: an update was rejected.</summary>
@@ -51,14 +51,14 @@ internal sealed record UpdateRejected(RunId Run, int Round, SiteId Site, string 
 /// <param name="Round">The round it was made for.</param>
 /// <param name="Update">Blob of the update.</param>
 /// <param name="Use">What happens to it.</param>
-/// <param name="Norm">Norm of its delta; 0 if it was set aside unread.</param>
+/// <param name="Norm">0; in retired studies, the norm of a delta that was read.</param>
 /// <param name="Reason">Reason why it was set aside; empty if used.</param>
 internal sealed record UpdateLate(RunId Run, int Round, SiteId Site, string Update, LateUse Use, double Norm, string Reason) : LedgerEvent;
 
 /// <summary>What happens to a late update.</summary>
 internal enum LateUse
 {
-    /// <summary>It is aggregated in the next round that closes, with the protocol's lower weight.</summary>
+    /// <summary>It was aggregated in the next round that closed; only in retired studies.</summary>
     NextRound,
 
     /// <summary>It is recorded and not aggregated.</summary>
@@ -71,14 +71,14 @@ internal sealed record SiteExcluded(RunId Run, int Round, SiteId Site, string Re
 
 /// <summary>R6: the round is closed.</summary>
 /// <param name="Result">Complete, or without some sites.</param>
-/// <param name="Contributions">The aggregated updates, in site-id order; a site's late update comes before its current one.</param>
+/// <param name="Contributions">The aggregated updates, in site-id order.</param>
 internal sealed record RoundClosed(RunId Run, int Round, RoundResult Result, ImmutableArray<CountedUpdate> Contributions) : LedgerEvent;
 
 /// <summary>An aggregated update.</summary>
 /// <param name="Round">The round it was made for.</param>
 /// <param name="Update">Blob of the update.</param>
 /// <param name="Samples">Its training patients.</param>
-/// <param name="Weight">1, or less for a late one.</param>
+/// <param name="Weight">1; in retired studies, less for a late one.</param>
 internal sealed record CountedUpdate(SiteId Site, int Round, string Update, long Samples, double Weight);
 
 /// <summary>R7: the next model is ready.</summary>
@@ -88,7 +88,7 @@ internal sealed record CountedUpdate(SiteId Site, int Round, string Update, long
 internal sealed record RoundAggregated(RunId Run, int Round, string Model, ImmutableArray<string> ServerState, string? Aggregates)
     : LedgerEvent
 {
-    /// <summary>Gets what else the sum of a masked round tells; null without masks.</summary>
+    /// <summary>Gets what else the sum of the round tells; null in retired studies without masks.</summary>
     public MaskedTotals? Totals { get; init; }
 }
 

@@ -45,7 +45,7 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
     {
         if (KindOf(round) == RoundKind.Tally)
         {
-            var ofReport = Report.Sums.Where(sum => sum.Round == Layout!.TallyRoundOf(round)).Sum(sum => sum.Share);
+            var ofReport = Report.Sums.Where(sum => sum.Round == Layout.TallyRoundOf(round)).Sum(sum => sum.Share);
             return new RoundShares(ReportShare * ofReport, HeldOut: ofReport);
         }
 

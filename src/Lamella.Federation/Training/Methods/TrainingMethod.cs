@@ -78,12 +78,11 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     public bool CountsCodes =>
         plan.Protection == Protection.Perturbation && !Model.Inputs.Clinical.IsEmpty && CovariateLayout.StartsAtZero(Model);
 
-    /// <summary>Gets what the hospitals add up in each kind of round; null without masks.</summary>
-    public MaskedLayout? Layout => plan.Sum.IsMasked ? field ??= new MaskedLayout(this) : null;
+    /// <summary>Gets what the hospitals add up in each kind of round.</summary>
+    public MaskedLayout Layout => field ??= new MaskedLayout(this);
 
     /// <summary>Gets the format of a training update before it is masked.</summary>
-    public VectorFormat Format => field ??= Layout?.Fits?.Format
-        ?? new VectorFormat(Shape.Manifest.Shared(), UpdateLayout.Parts(Strategy), Model.Training.UpdatePrecision);
+    public VectorFormat Format => field ??= Layout.Fits?.Format ?? new VectorFormat(Shape.Manifest.Shared(), UpdateLayout.Parts(Strategy));
 
     /// <summary>Gets the number of runs that have rounds.</summary>
     public int TrainedRuns => SharesFits ? 1 : plan.Study.Seeds.Length;
@@ -127,16 +126,15 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
         if (Model.NeedsSums)
         {
             var protection = Model.Inputs.HasExactSums ? Protection.None : Protection.Perturbation;
-            releases.Add(Describe(RoundKind.Preparation, count: 1, RunLength.SumsBytes(Model), protection));
+            releases.Add(Describe(RoundKind.Preparation, count: 1, protection));
         }
 
         if (CountsCodes)
-            releases.Add(Describe(RoundKind.Counting, count: 1, plainBytes: 0, Protection.Perturbation));
-        releases.Add(Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection));
+            releases.Add(Describe(RoundKind.Counting, count: 1, Protection.Perturbation));
+        releases.Add(Describe(RoundKind.Training, RoundsOfSite, Protection));
         releases.AddRange(Tally?.ListReleases(Layout) ?? []);
         return releases;
     }
 
-    private Release Describe(RoundKind kind, long count, long plainBytes, Protection protection) =>
-        new(kind, count, Layout?.LengthOf(kind) ?? plainBytes, protection);
+    private Release Describe(RoundKind kind, long count, Protection protection) => new(kind, count, Layout.LengthOf(kind), protection);
 }

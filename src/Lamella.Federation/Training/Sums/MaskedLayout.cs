@@ -31,9 +31,6 @@ internal sealed class MaskedLayout
 
     private int ValuesOfColumn => HasWideColumns ? WideColumns.ColumnValues : ColumnValues;
 
-    /// <summary>Gets the layout of a strategy's runs; null in a study without masks.</summary>
-    public static MaskedLayout? Of(StudyProtocol study, string strategy) => study.Plan[strategy].Layout;
-
     /// <summary>Gets the format in which the worker writes its part of any round but the preparation.</summary>
     public VectorFormat FormatOf(RoundKind kind) =>
         kind switch { RoundKind.Counting => Codes!.Format, RoundKind.Tally => Tally!.Format, _ => method.Format };
@@ -50,11 +47,6 @@ internal sealed class MaskedLayout
 
     /// <summary>Gets the length of a round's masked files, in bytes.</summary>
     public long LengthOf(RoundKind kind) => MaskedWriter.GetLength(CountOf(kind));
-
-    /// <summary>Gets the factor that turns what a worker wrote into a sum: the change of a network counts once for each patient.</summary>
-    public long FactorOf(RoundKind kind, long samples) =>
-        kind != RoundKind.Training || Fits is not null || method.Spec is ScaffoldSpec { Weighting: ScaffoldWeighting.Uniform } ? 1
-        : samples;
 
     /// <summary>Gets the values of a site's losses.</summary>
     public static double[] Encode(UpdateMade update) =>

@@ -6,7 +6,7 @@ internal sealed class PrivateGradientWork(PrivateGradient method, LocalStatistic
     public override GradientSource OpenGradients(RoundOrder order, IReadOnlyList<Example> patients, LocalTrainer trainer,
         CancellationToken cancellation)
     {
-        var attempt = order.Attempt!;
+        var attempt = order.Attempt;
         var draws = Statistics.DrawsOf(attempt);
         var clipped = method.IsRegression ? trainer.RegressionOf(patients).Clipped(Fits, method) : SumForNetwork;
         return clipped.WithNoise(method.GetNoise(attempt.Sites), _ => draws.OpenNoise(order));

@@ -33,7 +33,7 @@ internal static class PrivateStepsTrial
         var sites = regression.Model.MainSites.Length;
         List<Example> tested = [.. regression.Select(parts, part => part == heldOut).SelectMany(h => h)];
         var scored = regression.GradientOf(tested);
-        var fits = method.Layout!.Fits!;
+        var fits = method.Layout.Fits!;
         var clipped = regression.GradientOf([.. regression.Select(parts, part => part != heldOut).SelectMany(h => h)])
             .Clipped(fits, method);
         var reported = regression.Hospitals.Sum(h => PrivacySpec.RoundUp(h.Count))

@@ -4,5 +4,5 @@ namespace Lamella.Worker;
 internal sealed class CodeCountWork(LocalStatistics statistics) : IRoundWork
 {
     public CreatedUpdate Run(SiteRound round) =>
-        new(stream => statistics.Layout.Codes!.Format.Write(stream, statistics.Count(round.Order.Attempt!)), CreatedUpdate.OfSums(0));
+        new(stream => statistics.Layout.Codes!.Format.Write(stream, statistics.Count(round.Order.Attempt)), CreatedUpdate.OfSums(0));
 }

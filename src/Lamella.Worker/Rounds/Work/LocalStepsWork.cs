@@ -27,14 +27,9 @@ internal sealed class LocalStepsWork : IRoundWork
             update = [.. update, .. controlChange];
         }
 
-        // 3. Keep what the next round needs, including what rounding takes from this update.
+        // 3. Keep what the next round needs.
         var optimiser = plan.Optimiser.KeepState ? result.State : null;
         var state = new SiteTrainingState(before.Step + result.Steps, result.Weights[published.Length..], control, optimiser);
-        if (plan.Training.UpdatePrecision == UpdatePrecision.Bfloat16)
-        {
-            state = state with { Lost = before.Lost.Length > 0 ? before.Lost : new float[update.Length] };
-            Bfloat16.RoundWithFeedback(update, state.Lost);
-        }
 
         // 4. Report. Early stopping needs the validation loss of each round; a choice between models needs only the last.
         var isValidated = plan.Training.EarlyStopping?.Judges(round.Order.Round) ?? round.IsLast;
@@ -50,8 +45,8 @@ internal sealed class LocalStepsWork : IRoundWork
     {
         var plan = round.Plan;
         var draws = plan.Draws ?? plan.Site;
-        if (round.Order.Attempt is { Number: > 1 } attempt)
-            draws = draws.Named($"{plan.Site}:{attempt.Number}");
+        if (round.Order.Attempt.Number > 1)
+            draws = draws.Named($"{plan.Site}:{round.Order.Attempt.Number}");
         if (fold is not null)
             draws = draws.Below($"fold-{fold}");
         var schedule = plan.Schedule ?? new BatchSchedule(plan.Run.Seed, draws, patients.Count, plan.Training.Batch);

@@ -11,7 +11,7 @@ internal sealed class PerturbedGradientWork(LocalStatistics statistics) : Summed
     public override GradientSource OpenGradients(RoundOrder order, IReadOnlyList<Example> patients, LocalTrainer trainer,
         CancellationToken cancellation)
     {
-        var attempt = order.Attempt!;
+        var attempt = order.Attempt;
         var draws = Statistics.DrawsOf(attempt);
         var regression = trainer.RegressionOf(patients);
         var weighted = Statistics.Method.RidgeChoice is { } choice

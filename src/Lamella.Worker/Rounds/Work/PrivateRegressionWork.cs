@@ -6,7 +6,7 @@ internal sealed class PrivateRegressionWork(PrivateRegression method, LocalStati
     public override GradientSource OpenGradients(RoundOrder order, IReadOnlyList<Example> patients, LocalTrainer trainer,
         CancellationToken cancellation)
     {
-        var attempt = order.Attempt!;
+        var attempt = order.Attempt;
         var rows = ReadRows(patients, trainer);
         var noise = Statistics.DrawsOf(attempt).OpenNoise(order);
         return (state, round) => ((PrivateFit)Fits).Sum(round, state.Weights, rows, sum => method.GetNoise(sum, attempt.Sites), noise);

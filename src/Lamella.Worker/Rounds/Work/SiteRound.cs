@@ -37,7 +37,7 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
 
     /// <summary>Writes an update of the shared weights in the strategy's format.</summary>
     public void WriteUpdate(Stream stream, float[] update) =>
-        new VectorFormat(Shared, UpdateLayout.Parts(plan.Strategy), plan.Training.UpdatePrecision).Write(stream, update);
+        new VectorFormat(Shared, UpdateLayout.Parts(plan.Strategy)).Write(stream, update);
 
     /// <summary>Describes a training update with the losses that the order asks for; its file is not known yet.</summary>
     /// <param name="validated">The weights whose loss on validation patients is reported; null for none.</param>
@@ -55,7 +55,7 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
 
     private SiteExamples HideDroppedColumns()
     {
-        if (order.Attempt is null || order.Attempt.Dropped.IsEmpty)
+        if (order.Attempt.Dropped.IsEmpty)
             return Unhidden;
         return plan.Statistics!.Hide(Unhidden, order.Attempt.Dropped);
     }

@@ -77,7 +77,7 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
                 Clinical = compared.ReadClinical(byId),
                 OfSlides = TestScores.PredictSlides(model, round.Trainer, weights, patients, round.Cancellation),
                 Covariates = byId.ConvertAll(patient => patient.Covariates.ToArray()),
-                RareColumns = [.. round.Order.Attempt!.Dropped.Select(name => columns.IndexOf(name))],
+                RareColumns = [.. round.Order.Attempt.Dropped.Select(name => columns.IndexOf(name))],
                 Tiles = model.Inputs.Bags is null ? null : [.. byId.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
             };
         }

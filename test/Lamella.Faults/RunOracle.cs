@@ -1,15 +1,15 @@
 namespace Lamella.Faults;
 
-/// <summary>Checks a masked run that has ended: attempts end for a cause, every sum is right, and the status is true.</summary>
+/// <summary>Checks a run that has ended: attempts end for a cause, every sum is right, and the status is true.</summary>
 /// <param name="events">The whole ledger.</param>
 /// <param name="violations">Receives what does not hold.</param>
-internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState run, List<LedgerEvent> events, List<string> violations)
+internal sealed class RunOracle(SimulatedFederation federation, RunState run, List<LedgerEvent> events, List<string> violations)
 {
     private readonly RunPlan plan = federation.PlanOf(run.Run);
 
     public void Check()
     {
-        var (sums, attempts) = (new PlainSums(plan, federation.Truth.Masks), new Dictionary<int, AttemptOpened>());
+        var (sums, attempts) = (new PlainSums(plan, federation.Truth), new Dictionary<int, AttemptOpened>());
         var (context, isShort, lastRound, isConverged) = (-1, false, 0, false);
         List<MaskedUpdate>? updates = null;
         var tallied = new List<int>();
@@ -57,8 +57,8 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
     /// <summary>Gets what the files of a round hide; null unless they are those of all sites of the attempt for this very round.</summary>
     private List<MaskedUpdate>? FindUpdates(RoundClosed closed, int context, AttemptOpened attempt)
     {
-        var updates = closed.Contributions.Select(c => federation.Truth.Masks.Find(c.Update)).OfType<MaskedUpdate>()
-            .Where(u => u.Order.Attempt!.Context.Index == context).ToList();
+        var updates = closed.Contributions.Select(c => federation.Truth.Find(c.Update)).OfType<MaskedUpdate>()
+            .Where(u => u.Order.Attempt.Context.Index == context).ToList();
         var expected = attempt.Sites.Where(site => closed.Round > plan.TotalRounds || plan.Protocol.MainSites.Contains(site));
         if (updates.Select(u => u.Site).SequenceEqual(expected) && updates.Count == closed.Contributions.Length)
             return updates;

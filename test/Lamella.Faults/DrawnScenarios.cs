@@ -1,10 +1,12 @@
 namespace Lamella.Faults;
 
-/// <summary>Draws federations whose studies are masked: networks and regressions, with one run or two in the same attempts.</summary>
-internal static class MaskedScenarios
+/// <summary>Draws federations: networks and regressions, with one run or two in the same attempts.</summary>
+internal static class DrawnScenarios
 {
     /// <summary>How long an absent hospital is waited for.</summary>
     public static readonly TimeSpan Deadline = TimeSpan.FromMinutes(20);
+
+    private static readonly ImmutableArray<string> Covariates = ["x0", "x1", "x2"];
 
     /// <summary>The work of a seed grows with the square of its sites, so few are drawn more often.</summary>
     private static readonly int[] SiteCounts = [3, 3, 3, 4, 4, 4, 4, 4, 5, 6];
@@ -12,7 +14,7 @@ internal static class MaskedScenarios
     /// <summary>Faults that end attempts are drawn more often, so that they meet each other.</summary>
     private static readonly FaultKind[] Kinds =
     [
-        .. Enum.GetValues<FaultKind>().Except(SiteMoves.KindsOf(isMasked: true)), FaultKind.ConsentWithdrawn, FaultKind.ConsentWithdrawn,
+        .. Enum.GetValues<FaultKind>().Except(SiteMoves.Kinds), FaultKind.ConsentWithdrawn, FaultKind.ConsentWithdrawn,
         FaultKind.SiteRestored, FaultKind.SiteRestored, FaultKind.HospitalAway, FaultKind.WorkDiffers,
     ];
 
@@ -41,25 +43,41 @@ internal static class MaskedScenarios
         var fault = new PlannedFault(Kinds[random.NextInt(Kinds.Length)], sites[random.NextInt(sites.Count)],
             TimeSpan.FromSeconds(random.NextInt(720)), TimeSpan.FromSeconds(10 + random.NextInt(random.NextInt(4) == 0 ? 1800 : 400)),
             random.NextInt(40));
-        return fault switch
-        {
-            { Kind: FaultKind.HospitalAway } => fault with { For = fault.For + Deadline },
-            // Nobody can notice an inflated update under masks.
-            { Kind: FaultKind.LyingSite } when fault.Step % 5 == 1 => fault with { Step = 3 },
-            _ => fault,
-        };
+        return fault.Kind == FaultKind.HospitalAway ? fault with { For = fault.For + Deadline } : fault;
     }
 
     private static StudyProtocol DrawStudy(ref RandomStream random, ulong seed, int index, List<SiteId> sites)
     {
-        var plain = FaultScenario.DrawStudy(ref random, seed, index, sites);
-        var study = plain with
+        var study = new StudyProtocol
         {
-            Inputs = plain.Inputs with { Standardise = random.NextInt(2) == 0 ? Standardisation.Federated : Standardisation.Site },
+            Study = $"study-{index}",
+            Title = $"Simulated study {index}",
+            Seeds = [seed],
+            Sites = [.. sites.Select(s => new SiteSpec(s, SiteRole.Train))],
+            Dictionary =
+            [
+                .. Covariates.Select(name => new Variable { Name = name, Type = VariableType.Number, KnownAt = KnownAt.Diagnosis }),
+                new Variable { Name = "y", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later },
+            ],
+            Task = new BinaryTask("y", "yes"),
+            Inputs = new InputSpec
+            {
+                Clinical = Covariates,
+                Standardise = random.NextInt(2) == 0 ? Standardisation.Federated : Standardisation.Site,
+            },
+            Split = new ColumnSplit(),
+            Model = HeadPresets.Create("logistic"),
+            Training = new TrainingSpec
+            {
+                Rounds = 2 + random.NextInt(4),
+                RoundSteps = 10,
+                Batch = 4,
+                Optimiser = new OptimiserSpec { LearningRate = 0.1 },
+            },
+            Strategies = [new LbfgsSpec { Name = "regression" }],
+            Baselines = new BaselineSpec(),
+            Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion },
             Quorum = new QuorumSpec { Sites = sites.Count - random.NextInt(sites.Count - 2) },
-            Late = null,
-            Aggregation = null,
-
             SecureAggregation = new SecureAggregationSpec
             {
                 Blur = random.NextInt(3) > 0,
@@ -67,8 +85,8 @@ internal static class MaskedScenarios
                 Attempts = 1 + random.NextInt(3),
             },
         };
-        if (seed % 4 == 2)
-            study = WithTally(study);
+        if (seed % 8 == 2)
+            study = WithSubgroups(study);
         if (seed % 8 == 6)
             study = WithExternalHospital(study);
         return random.NextInt(8) switch
@@ -78,7 +96,7 @@ internal static class MaskedScenarios
             2 => study with { Strategies = [new ScaffoldSpec { Name = "fed" }] },
             3 => WithBags(study) with { Strategies = [new FedAvgSpec { Name = "fed" }] },
             4 => study with { Strategies = [new FedAvgSpec { Name = "fed" }, new LbfgsSpec { Name = "regression" }] },
-            _ => study with { Strategies = [new LbfgsSpec { Name = "regression" }] },
+            _ => study,
         };
     }
 
@@ -93,14 +111,9 @@ internal static class MaskedScenarios
     private static StudyProtocol WithExternalHospital(StudyProtocol study) => study with
     {
         Sites = [.. study.Sites[..^1], study.Sites[^1] with { Role = SiteRole.External }],
-        Analyses = study.Analyses! with { Version = 2 },
     };
 
-    private static StudyProtocol WithTally(StudyProtocol study) => study with
-    {
-        // Half of them have the further rounds of the small regressions.
-        Analyses = new AnalysesSpec { Subgroups = study.Seeds[0] % 8 == 2 ? [new() { Variable = "x0", Cuts = [0] }] : null },
-        Dictionary = study.Dictionary.Add(
-            new() { Name = study.Task.OutcomeVariables[0], Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later }),
-    };
+    /// <summary>Subgroups add the rounds of the small regressions to the tally.</summary>
+    private static StudyProtocol WithSubgroups(StudyProtocol study) =>
+        study with { Analyses = study.Analyses! with { Subgroups = [new() { Variable = "x0", Cuts = [0] }] } };
 }

@@ -1,6 +1,6 @@
 namespace Lamella.Faults;
 
-/// <summary>Follows a masked run with the sites' plain values: whole arrays, one after the other, without keys or files.</summary>
+/// <summary>Follows a run with the sites' plain values: whole arrays, one after the other, without keys or files.</summary>
 internal sealed class PlainSums
 {
     /// <summary>Sites round each value to a multiple of 2^-27.</summary>
@@ -10,16 +10,16 @@ internal sealed class PlainSums
     private const double Tolerance = 1e-5;
 
     private readonly RunPlan plan;
-    private readonly MaskTruth truth;
+    private readonly GroundTruth truth;
     private readonly MaskedLayout layout;
     private readonly Memory<float>[] serverState;
     private float[] model;
     private FitState? fits;
     private ImmutableArray<string> dropped = [];
 
-    public PlainSums(RunPlan plan, MaskTruth truth)
+    public PlainSums(RunPlan plan, GroundTruth truth)
     {
-        (this.plan, this.truth, layout) = (plan, truth, MaskedLayout.Of(plan.Protocol, plan.Run.Strategy)!);
+        (this.plan, this.truth, layout) = (plan, truth, plan.Protocol.Plan[plan.Run.Strategy].Layout);
         model = plan.Model.InitialWeights(plan.Run.Seed)[..plan.Manifest.TotalCount];
         serverState = ToyTraining.InitialServerState(plan);
         Restart();
@@ -61,17 +61,16 @@ internal sealed class PlainSums
 
     private bool FollowsNetwork(RoundAggregated result, List<MaskedUpdate> updates)
     {
-        var sites = updates.Select(u => new Contribution(u.Site, u.Samples)).ToArray();
-        var delta = Weigh(plan.Strategy.Weights(sites), 0);
-        var control = !plan.Strategy.HasControl ? []
-            : Weigh(plan.Strategy.ControlWeights(sites, new Population(sites.Length, sites.Sum(s => s.Samples))), model.Length);
+        var weights = updates.ConvertAll(u => plan.Strategy.Weigh(u.Samples));
+        var delta = Average(first: 0);
+        var control = plan.Strategy.HasControl ? Average(first: model.Length) : [];
         var next = new float[model.Length];
         plan.Strategy.Apply(model, delta, control, serverState, next);
         model = next;
         return IsClose(result.Model, model) && result.ServerState.Zip(serverState).All(v => IsClose(v.First, v.Second.ToArray()));
 
-        double[] Weigh(double[] weights, int first) =>
-            [.. Enumerable.Range(first, model.Length).Select(i => updates.Zip(weights, (u, weight) => weight * u.Values[i]).Sum())];
+        double[] Average(int first) => [.. Enumerable.Range(first, model.Length)
+            .Select(i => updates.Zip(weights, (u, weight) => weight * u.Values[i]).Sum() / weights.Sum())];
     }
 
     private bool IsClose(string blob, float[] due) => Safetensors.Read(new MemoryStream(truth.Models[blob]), plan.Manifest, "The model")
