@@ -31,43 +31,61 @@ internal static class StudyFiles
     /// <param name="view">The model as the public report shows it.</param>
     private static void WriteFiles(string folder, ReportModel model, ReportView view)
     {
-        Directory.CreateDirectory(Path.Combine(folder, FigureFiles.FolderName));
+        Directory.CreateDirectory(folder);
         ResultsFile.Write(Path.Combine(folder, ReportFindings.FileName), view.Findings);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), model.Comparisons);
         StudyTables.WriteSummary(folder, model);
         StudyTables.WriteComparisons(folder, model.Comparisons);
         StudyTables.WriteCurves(folder, model);
-        StudyTables.WriteTotals(folder, model);
-        EffectTables.Write(folder, view.Findings);
-        if (!model.Patients.IsEmpty && model.SummedPatients.IsEmpty)
-        {
-            var patients = new PatientTable(view.Model);
-            StudyTables.Write(Path.Combine(folder, PatientTable.FileName), patients.Heads(id => id), patients.Rows());
-        }
-        else if (!model.SummedPatients.IsEmpty)
-        {
-            var summed = new SummedPatientTable(view);
-            StudyTables.Write(Path.Combine(folder, PatientTable.FileName), summed.Heads, summed.ListRows());
-        }
-
         CoefficientTable.Write(folder, model);
-        FormerFileNames.Write(folder, model.Protocol);
         WriteText(Path.Combine(folder, ProtocolYaml.FileName),
             ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
         var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), view);
-        var contents = new ReportContents(view, page);
+        if (model.HasTotals)
+        {
+            StudyTables.WriteTotals(folder, model);
+            EffectTables.Write(folder, view.Findings);
+            WritePatients(folder, view);
+            WriteChecklists(folder, new ReportContents(view, page));
+            WriteFigures(Path.Combine(folder, FigureFiles.FolderName), view, page);
+            WriteMembersReport(folder, model, page);
+        }
+
+        SharingNote.Write(folder, view);
+        ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
+    }
+
+    /// <summary>Writes the table of patients from the totals. Where they have none, only a simulation knows the patients.</summary>
+    private static void WritePatients(string folder, ReportView view)
+    {
+        var path = Path.Combine(folder, PatientTable.FileName);
+        if (!view.Model.SummedPatients.IsEmpty)
+        {
+            var summed = new SummedPatientTable(view);
+            StudyTables.Write(path, summed.Heads, summed.ListRows());
+        }
+        else if (!view.Model.Patients.IsEmpty)
+        {
+            var patients = new PatientTable(view.Model);
+            StudyTables.Write(path, patients.Heads(id => id), patients.Rows());
+        }
+    }
+
+    private static void WriteChecklists(string folder, ReportContents contents)
+    {
         WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(contents));
-        if (model.Protocol is { Analyses: not null, Task: BinaryTask or SurvivalTask })
+        if (contents.View.Protocol.Task is BinaryTask or SurvivalTask)
             WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(contents));
-        var figures = Path.Combine(folder, FigureFiles.FolderName);
+    }
+
+    private static void WriteFigures(string figures, ReportView view, XElement page)
+    {
+        Directory.CreateDirectory(figures);
         FigureFiles.Write(figures, page);
         foreach (var (name, figure) in view.Setting.ListFurtherFigures(view))
             FigureFiles.WriteAs(figures, name, figure);
-        if (LearningSection.BuildAbsentValidation(model.Protocol) is { } notice)
+        if (LearningSection.BuildAbsentValidation(view.Protocol) is { } notice)
             FigureFiles.Write(figures, notice);
-        WriteMembersReport(folder, model, page);
-        SharingNote.Write(folder, view);
-        ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
     }
 
     /// <summary>Gives members what the public report withholds. A figure that only they get keeps its public file, with a notice.</summary>

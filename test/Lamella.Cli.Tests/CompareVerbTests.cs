@@ -39,26 +39,27 @@ public sealed class CompareVerbTests : FolderTests
         return output.ToString();
     }
 
+    /// <summary>Writes a folder like those of the first releases, which have comparisons and no findings.</summary>
     private void WriteStudy(string name, string metric, double value, params string[] overrides)
     {
         var protocol = ProtocolReader.ReadOrThrow(Sample, overrides);
         var hash = ProtocolEncoding.Hash(protocol);
-        StudyFiles.Write(PathOf(name), new ReportModel
+        var figure = new ArmSummary(ArmNames.Federated, "FedAvg", ScopeNames.Pooled, value, 0, value - 0.05, value + 0.05, 5, 129);
+        var difference = new ArmComparison
         {
-            Protocol = protocol,
-            Results = new StudyResults(protocol.Study, hash, []),
-            Comparisons = new StudyComparisons(protocol.Study, hash, metric,
-                [new ArmSummary(ArmNames.Federated, "FedAvg", ScopeNames.Pooled, value, 0, value - 0.05, value + 0.05, 5, 129)],
-                [
-                    new ArmComparison
-                    {
-                        Strategy = "FedAvg", Against = StudyComparisons.OwnModel, Arm = ArmNames.OwnModels, Scope = ScopeNames.MeanOfSites,
-                        Mean = 0.02, Low = 0.01, High = 0.03, Verdict = VerdictKind.Better, N = 129, PerSeed = [],
-                    },
-                ]),
-            Predictions = [],
-            Sites = [],
-            RerunCommand = "",
-        }, []);
+            Strategy = "FedAvg",
+            Against = StudyComparisons.OwnModel,
+            Arm = ArmNames.OwnModels,
+            Scope = ScopeNames.MeanOfSites,
+            Mean = 0.02,
+            Verdict = VerdictKind.Better,
+            N = 129,
+            PerSeed = [],
+        };
+        var comparisons = new StudyComparisons(protocol.Study, hash, metric, [figure], [difference]);
+        ResultsFile.Write(PathOf(name, ResultsFile.ResultsName), new StudyResults(protocol.Study, hash, []));
+        File.WriteAllText(PathOf(name, ResultsFile.ComparisonsName), JsonSerializer.Serialize(comparisons, ResultsFile.Options));
+        File.WriteAllText(PathOf(name, ProtocolYaml.FileName), ProtocolYaml.Write(protocol, protocol.Seeds));
+        File.WriteAllText(PathOf(name, ReportWriter.FileName), "");
     }
 }

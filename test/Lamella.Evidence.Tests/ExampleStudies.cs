@@ -14,10 +14,12 @@ internal static class ExampleStudies
             Seeds = [.. Enumerable.Range(42, seeds).Select(s => (ulong)s)],
             Sites = [.. Enumerable.Range(0, sites).Select(i => new SiteSpec(new SiteId(((string[])["north", "port", "river", "valley",
                 "west"])[i]), i == 3 ? SiteRole.External : SiteRole.Train, $"Hospital {(char)('A' + i)}"))],
-            Dictionary = [
-                new Variable { Name = "age", Meaning = "Age", Type = VariableType.Number, Unit = "years", KnownAt = KnownAt.Diagnosis },
+            Dictionary =
+            [
+                Number("age", typical: 60, spread: 10, KnownAt.Diagnosis) with { Meaning = "Age", Unit = "years" },
                 new Variable { Name = "grade", Type = VariableType.Code, Codes = ["low", "high"], KnownAt = KnownAt.Diagnosis },
-                new Variable { Name = "y", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later }],
+                .. ListOutcomes(task),
+            ],
             Task = task,
             Inputs = new InputSpec { Clinical = ["age", "grade"], Bags = new BagInput { Dimension = 64 }, Fusion = Fusion.Late },
             Split = new ColumnSplit(),
@@ -25,6 +27,8 @@ internal static class ExampleStudies
             Training = new TrainingSpec { Rounds = 10, RoundSteps = 20, Batch = 8, Optimiser = new OptimiserSpec { LearningRate = 0.001 } },
             Strategies = [new FedAvgSpec { Name = "fedavg" }, new FedProxSpec { Name = "fedprox", Mu = 0.1 }],
             Baselines = new BaselineSpec(),
+            SecureAggregation = new SecureAggregationSpec(),
+            Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion },
             Reporting = new ReportingSpec { MinimumCell = minimumCell, Bootstrap = 200 },
         };
 
@@ -62,6 +66,21 @@ internal static class ExampleStudies
             ModelSha256 = p.Arm == ArmNames.Ensemble ? null : new string('a', 64),
             Metrics = RunScorer.Evaluate(protocol, p, RunScorer.CountedSites(protocol, predictions)),
         })]);
+
+    private static Variable Number(string name, double typical, double spread, KnownAt knownAt = KnownAt.Later) =>
+        new() { Name = name, Type = VariableType.Number, Typical = typical, Spread = spread, KnownAt = knownAt };
+
+    private static Variable[] ListOutcomes(TaskSpec task)
+    {
+        var code = new Variable { Name = task.OutcomeVariables[0], Type = VariableType.Code, KnownAt = KnownAt.Later };
+        return task switch
+        {
+            BinaryTask => [code with { Codes = ["no", "yes"] }],
+            MulticlassTask several => [code with { Codes = several.Classes }],
+            SurvivalTask survival => [Number(survival.Time, typical: 1500, spread: 900), Number(survival.Event, typical: 0, spread: 1)],
+            _ => [Number(code.Name, typical: 10, spread: 3)],
+        };
+    }
 
     private static PredictionTable Table(StudyProtocol protocol, string arm, string? strategy, ulong seed, double signal, int testPerSite,
         SiteId? home)

@@ -2,13 +2,10 @@ namespace Lamella.Evidence.Tests;
 
 public sealed class RecipePromiseTests
 {
-    [Theory]
-    [InlineData("drafted-private")]
-    [InlineData("private")]
-    [InlineData("private", "analyses={}")]
-    public void A_simulation_promises_no_guarantee(string way, params string[] settings)
+    [Fact]
+    public void A_simulation_promises_no_guarantee()
     {
-        var protocol = TrainingWays.Of(way, [.. settings, "reporting.bootstrap=10"]);
+        var protocol = TrainingWays.Of("drafted-private", "reporting.bootstrap=10");
         var report = ExampleReports.Model(protocol, testPerSite: 10);
         var texts = protocol.Texts;
 
@@ -24,18 +21,10 @@ public sealed class RecipePromiseTests
     [InlineData("drafted-two", 0)]
     public void A_report_on_slides_says_if_the_number_of_tiles_was_not_checked(string way, int sentences)
     {
-        var report = ExampleReports.Model(TrainingWays.Of(way, "reporting.bootstrap=10"), testPerSite: 10);
+        var report = ExampleReports.Model(TrainingWays.Of(way, "reporting.bootstrap=10"));
         var measured = new ReportedFigure(FigureKind.TileCount, "") { Value = 0.5 };
 
         Assert.Equal(sentences, new ReportView(report).Findings.Limits.Count(limit => limit.Contains("was not tried")));
         Assert.Empty(StudyLimits.ListUntried(report, [measured]));
-    }
-
-    [Fact]
-    public void Every_way_but_a_draft_is_named_as_an_older_recipe()
-    {
-        var current = TrainingWays.Settings.Keys.Where(way => TrainingWays.Of(way).Texts.NameOlderRecipe() is null);
-
-        Assert.Equal(["drafted", "drafted-private", "drafted-two"], current);
     }
 }

@@ -41,13 +41,9 @@ public sealed class RecordedTextTests
             .SelectMany(view => MethodsSection.Build(view).Elements("p").Concat(SupplementSection.Build(view).Elements("p")))
             .Select(paragraph => paragraph.Value).Where(text => !text.StartsWith("Software:", StringComparison.Ordinal)));
 
-    private static ReportView ViewReport(StudyProtocol model)
-    {
-        // Totals of too few patients would give no figures, and so no methods.
-        var tested = model.Analyses is null ? 10 : 120;
-        var report = ExampleReports.Model(model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: tested);
-        return new ReportView(ExampleTallies.AddTo(report));
-    }
+    /// <summary>Totals of too few patients would give no figures, and so no methods.</summary>
+    private static ReportView ViewReport(StudyProtocol model) =>
+        new(ExampleReports.Model(model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 120));
 
     /// <summary>Gets a line for each value, and for each record of values.</summary>
     private static IEnumerable<string> Flatten(string path, JsonElement node) => node.ValueKind switch

@@ -88,11 +88,6 @@ internal static class StudyFindingsWriter
             output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
         foreach (var group in protocol.Plan.Groups.HeldOut)
             output.WriteLine($"  held out    {Disclosure.DescribeHeldOut(protocol, group)}");
-        if (protocol.Texts.NameOlderRecipe() is { } older)
-        {
-            output.WriteLine($"  recipe      an older one: {older}");
-            output.WriteLine("              For a new study, take a draft of 'study new' (docs/reference/older-protocols.md).");
-        }
 
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
     }

@@ -110,7 +110,7 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
     }
 
     private static bool HasNoisyCount(StudyProtocol study) =>
-        study.Plan.HasTotals && !study.Setting.TestsEveryPatient(study);
+        !study.Setting.TestsEveryPatient(study);
 
     private static string DescribePatients(ComparedFigure row)
     {

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>
-/// Turns the scores that sites signed into results and comparisons. It reports each site's values and their unweighted mean; it never pools
+/// Turns the scores that sites signed into results and figures. It reports each site's values and their unweighted mean; it never pools
 /// patients. It gives an interval only where a site signed one for that value.
 /// </summary>
 internal sealed class DeployedResults
@@ -11,8 +11,8 @@ internal sealed class DeployedResults
     private readonly ImmutableArray<string> metrics;
     private readonly List<(string Strategy, DeployedRun[] Runs)> strategies;
 
-    /// <summary>The models of each run.</summary>
-    private readonly ImmutableArray<string> runArms;
+    /// <summary>The training sites that count in means: those with a figure for every model, so that all means cover the same.</summary>
+    private readonly ImmutableArray<SiteId> counted;
 
     public DeployedResults(DeployedHistory history)
     {
@@ -20,23 +20,12 @@ internal sealed class DeployedResults
         protocol = history.Study.Protocol;
         metrics = [.. MetricSet.For(protocol.Task).Metrics.Select(m => m.Name)];
         strategies = [.. history.Ended.GroupBy(r => r.Strategy).Select(g => (g.Key, g.ToArray()))];
-        runArms = [.. ArmNames.ScoredBySites(protocol, trains: true).Where(a => a != ArmNames.OwnModels)];
         var sites = protocol.MainSites;
         var scored = history.Ended.Where(r => sites.Any(s => r.FindScore(s) is not null)).ToList();
-        Counted = scored.Count == 0 ? [] : [.. sites.Where(site => scored.All(run =>
-            runArms.All(arm => Value(run.FindScore(site, arm)) is not null)
-            && (!protocol.Baselines.Local || Value(history.Own(site, run.Seed)) is not null)))];
-
-        // A hospital that tested a single patient of an outcome signs no variance, and would pretend to know its result exactly.
-        if (Counted.RemoveAll(site => scored.TrueForAll(run => run.FindScore(site)?.Difference is null)) is { IsEmpty: false } varied)
-            Counted = varied;
+        bool HasFigures(SiteId site, DeployedRun run) =>
+            Value(run.FindScore(site)) is not null && (!protocol.Baselines.Local || Value(history.Own(site, run.Seed)) is not null);
+        counted = scored.Count == 0 ? [] : [.. sites.Where(site => scored.TrueForAll(run => HasFigures(site, run)))];
     }
-
-    /// <summary>
-    /// Gets the training sites that count in means: those with a primary metric for every model. Means of different models thus cover the
-    /// same sites.
-    /// </summary>
-    public ImmutableArray<SiteId> Counted { get; }
 
     private string Primary => metrics[0];
 
@@ -48,49 +37,28 @@ internal sealed class DeployedResults
     public StudyResults Results() => new(protocol.Study, history.Study.Study, [.. FederatedRuns(), .. OwnMeans(), .. Own()]);
 
     /// <summary>Gets the figures that follow from the signed scores.</summary>
-    /// <param name="comparesOwnModels">Whether the differences from own models are wanted. Otherwise the totals give them.</param>
-    public ModelFigures Measure(bool comparesOwnModels)
+    public ModelFigures Measure()
     {
-        IEnumerable<ArmFigure> figures =
-        [
-            .. from strategy in strategies
-               from arm in runArms
-               let id = RowNames.ReadArm(arm, strategy.Strategy)
-               from figure in Summaries(id, site => [.. strategy.Runs.Select(r => r.FindScore(site, arm))])
-               select figure,
-            .. Summaries(new ArmId(ArmKind.OwnModels), site => [.. Seeds.Select(seed => history.Own(site, seed))]),
-        ];
-        var compared = comparesOwnModels ? strategies.Where(s => s.Runs.All(run => run.State.Samples.Count > 1)) : [];
-        return new ModelFigures(protocol.Study, history.Study.Study, Primary)
-        {
-            Arms = protocol.Setting.AddIntervalOfMean([.. figures]),
-            Differences = [.. compared.SelectMany(s => Differences(s.Strategy, s.Runs))],
-        };
+        var figures = new List<ArmFigure>();
+        foreach (var (strategy, runs) in strategies)
+            figures.AddRange(Summaries(ArmId.Federated(strategy), site => [.. runs.Select(run => run.FindScore(site))]));
+        figures.AddRange(Summaries(new ArmId(ArmKind.OwnModels), site => [.. Seeds.Select(seed => history.Own(site, seed))]));
+        return new ModelFigures(protocol.Study, history.Study.Study, Primary) { Arms = [.. figures] };
     }
 
-    private IEnumerable<RunResult> FederatedRuns() =>
-        from run in strategies.SelectMany(s => s.Runs)
-        from arm in runArms
-        select ToRunResult(run, arm);
+    private IEnumerable<RunResult> FederatedRuns() => strategies.SelectMany(strategy => strategy.Runs).Select(ToRunResult);
 
-    private RunResult ToRunResult(DeployedRun run, string arm)
+    private RunResult ToRunResult(DeployedRun run) => new()
     {
-        var result = new RunResult
-        {
-            Arm = arm,
-            Strategy = run.Strategy,
-            Seed = run.Seed,
-            Rounds = 0,
-            Seconds = 0,
-            Status = run.State.Status == RunStatus.Completed ? null : StatusText.ToCode(run.State.Status),
-            Metrics = [.. Means(site => run.FindScore(site, arm)), .. Sites.SelectMany(site => ToMetricResults(run.FindScore(site, arm)))],
-        };
-        if (arm != ArmNames.Federated)
-            return result;
-
-        var milliseconds = (run.Ended - run.Opened) ?? 0;
-        return result with { Rounds = run.State.Round, Seconds = milliseconds / 1000.0, ModelSha256 = run.State.Model };
-    }
+        Arm = ArmNames.Federated,
+        Strategy = run.Strategy,
+        Seed = run.Seed,
+        Rounds = run.State.Round,
+        Seconds = ((run.Ended - run.Opened) ?? 0) / 1000.0,
+        ModelSha256 = run.State.Model,
+        Status = run.State.Status == RunStatus.Completed ? null : StatusText.ToCode(run.State.Status),
+        Metrics = [.. Means(run.FindScore), .. Sites.SelectMany(site => ToMetricResults(run.FindScore(site)))],
+    };
 
     private IEnumerable<RunResult> OwnMeans() =>
         from seed in Seeds
@@ -128,7 +96,7 @@ internal sealed class DeployedResults
     {
         foreach (var metric in metrics)
         {
-            var signed = Counted.Select(scoreOf).Where(s => Value(s, metric) is not null).ToList();
+            var signed = counted.Select(scoreOf).Where(s => Value(s, metric) is not null).ToList();
             if (signed.Count > 0)
                 yield return new MetricResult(ScopeNames.MeanOfSites, metric, signed.Average(s => Value(s, metric)), null, null,
                     (int)signed.Sum(s => s!.Patients), Sites: signed.Count);
@@ -137,12 +105,12 @@ internal sealed class DeployedResults
 
     private IEnumerable<ArmFigure> Summaries(ArmId arm, Func<SiteId, ModelScored?[]> seedsOf)
     {
-        var counted = Counted.Select(seedsOf).ToList();
-        if (counted.Count > 0)
+        var inMean = counted.Select(seedsOf).ToList();
+        if (inMean.Count > 0)
         {
-            var means = Enumerable.Range(0, counted[0].Length).Select(i => Mean(counted.Select(c => c[i]))).ToList();
+            var means = Enumerable.Range(0, inMean[0].Length).Select(i => Mean(inMean.Select(site => site[i]))).ToList();
             var spread = Spread.Of(means);
-            var mean = new ArmFigure(arm, PatientScope.MeanOfHospitals) { Patients = counted.Sum(Patients), Hospitals = counted.Count };
+            var mean = new ArmFigure(arm, PatientScope.MeanOfHospitals) { Patients = inMean.Sum(Patients), Hospitals = inMean.Count };
             if (spread.Count > 0)
                 yield return mean.OverSeeds(spread);
         }
@@ -166,18 +134,15 @@ internal sealed class DeployedResults
         return figure.OverSeeds(Spread.Of(signed.Select(s => Value(s)))) with { Low = only?.Low, High = only?.High };
     }
 
-    private IEnumerable<ArmDifference> Differences(string strategy, DeployedRun[] runs) => OwnModelComparer.Measure(
-        protocol, strategy, [.. history.Study.TrainingSites.Select(site => new OwnModelDifference(
-            site, Patients(runs.Select(r => r.FindScore(site))),
-            [.. runs.Select(run => new SeedDifference(run.Seed, Value(run.FindScore(site)) - Value(history.Own(site, run.Seed))))],
-            runs.Select(r => r.FindScore(site)?.Difference).FirstOrDefault(d => d is not null)))], Counted,
-        runs.Where(run => FoldFits.FindLeader(protocol, run.State.Run) is null)
-            .Any(run => protocol.Plan.Recipe.HasConverged(protocol.Strategies.First(s => s.Name == strategy), run.Rounds) is not true));
-
     private double? Value(ModelScored? score, string? metric = null) =>
         score?.Metrics.FirstOrDefault(m => m.Name == (metric ?? Primary))?.Value;
 
-    private double? Mean(IEnumerable<ModelScored?> scores) => OwnModelComparer.Mean(scores.Select(s => Value(s)));
+    /// <summary>Gets the mean, or null if a value is missing: means over different hospitals are not comparable.</summary>
+    private double? Mean(IEnumerable<ModelScored?> scores)
+    {
+        var values = scores.Select(score => Value(score)).ToList();
+        return values.Contains(null) ? null : values.Average();
+    }
 
     private static int Patients(IEnumerable<ModelScored?> seeds) => (int)seeds.Max(s => s?.Patients ?? 0);
 }

@@ -10,6 +10,6 @@ internal sealed record DeployedRun(RunState State, ImmutableArray<RoundOutcome> 
 
     public ulong Seed => State.Run.Seed;
 
-    /// <summary>Gets a site's score of the run's federated model, or of what it made of it; null if it has signed none.</summary>
-    public ModelScored? FindScore(SiteId site, string arm = ArmNames.Federated) => State.ScoreOf(site, arm);
+    /// <summary>Gets a site's score of the run's federated model; null if it has signed none.</summary>
+    public ModelScored? FindScore(SiteId site) => State.ScoreOf(site, ArmNames.Federated);
 }

@@ -72,15 +72,11 @@ internal static class DeployedStudy
         return model with { Report = report };
     }
 
-    private static IReadOnlyList<ModelReport> CompareModels(DeployedHistory whole, string command, bool provesIdentity) =>
-        ModelComparer.Compare(whole.Study.Protocol,
-        [
-            .. whole.EachModel().Select(history => new ModelReport(Describe(history, command, provesIdentity), RunsOf(history))
-            {
-                SignedOverClinical = [.. history.Ended.SelectMany(r => r.State.Scores).Where(s => s.OverClinical is not null)
-                    .DistinctBy(s => s.Site).OrderBy(s => s.Site).Select(s => ((int)s.Patients, s.OverClinical!))],
-            }),
-        ], [.. whole.ListEarlierTrainings().Select(Count)]);
+    private static IReadOnlyList<ModelReport> CompareModels(DeployedHistory whole, string command, bool provesIdentity)
+    {
+        var models = whole.EachModel().Select(history => new ModelReport(Describe(history, command, provesIdentity), RunsOf(history)));
+        return ModelComparer.Compare(whole.Study.Protocol, [.. models], [.. whole.ListEarlierTrainings().Select(Count)]);
+    }
 
     private static StudyCounts Count(DeployedHistory study) =>
         new StudyCountsReader([.. study.EachModel().Select(model => Describe(model, command: "", provesIdentity: false))]).Read();
@@ -92,26 +88,21 @@ internal static class DeployedStudy
     private static ReportModel Describe(DeployedHistory history, string command, bool provesIdentity)
     {
         var figures = new DeployedResults(history);
-        var results = figures.Results();
         var tally = history.Runs.IsEmpty ? null : StudyTally.Read(history.Study, history.Runs[0].State);
-        var signed = figures.Measure(comparesOwnModels: !ReportModel.HasJointTotals(tally));
         return new ReportModel
         {
             Protocol = history.Study.Protocol,
-            Results = results,
-            Figures = ChanceCheck.Mark(history.Study.Protocol, results, signed),
-            Predictions = [],
+            Results = figures.Results(),
+            Figures = figures.Measure(),
             Sites = [.. history.Study.Protocol.Sites.OrderBy(s => s.Id).Select(s => Site(history, s))],
             Curves = [.. history.Runs.SelectMany(r => r.Rounds.Where(o => o.Round > 0)
                 .Select(o => new LearningCurvePoint(ArmNames.Federated, r.Strategy, r.Seed, o.Round, o.Loss, o.HoldoutLoss)))],
             RerunCommand = command,
             DroppedColumns = [.. history.Runs.SelectMany(r => r.State.Masks?.Dropped ?? []).Distinct()],
-            SummedPatients = history.Study.Runs.Select(run => history.State.RunOf(run).Masks?.Patients ?? [])
-                .FirstOrDefault(table => !table.IsEmpty, []),
             Attempts = history.Study.Attempt?.Number ?? 0,
             Failures = history.Study.Failures,
             Tally = tally,
-            Deployment = DescribeLedger(history, figures, provesIdentity),
+            Deployment = DescribeLedger(history, provesIdentity),
             Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",
         };
     }
@@ -124,7 +115,7 @@ internal static class DeployedStudy
         return new SiteSummary(site.Id, (int)trained, (int)tested, []);
     }
 
-    private static Deployment DescribeLedger(DeployedHistory history, DeployedResults figures, bool proves)
+    private static Deployment DescribeLedger(DeployedHistory history, bool proves)
     {
         var sites = history.Study.Protocol.Sites.Select(s => s.Id).Order().ToList();
         return new()
@@ -135,12 +126,7 @@ internal static class DeployedStudy
             ProvesIdentity = proves,
             Proposal = (history.Proposal.Entry, Date(history.Proposal.Time)),
             Consents = [.. sites.Select(s => Consent(history, s))],
-            ScoringStatuses = [.. sites.Select(s => CreateScoringStatus(history, s, figures.Counted.Contains(s)))],
-            Calibrations = [.. from run in history.Ended
-                               from site in sites
-                               let calibration = run.FindScore(site)?.Calibration
-                               where calibration is not null
-                               select (run.Strategy, site, calibration)],
+            ScoringStatuses = [.. sites.Select(s => CreateScoringStatus(history, s))],
         };
     }
 
@@ -158,15 +144,15 @@ internal static class DeployedStudy
         };
     }
 
-    private static SiteScoringStatus CreateScoringStatus(DeployedHistory history, SiteId site, bool counts)
+    private static SiteScoringStatus CreateScoringStatus(DeployedHistory history, SiteId site)
     {
         var ended = history.Ended.ToList();
         var arms = ArmNames.ScoredBySites(history.Study.Protocol, history.Study.TrainingSites.Contains(site));
         var own = arms.Contains(ArmNames.OwnModels) ? ended.Select(r => r.Seed).Distinct().ToList() : [];
-        var asked = (from run in ended from arm in arms where arm != ArmNames.OwnModels select run.FindScore(site, arm)).ToList();
+        var asked = ended.ConvertAll(run => run.FindScore(site));
         List<ModelScored> signed = [.. asked.Concat(own.Select(seed => history.Own(site, seed))).OfType<ModelScored>()];
         return new SiteScoringStatus(site, signed.Count, asked.Count + own.Count,
-            signed.Select(t => t.Withheld).FirstOrDefault(w => w.Length > 0) ?? "", counts);
+            signed.Select(t => t.Withheld).FirstOrDefault(w => w.Length > 0) ?? "");
     }
 
     private static string Date(long time) => DateTimeOffset.FromUnixTimeMilliseconds(time).ToString("d MMMM yyyy");

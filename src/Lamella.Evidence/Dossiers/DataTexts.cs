@@ -5,7 +5,9 @@ internal static class DataTexts
 {
     public const string Home = "at the hospital; never in a message";
 
-    public const string SumsLeave =
+    public const string ExactSumsLeave = $"{SumsLeave}, masked but without noise";
+
+    private const string SumsLeave =
         "the count, the sum and the sum of squares over all patients leave the hospital before the first round";
 
     /// <summary>Lists every variable of the study's dictionary, then images, ids, and model weights.</summary>
@@ -19,8 +21,8 @@ internal static class DataTexts
             data.Add(new DossierData(
                 "whole-slide images", "images of tissue", $"the hospital computes features from them: {bags.Dimension} numbers for each "
                     + $"{(bags.Kind == BagKind.Slide ? "slide" : "tile")}",
-                bags.UsesSums && protocol.NeedsSums && !HeldOutTexts.OnlyTallies(subject)
-                    ? $"the images: {Home}. {DescribeSums(protocol, bags)}" : Home));
+                bags.UsesSums && protocol.NeedsSums && !HeldOutTexts.OnlyTests(subject)
+                    ? $"the images: {Home}. {DescribeSums(bags)}" : Home));
         }
 
         if (protocol.Inputs.Bags?.Extraction is { } extraction)
@@ -57,18 +59,15 @@ internal static class DataTexts
         _ => "the hospital's administrator registers it; it is checked by hash",
     };
 
-    private static string DescribeSums(StudyProtocol protocol, BagInput bags)
+    private static string DescribeSums(BagInput bags)
     {
-        const string Statistics = $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}";
-        const string Repeated = "later studies that the hospital approves get the same sums, also after a patient has withdrawn consent";
-        return bags.Standardise switch
-        {
-            Standardisation.Noisy => $"{Statistics}. Extreme values are clipped, and the sums have noise, without a guarantee. A hospital "
-                + $"with fewer than {NoisySums.MinPatients} patients sends zeros. They are computed once for each extraction contract: "
-                + Repeated,
-            Standardisation.Reusable => $"{Statistics}{protocol.Texts.DescribeExactSums()}. They are computed once: {Repeated}",
-            _ => $"Of their features, {SumsLeave}{protocol.Texts.DescribeExactSums()}",
-        };
+        if (bags.Standardise != Standardisation.Noisy)
+            return $"Of their features, {ExactSumsLeave}";
+
+        return $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}. Extreme values are clipped, and the "
+            + $"sums have noise, without a guarantee. A hospital with fewer than {NoisySums.MinPatients} patients sends zeros. They are "
+            + "computed once for each extraction contract: later studies that the hospital approves get the same sums, also after a "
+            + "patient has withdrawn consent";
     }
 
     private static string MeaningOf(Variable variable)
@@ -100,7 +99,7 @@ internal static class DataTexts
         $"at the hospital; sums over patients leave with a little {Disclosure.NameNoise(protocol)}: see the remaining risks";
 
     private static bool IsAnalysed(StudyProtocol protocol, Variable variable) =>
-        protocol.Analyses?.ListVariables().Contains(variable.Name) is true;
+        protocol.Analyses!.ListVariables().Contains(variable.Name);
 
     private static string RoleOf(StudyProtocol protocol, Variable variable) =>
         protocol.Task.OutcomeVariables.Contains(variable.Name) ? "the outcome to predict"

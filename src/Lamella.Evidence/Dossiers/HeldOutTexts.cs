@@ -1,18 +1,15 @@
 namespace Lamella.Evidence;
 
-/// <summary>Describes what leaves a hospital about patients who only test a model, in studies that sum them under masks.</summary>
+/// <summary>Describes what leaves a hospital about patients who only test a model.</summary>
 internal static class HeldOutTexts
 {
     /// <summary>Gets whether a dossier is about hospitals that send totals, but never a model update.</summary>
-    public static bool OnlyTallies(DossierSubject subject)
+    public static bool OnlyTests(DossierSubject subject)
     {
         var protocol = subject.Protocol;
         var isExternal = subject.Hospital is { } hospital && !protocol.MainSites.Contains(hospital.Site);
-        return !protocol.Plan.Groups.HeldOut.IsEmpty && (protocol.IsEvaluation || isExternal);
+        return protocol.IsEvaluation || isExternal;
     }
-
-    /// <summary>Gets whether the dossier's hospitals train nothing, with totals or without.</summary>
-    public static bool OnlyTests(DossierSubject subject) => subject.Protocol.IsEvaluation || OnlyTallies(subject);
 
     /// <summary>Says who can read the totals of each held-out group that the dossier's hospitals are in; empty without any.</summary>
     public static string DescribeMasks(DossierSubject subject)

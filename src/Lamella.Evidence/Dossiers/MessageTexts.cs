@@ -31,8 +31,8 @@ internal static class MessageTexts
     public static IEnumerable<DossierRelease> ListReleases(DossierSubject subject)
     {
         var all = ListReleases(subject.Protocol.Plan);
-        if (!HeldOutTexts.OnlyTallies(subject))
-            return HeldOutTexts.OnlyTests(subject) ? [] : all;
+        if (!HeldOutTexts.OnlyTests(subject))
+            return all;
         var tallies = all.Where(release => release.Round == NameOf(RoundKind.Tally));
         return tallies.Select(release => release with { Masked = !HeldOutTexts.IsAlone(subject) });
     }
@@ -55,9 +55,8 @@ internal static class MessageTexts
 
     private static DossierMessage DescribeUpdate(DossierSubject subject)
     {
-        var texts = subject.Protocol.Texts;
-        var update = HeldOutTexts.OnlyTallies(subject) ? HeldOutTexts.DescribeUpdate(subject) : texts.DescribeUpdate();
-        var retention = $"at the coordinator: {texts.DescribeUpdateRetention(subject)}";
+        var update = HeldOutTexts.OnlyTests(subject) ? HeldOutTexts.DescribeUpdate(subject) : subject.Protocol.Texts.DescribeUpdate();
+        var retention = $"at the coordinator: {RetentionTexts.DescribeUpdates(subject)}";
         var message = Describe(EgressKinds.Update.Name, update.WhatFor, update.Recipient, retention);
         if (update.Content is not { } content)
             return message;

@@ -40,13 +40,12 @@ internal static class ProtectionTexts
     /// <summary>Lists how a hospital's files are combined with those of the others.</summary>
     public static IEnumerable<DossierProtection> ListOfMasks(DossierSubject subject)
     {
-        var protocol = subject.Protocol;
-        if (HeldOutTexts.OnlyTallies(subject))
-            return [new("Secure aggregation", HeldOutTexts.IsAlone(subject) ? Off : On, HeldOutTexts.DescribeMasks(subject))];
         if (HeldOutTexts.OnlyTests(subject))
-            return [];
-        var ofTraining = OfTraining(subject, protocol);
-        return protocol.Plan.Sum.HidesHospitals ? ofTraining.Append(ConfirmedKeys(subject.Hospital?.History)) : ofTraining;
+            return [new("Secure aggregation", HeldOutTexts.IsAlone(subject) ? Off : On, HeldOutTexts.DescribeMasks(subject))];
+        var masks = RecipientTexts.DescribeMasks(subject);
+        if (!subject.Protocol.Plan.Sum.HidesHospitals)
+            return [new("Secure aggregation", Off, masks)];
+        return [new("Secure aggregation", On, masks), ConfirmedKeys(subject.Hospital?.History)];
     }
 
     private static DossierProtection DescribeCell(StudyProtocol protocol)
@@ -57,24 +56,6 @@ internal static class ProtectionTexts
             return new(Name, Off, "The protocol does not withhold results on few patients.");
         return new(Name, On, protocol.Texts.DescribeSmallestCell(cell));
     }
-
-    private static DossierProtection KeptLayers(string[] kept) => new("Layers kept at the hospital", kept.Length == 0 ? Off : On,
-        kept.Length == 0 ? "All layers of the model are exchanged." : $"These layers stay at the hospital: {string.Join(", ", kept)}.");
-
-    /// <summary>Lists what protects the updates of a study that trains.</summary>
-    private static IEnumerable<DossierProtection> OfTraining(DossierSubject subject, StudyProtocol protocol) =>
-    [
-        KeptLayers([.. protocol.EachModel().SelectMany(m => m.Training.KeepLocal).Distinct()]),
-        new("Robust averaging", protocol.Aggregation is null ? Off : On, protocol.Aggregation switch
-        {
-            null => "A weighted mean, or the strategy's own rule. A manipulated update that looks plausible is not detected.",
-            MedianSpec => "Each weight is the median of the hospitals' weights.",
-            TrimmedMeanSpec t => $"The largest and smallest {Number(t.Trim * 100)} % of each weight are ignored.",
-            KrumSpec => "Krum: only the updates closest to the others are used.",
-            _ => "Large updates are scaled down to a maximum norm.",
-        }),
-        new("Secure aggregation", protocol.Plan.Sum.HidesHospitals ? On : Off, RecipientTexts.DescribeMasks(subject)),
-    ];
 
     private static DossierProtection ConfirmedKeys(DossierHistory? history)
     {
@@ -87,6 +68,4 @@ internal static class ProtectionTexts
             return new(Name, On, Words);
         return new(Name, Off, $"{Words} Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}.");
     }
-
-    private static string Number(double number) => number.ToString("#,0.##");
 }

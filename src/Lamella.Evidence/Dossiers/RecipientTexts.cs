@@ -37,7 +37,7 @@ internal static class RecipientTexts
         return lines;
     }
 
-    /// <summary>Names who receives a training hospital's masked files, in a study with totals.</summary>
+    /// <summary>Names who receives a training hospital's masked files.</summary>
     public static string NameReadersOfSums(StudyProtocol protocol)
     {
         var occasion = protocol.Plan.HasRegression ? "in a regression and for the totals" : "for the totals";

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Lists what is kept, where, and how long.</summary>
 internal static class RetentionTexts
 {
-    public const string OneRound = "until the next round is recorded at the latest, then deleted";
+    private const string OneRound = "until the next round is recorded at the latest, then deleted";
 
     private const string Open = "no time limit";
 
@@ -27,14 +27,18 @@ internal static class RetentionTexts
         .. subject.Protocol.Texts.ListRecords(),
         new("who approved, rejected or revoked, and with which account", "hospital", Open),
         new("copy of the ledger", "hospital", $"{Open}; deleting an entry would break the chain of hashes"),
-        new(HeldOutTexts.OnlyTallies(subject) ? "files of totals" : "updates", "coordinator",
-            subject.Protocol.Texts.DescribeUpdateRetention(subject)),
+        new(HeldOutTexts.OnlyTests(subject) ? "files of totals" : "updates", "coordinator",
+            DescribeUpdates(subject)),
         new("models, the strategy's state, sums over hospitals", "coordinator", Open),
         new("ledger: protocol, approvals with names and roles, patient counts, metrics", "coordinator, every site, "
             + "everyone who is given a copy", $"{Open}; deleting an entry would break the chain of hashes"),
     ];
 
-    private static string DescribeWorkFiles(DossierSubject subject) => HeldOutTexts.OnlyTallies(subject)
+    /// <summary>Says how long the coordinator keeps a hospital's files.</summary>
+    public static string DescribeUpdates(DossierSubject subject) =>
+        HeldOutTexts.IsAlone(subject) ? $"{OneRound}; the totals stay in the ledger" : $"masked, {OneRound}";
+
+    private static string DescribeWorkFiles(DossierSubject subject) => HeldOutTexts.OnlyTests(subject)
         ? "models received, the hospital's files of totals, work records"
         : "models received, training states, the hospital's own model, its updates, work records";
 }

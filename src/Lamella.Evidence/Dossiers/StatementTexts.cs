@@ -50,18 +50,10 @@ internal static class StatementTexts
         ("work-failed", "The site failed to complete a round, or leaves an attempt. The error message stays at the site.",
             Fields(("run", Run), ("round", Round), ("code", "error code"), ("final", "true if the site will not retry"))),
         ("model-scored", "The site tested a finished model on the hospital's own test patients.", Fields(
-            ("run", Run), ("arm", "federated model, the hospital's own model, or the federated one fine-tuned there"),
+            ("run", Run), ("arm", "federated model, or the hospital's own model"),
             ("model", "hash of the model; salted, if the model stays at the hospital"),
             ("patients", "number of test patients; 0 if there are fewer than the smallest cell"),
-            ("withheld", "why the metrics are withheld"), ("metrics", "metrics over all test patients, such as AUC, with intervals"),
-            ("difference", "federated model minus the hospital's own: one number for each seed, the variance of their mean, and whether "
-                + $"fewer than {SiteDifference.SmallGroup} patients of an outcome were tested"),
-            ("overClinical", "in a study with several models, the same for a federated model on slides minus the one on clinical "
-                + "variables alone"),
-            ("calibration", "for the federated model under the first seed: expected number of positive patients, calibration line, and "
-                + "numbers of positive and negative patients by predicted probability, none between 0 and the smallest cell"),
-            ("tally", "from a hospital outside a masked sum: its own totals for the figures and analyses of the report, with noise and "
-                + "without masks"))),
+            ("withheld", "why the metrics are withheld"), ("metrics", "metrics over all test patients, such as AUC, with intervals"))),
         ("tiles-reviewed", "Pathologists at the hospital named the tissue in the parts of slides that decide the model's results. No image "
             + "leaves.", Fields(("run", Run), ("counts", "numbers of tiles by tissue: those that raise and lower results most, and random "
                 + "ones, rounded if from fewer patients than the smallest cell; number of patients and readers, how far the "
@@ -80,16 +72,14 @@ internal static class StatementTexts
     ];
 
     private static string Use(DossierSubject subject, string statement, string field) =>
-        subject.Protocol.Texts.FindUse(subject, statement, field) ?? GetUsualUse(subject, statement, field);
+        subject.Protocol.Texts.FindUse(statement, field) ?? GetUsualUse(subject, statement, field);
 
     private static string GetUsualUse(DossierSubject subject, string statement, string field) => (statement, field) switch
     {
         ("question-answered", _) => FieldUse.NotAsked,
-        ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTallies(subject) => FieldUse.NotAsked,
+        ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTests(subject) => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
-        ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
-        ("model-scored", "tally") => Figure(subject, SiteMetrics.Analyses),
         ("model-scored", _) => Figure(subject, SiteMetrics.TestMetrics),
         ("tiles-reviewed", _) => Figure(subject, SiteMetrics.TileCounts),
         ("data-checked", "trainingPatients") =>
@@ -104,7 +94,7 @@ internal static class StatementTexts
     };
 
     /// <summary>Says when a field leaves that needs a metric.</summary>
-    public static string Figure(DossierSubject subject, string metric) =>
+    private static string Figure(DossierSubject subject, string metric) =>
         !subject.Metrics.Contains(metric) ? FieldUse.NotAsked
         : subject.Hospital is { } own && !own.Policy.Metrics.Contains(metric) ? FieldUse.BlockedByPolicy
         : FieldUse.Requested;

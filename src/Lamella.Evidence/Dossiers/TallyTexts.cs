@@ -3,8 +3,6 @@ namespace Lamella.Evidence;
 /// <summary>Describes the totals from which a report's figures follow.</summary>
 internal static class TallyTexts
 {
-    public const string OnlyNoise = $"A hospital that does not approve '{SiteMetrics.Analyses}' sends only its noise.";
-
     /// <summary>Says who adds some noise, and lists what a patient adds.</summary>
     public static string Describe(DossierSubject subject, string noise)
     {
@@ -21,8 +19,7 @@ internal static class TallyTexts
     /// <summary>Names the ratios, subgroups and risk groups of a study.</summary>
     public static IEnumerable<string> ListAnalyses(StudyProtocol protocol)
     {
-        if (protocol.Analyses is not { } analyses)
-            yield break;
+        var analyses = protocol.Analyses!;
         if (analyses.AdjustFor is { } terms && (terms.Length > 0 || protocol.Inputs.Bags is not null))
             yield return $"{(protocol.Task is SurvivalTask ? "hazard" : "odds")} ratios of "
                 + ReportFormat.List([.. protocol.Inputs.Bags is null ? [] : (string[])["the slide score"], .. terms]);

@@ -56,7 +56,6 @@ internal static class ComparisonsExport
             IsUnfinished = ToMark(difference.IsUnfinished),
             IsOverfitted = ToMark(difference.IsOverfitted),
             IsAtChance = ToMark(difference.IsAtChance),
-            IsOutOfMean = ToMark(difference.IsOutOfMean),
             Detectable = difference.Detectable,
             N = difference.Patients,
             PerSeed = difference.PerSeed,

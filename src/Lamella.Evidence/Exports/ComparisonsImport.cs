@@ -16,9 +16,39 @@ internal static class ComparisonsImport
         LeakWarning = file.Warning,
     };
 
-    /// <summary>Reads the figures of a results folder that has no findings.</summary>
-    public static ModelFigures ReadFolder(string folder) =>
-        Read(ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+    /// <summary>Reads the main figures and the verdict of a results folder that has no findings.</summary>
+    public static ReportFindings ReadFindings(string folder, StudyProtocol protocol)
+    {
+        var all = Read(ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+        var model = all.Model ?? protocol.Strategies[0].Name;
+        var figures = all.Arms.Where(figure => figure.Arm == ArmId.Federated(model)).Select(ToFinding).ToList();
+        if (!figures.Exists(figure => figure.Kind == FigureKind.Overall))
+            figures.Add(new ReportedFigure(FigureKind.Overall, Method: "") { Absence = "The study has no figure over all patients." });
+
+        var verdict = VerdictText.GetKind(all.OverOwn);
+        return new ReportFindings
+        {
+            Model = model,
+            Figures = [.. figures],
+            Accuracy = null,
+            Together = new ReportAnswer(VerdictText.Question, VerdictText.GetHeadline(verdict), Sentences: [], verdict),
+            Slides = null,
+            Warnings = all.LeakWarning is null ? [] : [new ReportWarning(WarningKind.Leak, all.LeakWarning)],
+            AllFigures = all,
+        };
+    }
+
+    private static ReportedFigure ToFinding(ArmFigure figure) => new(figure.Scope.Kind, Method: "")
+    {
+        Value = figure.Value,
+        Low = figure.Low,
+        High = figure.High,
+        Level = figure.Low is null ? null : figure.Level ?? ReportFormat.UsualLevel,
+        Patients = figure.Patients,
+        Hospitals = figure.Hospitals ?? 0,
+        Sites = figure.Scope.Site is { } site ? [site.Value] : null,
+        Absence = figure.Value is null ? "The result is withheld or undefined." : null,
+    };
 
     private static ArmFigure Read(ArmSummary row) => new(RowNames.ReadArm(row.Arm, row.Strategy), RowNames.ReadScope(row.Scope))
     {
@@ -51,7 +81,6 @@ internal static class ComparisonsImport
             IsUnfinished = row.IsUnfinished is true,
             IsOverfitted = row.IsOverfitted is true,
             IsAtChance = row.IsAtChance is true,
-            IsOutOfMean = row.IsOutOfMean is true,
         };
     }
 

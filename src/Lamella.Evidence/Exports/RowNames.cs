@@ -8,8 +8,6 @@ internal static class RowNames
         (ArmKind.Federated, ArmNames.Federated),
         (ArmKind.Ensemble, ArmNames.Ensemble),
         (ArmKind.Pooled, ArmNames.Pooled),
-        (ArmKind.LeftOut, ArmNames.LeftOut),
-        (ArmKind.FineTuned, ArmNames.FineTuned),
         (ArmKind.OwnModels, ArmNames.OwnModels),
         (ArmKind.ClinicalModel, StudyComparisons.ClinicalModel),
         (ArmKind.HospitalShortcut, ShortcutNames.Hospital),

@@ -22,8 +22,6 @@ internal static class RunRows
     extension(PredictionTable table)
     {
         public ArmId ArmId => RowNames.ReadArm(table.Arm, table.Strategy);
-
-        public ImmutableArray<PredictionRow> TestRows(PatientScope scope) => table.TestRows(RowNames.Of(scope));
     }
 
     extension(LearningCurvePoint point)

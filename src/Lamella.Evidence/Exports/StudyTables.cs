@@ -39,18 +39,13 @@ internal static class StudyTables
             writer.WriteLine(string.Join(',', row.Select(cell => CsvCell.Write($"{cell}"))));
     });
 
-    /// <summary>Writes the totals of the tally, if the study has one. Those that a hospital signed alone have its id.</summary>
-    public static void WriteTotals(string folder, ReportModel model)
-    {
-        if (model.Tally is not { } tally)
-            return;
-        Write(Path.Combine(folder, TotalsName), ["site", "tally", "cell", "total"],
-            from part in tally.Hospitals.Concat(tally.External).Select(h => (Site: h.Site.Value, h.Totals))
-                .Prepend((Site: "", Totals: model.Protocol.Plan.Methods[0].Tally!.SelectSent(tally.Totals)))
-            from total in part.Totals
-            from cell in total.Cells.Index()
-            select (string[])[part.Site, total.Name, $"{cell.Index}", $"{cell.Item}"]);
-    }
+    /// <summary>Writes the totals of the tally. They are about all hospitals together, so their first column is empty.</summary>
+    public static void WriteTotals(string folder, ReportModel model) => Write(
+        Path.Combine(folder, TotalsName),
+        ["site", "tally", "cell", "total"],
+        from total in model.Protocol.Plan.Methods[0].Tally!.SelectSent(model.Tally!.Totals)
+        from cell in total.Cells.Index()
+        select (object?[])[null, total.Name, cell.Index, cell.Item]);
 
     private static IEnumerable<object?[]> ListSummaryRows(ReportModel model, ArmSummary arm)
     {

@@ -41,8 +41,7 @@ internal static class CoefficientTable
     private static List<(ulong Seed, float[] Weights)> Read(string folder, ReportModel model)
     {
         var p = model.Protocol;
-        if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || p.Tune is not null
-            || FoldFits.CountMembers(p) > 1)
+        if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || FoldFits.CountMembers(p) > 1)
             return [];
         var manifest = UpdateLayout.ShapeOf(p).Manifest.Shared();
         var columns = new List<(ulong Seed, float[] Weights)>();

@@ -21,8 +21,7 @@ internal static partial class ProtocolYaml
     /// <summary>Keys that come first, in this order; the others follow by name.</summary>
     private static readonly string[] Order = [
         "kind", "id", "name", "names", "head", "study", "title", "question", "caution", "seeds", "sites", "dictionary", "variable",
-        "include", "stain", "task", "inputs", "split", "model", "start", "training", "strategies", "models", "primary", "baselines",
-        "tune"];
+        "include", "stain", "task", "inputs", "split", "model", "start", "training", "strategies", "models", "primary", "baselines"];
 
     /// <summary>Gets the text of the file.</summary>
     /// <param name="seeds">The seeds that were run. They may differ from the protocol's.</param>
@@ -33,9 +32,6 @@ internal static partial class ProtocolYaml
         root["model"] = Model(protocol.Model, root["model"]!.AsObject());
         if (protocol.Inputs.Clinical.Length > 1 && protocol.Inputs.Clinical.SequenceEqual(Predictors(protocol)))
             root["inputs"]!["clinical"] = "all";
-        root["seeds"] = new JsonArray([.. SeedsAsWritten(protocol.Split, protocol.Seeds).Select(s => (JsonNode)s)]);
-        if (protocol.Tune is { } tune)
-            root["tune"] = new JsonObject { ["folds"] = tune.Folds, ["settings"] = new JsonArray([.. tune.Settings.Select(Setting)]) };
         var task = root["task"]!.AsObject();
         task.Remove("outputs");
         task.Remove("typicalTime");
@@ -70,15 +66,11 @@ internal static partial class ProtocolYaml
             MoveIntoModels(root, models);
         var text = new StringBuilder($"{ProtocolEncoding.StoredHeading}{ProtocolEncoding.Hash(protocol)}\n");
         if (!seeds.SequenceEqual(protocol.Seeds))
-            text.Append($"# Run with these seeds instead: {string.Join(", ", SeedsAsWritten(protocol.Split, seeds))}\n");
+            text.Append($"# Run with these seeds instead: {string.Join(", ", seeds)}\n");
         foreach (var (key, value) in Entries(root))
             Append(text, $"{key}:", value!, "");
         return text.ToString();
     }
-
-    /// <summary>Gets seeds as files and commands write them: one for all runs of a cross-validation.</summary>
-    public static IEnumerable<ulong> SeedsAsWritten(SplitSpec split, IEnumerable<ulong> runs) =>
-        split is FoldSplit { Seed: null } ? runs.Select(split.RepetitionOf).Distinct() : runs;
 
     private static void RemoveZero(JsonNode? section, string key)
     {
@@ -102,10 +94,6 @@ internal static partial class ProtocolYaml
     private static IEnumerable<string> Predictors(StudyProtocol protocol) => protocol.Dictionary
         .Where(v => v.Type != VariableType.Text && v.KnownAt == KnownAt.Diagnosis && !protocol.Task.OutcomeVariables.Contains(v.Name))
         .Select(v => v.Name);
-
-    /// <summary>Gets a setting as written: <c>path=value</c>, or a list of these.</summary>
-    private static JsonNode Setting(TuneSetting setting) => BetweenSettings().Split(setting.Name) is { Length: > 1 } several
-        ? new JsonArray([.. several.Select(s => (JsonNode)s)]) : setting.Name;
 
     /// <summary>Joins consecutive variables that differ only in their names.</summary>
     private static JsonArray Dictionary(JsonArray variables)
@@ -248,9 +236,6 @@ internal static partial class ProtocolYaml
 
     [GeneratedRegex(@"^[A-Za-z0-9_]([A-Za-z0-9_.+/ -]*[A-Za-z0-9_.+/-])?\z")]
     private static partial Regex Plain();
-
-    [GeneratedRegex(@", (?=[\w.-]+=)")]
-    private static partial Regex BetweenSettings();
 
     /// <summary>Other readers take these for numbers, dates or flags.</summary>
     [GeneratedRegex(@"^([0-9].*|true|false|yes|no|on|off|y|n|null)\z", RegexOptions.IgnoreCase)]

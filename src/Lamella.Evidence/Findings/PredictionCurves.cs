@@ -4,14 +4,10 @@ namespace Lamella.Evidence;
 
 /// <summary>The curves and tables of a task, from counts by range of score. What the task does not have is empty.</summary>
 /// <param name="CountNoise">The standard deviation of the noise on each count.</param>
-/// <param name="IsWithinHospitals">Whether each hospital has divided its own scores into ranges.</param>
-internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospitals)
+internal sealed record PredictionCurves(double CountNoise)
 {
     /// <summary>Gets why there are neither curves nor tables.</summary>
     public string? Absence { get; init; }
-
-    /// <summary>Gets why there are tables, but no curves.</summary>
-    public string? CurvesAbsence { get; init; }
 
     /// <summary>Gets whether the curves are fitted to noisy sums, beside exact totals.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

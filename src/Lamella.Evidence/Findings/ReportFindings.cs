@@ -27,10 +27,6 @@ public sealed partial record ReportFindings
     /// <summary>Gets the metric of the figures: <c>auc</c>, <c>cindex</c> or <c>r2</c>.</summary>
     public string Metric => AllFigures.Metric;
 
-    [JsonInclude]
-    [JsonRequired]
-    internal FigureSource Source { get; init; }
-
     /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLocal { get; init; }
@@ -46,7 +42,7 @@ public sealed partial record ReportFindings
     [JsonInclude]
     internal Interval? OverallInterval95 { get; init; }
 
-    /// <summary>Gets how well the model predicts over all patients; null if such a study has no such figure.</summary>
+    /// <summary>Gets how well the model predicts over all patients, or why that is unknown; null in some results of earlier releases.</summary>
     public required ReportAnswer? Accuracy { get; init; }
 
     /// <summary>Gets whether training together helps; in the test of a finished model, how well that works.</summary>
@@ -69,9 +65,6 @@ public sealed partial record ReportFindings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [JsonInclude]
     internal SampleSizeFindings? SampleSize { get; init; }
-
-    /// <summary>Gets further sentences about single hospitals and other ways of training.</summary>
-    public ImmutableArray<string> Remarks { get; init; } = [];
 
     /// <summary>Gets what a reader must know beside the answers.</summary>
     public required ImmutableArray<ReportWarning> Warnings { get; init; }
@@ -107,7 +100,7 @@ public sealed partial record ReportFindings
         var path = Path.Combine(folder, FileName);
         if (File.Exists(path))
             return ResultsFile.Read<ReportFindings>(path);
-        return FindingsReader.ReadMain(protocol, ComparisonsImport.ReadFolder(folder));
+        return ComparisonsImport.ReadFindings(folder, protocol);
     }
 
     internal EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);
@@ -120,19 +113,6 @@ public sealed partial record ReportFindings
             .Where(figure => figure.Kind is FigureKind.Overall or FigureKind.WithinHospitals or FigureKind.MeanOfHospitals)
             .FirstOrDefault(figure => figure.Value is not null && !external.Intersect(figure.Sites ?? []).Any());
     }
-}
-
-/// <summary>What a study's figures over several hospitals are calculated from.</summary>
-internal enum FigureSource
-{
-    /// <summary>The masked totals of a tally, in a simulation or between hospitals.</summary>
-    Totals,
-
-    /// <summary>The figures that each hospital has signed.</summary>
-    SignedScores,
-
-    /// <summary>Every patient's predictions, which only a simulation has.</summary>
-    Predictions,
 }
 
 /// <summary>The patients of a group, counted with noise.</summary>

@@ -29,7 +29,6 @@ internal static class ModelCard
                     Section("use", "What it is for", El("p", passport.Predicts), El("p", "It reads ", Inputs(protocol), "."),
                         El("p", StudyLimits.Research)),
                     Section("results", "How well it did", El("p", passport.Answer),
-                        protocol.Texts.Findings.DescribeReleasedSeed(passport.Seed) is { } seed ? El("p", seed) : null,
                         Table($"{ReportFormat.Metric(passport.Results[0].Name)} " + (FoldFits.AveragesFolds(protocol)
                             ? "of the folds' models, each on the patients that it was not trained on."
                             : "on patients that it was not trained on."),

@@ -104,7 +104,7 @@ internal sealed record ModelPassport
         var protocol = model.Protocol;
         var published = new PublicReport(model);
         var findings = FindingsReader.Read(published.ForPassport());
-        if (findings.Source == FigureSource.Totals)
+        if (model.HasTotals)
             results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
         var passport = new ModelPassport
         {

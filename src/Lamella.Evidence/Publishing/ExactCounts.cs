@@ -69,7 +69,7 @@ internal sealed class ExactCounts(StudyProtocol model, TalliedFigures figures)
     {
         if (model.Task is not SurvivalTask || !figures.Totals.HasExactOutcomes)
             yield break;
-        var curves = TalliedEffects.List(model, figures).First().Curves;
+        var curves = TalliedEffects.Read(model, figures)!.Curves;
         var byTime = curves.SelectMany(curve => curve.Points).GroupBy(point => point.Time);
         foreach (var points in byTime.Where(points => points.Count() == curves.Length))
         {

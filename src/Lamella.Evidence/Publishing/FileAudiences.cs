@@ -46,7 +46,7 @@ internal static class FileAudiences
         var protocol = report.Protocol;
         if (protocol.Reporting.MinimumCell <= 1)
             return "its protocol sets no smallest cell";
-        if (report.Source != FigureSource.Totals)
+        if (!report.HasTotals)
             return "it has no masked totals over all hospitals";
         return report.Setting.FindObstacleOfDesign(report);
     }

@@ -61,7 +61,7 @@ internal sealed class PublicFindings(StudyProtocol protocol, Withholding withhel
         }
     }
 
-    private PredictionCurves Blank(PredictionCurves curves) => new(curves.CountNoise, curves.IsWithinHospitals)
+    private PredictionCurves Blank(PredictionCurves curves) => new(curves.CountNoise)
     {
         Absence = Reason,
         Auc = curves.Auc,

@@ -23,7 +23,7 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
     private PatientGroup FindGroup(SiteSummary site)
     {
         var groups = protocol.Plan.Groups;
-        if (protocol.Texts.Findings.PooledSites.Contains(site.Site))
+        if (protocol.MainSites.Contains(site.Site))
             return groups.Main;
         return groups.ListSites(PatientGroup.TestSet).Contains(site.Site) ? PatientGroup.TestSet : PatientGroup.External;
     }
@@ -33,7 +33,7 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
         var hospitals = first.Sites.Where(site => FindGroup(site) == group).Select(ReadHospital).ToImmutableArray();
         var counts = new GroupCounts(group, hospitals.Sum(hospital => hospital.Patients), hospitals);
         var tallied = new List<(StudyProtocol Model, TalliedFigures Totals)>();
-        foreach (var model in models.Where(model => model.Source == FigureSource.Totals))
+        foreach (var model in models)
         {
             if (model.ListGroups().Find(totals => totals.Group == group && totals.IsCountExact) is { } totals)
                 tallied.Add((model.Protocol, totals));

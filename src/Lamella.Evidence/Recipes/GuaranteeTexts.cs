@@ -72,21 +72,19 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<DossierLine> ListTerms(ApprovalFacts facts)
     {
-        var forReport = facts.Metrics.Contains(SiteMetrics.Analyses)
-            ? $"sums for the model's accuracy, with the noise of differential privacy ({SiteMetrics.Analyses})"
-            : $"for the model's accuracy only noise, because '{SiteMetrics.Analyses}' is not approved";
+        const string ForReport = $"sums for the model's accuracy, with the noise of differential privacy ({SiteMetrics.Analyses})";
         if (Trains(facts.Site))
         {
             yield return new("leaves", $"sums for one regression in {PrivateRegression.Rounds} rounds, with the noise of differential "
                 + $"privacy; {Readable.Bytes(RunLength.BytesOfSite(Protocol))} in total");
-            yield return new("", forReport);
+            yield return new("", ForReport);
             yield return new("", $"the number of training patients, with noise and rounded up to {facts.Reported.Most:N0}; the policy's "
                 + "minimums apply to that");
         }
         else
         {
             yield return new("trains", "nothing: it tests the model that the other hospitals have trained");
-            yield return new("leaves", forReport);
+            yield return new("leaves", ForReport);
         }
 
         if (facts.Metrics.Contains(SiteMetrics.TileCounts))
@@ -174,10 +172,10 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         RecipientTexts.NameReadersOfSums(Protocol),
         "counts and sums, with noise");
 
-    public override string? FindUse(DossierSubject subject, string statement, string field) => (statement, field) switch
+    public override string? FindUse(string statement, string field) => (statement, field) switch
     {
         ("data-checked", "trainingPatients") => FieldUse.NotAsked,
-        ("model-scored", "patients" or "metrics" or "tally" or "difference" or "overClinical") => FieldUse.NotAsked,
+        ("model-scored", "patients" or "metrics") => FieldUse.NotAsked,
         _ => null,
     };
 
@@ -190,7 +188,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public override IEnumerable<DossierProtection> ListProtections(DossierSubject subject) =>
     [
         .. ListOfMasks(subject),
-        new("Noise on totals", On, $"{TallyTexts.Describe(subject, "the noise that the study's epsilon requires")} {TallyTexts.OnlyNoise}"),
+        new("Noise on totals", On, TallyTexts.Describe(subject, "the noise that the study's epsilon requires")),
         new("Differential privacy", On, $"Each hospital adds noise (epsilon {Epsilon:#,0.##}, delta 0.00001). {Promise}"),
     ];
 
@@ -225,7 +223,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     }
 
     public override string DescribeExchange(ReportModel report) =>
-        $"{Protocol.Setting.DescribeExchange(hasMasks: true)} {report.Basis.GetEpsilonWords(Plan).DescribeTraining(report)}";
+        $"{Protocol.Setting.DescribeExchange()} {report.Basis.GetEpsilonWords(Plan).DescribeTraining(report)}";
 
     public override string DescribeScopes() => "over all hospitals";
 

@@ -62,5 +62,5 @@ internal sealed class LocalTexts(StudyProtocol protocol) : MaskedTexts(protocol)
     }
 
     public override IEnumerable<string> ListPassportTerms(ReportModel report) =>
-        ["The model was fitted directly to the patients, with all their rare values.", DescribeModelPrivacy(report)];
+        ["The model was fitted directly to the patients, with all their rare values.", NoGuarantee];
 }

@@ -2,11 +2,13 @@ namespace Lamella.Evidence;
 
 internal partial class MaskedTexts
 {
+    protected const string NoGuarantee = "Differential privacy: none.";
+
     // 4. The report's methods
 
     public override string DescribeSplit() => new DesignText(Protocol).DescribeSplit();
 
-    public override string DescribeExchange(ReportModel report) => Protocol.Setting.DescribeExchange(hasMasks: true);
+    public override string DescribeExchange(ReportModel report) => Protocol.Setting.DescribeExchange();
 
     public override string DescribeScopes() => "over all hospitals and within hospitals";
 
@@ -30,7 +32,8 @@ internal partial class MaskedTexts
 
     public override IEnumerable<string> DescribePrivacy(ReportModel report)
     {
-        foreach (var sentence in DescribeMasking())
+        const string Unmasked = "Results on each hospital\u2019s test patients were not masked.";
+        foreach (var sentence in MaskingText.Describe(Protocol, Unmasked))
             yield return sentence;
         if (Plan.RepeatsSteps)
             yield return "Every hospital repeated each step of a regression from the signed sums.";
@@ -50,9 +53,6 @@ internal partial class MaskedTexts
                 + "each time, other models continued.";
         }
     }
-
-    protected virtual IEnumerable<string> DescribeMasking() =>
-        MaskingText.Describe(Protocol, "Results on each hospital\u2019s test patients were not masked.");
 
     private string DescribeDroppedColumns(ImmutableArray<string> dropped)
     {
@@ -118,8 +118,5 @@ internal partial class MaskedTexts
     }
 
     public override IEnumerable<string> ListPassportTerms(ReportModel report) =>
-        [DescribeModelPrivacy(report), $"Results on fewer than {Protocol.Reporting.MinimumCell} patients of an outcome were withheld."];
-
-    protected virtual string DescribeModelPrivacy(ReportModel report) =>
-        "Differential privacy: none.";
+        [NoGuarantee, $"Results on fewer than {Protocol.Reporting.MinimumCell} patients of an outcome were withheld."];
 }

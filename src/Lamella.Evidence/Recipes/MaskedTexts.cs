@@ -49,15 +49,14 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation)
     {
         if (!Trains(site))
-            return new(string.Join(' ', SummariseRiskOfTesting(site)));
+            return new(string.Join(' ', SummariseRiskOfTesting()));
         return FindRiskOfTraining(trial) with { Alternative = FindAlternative(trial?.Membership, situation) };
     }
 
-    private IEnumerable<string> SummariseRiskOfTesting(SiteId site)
+    private IEnumerable<string> SummariseRiskOfTesting()
     {
         yield return "A member of the consortium may work out a patient's outcome from the test results.";
-        if (SummariseRiskOfTotals(site) is not null)
-            yield return "Knowing all other patients in a total is enough.";
+        yield return "Knowing all other patients in a total is enough.";
         if (MayBeExact)
             yield return $"If the counts are exact, holding her {Protocol.Inputs.Name} can be enough.";
         yield return "A model that was built to single her out can reveal her outcome, and so can a test that is repeated after she "
@@ -108,9 +107,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override IEnumerable<string> SummariseMembers(SiteId site, MembershipRisk? risk, HospitalSituation situation)
     {
         yield return SummariseReaders(site);
-        foreach (var sentence in Trains(site) ? SummariseSums(site, risk, situation) : [])
-            yield return sentence;
-        yield return SummariseResults(site);
+        if (Trains(site))
+            yield return SummariseSums(risk);
+        yield return SummariseResults();
         if (!situation.Neighbours.IsEmpty)
         {
             var isAlone = situation.Neighbours.Any(neighbour => neighbour.Others.IsEmpty);
@@ -129,16 +128,14 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     }
 
     /// <summary>Says what members learn from the sums of a hospital that trains.</summary>
-    protected virtual IEnumerable<string> SummariseSums(SiteId site, MembershipRisk? risk, HospitalSituation situation)
+    private static string SummariseSums(MembershipRisk? risk)
     {
         var measured = risk is { HasUntriedModel: false, FromSums: { } recognised } ? $" ({recognised} % in a trial)" : "";
-        return [$"Members who hold patients' data may recognise who took part{measured}, and read outcomes."];
+        return $"Members who hold patients' data may recognise who took part{measured}, and read outcomes.";
     }
 
-    private string SummariseResults(SiteId site)
+    private string SummariseResults()
     {
-        if (Plan.Recipe.WithholdsScores(Trains(site)))
-            return "All members see the results, with noise.";
         if (!WithholdsSmallGroups)
             return "All members and the report's readers see this hospital's results, however few patients they describe.";
         return "All members see this hospital's results. Public files omit figures on small groups, but members can still calculate "
@@ -198,7 +195,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         {
             var withdrawn = facts.HasWithdrawals ? "; this number still counts those who withdrew consent" : "";
             yield return new("", $"the number of training patients: at first only that it is {facts.Reported.Least:N0} to "
-                + $"{facts.Reported.Most:N0}, and during training {DescribeCountPrecision()}{withdrawn}");
+                + $"{facts.Reported.Most:N0}, and during training exactly{withdrawn}");
         }
 
         yield return new("sees it", Disclosure.DescribeAt(Protocol, facts.Site));
@@ -232,9 +229,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         }
 
         if (Plan.CountsCodes)
-            yield return new("", DescribeCodeCounts());
-        if (DescribeTrainingTotals() is { } totals)
-            yield return new("", totals);
+            yield return new("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones");
+        yield return new("", $"after training, with {NoiseOfTotals}: counts and sums for the report's figures, curves and table of "
+            + "patients");
     }
 
     private string DescribeOneModel()
@@ -245,12 +242,6 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         var rounds = Plan.Methods.Max(method => method.RoundsOfSite);
         return $"the model ({numbers}{fits}); {Readable.Counted(runs, "run")} of {Readable.Counted(rounds, "round")},";
     }
-
-    protected virtual string DescribeCodeCounts() =>
-        "before training, and changed a little at random: how often each code occurs, to leave out rare ones";
-
-    protected virtual string? DescribeTrainingTotals() =>
-        $"after training, with {NoiseOfTotals}: counts and sums for the report's figures, curves and table of patients";
 
     private IEnumerable<DossierLine> ListTestingTerms(SiteId site)
     {
@@ -266,7 +257,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         yield return new("leaves", $"results of these tests only{DescribeTestingTotals(site)}");
     }
 
-    protected virtual string DescribeTestingTotals(SiteId site) => HeldOutTexts.IsAlone(Protocol, site)
+    private string DescribeTestingTotals(SiteId site) => HeldOutTexts.IsAlone(Protocol, site)
         ? $", with counts and sums for the report, which have {NoiseOfTotals} and which all members can read"
         : ", with a key for masks, and masked counts and sums for the report's figures, curves and table of patients";
 
@@ -278,17 +269,12 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         return $"metrics, each based on at least {Readable.Counted(Protocol.Reporting.MinimumCell, "patient")} of each class: {named}";
     }
 
-    protected virtual string DescribeCountPrecision() => "exactly";
-
-    public override string DescribeSigned() =>
-        $"{DescribeSignedResults()}, its numbers of patients, and the names and roles of those who approve. The ledger keeps these "
-        + "without time limit.";
-
-    protected string DescribeSignedResults()
+    public override string DescribeSigned()
     {
         var cell = Protocol.Reporting.MinimumCell;
         var withheld = WithholdsSmallGroups ? $" (withheld below {cell} patients of a class, but members can work out outcomes)" : "";
-        return $"Under each hospital's name, without masks or noise: its results on test patients{withheld}";
+        return $"Under each hospital's name, without masks or noise: its results on test patients{withheld}, its numbers of patients, "
+            + "and the names and roles of those who approve. The ledger keeps these without time limit.";
     }
 
     private IEnumerable<string> ListTrialResults(HospitalTrial trial)
@@ -304,9 +290,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     }
 
     private string DescribeRevealingResults(SiteId? site) =>
-        $"{SummariseRiskOfTotals(site)} In special cases, {AuditTexts.RevealingResults}".TrimStart();
+        $"{SummariseRiskOfTotals(site)} In special cases, {AuditTexts.RevealingResults}";
 
-    protected virtual string? SummariseRiskOfTotals(SiteId? site)
+    private string SummariseRiskOfTotals(SiteId? site)
     {
         if (MayBeExact && HeldOutTexts.IsAlone(Protocol, site))
             return $"All members can read the hospital's totals. {ExactTexts.Risk}";
@@ -328,12 +314,12 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
                 + "sees the results that they sign.";
         }
 
-        if (HeldOutTexts.OnlyTallies(subject))
+        if (HeldOutTexts.OnlyTests(subject))
             return "This hospital does not train. It tests the models of the others, and the coordinator sees the results that it signs.";
         return $"{RecipientTexts.DescribeMasks(subject)} {DescribeNoise()}";
     }
 
-    protected virtual string DescribeNoise() => Plan.PerturbsGradients
+    private string DescribeNoise() => Plan.PerturbsGradients
         ? "The sums of regressions are perturbed, which makes it harder to compute single patients but is no guarantee."
         : "No noise is added to hide single patients.";
 
@@ -367,10 +353,11 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             risks.Add(new("Who may have the model?", warning));
         if (subject.Hospital is { } hospital && FindAlternative(hospital.Membership, hospital.Situation) is { } alternative)
             risks.Add(new("Is there an alternative?", alternative));
-        return [.. risks, results, .. SummaryTexts.ListHistory(subject, DescribeBudgetUse())];
+        const string BudgetUse = "This study has no such noise, so the budget does not cover it.";
+        return [.. risks, results, .. SummaryTexts.ListHistory(subject, BudgetUse)];
     }
 
-    protected virtual string DescribeRows(DossierSubject subject)
+    private string DescribeRows(DossierSubject subject)
     {
         var trial = subject.Hospital?.Leak
             ?? "Each training hospital attacks its own updates before it approves; a better attack may find more.";
@@ -385,26 +372,21 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     private string DescribeMembership(DossierSubject subject) =>
         string.Join(' ', DescribeMembership(subject.Hospital?.Membership, isOneHospital: true));
 
-    protected virtual string DescribeOutcomes(DossierSubject subject) =>
+    private static string DescribeOutcomes(DossierSubject subject) =>
         AuditTexts.DescribeOutcomes(subject.Hospital?.Membership)
         ?? "Whoever holds a patient's predictors may be able to read the outcome from the sums. Each training hospital measures this "
             + "before it approves.";
-
-    protected virtual string DescribeBudgetUse() => "This study has no such noise, so the budget does not cover it.";
 
     // The dossier: data, messages and statements
 
     public override string Locate(DossierSubject subject, Variable variable)
     {
         const string Trained = "at the hospital; no message lists it, but a model update may reveal it: see the remaining risks";
-        if (HeldOutTexts.OnlyTallies(subject))
-            return DataTexts.DescribeSummed(Protocol);
         if (HeldOutTexts.OnlyTests(subject))
-            return DataTexts.Home;
-
+            return DataTexts.DescribeSummed(Protocol);
         var scalesBySums = Protocol.NeedsSums && Protocol.Inputs.Standardise == Standardisation.Federated;
         if (scalesBySums && Protocol.Inputs.Clinical.Contains(variable.Name) && variable.Type == VariableType.Number)
-            return $"{Trained}. Of its values, {DataTexts.SumsLeave}{DescribeExactSums()}";
+            return $"{Trained}. Of its values, {DataTexts.ExactSumsLeave}";
         return Trained;
     }
 
@@ -418,23 +400,12 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     public override UpdateMessage DescribeUpdate()
     {
-        var whatFor = DescribeChanges();
+        var whatFor = "Sends the changes to the model from one round of training. They are computed from all training patients of the "
+            + "site and name none of them.";
         if (Plan.Sum.HidesHospitals)
             whatFor += " The site masks the file, so that only the sum of all hospitals' files can be read.";
-        return new(whatFor, NameUpdateRecipients());
+        return new(whatFor, RecipientTexts.NameReadersOfSums(Protocol));
     }
-
-    protected virtual string DescribeChanges() =>
-        "Sends the changes to the model from one round of training. They are computed from all training patients of the site and name "
-        + "none of them.";
-
-    protected virtual string NameUpdateRecipients() => RecipientTexts.NameReadersOfSums(Protocol);
-
-    public override string? FindUse(DossierSubject subject, string statement, string field) => (statement, field) switch
-    {
-        ("model-scored", "tally" or "difference" or "overClinical") => FieldUse.NotAsked,
-        _ => null,
-    };
 
     // The dossier: protections and records
 
@@ -444,15 +415,16 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override IEnumerable<DossierProtection> ListProtections(DossierSubject subject)
     {
         var protections = ListOfMasks(subject).ToList();
-        if (HeldOutTexts.OnlyTallies(subject))
+        if (HeldOutTexts.OnlyTests(subject))
             protections.AddRange(ProtectTotals(subject));
-        else if (!HeldOutTexts.OnlyTests(subject))
+        else
             protections.AddRange(ProtectTraining(subject));
-        protections.Add(DescribeDifferentialPrivacy());
+        var absence = $"{Plan.Recipe.DescribeGuarantee()} A hospital's policy can demand such a guarantee.";
+        protections.Add(new("Differential privacy", Off, absence));
         return protections;
     }
 
-    protected virtual IEnumerable<DossierProtection> ProtectTraining(DossierSubject subject)
+    private IEnumerable<DossierProtection> ProtectTraining(DossierSubject subject)
     {
         if (Plan.CountsCodes)
             yield return new("Rare codes dropped", On, DescribeRareCodes());
@@ -472,8 +444,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
                 "Regressions send exact sums of gradients, from which the rows of small groups can be computed.");
         }
 
-        yield return new("Steps repeated", On,
-            $"Each hospital repeats the coordinator's steps of a regression, and trains on no other model. {DescribeLastStep()}");
+        yield return new("Steps repeated", On, "Each hospital repeats the coordinator's steps of a regression, and trains on no other "
+            + "model. It also repeats the last step, and each sum of the totals that the next one uses.");
     }
 
     private string DescribeRareCodes()
@@ -487,20 +459,15 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             + "describe that hospital's patients alone, despite the masks.";
     }
 
-    protected virtual IEnumerable<DossierProtection> ProtectTotals(DossierSubject subject)
+    private IEnumerable<DossierProtection> ProtectTotals(DossierSubject subject)
     {
         var noise = $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum";
         var exception = MayBeExact ? "Exact totals, described next, lack some of this noise. " : "";
         yield return new("Noise on totals", On, $"{exception}{TallyTexts.Describe(subject, noise)} Hospitals that have such a figure are "
-            + $"counted without noise. {TallyTexts.OnlyNoise}");
+            + "counted without noise.");
         foreach (var protection in MayBeExact ? ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On) : [])
             yield return protection;
     }
-
-    protected virtual string DescribeLastStep() => "It also repeats the last step, and each sum of the totals that the next one uses.";
-
-    protected virtual DossierProtection DescribeDifferentialPrivacy() =>
-        new("Differential privacy", Off, $"{Plan.Recipe.DescribeGuarantee()} A hospital's policy can demand such a guarantee.");
 
     public override IEnumerable<DossierRetention> ListRecords() => [RetentionTexts.MaskKeys];
 
@@ -554,9 +521,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         }
 
         risks.AddRange(ListRisksOfTotals(subject));
-        risks.Add(new("Patient counts are shared", $"Each update states {NameStatedCount()}, whatever the smallest cell and the "
-            + "hospital's policy say, because training needs that number. An approval states the number only if the hospital's policy "
-            + "shares counts; otherwise it states a rounded limit."));
+        risks.Add(new("Patient counts are shared", "Each update states its number of training patients, whatever the smallest cell and "
+            + "the hospital's policy say, because training needs that number. An approval states the number only if the hospital's "
+            + "policy shares counts; otherwise it states a rounded limit."));
         risks.Add(new("The training program could hide data in weights",
             "The hospital can protect itself by building the program from source."));
         risks.Add(new("Network traffic reveals activity",
@@ -579,9 +546,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     }
 
     /// <summary>Gets whether a hospital's policy counts the patients of the whole sum, or is unknown.</summary>
-    protected virtual bool MayBeSmall(DossierHospital? hospital) => hospital is null || hospital.Policy.MinOwnPatients is not null;
+    private static bool MayBeSmall(DossierHospital? hospital) => hospital is null || hospital.Policy.MinOwnPatients is not null;
 
-    protected virtual IEnumerable<DossierLine> ListRisksOfTotals(DossierSubject subject)
+    private IEnumerable<DossierLine> ListRisksOfTotals(DossierSubject subject)
     {
         var text = "The totals stay in every copy of the ledger. Whoever knows a patient's predictors guesses the outcome somewhat "
             + "better with them, and whoever also knows all other patients can read it. Each further model or study on the same patients "
@@ -597,12 +564,12 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             yield return risk;
     }
 
-    protected virtual string? DescribeHeldOutTotals(DossierSubject subject)
+    private string? DescribeHeldOutTotals(DossierSubject subject)
     {
         const string NoMinimum = "A policy's updates.minimumSites does not apply to these totals.";
         if (Plan.Groups.HeldOut.IsEmpty)
             return null;
-        if (HeldOutTexts.OnlyTallies(subject) && HeldOutTexts.IsAlone(subject))
+        if (HeldOutTexts.OnlyTests(subject) && HeldOutTexts.IsAlone(subject))
         {
             return $"No other hospital's patients are in this hospital's totals, so all members can read them, with the {NoiseOfTotals}. "
                 + $"They count its patients exactly; with fewer than {Tally.MinGroup} patients they contain nothing else. {NoMinimum}";
@@ -613,8 +580,6 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             + $"not hide its totals; if two have, each can read the other's, with the {NoiseOfTotals}. A hospital with fewer patients "
             + $"than the smallest cell then adds only their number. {NoMinimum}";
     }
-
-    protected virtual string NameStatedCount() => "its number of training patients";
 
     private string DescribeRiskOfTwo()
     {

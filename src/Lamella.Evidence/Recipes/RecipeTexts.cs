@@ -15,9 +15,6 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     // 1. The checks of the researcher and of the hospital
 
-    /// <summary>Names the recipe and what it lacks, if drafts no longer have it; otherwise null.</summary>
-    public virtual string? NameOlderRecipe() => null;
-
     /// <summary>Names the noise in a few words; null without any.</summary>
     public abstract string? NameNoise();
 
@@ -32,9 +29,6 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     /// <summary>Says how the training patients are tested; null if the table of hospitals shows it.</summary>
     public abstract string? DescribeTesting(int training, int heldOut);
-
-    /// <summary>Lists what a hospital should know about the split that its check has drawn.</summary>
-    public virtual IEnumerable<string> ListSplitNotes() => [];
 
     /// <inheritdoc cref="AuditTexts.DescribeRebuilt"/>
     public abstract string? DescribeRebuilt(UpdateLeak? leak);
@@ -99,9 +93,6 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Says where the values of the outcome, or of a predictor, stay.</summary>
     public abstract string Locate(DossierSubject subject, Variable variable);
 
-    /// <summary>Says what protects exact sums that scale inputs, after a comma; empty for nothing.</summary>
-    public virtual string DescribeExactSums() => ", masked but without noise";
-
     /// <summary>Names the content of a kind of file.</summary>
     public abstract string NameRelease(TrainingMethod method, RoundKind kind);
 
@@ -111,12 +102,8 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Describes the message with the files of a hospital that trains.</summary>
     public abstract UpdateMessage DescribeUpdate();
 
-    /// <summary>Says how long the coordinator keeps such a file.</summary>
-    public virtual string DescribeUpdateRetention(DossierSubject subject) =>
-        HeldOutTexts.IsAlone(subject) ? $"{RetentionTexts.OneRound}; the totals stay in the ledger" : $"masked, {RetentionTexts.OneRound}";
-
     /// <summary>Finds when the recipe sends a field of a statement (<see cref="FieldUse"/>); null if it adds no rule.</summary>
-    public abstract string? FindUse(DossierSubject subject, string statement, string field);
+    public virtual string? FindUse(string statement, string field) => null;
 
     /// <summary>Says what a smallest cell above 1 does.</summary>
     public abstract string DescribeSmallestCell(int cell);
@@ -144,26 +131,19 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     public abstract string DescribeMissingValues();
 
-    /// <summary>Lists how the clinical numbers were scaled.</summary>
-    public virtual IEnumerable<string> DescribeNumberScale() => PredictorText.DescribeNumberScale(protocol);
-
-    /// <summary>Lists how the features of slides were scaled.</summary>
-    public virtual IEnumerable<string> DescribeBagScale() => PredictorText.DescribeBagScale(protocol);
-
     public abstract IEnumerable<string> DescribeTraining(ReportView view);
 
     /// <summary>Describes the models that the federated one is compared with.</summary>
     public abstract IEnumerable<string> DescribeBaselines(BaselineSpec trained);
 
-    /// <summary>Describes masks and noise; empty without any.</summary>
+    /// <summary>Describes masks and noise.</summary>
     public abstract IEnumerable<string> DescribePrivacy(ReportModel report);
 
     /// <summary>Describes how the main result, the comparisons and their intervals follow from the totals, in paragraphs.</summary>
     public abstract IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures);
 
     /// <summary>Describes the small regressions behind ratios.</summary>
-    public virtual string DescribeFits() =>
-        TallyText.DescribeFits(protocol, protocol.Split is CrossValidation ? "in each fold" : "over all test patients");
+    public virtual string DescribeFits() => TallyText.DescribeFits(protocol);
 
     // 5. The limits of the report and of the released model
 

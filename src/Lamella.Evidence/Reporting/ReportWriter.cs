@@ -13,26 +13,30 @@ internal static class ReportWriter
 
     internal static XElement Write(string path, ReportView view)
     {
+        var body = El(
+            "body",
+            Class("paper"),
+            El("a", At("href", $"#{SummarySection.Id}"), Class("skip"), "Skip to the summary"),
+            BuildHeader(view),
+            view.Model.HasTotals ? BuildReport(view) : StatusPage.Build(view),
+            El("footer", El("p", $"Lamella study report, {view.Protocol.Study}. For research, not for diagnosis.")));
+        var page = El("html", At("lang", "en"), Head(view.Protocol.Title), body);
+        DurableFile.Replace(path, stream => Html.Write(stream, page));
+        return page;
+    }
+
+    private static XElement BuildReport(ReportView view)
+    {
         var main = ListMainPart(view).Where(entry => entry.Section is not null).ToList();
         var supplement = ListSupplement(view).ToList();
         var links = main.Concat(supplement).Select(entry => El("a", At("href", "#" + entry.Section!.Attribute("id")!.Value), entry.Title));
-        var content = El(
+        return El(
             "main",
             SummarySection.Build(view),
             WarningsSection.Build(view),
             El("nav", At("aria-label", "Contents"), links),
             El("div", Class("article"), main.Select(entry => entry.Section)),
             El("div", Class("appendix"), El("p", Class("kicker"), "Supplement"), supplement.Select(entry => entry.Section)));
-        var body = El(
-            "body",
-            Class("paper"),
-            El("a", At("href", $"#{SummarySection.Id}"), Class("skip"), "Skip to the summary"),
-            BuildHeader(view),
-            content,
-            El("footer", El("p", $"Lamella study report, {view.Protocol.Study}. For research, not for diagnosis.")));
-        var page = El("html", At("lang", "en"), Head(view.Protocol.Title), body);
-        DurableFile.Replace(path, stream => Html.Write(stream, page));
-        return page;
     }
 
     /// <summary>Lists the sections in a paper's order, with their short titles. One that the study does not have is null.</summary>
@@ -42,9 +46,8 @@ internal static class ReportWriter
         yield return ("Methods", MethodsSection.Build(view));
         yield return ("Who took part", ParticipationSection.Build(view));
         yield return ("Main results", AnswersSection.Build(view));
-        yield return ("Performance", view.Layout.BuildResults(view));
-        var predictions = findings.Groups is [var main, ..] ? new CurvesSection(view, main).Build() : view.Basis.BuildPredictions(view);
-        yield return ("Curves", NameMainGroup(view, predictions));
+        yield return ("Performance", TalliedArms.Build(view));
+        yield return ("Curves", NameMainGroup(view, new CurvesSection(view, findings.Groups[0]).Build()));
         foreach (var training in findings.Effects.Take(1))
         {
             var section = new EffectsSection(view, training);
@@ -54,8 +57,6 @@ internal static class ReportWriter
 
         foreach (var heldOut in view.Protocol.Texts.Findings.SelectDetailed(findings.Groups))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
-        foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
-            yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
         foreach (var section in view.Setting.ListHospitalSections(view))
             yield return section;
         yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));

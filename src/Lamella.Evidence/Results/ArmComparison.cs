@@ -29,9 +29,8 @@ public sealed record ArmComparison
     public double? Sd { get; init; }
 
     /// <summary>
-    /// Lower end of the interval of the mean. Against a hospital's own model it covers seeds and patients (docs/explanations/verdicts.md);
-    /// against other
-    /// arms it is a paired bootstrap over patients with fixed seeds.
+    /// Lower end of the interval (docs/explanations/verdicts.md). Against the ensemble and the pooled model, it is a paired bootstrap
+    /// over patients with fixed seeds.
     /// </summary>
     public double? Low { get; init; }
 
@@ -58,17 +57,11 @@ public sealed record ArmComparison
     public bool? IsOverfitted { get; init; }
 
     /// <summary>
-    /// Whether the federated model may tell the outcomes apart no better than chance (<see cref="ChanceCheck"/>), so that the difference
+    /// Whether the federated model may tell the outcomes apart no better than chance, so that the difference
     /// says little; null (and not written) if not.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsAtChance { get; init; }
-
-    /// <summary>
-    /// Whether a hospital is not in the mean over hospitals, as it tested a single patient of an outcome; null (and not written) if it is.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public bool? IsOutOfMean { get; init; }
 
     /// <summary>The true difference that 4 of 5 studies of this size would show; null (and not written) where unknown.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

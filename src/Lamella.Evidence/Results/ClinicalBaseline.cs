@@ -9,7 +9,7 @@ internal static class ClinicalBaseline
 {
     public static IReadOnlyList<ModelReport> Share(StudyProtocol study, IReadOnlyList<ModelReport> models)
     {
-        var tallied = models.Where(model => model.Report.Source == FigureSource.Totals).ToList();
+        var tallied = models.Where(model => model.Report.HasTotals).ToList();
         var onSlides = tallied.FindAll(model => study.ClinicalBaselineOf(model.Name) is not null);
         var clinical = tallied.Find(model => onSlides.Exists(other => study.ClinicalBaselineOf(other.Name) == model.Name));
         if (clinical is null)

@@ -16,7 +16,7 @@ internal static class ModelComparer
         var own = new StudyCountsReader([.. models.Select(model => model.Report)]).Read();
         var withholding = Withholding.Decide([.. earlier, own]);
         var marked = models.Select(model => model with { Report = withholding.AttachTo(model.Report) }).ToList();
-        var completed = study.Texts.Findings.ShareBaseline(marked).Select(model => Complete(study, model)).ToList();
+        var completed = ClinicalBaseline.Share(study, marked).Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
             return completed;
 
@@ -35,7 +35,7 @@ internal static class ModelComparer
         return model with { Report = RunSummaries.Add(MarkOverfitted(report), model.Runs) };
     }
 
-    /// <summary>The other figures lack what the totals give (<see cref="FigureSource.Totals"/>).</summary>
+    /// <summary>Adds the figures over several hospitals, and the comparisons.</summary>
     private static ReportModel AddTotals(ReportModel report, TalliedFigures totals, TalliedComparer comparer)
     {
         var tallied = comparer.Summarise().ToList();
@@ -75,12 +75,15 @@ internal static class ModelComparer
         var figures = GroupWords.ListScopes(results.Protocol).Select(named => results.Figures.Find(arm, named.Scope));
         return new ModelOverview(model.Name, ModelWords.Describe(results.Protocol), isPrimary, model.ValidationLoss)
         {
-            Main = results.Figures.Find(arm, results.MainScope),
+            Main = results.Figures.Find(arm, PatientScope.Overall),
             Figures = [.. figures.OfType<ArmFigure>()],
             OverOwn = results.Figures.OverOwn,
-            OverClinical = clinical is null ? null : study.Texts.Findings.CompareWithClinical(model, models[clinical]),
+            OverClinical = clinical is null ? null : CompareWithClinical(study, model, models[clinical]),
         };
     }
+
+    private static ArmDifference? CompareWithClinical(StudyProtocol study, ModelReport model, ModelReport clinical) =>
+        model.Report.ReadTotals() is { } totals ? new TalliedComparer(study, model, totals).CompareWithClinical(clinical) : null;
 
     private static ModelReport AddOverview(StudyProtocol study, ModelReport model, ImmutableArray<ModelOverview> overview)
     {

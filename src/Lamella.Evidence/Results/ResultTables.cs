@@ -3,9 +3,6 @@ namespace Lamella.Evidence;
 /// <summary>Writes the figures of models and arms as tables for a terminal.</summary>
 internal sealed class ResultTables(TerminalTable terminal)
 {
-    /// <summary>The most hospitals whose own models each get a row.</summary>
-    private const int MaxListed = 6;
-
     /// <summary>Writes each model's figures from the totals.</summary>
     public void WriteTotals(StudyProtocol protocol, ReportFindings findings)
     {
@@ -56,36 +53,14 @@ internal sealed class ResultTables(TerminalTable terminal)
             terminal.WriteRow("level of the intervals", ListLevels(rows[0].Figures));
     }
 
-    /// <summary>Writes the models of a study without totals, and then the arms of the primary one.</summary>
-    public void WriteModels(StudyProtocol protocol, ModelFigures study)
-    {
-        if (study.Models is { IsEmpty: false } models)
-        {
-            // Of four columns, the line has no room for the mean over hospitals; the primary model's follows in the next table.
-            var columns = ModelColumn.List(models, protocol);
-            if (columns.Count > TerminalTable.MaxCells)
-                columns.RemoveAt(1);
-
-            terminal.WriteRow("model", columns.Select(column => column.Head));
-            foreach (var model in models)
-                terminal.WriteRow(NameModel(model), columns.Select(column => TerminalTable.Format(column.Of(model))));
-            terminal.WriteLine();
-            terminal.WriteLine($"The {study.ShownModel!.Description}:");
-        }
-
-        WriteArms([("mean (interval)", study)], protocol.MainSites.Length);
-    }
-
     /// <summary>Writes a row for each arm, and a column for each study.</summary>
-    /// <param name="hospitals">The hospitals that could be in a mean; 0 if unknown.</param>
-    public void WriteArms((string Name, ModelFigures Study)[] studies, int hospitals = 0)
+    public void WriteArms((string Name, ModelFigures Study)[] studies)
     {
         var columns = studies.Select(column => ListArms(column.Study)).ToList();
         terminal.WriteRow(NameMetric(studies[0].Study), studies.Select(column => column.Name));
 
         var all = columns.SelectMany(arms => arms).ToList();
-        var listed = all.Where(arm => hospitals <= MaxListed || arm.Arm.Site is null);
-        foreach (var row in listed.DistinctBy(arm => arm.Arm).OrderBy(arm => arm.Arm.Order))
+        foreach (var row in all.DistinctBy(arm => arm.Arm).OrderBy(arm => arm.Arm.Order))
         {
             var cells = columns.Select(arms => arms.Find(arm => arm.Arm == row.Arm));
             terminal.WriteRow(NameArm(row.Arm), cells.Select(Show));
@@ -95,7 +70,7 @@ internal sealed class ResultTables(TerminalTable terminal)
         if (all.Exists(arm => arm.Hospitals is not null))
         {
             var counts = columns.Select(arms => arms.Max(arm => arm.Hospitals));
-            terminal.WriteRow("hospitals in the mean", counts.Select(count => count < hospitals ? $"{count} of {hospitals}" : $"{count}"));
+            terminal.WriteRow("hospitals in the mean", counts.Select(count => $"{count}"));
         }
 
         terminal.WriteRow("test patients", columns.Select(arms => $"{arms.Select(arm => arm.Patients).DefaultIfEmpty().Max()}"));
@@ -104,11 +79,11 @@ internal sealed class ResultTables(TerminalTable terminal)
             terminal.WriteRow("federated - own models", differences.Select(ModelColumn.Show).Select(TerminalTable.Format));
     }
 
-    /// <summary>Gets the arms as means over hospitals; with totals, or where only one trains, on all test patients.</summary>
+    /// <summary>Gets the arms on all test patients; in results that lack this figure, as means over hospitals.</summary>
     private static List<ArmFigure> ListArms(ModelFigures study)
     {
-        var hasMeans = study.InferSource() != FigureSource.Totals && study.Arms.Any(arm => arm.Scope == PatientScope.MeanOfHospitals);
-        var scope = hasMeans ? PatientScope.MeanOfHospitals : PatientScope.Overall;
+        var hasOverall = study.Arms.Any(arm => arm.Scope == PatientScope.Overall);
+        var scope = hasOverall ? PatientScope.Overall : PatientScope.MeanOfHospitals;
         return [.. study.Arms.Where(arm => arm.Scope == scope)];
     }
 

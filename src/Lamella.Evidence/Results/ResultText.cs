@@ -3,35 +3,21 @@ namespace Lamella.Evidence;
 /// <summary>Writes the main results of studies as a table for terminals and pipes, at most 100 columns wide.</summary>
 internal static class ResultText
 {
-    /// <summary>Writes the result of each arm, then the answer of a study that trains models.</summary>
-    public static void Write(TextWriter output, StudyProtocol protocol, StudyComparisons study) =>
-        Write(output, protocol, FindingsReader.ReadMain(protocol, ComparisonsImport.Read(study)));
-
-    /// <summary>Writes studies side by side, three at a time.</summary>
-    /// <param name="studies">Names, as short as possible, and results.</param>
-    public static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies)
-    {
-        var columns = studies.Select(column => (column.Name, ComparisonsImport.Read(column.Study)));
-        Write(output, [.. columns], study => VerdictText.GetKind(study.OverOwn));
-    }
-
-    /// <summary>Writes studies side by side, each with the answer of its report.</summary>
-    internal static void Write(TextWriter output, IReadOnlyList<ReportFindings> studies)
-    {
-        var columns = studies.Select((findings, i) => ($"[{i + 1}]", findings.AllFigures));
-        Write(output, [.. columns], study => studies.First(findings => findings.AllFigures == study).Together.Verdict);
-    }
-
-    private static void Write(TextWriter output, IReadOnlyList<(string Name, ModelFigures Study)> studies,
-        Func<ModelFigures, VerdictKind?> getVerdict)
+    /// <summary>Writes studies side by side, three at a time, each with the answer of its report.</summary>
+    public static void Write(TextWriter output, IReadOnlyList<ReportFindings> studies)
     {
         var terminal = new TerminalTable(output);
-        foreach (var columns in studies.Chunk(TerminalTable.MaxCells))
+        var named = studies.Select((findings, i) => (Name: $"[{i + 1}]", Findings: findings));
+        foreach (var columns in named.Chunk(TerminalTable.MaxCells))
         {
-            new ResultTables(terminal).WriteArms(columns);
-            foreach (var (name, study) in columns.Where(column => column.Study.LeakWarning is not null))
-                terminal.WriteParagraph(columns.Length > 1 ? $"{name} {study.LeakWarning}" : study.LeakWarning!);
-            terminal.WriteRow("verdict", columns.Select(column => NameVerdict(getVerdict(column.Study))));
+            new ResultTables(terminal).WriteArms([.. columns.Select(column => (column.Name, column.Findings.AllFigures))]);
+            foreach (var (name, findings) in columns)
+            {
+                if (findings.AllFigures.LeakWarning is { } leak)
+                    terminal.WriteParagraph(columns.Length > 1 ? $"{name} {leak}" : leak);
+            }
+
+            terminal.WriteRow("verdict", columns.Select(column => NameVerdict(column.Findings.Together.Verdict)));
             terminal.WriteLine();
         }
     }
@@ -46,10 +32,7 @@ internal static class ResultText
             terminal.WriteLine();
         }
 
-        if (findings.Source == FigureSource.Totals)
-            new ResultTables(terminal).WriteTotals(protocol, findings);
-        else
-            new ResultTables(terminal).WriteModels(protocol, findings.AllFigures);
+        new ResultTables(terminal).WriteTotals(protocol, findings);
 
         var comparisons = findings.GetSetting(protocol).Comparisons;
         if (!comparisons.IsEmpty)
@@ -73,11 +56,11 @@ internal static class ResultText
     {
         var text = findings.Together.Headline + DescribeDifference(protocol, findings, FigureKind.MinusOwnModels);
         var difference = findings.AllFigures.OverOwn;
-        if (difference is not null && VerdictText.FindObstacle(protocol, difference) is { } obstacle)
-            text += $" {obstacle}";
+        if (difference is { IsUnfinished: true })
+            text += $" {TrainingAdvice.ForUnfinished(protocol, difference)}";
 
         terminal.WriteParagraph(text);
-        if (OwnModelComparer.GetBlockingReason(protocol) is { } reason)
+        if (TalliedComparer.GetBlockingReason(protocol) is { } reason)
             terminal.WriteParagraph(reason);
     }
 
@@ -92,10 +75,10 @@ internal static class ResultText
             terminal.WriteParagraph(findings.Slides.Headline + DescribeDifference(protocol, findings, FigureKind.MinusClinicalModel));
     }
 
-    /// <summary>Gets a difference from the totals as a sentence after a space. Other studies have theirs in the tables.</summary>
+    /// <summary>Gets a difference as a sentence after a space; empty without one.</summary>
     private static string DescribeDifference(StudyProtocol protocol, ReportFindings findings, FigureKind kind)
     {
-        if (findings.Source != FigureSource.Totals || findings.Figures.Find(kind) is not { } figure)
+        if (findings.Figures.Find(kind) is not { } figure)
             return "";
 
         var range = ReportFormat.Range(figure.Low, figure.High, signed: true);

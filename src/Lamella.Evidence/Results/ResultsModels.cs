@@ -17,7 +17,7 @@ internal static class ResultsModels
     /// <exception cref="LamellaException">The file is damaged.</exception>
     public static ColumnSums? ReadTotals(string results, StudyProtocol protocol)
     {
-        if (!protocol.Inputs.UsesSums || protocol.Inputs.IsHarmonised)
+        if (!protocol.Inputs.UsesSums)
             return null;
         if (!File.Exists(ScalingOf(results)))
             return ReadFromPassport(Path.Combine(results, ResultsPassport.FolderName), protocol);

@@ -50,18 +50,17 @@ internal static class RunScorer
         return [.. protocol.MainSites.Where(site => seeds.TrueForAll(seed => seed.Any(table => HasResult(table, site))))];
     }
 
-    /// <summary>Gets the scope on which arms are compared: the mean over hospitals, unless only one trains.</summary>
-    internal static PatientScope MainScope(StudyProtocol protocol) =>
-        protocol.MainSites.Length > 1 ? PatientScope.MeanOfHospitals : PatientScope.Overall;
+    /// <summary>Lists the scopes of an arm. A hospital's own model is tested only there.</summary>
+    internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm)
+    {
+        if (ArmNames.SiteOf(arm) is { } own)
+            return [ScopeNames.Site(new SiteId(own))];
 
-    /// <summary>
-    /// Gets the scopes of an arm: all patients, unless each hospital has a model of its own; the mean over hospitals; each site.
-    /// </summary>
-    internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm) =>
-        protocol.Texts.Findings.FindOnlyScope(arm) is { } own ? [own]
-            : new[] { ScopeNames.Pooled, RowNames.Of(MainScope(protocol)) }
-        .Distinct().Where(scope => scope != ScopeNames.Pooled || arm is not (ArmNames.LeftOut or ArmNames.FineTuned))
-        .Concat(protocol.Sites.Select(s => s.Id).Order().Select(ScopeNames.Site));
+        List<string> together = [ScopeNames.Pooled];
+        if (protocol.MainSites.Length > 1)
+            together.Add(ScopeNames.MeanOfSites);
+        return together.Concat(protocol.Sites.Select(site => site.Id).Order().Select(ScopeNames.Site));
+    }
 
     /// <summary>Gets the number of sites in a mean; null for other scopes, and if no site counts.</summary>
     internal static int? SitesIn(string scope, ImmutableArray<SiteId> counted) =>
@@ -79,6 +78,10 @@ internal static class RunScorer
         if (scope == ScopeNames.MeanOfSites)
             return table.TestRowsBySite(counted);
         var rows = table.TestRows(scope);
-        return scope == ScopeNames.Pooled ? [.. protocol.Texts.Findings.Pool(rows)] : rows;
+        if (scope != ScopeNames.Pooled)
+            return rows;
+
+        var training = protocol.MainSites;
+        return [.. rows.Where(row => training.Contains(row.Site)).Select(row => row with { Group = null })];
     }
 }

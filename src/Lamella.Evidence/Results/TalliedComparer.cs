@@ -30,6 +30,11 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     /// <summary>Gets whether the figures choose the primary model among several.</summary>
     public static bool ChoosesByResult(StudyProtocol study) => study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
 
+    /// <summary>Says why a study has no comparison with own models; null if it has one.</summary>
+    public static string? GetBlockingReason(StudyProtocol protocol) => protocol.Sites.Count(site => site.Role == SiteRole.Train) < 2
+        ? "Only one hospital trained, so the study has no federated training to compare."
+        : null;
+
     /// <summary>Lists the figures over all patients, within hospitals and of held-out groups, as far as the totals have them.</summary>
     public IEnumerable<ArmFigure> Summarise()
     {
@@ -42,17 +47,11 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             if (SummariseGroup(PatientScope.Of(group.Group), group) is { } heldOut)
                 yield return heldOut;
         }
-
-        // In the first version of the tally, each external hospital has signed its totals alone.
-        if (FindExactFigure(PatientScope.External, figures.Tally.External) is { } exact)
-            yield return exact;
-        else if (figures.External is not null)
-            yield return Summarise(PatientScope.External, figures.External, Level);
     }
 
     public ArmDifference? CompareWithOwnModels()
     {
-        if (figures.OverOwn is null || OwnModelComparer.GetBlockingReason(protocol) is not null)
+        if (figures.OverOwn is null || GetBlockingReason(protocol) is not null)
             return null;
 
         var difference = Compare(figures.OverOwn, ArmKind.OwnModels, protocol.Reporting.Verdict?.Margin);
@@ -100,7 +99,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     {
         if (figures is LocalFigures || protocol.Plan.Recipe.WithholdsScores(trains: false))
             return null;
-        if (!figures.IsJoint || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
+        if (hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;
         if (model.Report.ToWithhold.Figures.Contains(only.Site))
             return null;

@@ -31,10 +31,10 @@ internal class OneComputerSetting : OneHospitalSetting
 
     public override IEnumerable<SiteId> ListHospitals(StudyProtocol protocol) => [];
 
-    public override FigureNotes GetNotes(StudyProtocol protocol, FigureSource source) => new LocalFigureNotes(protocol);
+    public override FigureNotes GetNotes(StudyProtocol protocol) => new LocalFigureNotes(protocol);
 
     /// <summary>No page shows this answer, but programs expect it in <c>findings.json</c>.</summary>
-    public override ReportAnswer AnswerTogether(IHospitalAnswers answers, StudyProtocol protocol) =>
+    public override ReportAnswer AnswerTogether(TalliedHospitals answers, StudyProtocol protocol) =>
         VerdictText.Answer(protocol, difference: null, sentences: []);
 
     public override SampleSizeFindings? AnswerSampleSize(ResultIndex results)
@@ -43,7 +43,7 @@ internal class OneComputerSetting : OneHospitalSetting
         return patients.Overall is null ? null : SampleSizeAnswer.Read(patients.Overall, patients.Patients, results.MetricName);
     }
 
-    public override string? WarnOfTraining(ResultIndex results) => TrainingAdvice.ForUntrainedRegression(results.Model, results.Main!);
+    public override string? WarnOfTraining(ResultIndex results) => TrainingAdvice.ForUntrainedRegression(results.Model, results.Main);
 
     public override IEnumerable<string> ListLimitsOfHospitals(ResultIndex results) =>
         WasTestedElsewhere(results)

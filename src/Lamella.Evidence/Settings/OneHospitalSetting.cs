@@ -34,7 +34,7 @@ internal class OneHospitalSetting : StudySetting
 
     public override string NameDividers(StudyProtocol protocol) => "The study";
 
-    public override string DescribeExchange(bool hasMasks) =>
+    public override string DescribeExchange() =>
         "The coordinator saw the hospital\u2019s model updates and summary statistics, but no data of single patients.";
 
     public override string MentionOwnModels(StudyProtocol protocol) => "";

@@ -8,21 +8,13 @@ internal partial class StudySetting
     /// <summary>Lists the hospitals that get a figure of their own.</summary>
     public virtual IEnumerable<SiteId> ListHospitals(StudyProtocol protocol) => protocol.Sites.Select(site => site.Id);
 
-    /// <summary>Lists the hospitals whose figures can say how much hospitals differ. A few patients cannot.</summary>
-    public virtual IEnumerable<PatientScope> ListAnsweredHospitals(ResultIndex results) =>
-        results.OwnModels.Where(difference => difference is { Rival.Site: not null, Verdict: not null }).Select(one => one.Scope);
+    /// <summary>Lists the hospitals whose figures can forecast a further one. A hospital that has trained the model cannot.</summary>
+    public virtual IEnumerable<SiteId> ListForecastingHospitals(StudyProtocol protocol) => [];
 
-    public virtual FigureNotes GetNotes(StudyProtocol protocol, FigureSource source) => new(protocol, source);
-
-    /// <summary>Completes the figures of the hospitals and their mean.</summary>
-    public virtual ImmutableArray<ArmFigure> AddIntervalOfMean(ImmutableArray<ArmFigure> figures) => figures;
-
-    /// <summary>Selects the figure over all patients that a study without totals reports; null for none.</summary>
-    public virtual ReportedFigure? SelectOverall(StudyProtocol protocol, ImmutableArray<ReportedFigure> figures) =>
-        figures.Find(FigureKind.Overall);
+    public virtual FigureNotes GetNotes(StudyProtocol protocol) => new(protocol);
 
     /// <summary>Answers the study's question about its hospitals.</summary>
-    public virtual ReportAnswer AnswerTogether(IHospitalAnswers answers, StudyProtocol protocol) => answers.CompareWithOwnModels();
+    public virtual ReportAnswer AnswerTogether(TalliedHospitals answers, StudyProtocol protocol) => answers.CompareWithOwnModels();
 
     public virtual SampleSizeFindings? AnswerSampleSize(ResultIndex results) => null;
 
@@ -46,18 +38,4 @@ internal partial class StudySetting
         results.Protocol.Texts.ListLimits(results.Model).Concat(MeasuredLimits.OfRuns(results));
 
     public virtual IEnumerable<string> ListLimitsOfSums(ResultIndex results) => new SumLimits(results).List();
-
-    /// <summary>Says who saw the hospitals' updates.</summary>
-    public virtual IEnumerable<string> DescribeDisclosure(StudyProtocol protocol)
-    {
-        var disclosed = Disclosure.Describe(protocol, Disclosure.ForEveryone);
-        yield return $"{ReportFormat.Capital(disclosed).Replace('\'', '\u2019')}.";
-    }
-
-    /// <summary>Says which means over hospitals lack an interval, in a study without totals.</summary>
-    public virtual IEnumerable<string> DescribeMissingIntervals(ResultIndex results)
-    {
-        var hasIntervals = results.OwnModels.Any(difference => difference.Low is not null);
-        yield return hasIntervals ? MeansNote.Trim() : "It gives no intervals for means and differences.";
-    }
 }

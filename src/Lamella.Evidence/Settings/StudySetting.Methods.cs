@@ -10,15 +10,13 @@ internal partial class StudySetting
     public virtual string NameDividers(StudyProtocol protocol) =>
         FigureList.ListExternalSites(protocol).Count > 0 ? "Each training hospital" : "Each hospital";
 
-    public virtual string DescribeExchange(bool hasMasks)
-    {
-        const string Exchange = "They exchanged model updates and summary statistics, but no data of single patients";
-        return hasMasks ? $"{Exchange}, and updates were summed by secure aggregation." : $"{Exchange}.";
-    }
+    public virtual string DescribeExchange() =>
+        "They exchanged model updates and summary statistics, but no data of single patients, and updates were summed by secure "
+        + "aggregation.";
 
     public virtual IEnumerable<string> SummariseTraining(ReportView view) => MethodsSection.DescribeModels(view);
 
-    public virtual IEnumerable<string> DescribeTraining(ReportView view) => TrainingText.Describe(view);
+    public virtual IEnumerable<string> DescribeTraining(ReportView view) => TrainingText.Describe(view.Protocol);
 
     public virtual IEnumerable<string> DescribeBaselines(BaselineTrainingText baselines) =>
         [.. baselines.Describe(), baselines.DescribeChance()];
@@ -34,20 +32,8 @@ internal partial class StudySetting
             + "difference. ";
     }
 
-    /// <summary>Describes the main result and the comparisons of a study with totals.</summary>
+    /// <summary>Describes the main result and the comparisons.</summary>
     public virtual string DescribeComparisons(StudyProtocol protocol, string metric) => TallyText.DescribeComparisons(protocol, metric);
-
-    /// <summary>Describes those of a study without totals.</summary>
-    public virtual string DescribeMeanOfHospitals(StudyProtocol protocol, string metric, bool hasInterval) =>
-        HospitalMeanText.DescribeComparison(protocol, metric, hasInterval);
-
-    /// <summary>Says what the hospitals tested and signed in a study without totals.</summary>
-    public virtual string DescribeSigning(StudyProtocol protocol)
-    {
-        var models = protocol.Baselines.Local ? "the federated model and its own model" : "the federated model";
-        return $"After each run, each hospital tested {models} on its own test patients and signed the results. Means include only "
-            + "hospitals with results for every model.";
-    }
 
     public virtual string DescribeClinicalComparison(TaskSpec task)
     {

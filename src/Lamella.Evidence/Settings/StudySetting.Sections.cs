@@ -12,7 +12,7 @@ internal partial class StudySetting
 
     /// <summary>Lists the sections about single hospitals, with their short titles.</summary>
     public virtual IEnumerable<(string Title, XElement? Section)> ListHospitalSections(ReportView view) =>
-        [("By hospital", SitesSection.Build(view)), ("Disease or hospital?", view.Layout.BuildShortcuts(view))];
+        [("By hospital", SitesSection.Build(view)), ("Disease or hospital?", ShortcutSection.Build(view))];
 
     /// <summary>Lists the supplement's sections on how the study ran.</summary>
     public virtual IEnumerable<(string Title, XElement? Section)> ListRunSections(ReportView view) =>
@@ -34,13 +34,14 @@ internal partial class StudySetting
     public virtual IEnumerable<ModelColumn> ListRivalColumns() => [ModelColumn.OfDifference("minus own models", model => model.OverOwn)];
 
     /// <summary>Describes the ways of training that only a simulation has, beside the totals.</summary>
-    public virtual IEnumerable<string> DescribeOtherWays(ResultIndex results) =>
-        BaselineText.DescribeEnsembleAndPooled(results, "Averaging the predictions of the hospitals\u2019 own models");
+    public virtual IEnumerable<string> DescribeOtherWays(ResultIndex results) => BaselineText.Describe(results);
 
     /// <summary>Lists the runs whose model files the report names.</summary>
     public virtual IEnumerable<RunResult> ListTrainedRuns(ResultIndex results) => results.Model.Results.Runs;
 
-    public virtual string ExplainHospitalsPlot(ReportView view) => view.Layout.SitesLegend;
+    public virtual string ExplainHospitalsPlot() =>
+        " Line: 95 % interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals differ in their "
+        + "patients, so compare models within a hospital.";
 
     /// <summary>Says what a group's curves and tables follow from.</summary>
     public virtual string DescribeCurves(CurvesSection section) => section.DescribeTotals();

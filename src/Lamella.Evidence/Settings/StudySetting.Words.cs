@@ -62,12 +62,6 @@ internal partial class StudySetting
     public string FoldCurvesNote { get; protected init; } =
         " The federated curves are means over the folds; the others show the first fold.";
 
-    public string MeansNote { get; protected init; } = " Of the means, only differences have intervals.";
-
-    /// <summary>Gets the caveat of a forecast for a further hospital.</summary>
-    public string OptimismNote { get; protected init; } =
-        " It is estimated from hospitals that also trained the model, so it may be too high.";
-
     // The methods
 
     public string Trainers { get; protected init; } = "The hospitals";

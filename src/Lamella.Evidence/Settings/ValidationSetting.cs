@@ -11,8 +11,6 @@ internal sealed class ValidationSetting : StudySetting
         TestingHospitals = "The hospitals";
         ExternalMark = "";
         ResultsHeading = "Results of the model";
-        MeansNote = "";
-        OptimismNote = "";
         MaskedFiles = "totals";
     }
 
@@ -26,24 +24,13 @@ internal sealed class ValidationSetting : StudySetting
 
     // The findings
 
-    public override IEnumerable<PatientScope> ListAnsweredHospitals(ResultIndex results) =>
-        results.Protocol.MainSites.Select(PatientScope.At);
+    public override IEnumerable<SiteId> ListForecastingHospitals(StudyProtocol protocol) => protocol.MainSites;
 
-    public override ImmutableArray<ArmFigure> AddIntervalOfMean(ImmutableArray<ArmFigure> figures) => EvaluationMean.AddInterval(figures);
-
-    /// <summary>At one hospital, it would only repeat that hospital's figure.</summary>
-    public override ReportedFigure? SelectOverall(StudyProtocol protocol, ImmutableArray<ReportedFigure> figures) =>
-        protocol.Sites.Length == 1 ? null : base.SelectOverall(protocol, figures);
-
-    public override ReportAnswer AnswerTogether(IHospitalAnswers answers, StudyProtocol protocol) => answers.DescribeEachHospital();
+    public override ReportAnswer AnswerTogether(TalliedHospitals answers, StudyProtocol protocol) => answers.DescribeEachHospital();
 
     public override bool WasTestedElsewhere(ResultIndex results) => true;
 
     public override IEnumerable<string> ListLimitsOfTraining(ResultIndex results) => [results.Basis.Words.SeenPatients];
-
-    public override IEnumerable<string> DescribeDisclosure(StudyProtocol protocol) => [];
-
-    public override IEnumerable<string> DescribeMissingIntervals(ResultIndex results) => [];
 
     // The sections
 
@@ -57,7 +44,7 @@ internal sealed class ValidationSetting : StudySetting
 
     public override XElement? DrawTogether(SummaryPictures pictures) => pictures.DrawHospitals();
 
-    public override string ExplainHospitalsPlot(ReportView view) => " Line: 95 % interval.";
+    public override string ExplainHospitalsPlot() => " Line: 95 % interval.";
 
     // The methods
 
@@ -86,12 +73,6 @@ internal sealed class ValidationSetting : StudySetting
     public override string DescribeComparisons(StudyProtocol protocol, string metric) =>
         $"The main result is the {metric} over all patients. The figure within hospitals is a mean over hospitals, each weighted by "
         + $"{FigureNotes.DescribeWeight(protocol.Task)}.";
-
-    public override string DescribeMeanOfHospitals(StudyProtocol protocol, string metric, bool hasInterval) =>
-        "Each hospital counts the same in the mean, whose interval follows from theirs (Zou and Donner 2008).";
-
-    public override string DescribeSigning(StudyProtocol protocol) =>
-        "Each hospital tested the model on its own patients and signed the results.";
 
     // Sharing
 

@@ -17,10 +17,9 @@ internal static class LeakWarning
         string[] hospitals)
     {
         var clinical = protocol.Inputs.Clinical;
-        var variables = clinical.Union(protocol.Tune?.Settings.SelectMany(s => s.Inputs.Clinical) ?? [])
-            .Select(name => protocol.Dictionary.First(v => v.Name == name)).ToList();
+        var variables = clinical.Select(name => protocol.Dictionary.First(v => v.Name == name)).ToList();
         var found = OutcomeLeak.FindAll(protocol.Task,
-            [.. variables.Select((v, i) => (v, patients.Select(p => i < clinical.Length ? p.Values[i] : double.NaN).ToArray()))],
+            [.. variables.Select((v, i) => (v, patients.Select(p => p.Values[i]).ToArray()))],
             [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], hospitals);
         var leaks = string.Join("; ",
             from judged in variables.Zip(found)
@@ -40,7 +39,7 @@ internal static class LeakWarning
     {
         var results = new ResultIndex(model);
         var summary = results.FindMain(PatientScope.Overall);
-        var figure = summary?.Value ?? results.FindMain(results.MainScope)?.Value;
+        var figure = summary?.Value;
 
         var judged = model.Protocol.Texts.Findings.SelectSuspicious(figure, summary?.Low);
         var tooGood = results.Metric switch

@@ -38,7 +38,8 @@ internal sealed record NextHospital(double Mean, double Low, double High)
     private static Component PredictGivenTau(IReadOnlyList<(double Value, double Variance)> hospitals, double z)
     {
         var tauSquared = Math.Exp(2 * (PriorMean + (z * PriorDeviation)));
-        var (mean, weights) = RandomEffects.Weigh(hospitals, tauSquared);
+        var weights = hospitals.Select(hospital => 1 / (hospital.Variance + tauSquared)).ToArray();
+        var mean = weights.Zip(hospitals, (weight, hospital) => weight * hospital.Value).Sum() / weights.Sum();
 
         // The likelihood of tau, with a flat prior on the mean integrated out.
         var weightedSquares = weights.Zip(hospitals, (w, h) => w * Math.Pow(h.Value - mean, 2)).Sum();

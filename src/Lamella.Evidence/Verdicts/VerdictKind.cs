@@ -12,7 +12,7 @@ public enum VerdictKind
     /// <summary>The interval includes 0, and lies above minus the margin of the protocol.</summary>
     NotInferior,
 
-    /// <summary>The interval includes 0, the study has too few seeds, or the federated model may be no better than chance.</summary>
+    /// <summary>The interval includes 0, the training is unfinished, or the federated model may be no better than chance.</summary>
     NotShown,
 
     /// <summary>The difference is unknown: a model is missing, or its results are undefined or withheld.</summary>

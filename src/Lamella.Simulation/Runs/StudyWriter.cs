@@ -59,9 +59,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         var unfinished = records.Where(r => !folder.IsLocal && !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
             .Select(r => RowNames.ReadArm(r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var tally = ReadTally(protocol, readClinical);
-        ImmutableArray<PatientScope> scopes = [PatientScope.Overall, .. protocol.Plan.Groups.Further.Select(PatientScope.Of)];
-        var comparer = new ArmComparer(protocol, predictions) { TalliedScopes = ReportModel.HasJointTotals(tally) ? scopes : [] };
-        var figures = ChanceCheck.Mark(protocol, results, comparer.Measure(sites, unfinished)) with
+        var figures = new ArmComparer(protocol, predictions).Measure(unfinished) with
         {
             ProtocolSha256 = study.ProtocolSha256,
             Shortcuts = new ShortcutModels(protocol, data).Summarise(),
@@ -74,7 +72,6 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             DeclaredProtocol = study.Protocol,
             Results = results,
             Figures = figures,
-            Predictions = predictions,
             Sites = sites,
             Doubts = [.. SiteDoubts.ListForReport(cohorts), .. options.Doubts],
             InventoryWarnings = [.. data.Values.First().TakeInventory(study).ReportWarnings],
@@ -98,7 +95,6 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Tally = tally,
             TriedStudies = options.CountTried(),
             IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
-            HasUncentredTotals = protocol.Task is RegressionTask && tally is not null && folder.StartedBy is null,
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
         return new ModelReport(model,
@@ -184,7 +180,6 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         return new SiteSummary(site.Site.Id, training.Count, site.Test.Count, [.. counts])
         {
             Notes = [.. site.Notes.Except(site.Cohort.Gaps)],
-            TestShare = site.Cohort.TestShare,
             HeldOutPatients = site.Patients.HeldOut.Count,
             ValidationPatients = site.Validation.Count,
             Excluded = site.Cohort.Excluded,

@@ -43,8 +43,6 @@ internal static class SiteCheckVerb
     private static void Show(StudyProtocol protocol, StudyCheck result, HealthFinding disk, TextWriter output)
     {
         var found = result.Result;
-        if (protocol.Texts.NameOlderRecipe() is { } older)
-            output.WriteLine($"  older recipe: {older}");
         var isCrossValidated = protocol.Split is CrossValidation && found.Splits.Any(s => !s.Train.IsEmpty);
         if (isCrossValidated)
             output.WriteLine($"  patients: {Counts(found.Splits[0].Train)}; all train, and each is tested "
@@ -53,8 +51,6 @@ internal static class SiteCheckVerb
             output.WriteLine($"  test set: {Counts(found.Splits[0].Test)}; these further patients only test the released model");
         foreach (var split in isCrossValidated ? [] : found.Splits)
             output.WriteLine($"  seed {split.Seed}: train {Counts(split.Train)}; test {Counts(split.Test)}");
-        foreach (var note in found.Splits.IsEmpty ? [] : protocol.Texts.ListSplitNotes())
-            output.WriteLine($"  {note}");
         foreach (var note in found.Splits.SelectMany(s => s.Notes).Distinct())
             output.WriteLine($"  {EventDescriber.Plain(note)}");
         if (found.Contract is { } contract)

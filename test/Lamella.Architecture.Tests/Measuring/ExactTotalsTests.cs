@@ -104,7 +104,7 @@ public sealed class ExactTotalsTests
     {
         // The score rises with age, so the older patients are some ranges and a sliver. The nodes alternate.
         var figures = Run(Create(60, i => 0.05 + (i / 100.0)));
-        var sizes = TalliedEffects.List(Binary, figures).Single().Subgroups.Select(level => level.Score.Size);
+        var sizes = TalliedEffects.Read(Binary, figures)!.Subgroups.Select(level => level.Score.Size);
 
         Assert.Equal([new(29, null), new(31, null), new(30, 10), new(30, 10)], sizes);
         Assert.Equal([0, 0, 0], figures.Totals["subgroup:age:events"]);
@@ -152,7 +152,7 @@ public sealed class ExactTotalsTests
     public void Survival_has_no_step_below_the_smallest_cell_and_is_calibrated_at_a_stated_time()
     {
         var study = new SmallStudy(SmallStudy.Survival, 90, seed: 5);
-        var effects = TalliedEffects.List(study.Protocol, study.Tally(SmallStudy.Primary, isPrimary: true)).Single();
+        var effects = TalliedEffects.Read(study.Protocol, study.Tally(SmallStudy.Primary, isPrimary: true))!;
         var steps = effects.Curves.SelectMany(curve => curve.Points.Zip(curve.Points.Skip(1), (a, b) => a.AtRisk - b.AtRisk)).ToList();
         var scores = study.ListHospitals(SmallStudy.Primary).SelectMany(hospital => hospital.Scored.Scores).Order();
         var low = effects.Calibration!.Groups[0];
@@ -185,7 +185,7 @@ public sealed class ExactTotalsTests
         var scored = new ScoredPatients(patients.Scored.Outcome, patients.Scored.Scores, 1, times);
 
         var figures = TallyTrial.Run(protocol, [patients with { Scored = scored }], 1, AsPrimary);
-        var curves = TalliedEffects.List(protocol, figures).Single().Curves;
+        var curves = TalliedEffects.Read(protocol, figures)!.Curves;
 
         Assert.All(curves, curve => Assert.Equal(60, curve.Points[^1].Time));
         Assert.Equal(61, curves.Sum(curve => curve.Points[^1].AtRisk));

@@ -73,7 +73,7 @@ public sealed class FollowUpTests : TableDraftTests
         var outcome = await SimulateAsync(Drafted, "baselines={local: false, ensemble: false, pooled: false}");
 
         using var terminal = new StringWriter();
-        ResultText.Write(terminal, Protocol, outcome.Comparisons);
+        ResultText.Write(terminal, Protocol, outcome.Findings);
         Assert.Contains("rests most on score", terminal.ToString().ReplaceLineEndings(" "));
     }
 

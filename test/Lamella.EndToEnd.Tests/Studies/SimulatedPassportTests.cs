@@ -57,7 +57,7 @@ public sealed class SimulatedPassportTests : IDisposable
         using var terminal = new StringWriter();
 
         var outcome = await SimulateAsync();
-        ResultText.Write(terminal, [("study", ResultsFile.ReadComparisons(Path.Combine(Results, ResultsFile.ComparisonsName)))]);
+        ResultText.Write(terminal, [outcome.Findings]);
 
         string[] texts =
         [

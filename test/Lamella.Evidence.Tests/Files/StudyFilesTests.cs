@@ -11,9 +11,9 @@ public sealed partial class StudyFilesTests : FolderTests
     [Fact]
     public void Figures_need_no_style_sheet_and_their_pdf_has_every_object_where_its_table_says()
     {
-        StudyFiles.Write(Folder, ExampleReports.Model(Survival, testPerSite: 30), []);
+        StudyFiles.Write(Folder, ExampleReports.Model(Survival, testPerSite: 120), []);
 
-        string[] names = ["differences", "forest", "kaplan-meier", "learning-loss", "learning-validation"];
+        string[] names = ["flow", "forest", "learning-loss", "learning-validation", "models", "survival"];
         Assert.Equal(names.SelectMany(n => new[] { n + ".pdf", n + ".svg" }),
             Directory.GetFiles(PathOf("figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         foreach (var name in names)

@@ -75,7 +75,7 @@ public sealed class CalibrationTests
     }
 
     private static PredictionCurves PredictionCurvesWith(MeanInterval? slope) =>
-        new(CountNoise: 0, IsWithinHospitals: false) { CalibrationSlope = slope };
+        new(CountNoise: 0) { CalibrationSlope = slope };
 
     private static CalibrationText Describe(PredictionCurves curves) =>
         new(Binary, new GroupFindings(PatientGroup.External) { Curves = curves });

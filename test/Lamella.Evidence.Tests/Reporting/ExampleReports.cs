@@ -9,17 +9,20 @@ internal static class ExampleReports
     public static ReportModel Model(StudyProtocol protocol, ImmutableArray<PredictionTable> predictions)
     {
         var rounds = protocol.Training.Rounds;
-        var results = ExampleStudies.Results(protocol, predictions);
-        return new ReportModel
+        var measured = new ReportModel
         {
             Protocol = protocol,
-            Results = results,
-            Comparisons = ChanceCheck.Apply(protocol, results, Compare(protocol, predictions)),
-            Predictions = predictions,
+            Results = ExampleStudies.Results(protocol, predictions),
+            Figures = Compare(protocol, predictions),
+            Tally = ExampleTallies.Take(protocol, predictions),
             Sites = Sites(protocol, predictions),
             Patients = [.. predictions[0].Rows.Select((r, i) =>
                 new StudyPatient(r.Site, r.Id, r.Split == PredictionTable.Test, [i % 10 == 0 ? double.NaN : 40 + (i % 37), i % 2],
                     r.Outcome, r.Time ?? 0))],
+            RerunCommand = "./lamella simulate samples/example.yaml --data DIR --out DIR --seed 42 43 44",
+        };
+        return ModelComparer.Compare(protocol, [new ModelReport(measured, [])])[0].Report with
+        {
             Participation = [.. from strategy in protocol.Strategies
                                 from seed in protocol.Seeds
                                 from site in protocol.Sites
@@ -35,14 +38,13 @@ internal static class ExampleReports
                 new LearningCurvePoint(p.Arm, p.Strategy, p.Seed, r, 0.3 + (0.45 * Math.Exp(-0.3 * r)) + (0.01 * ((p.Seed + (ulong)r) % 5)),
                     0.55 + (0.3 * (1 - Math.Exp(-0.35 * r))) + (0.012 * ((p.Seed * (ulong)r) % 4)))))],
             Traffic = [.. protocol.Strategies.Select(s => new ArmTraffic(ArmNames.Federated, s.Name, 12_800_000, 12_850_000))],
-            RerunCommand = "./lamella simulate samples/example.yaml --data DIR --out DIR --seed 42 43 44",
             Environment = [new("Lamella", "0.1.0"), new("Processor", "2 cores, x64"), new("Threads", "1")],
             Written = "23 November 2026",
         };
     }
 
-    public static StudyComparisons Compare(StudyProtocol protocol, ImmutableArray<PredictionTable> predictions) =>
-        new ArmComparer(protocol, predictions).Compute(Sites(protocol, predictions), new HashSet<(string, string?)>());
+    public static ModelFigures Compare(StudyProtocol protocol, ImmutableArray<PredictionTable> predictions) =>
+        new ArmComparer(protocol, predictions).Measure(unfinished: new HashSet<ArmId>());
 
     private static ImmutableArray<SiteSummary> Sites(StudyProtocol protocol, ImmutableArray<PredictionTable> predictions) =>
         [.. protocol.Sites.Select(s => Site(protocol, s, predictions[0].Rows))];
@@ -65,7 +67,6 @@ internal static class ExampleReports
             [.. labels.Select((l, i) => new OutcomeCount(l, external ? 0 : own.Count(r => r.Split == PredictionTable.Train
                 && (int)r.Outcome == i), own.Count(r => r.Split == PredictionTable.Test && (int)r.Outcome == i)))])
         {
-            TestShare = (double)own.Count(r => r.Split == PredictionTable.Test) / own.Length,
             Notes = site.Id.Value == "port" ? ["3 rows in no split were left out."] : [],
         };
     }

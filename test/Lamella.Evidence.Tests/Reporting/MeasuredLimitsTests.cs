@@ -14,12 +14,10 @@ public sealed class MeasuredLimitsTests
         var predictions = ExampleStudies.Predictions(external);
         var withheld = LimitsOf(ExampleReports.Model(external,
             [.. predictions.Select(p => p with { Rows = p.Rows.RemoveAll(r => r.Site.Value == "valley" && r.Outcome == 1) })]));
-        var leftOut = ExampleStudies.Protocol(Binary, seeds: 1) with { Baselines = new BaselineSpec { LeftOut = true } };
 
         Assert.DoesNotContain(NotMeasured, LimitsOf(ExampleReports.Model(external, predictions)));
         Assert.Contains(NotMeasured, withheld);
-        Assert.Contains("missing: Hospital D.", withheld);
-        Assert.Contains(NotMeasured, LimitsOf(ExampleReports.Model(leftOut)));
+        Assert.Contains("1 of 4 has no result of its own", withheld);
     }
 
     [Fact]
@@ -31,9 +29,8 @@ public sealed class MeasuredLimitsTests
             ExampleStudies.Predictions(protocol).RemoveAll(p => p.Seed != 42 || p.Strategy == "fedprox")));
 
         Assert.Contains("results for 1 of 3 planned runs", limits);
-        Assert.Contains("used one seed", limits);
+        Assert.Contains("run once (one seed)", limits);
         Assert.DoesNotContain("strategies were compared", limits);
-        Assert.DoesNotContain("All seeds gave the same", limits);
     }
 
     [Fact]
@@ -42,9 +39,9 @@ public sealed class MeasuredLimitsTests
         var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 5), federatedGain: -1);
         using var terminal = new StringWriter();
 
-        ResultText.Write(terminal, model.Protocol, model.Comparisons);
+        ResultText.Write(terminal, model.Protocol, FindingsReader.Read(model));
 
-        Assert.All(model.Comparisons.Comparisons, c => Assert.Null(c.Verdict));
+        Assert.All(model.Figures.Differences, c => Assert.Null(c.Verdict));
         Assert.Equal(VerdictKind.Unknown, FindingsReader.Read(model).Together.Verdict);
         Assert.Contains("Only one hospital trained", terminal.ToString());
     }
@@ -52,13 +49,8 @@ public sealed class MeasuredLimitsTests
     [Fact]
     public void Intervals_end_where_their_metric_ends()
     {
-        var site = new SiteId("north");
-        ArmComparison Compare(TaskSpec task) => OwnModelComparer.Compare(ExampleStudies.Protocol(task), "fedavg",
-            [new(site, 12, [new(1, -0.3), new(2, 0.4)], new SiteDifference([-0.3, 0.4], 0, IsSmall: true))], [site], false).First();
         var mean = MeanInterval.Of([0.6, 1])!.Within(MetricNames.Auc);
 
-        Assert.Equal((-1, 1), (Compare(Binary).Low, Compare(Binary).High));
-        Assert.True(Compare(new RegressionTask("y")).Low < -1);
         Assert.Equal((0, 1), (mean.Low, mean.High));
         Assert.Equal(0, NextHospital.Of([(0.1, 0.04), (0.2, 0.04), (0.1, 0.04)]).Low);
     }

@@ -64,8 +64,7 @@ public sealed class OneNumberTests : FolderTests
         Assert.Contains("calibration", ReadItem(TripodChecklist.FileName, "12e").Authors);
     }
 
-    private static ReportModel CreateReport() =>
-        ModelComparer.Compare(Tallied, [new ModelReport(ExampleTallies.AddTo(ExampleReports.Model(Tallied)), [])])[0].Report;
+    private static ReportModel CreateReport() => ExampleReports.Model(Tallied);
 
     private ChecklistItem ReadItem(string file, string item)
     {

@@ -11,7 +11,7 @@ public sealed class ReportWriterTests : FolderTests
     {
         { Binary, "roc" },
         { Binary, "decision" },
-        { new SurvivalTask("days", "death"), "kaplan-meier" },
+        { new SurvivalTask("days", "death"), "survival" },
         { new MulticlassTask("tissue", ["fat", "stroma", "tumour"]), "" },
         { new RegressionTask("ki67"), "scatter" },
     };
@@ -110,7 +110,7 @@ public sealed class ReportWriterTests : FolderTests
     public void One_hospital_alone_cannot_answer()
     {
         var page = Write(
-            ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 1) with { Strategies = [] }, testPerSite: 20));
+            ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 1), testPerSite: 20));
         Assert.Equal("unknown", Answer(page));
     }
 
@@ -188,7 +188,7 @@ public sealed class ReportWriterTests : FolderTests
 
         var page = Write(model with
         {
-            Comparisons = model.Comparisons with { Warning = wordy },
+            Figures = model.Figures with { LeakWarning = wordy },
             Doubts = [.. Enumerable.Range(1, 30).Select(i => $"{i} {wordy}")],
         });
 

@@ -5,35 +5,23 @@ public class ComparisonsTests
     private static readonly BinaryTask Task = new("y", "yes");
 
     [Fact]
-    public void Each_strategy_is_compared_with_ensemble_and_pooled_as_means_over_hospitals()
+    public void Each_strategy_is_compared_with_ensemble_and_pooled_on_all_patients()
     {
         var protocol = ExampleStudies.Protocol(Task);
-        var comparisons = ExampleReports.Compare(protocol, ExampleStudies.Predictions(protocol));
-        var pooled = comparisons.Comparisons
-            .Where(c => c is { Against: not StudyComparisons.OwnModel, Scope: ScopeNames.MeanOfSites }).ToList();
+
+        var figures = ExampleReports.Compare(protocol, ExampleStudies.Predictions(protocol));
+
         Assert.Equal(
-            [("fedavg", "ensemble"), ("fedavg", "pooled"), ("fedprox", "ensemble"), ("fedprox", "pooled")],
-            pooled.Select(c => (c.Strategy, c.Against)));
-
-        ArmSummary Of(string arm) => comparisons.Summaries.Single(s => s.Scope == ScopeNames.MeanOfSites && (s.Strategy ?? s.Arm) == arm);
-        Assert.Equal(Of("fedavg").Mean!.Value - Of("ensemble").Mean!.Value, pooled[0].Mean!.Value, 12);
-        var hospitals = comparisons.Summaries.Where(s => s.Strategy == "fedavg" && ScopeNames.SiteOf(s.Scope) is not null);
-        Assert.Equal(hospitals.Average(s => s.Mean!.Value), Of("fedavg").Mean!.Value, 12);
-        Assert.InRange(pooled[0].Mean!.Value, pooled[0].Low!.Value, pooled[0].High!.Value);
-        Assert.Equal(protocol.Seeds, pooled[0].PerSeed.Select(p => p.Seed));
-        Assert.Equal(180, pooled[0].N);
-    }
-
-    [Fact]
-    public void Each_strategy_is_compared_with_the_hospitals_own_models()
-    {
-        var protocol = ExampleStudies.Protocol(Task, seeds: 5);
-        var comparisons = ExampleReports.Compare(protocol, ExampleStudies.Predictions(protocol));
-        var own = comparisons.Comparisons.Where(c => c is { Against: "own-model", Strategy: "fedavg" }).ToList();
-        Assert.Equal(["mean-of-sites", "site:north", "site:port", "site:river"], own.Select(c => c.Scope));
-        Assert.Equal(own.Skip(1).Average(c => c.Mean!.Value), own[0].Mean!.Value, 12);
-        Assert.All(own, c => Assert.InRange(c.Mean!.Value, c.Low!.Value, c.High!.Value));
-        Assert.All(own, c => Assert.NotNull(c.Verdict));
+            [("fedavg", ArmKind.Ensemble), ("fedavg", ArmKind.Pooled), ("fedprox", ArmKind.Ensemble), ("fedprox", ArmKind.Pooled)],
+            figures.Differences.Select(one => (one.Strategy, one.Rival.Kind)));
+        var fedprox = ArmId.Federated("fedprox");
+        var difference = figures.Differences[2];
+        double Of(ArmId arm, PatientScope scope) => figures.Find(arm, scope)!.Value!.Value;
+        Assert.Equal(Of(fedprox, PatientScope.Overall) - Of(difference.Rival, PatientScope.Overall), difference.Value!.Value, 12);
+        Assert.Equal(protocol.MainSites.Average(site => Of(fedprox, PatientScope.At(site))), Of(fedprox, PatientScope.MeanOfHospitals), 12);
+        Assert.InRange(difference.Value.Value, difference.Low!.Value, difference.High!.Value);
+        Assert.Equal(protocol.Seeds, difference.PerSeed.Select(seed => seed.Seed));
+        Assert.Equal(180, difference.Patients);
     }
 
     [Fact]
@@ -42,11 +30,10 @@ public class ComparisonsTests
         var protocol = ExampleStudies.Protocol(Task, seeds: 2);
         var predictions = ExampleStudies.Predictions(protocol, testPerSite: 30);
         var runs = ExampleStudies.Results(protocol, predictions).Runs;
-        foreach (var summary in ExampleReports.Compare(protocol, predictions).Summaries.Where(s => s.Scope != ScopeNames.MeanOfSites))
+        foreach (var figure in ExampleReports.Compare(protocol, predictions).Arms.Where(arm => arm.Scope != PatientScope.MeanOfHospitals))
         {
-            var values = runs.Where(r => (r.Arm, r.Strategy) == (summary.Arm, summary.Strategy))
-                .Select(r => r.Metrics.Single(m => m.Scope == summary.Scope && m.Name == "auc").Value!.Value);
-            Assert.Equal(values.Average(), summary.Mean!.Value, 12);
+            var values = runs.Where(run => run.ArmId == figure.Arm).Select(run => run.FindMetric(figure.Scope, "auc")!.Value!.Value);
+            Assert.Equal(values.Average(), figure.Value!.Value, 12);
         }
     }
 
@@ -55,8 +42,8 @@ public class ComparisonsTests
     {
         var protocol = ExampleStudies.Protocol(Task, minimumCell: 1000, seeds: 1);
         var comparisons = ExampleReports.Compare(protocol, ExampleStudies.Predictions(protocol, testPerSite: 10));
-        Assert.All(comparisons.Summaries, s => Assert.True(s.Mean is null && s.Withheld is not null));
-        Assert.All(comparisons.Comparisons, c => Assert.Null(c.Mean));
+        Assert.All(comparisons.Arms, s => Assert.True(s.Value is null && s.Withheld is not null));
+        Assert.All(comparisons.Differences, c => Assert.Null(c.Value));
     }
 
     /// <summary>Otherwise its value would be the mean times the number of hospitals, minus the values that are shown.</summary>
@@ -70,7 +57,7 @@ public class ComparisonsTests
             Rows = [.. t.Rows.Where(r => r.Site != port || r.Outcome == 0), .. t.Rows.Where(r => r.Site == port && r.Outcome == 1).Take(2)],
         }).ToImmutableArray();
         var runs = ExampleStudies.Results(protocol, predictions).Runs;
-        Assert.All(runs, run =>
+        Assert.All(runs.Where(run => run.ArmId.Site is null), run =>
         {
             var values = run.Metrics.Where(m => m.Name == MetricNames.Auc).ToDictionary(m => m.Scope);
             Assert.Null(values["site:port"].Value);
@@ -80,17 +67,17 @@ public class ComparisonsTests
         });
 
         var comparisons = ExampleReports.Compare(protocol, predictions);
-        Assert.All(comparisons.Summaries.Where(s => s.Scope == ScopeNames.MeanOfSites), s => Assert.Equal(2, s.Sites));
-        Assert.All(comparisons.Comparisons.Where(c => c.Scope == ScopeNames.MeanOfSites), c => Assert.Equal(120, c.N));
+        var means = comparisons.Arms.Where(s => s.Scope == PatientScope.MeanOfHospitals);
+        Assert.All(means, s => Assert.Equal((2, 120), (s.Hospitals, s.Patients)));
     }
 
     [Fact]
-    public void Without_local_arms_there_is_no_best_local()
+    public void Without_an_ensemble_only_the_pooled_model_is_compared()
     {
         var protocol = ExampleStudies.Protocol(Task, seeds: 1);
         var comparisons = ExampleReports.Compare(protocol,
             [.. ExampleStudies.Predictions(protocol).Where(p => p.Arm is "federated" or "pooled")]);
-        Assert.All(comparisons.Comparisons, c => Assert.Equal("pooled", c.Against));
+        Assert.All(comparisons.Differences, c => Assert.Equal(ArmKind.Pooled, c.Rival.Kind));
     }
 
     [Fact]
@@ -99,7 +86,7 @@ public class ComparisonsTests
         var protocol = ExampleStudies.Protocol(Task, seeds: 2);
         var tables = ExampleStudies.Predictions(protocol, testPerSite: 20);
         var again = tables.Select(t => t with { Rows = [.. t.Rows.Reverse()] }).ToImmutableArray();
-        Assert.Equal(ExampleReports.Compare(protocol, tables).Summaries, ExampleReports.Compare(protocol, again).Summaries);
+        Assert.Equal(ExampleReports.Compare(protocol, tables).Arms, ExampleReports.Compare(protocol, again).Arms);
         var counted = RunScorer.CountedSites(protocol, tables);
         Assert.Equal(RunScorer.Evaluate(protocol, tables[0], counted), RunScorer.Evaluate(protocol, again[0], counted));
     }

@@ -49,26 +49,6 @@ public sealed class ResultsFileTests : FolderTests
         Assert.Contains(faults, f => f.Contains("metrics is missing"));
     }
 
-    [Fact]
-    public void A_comparison_with_the_best_local_model_fits_the_schema()
-    {
-        var path = PathOf(ResultsFile.ComparisonsName);
-        ResultsFile.Write(path, new StudyComparisons("s", new string('0', 64), MetricNames.Auc, [],
-            [new ArmComparison { Strategy = "FedAvg", Against = "best-local", Arm = "local:a", N = 20, PerSeed = [new(1, 0.1)] }]));
-        Assert.Empty(JsonSchemaCheck.FindFaults("comparisons.schema.json", path));
-    }
-
-    [Fact]
-    public void Comparisons_fit_the_schema_and_are_read_back()
-    {
-        var protocol = ExampleStudies.Protocol(new SurvivalTask("t", "e"), seeds: 2);
-        var comparisons = ExampleReports.Compare(protocol, ExampleStudies.Predictions(protocol, testPerSite: 20));
-        var path = PathOf(ResultsFile.ComparisonsName);
-        ResultsFile.Write(path, comparisons);
-        Assert.Empty(JsonSchemaCheck.FindFaults("comparisons.schema.json", path));
-        Assert.Equal(comparisons.Summaries, ResultsFile.ReadComparisons(path).Summaries);
-    }
-
     [Theory]
     [InlineData("{")]
     [InlineData("null")]

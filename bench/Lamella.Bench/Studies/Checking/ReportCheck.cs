@@ -50,11 +50,8 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         var overAll = totals.Length > 0 ? predictions.ComputeAcrossFolds() : predictions.ComputeOverAll();
         var network = Path.Combine(simulated, StudyFiles.ByModelName, "network");
 
-        // The headline is the figure over all patients where the report has one; otherwise the mean over the compared hospitals.
-        var source = reported.Comparisons.Summaries.Any(s => s is { Scope: ScopeNames.Pooled, Mean: not null }) ? overAll
-            : predictions.ComputeMeanOver(GetComparedHospitals(reported.Comparisons));
-        var headline = page.Value is { } value ? new Figure(value, source?.Group ?? new GroupSize(0, 0)) : null;
-        return new ReportCheck(page.Answer, headline, source?.Value, overAll, cohort)
+        var headline = page.Value is { } value ? new Figure(value, overAll?.Group ?? new GroupSize(0, 0)) : null;
+        return new ReportCheck(page.Answer, headline, overAll?.Value, overAll, cohort)
         {
             Metric = ReportFormat.Metric(reported.Comparisons.Metric),
             Model = reported.Comparisons.Model,
@@ -82,10 +79,4 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     /// <summary>Gets the runs of the first strategy, which the summary describes.</summary>
     private static List<RunResult> GetFederatedRuns(StudyOutcome outcome) =>
         [.. outcome.Results.Runs.Where(run => run.Arm == ArmNames.Federated).GroupBy(run => run.Strategy).Take(1).SelectMany(runs => runs)];
-
-    private static HashSet<string> GetComparedHospitals(StudyComparisons comparisons) =>
-    [
-        .. comparisons.Comparisons.Where(c => c is { Against: StudyComparisons.OwnModel, IsOutOfMean: null })
-            .Select(c => ScopeNames.SiteOf(c.Scope ?? "")).OfType<string>(),
-    ];
 }

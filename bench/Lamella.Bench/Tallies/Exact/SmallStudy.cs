@@ -49,7 +49,7 @@ internal sealed class SmallStudy
     {
         var curves = new TalliedCurves(figures).Read(Protocol);
         var group = new GroupFindings(figures.Group) { Curves = curves, Outcomes = [.. figures.Outcomes!] };
-        var effects = TalliedEffects.List(Protocol, figures).Single();
+        var effects = TalliedEffects.Read(Protocol, figures)!;
         var rows = patients.ConvertAll(one =>
             new TestedPatient(one.Outcome, Protocol.Task is SurvivalTask ? one.Time : null, [.. Score(one.Risks[model])]));
         return new ExactGroup(ToJson(group), ToJson(effects), rows);

@@ -47,13 +47,13 @@ internal sealed class ReportContents(ReportView view, XElement page)
             return "characteristics and missing values, which stay at the hospitals";
         if (view.Model.SummedPatients.IsEmpty)
             return "";
-        return Groups.IsEmpty ? Noisy : FindCountGap();
+        return FindCountGap();
     }
 
     /// <summary>Says what the numbers of patients and events lack; empty for nothing.</summary>
     public string FindEventGap()
     {
-        var hasEvents = Groups.IsEmpty ? !view.Model.Patients.IsEmpty : Groups.All(group => !group.Outcomes.IsEmpty);
+        var hasEvents = Groups.All(group => !group.Outcomes.IsEmpty);
         if (!hasEvents && view.Protocol.Task is not RegressionTask)
             return "the exact number of events in each group";
         if (FindCountGap() is { Length: > 0 } gap)

@@ -47,8 +47,8 @@ internal static class TripodChecklist
         new("12a", "partition of the data", $"{Methods} (patients)"),
         new("12b", "handling of predictors", $"{Methods} (outcome and predictors)"),
         new("12c", "model, training, internal validation", $"{Methods} (models and training); protocol.yaml",
-            p.Tune is null ? "how the settings were chosen" : ""),
-        new("12f", "updating of the model", p.Baselines.FineTuned is true ? $"{Methods} (each hospital adapted it)" : "None was done"),
+            "how the settings were chosen"),
+        new("12f", "updating of the model", "None was done"),
         new("12g", "how predictions were made", $"{Methods} (software), from the files in models"),
         new("18a", "funding", "", "sources of money and their role"),
         new("18b", "conflicts of interest", "", "conflicts of all authors"),
@@ -59,7 +59,7 @@ internal static class TripodChecklist
         new("22", "the full model", "models (weights), protocol.yaml (structure)",
             (p.Task is SurvivalTask ? "a baseline hazard that varies over time; " : "") + "whether and how others may use the "
                 + "model"),
-        new("24", "results of updating", p.Baselines.FineTuned is true ? "summary.csv (fine-tuned)" : "The model was not updated"),
+        new("24", "results of updating", "The model was not updated"),
         new("25", "interpretation", "Report, \"Summary\" (answer)", "what the results mean beside earlier studies"),
         new("26", "limitations", "Report, \"What cannot be concluded\"", "further limitations"),
         new("27a", "poor or missing input in use", $"{Methods} (missing values)", "what to do with poor slides or values in care"),
@@ -111,8 +111,7 @@ internal static class TripodChecklist
         yield return new ChecklistItem("12e", "measures of performance", $"{Methods} (statistical analysis): {ListMeasures(view)}")
             .Cite(report.HasCalibration, "calibration", "calibration, which the report does not plot");
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
-            .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}")
-            .Cite(report.HasPart("groups"), $"{Hospitals} (groups of patients)");
+            .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}");
         yield return new ChecklistItem("23a", "performance with intervals", "")
             .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{view.Setting.ResultsHeading}\"; summary.csv")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
@@ -142,12 +141,9 @@ internal static class TripodChecklist
         yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{view.Basis.Words.OriginTitle}\"");
     }
 
-    /// <summary>A report from totals shows other measures than those that each hospital signs.</summary>
+    /// <summary>Lists the measures that the report shows, which are not those that each hospital signs.</summary>
     private static string ListMeasures(ReportView view)
     {
-        if (view.Findings.Source != FigureSource.Totals)
-            return string.Join(", ", MetricSet.For(view.Protocol.Task).Metrics.Select(metric => ReportFormat.Metric(metric.Name)));
-
         var curves = view.Findings.Groups.Select(group => group.Curves).ToList();
         List<string> measures = [view.MetricName];
         if (curves.Exists(group => group.BrierScore is not null))

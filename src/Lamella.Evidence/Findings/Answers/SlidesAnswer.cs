@@ -149,18 +149,14 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
 
         var finding = $"{metric} of the {study.Setting.Federated}model with slides minus that on clinical data alone is "
             + ReportFormat.DifferenceWithInterval(difference);
-        var seeds = ReportFormat.Count(difference.PerSeed.Length, "seed");
-        var text = study.Plan.HasTotals
-            ? $"The {finding}, within {Hospitals.WithPatients(difference.Patients, study)}.{DescribeBothSides(Groups.FirstOrDefault())}"
-            : $"On the same test patients, the {finding}, averaged over {Hospitals} and {seeds}.";
+        var patients = Hospitals.WithPatients(difference.Patients, study);
+        var text = $"The {finding}, within {patients}.{DescribeBothSides(Groups.FirstOrDefault())}";
         return difference.Verdict == VerdictKind.NotShown ? $"{text} {ExplainNotShown(difference)}" : text;
     }
 
     private string ExplainNotShown(ArmDifference undecided)
     {
-        if (VerdictText.HasTooFewSeeds(study, undecided))
-            return $"An answer needs at least {MeanDifference.MinSeeds} seeds.";
-        var hasWithin = (figures.Find(FigureKind.WithinHospitals) ?? figures.Find(FigureKind.MeanOfHospitals)) is not null;
+        var hasWithin = figures.Find(FigureKind.WithinHospitals) is not null;
         if (undecided.IsAtChance)
             return study.Setting.ExplainChance(hasWithin);
         if (undecided.IsUnfinished)

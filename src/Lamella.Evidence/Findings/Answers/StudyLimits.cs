@@ -18,9 +18,7 @@ internal static class StudyLimits
     internal const string Ranks =
         "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
 
-    internal const string ChoosingOverstates = "Choosing the best strategy after seeing the results would overstate its performance.";
-
-    /// <summary>Lists the limits that do not depend on where the figures come from.</summary>
+    /// <summary>Lists the limits that do not depend on the totals.</summary>
     internal static List<string> OfEveryStudy(ResultIndex results, bool isAtChance)
     {
         var protocol = results.Protocol;

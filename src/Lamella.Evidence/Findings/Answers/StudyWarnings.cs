@@ -8,15 +8,6 @@ internal static class StudyWarnings
     public static IEnumerable<ReportWarning> List(ResultIndex results, ImmutableArray<ReportedFigure> figures) =>
         [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results, figures)];
 
-    /// <summary>Lists the warnings that a study's figures record.</summary>
-    public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, ModelFigures figures)
-    {
-        if (figures.LeakWarning is not null)
-            yield return new(WarningKind.Leak, figures.LeakWarning);
-        if (figures.OverOwn is { IsOverfitted: true, IsUnfinished: false } overfitted)
-            yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(study.ForModel(overfitted.Strategy)));
-    }
-
     private static IEnumerable<ReportWarning> ListOrigin(ReportModel model)
     {
         foreach (var warning in model.Basis.ListWarnings())
@@ -60,13 +51,6 @@ internal static class StudyWarnings
 
     private static IEnumerable<ReportWarning> ListModel(ResultIndex results, ImmutableArray<ReportedFigure> figures)
     {
-        if (results.Model.HasUncentredTotals)
-        {
-            const string Text = "Lamella 0.3.0 started this study. Its R\u00B2 within hospitals, and any answer about the "
-                + "slides, reward a model for recognising the hospital. Run the study again in an empty folder before you cite them.";
-            yield return new(WarningKind.Model, Text) { Brief = "Repeat this study before citing it." };
-        }
-
         foreach (var group in results.Model.ListGroups().Where(group => group.HasOutliers))
         {
             var text = $"The R\u00B2 of the {GroupWords.Of(group).Name} is withheld, because the outcome "
@@ -93,17 +77,15 @@ internal static class StudyWarnings
             yield return new(WarningKind.Model, untrained) { Brief = "The training has not converged." };
 
         // The answer about an unfinished training already gives overfitting as its reason.
-        var isUnfinished = results.OwnModels is [{ IsUnfinished: true }, ..];
-        if (results.Main is not null && !isUnfinished && TrainingAdvice.IsOverfitted(results.Model, results.Main))
+        var isUnfinished = results.Figures.OverOwn is { IsUnfinished: true };
+        if (!isUnfinished && TrainingAdvice.IsOverfitted(results.Model, results.Main))
             yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(results.Protocol)) { Brief = "The model overfits." };
     }
 
     /// <summary>Names the hospitals whose patients are not in the totals; null if there are none.</summary>
     private static string? DescribeMissingHospitals(ResultIndex results)
     {
-        const string Remedy =
-            $"A hospital allows it with \u201C{SiteMetrics.Analyses}\u201D in the metrics of its policy and of its approval.";
-        if (results.Model.Tally?.WithoutSilentHospitals() is not { } tally)
+        if (results.Model.ReadTotals()?.Tally is not { } tally)
             return null;
 
         var protocol = results.Protocol;
@@ -112,6 +94,7 @@ internal static class StudyWarnings
         var missing = results.JoinNames(expected.Except(tallied.Select(hospital => hospital.Site)));
         if (missing.Length == 0)
             return null;
-        return $"{protocol.Texts.Findings.DescribeMissingTotals(results.Model, missing)} {Remedy}";
+        return $"The figures and tables of this report lack the patients of {missing}, which came too late, had left the study or did "
+            + "not allow their totals.";
     }
 }

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Answers from the totals how well the model predicts. The strictest test that has a figure leads.</summary>
-/// <param name="groups">What else the totals say about each group; empty if unknown.</param>
+/// <param name="groups">What else the totals say about each group.</param>
 internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<ReportedFigure> figures, ImmutableArray<GroupFindings> groups)
 {
     /// <summary>A figure that is less above the one within hospitals owes little to the hospitals.</summary>
@@ -9,6 +9,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     /// <summary>Hospitals differ if the figure over all patients lies this far from the one within hospitals.</summary>
     private const double MinHospitalGap = 0.02;
+
+    /// <summary>The hospitals' mean errors are named where they cost more R squared than this.</summary>
+    private const double MinOffsetLoss = 0.1;
 
     private static readonly FigureKind[] Kinds = [.. GroupWords.HeldOut.Select(words => words.Kind), FigureKind.Overall];
 
@@ -128,8 +131,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             + $"{ReportFormat.ValueWithInterval(within)}.";
         if (protocol.Task is not RegressionTask)
             yield break;
-        foreach (var sentence in recipe.DescribeCentring(within.Value - figure.Value))
-            yield return sentence;
+        yield return "This forgives the model its mean error at each hospital.";
+        if (within.Value - figure.Value > MinOffsetLoss)
+            yield return "That error is large: the predictions are systematically too high or too low at some hospital.";
     }
 
     private IEnumerable<string> DescribeAbsent(FigureKind kind)

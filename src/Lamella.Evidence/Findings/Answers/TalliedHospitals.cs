@@ -2,10 +2,10 @@ namespace Lamella.Evidence;
 
 /// <summary>Answers the questions about the hospitals from a study's totals.</summary>
 internal sealed class TalliedHospitals(ResultIndex results, TalliedFigures totals, ImmutableArray<ReportedFigure> figures)
-    : IHospitalAnswers
 {
     private readonly StudyProtocol protocol = results.Protocol;
 
+    /// <summary>Answers whether training together helps.</summary>
     public ReportAnswer CompareWithOwnModels()
     {
         if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
@@ -25,9 +25,10 @@ internal sealed class TalliedHospitals(ResultIndex results, TalliedFigures total
         }
 
         var reason = VerdictText.Explain(results.Model.DeclaredProtocol ?? protocol, difference);
-        return VerdictText.Answer(protocol, difference, [evidence, reason, .. BaselineText.DescribeLeftOut(results)]);
+        return VerdictText.Answer(protocol, difference, [evidence, reason]);
     }
 
+    /// <summary>Says how well a finished model does at each hospital.</summary>
     public ReportAnswer DescribeEachHospital()
     {
         const string Question = "How well does it work at each hospital?";

@@ -63,10 +63,6 @@ internal static class TrainingAdvice
         if (protocol.Split is CrossValidation && protocol.Training.Optimiser.WeightDecay > 0)
             return $"{Finding} Double its optimiser\u2019s weightDecay, and halve the learningRate.";
 
-        var canStopEarly = protocol.Training.KeepLocal.IsEmpty && !protocol.Plan.Methods.Any(method => method.TrainsInTurn);
-        if (!canStopEarly)
-            return $"{Finding} Lower training.rounds.";
-
         var setting = protocol.Split.ValidationShare is null ? "{share: 0.2, patience: 5}" : "{patience: 5}";
         return $"{Finding} Add earlyStopping: {setting} to its training.";
     }

@@ -18,8 +18,6 @@ internal sealed class UpdateAnswer(StudyProtocol study)
             return Decline("This retraining does not compare the two models.", UpdateWords.NoComparison);
         if (report.Protocol.Plan.Methods[0].Tally?.Update is not { } comparison)
             return null;
-        if (!report.HasTalliedPatients)
-            return Decline("Not known yet.", study.Texts.Findings.DescribePendingTotals()!);
 
         // Without any event there is no figure. A few events must look the same, or its absence would tell every outcome.
         var found = comparison.Read(report.Tally!);

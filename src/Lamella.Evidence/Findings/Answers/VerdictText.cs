@@ -3,6 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Says in plain language whether the federated model is better for the hospitals' patients than their own models.</summary>
 internal static class VerdictText
 {
+    public const string Question = "Does training together help here?";
+
     /// <summary>An interval ends close to a limit if the distance is less than this share of its width.</summary>
     private const double CloseShare = 0.1;
 
@@ -30,7 +32,7 @@ internal static class VerdictText
                 : hospitals.Answer($"The comparison says little, because the federated model\u2019s {doubt}.");
         }
 
-        return new ReportAnswer("Does training together help here?", headline, sentences, hospitals.Generalise(kind));
+        return new ReportAnswer(Question, headline, sentences, hospitals.Generalise(kind));
     }
 
     public static string GetHeadline(VerdictKind kind, HospitalShare hospitals = default) => kind switch
@@ -54,19 +56,6 @@ internal static class VerdictText
         return $"{reason} It ends close to the limit that decides: with other seeds the answer may differ.";
     }
 
-    /// <summary>Says what the researcher must change to get a verdict at all; null if nothing.</summary>
-    public static string? FindObstacle(StudyProtocol study, ArmDifference difference)
-    {
-        if (difference.IsUnfinished)
-            return TrainingAdvice.ForUnfinished(study, difference);
-        if (difference.Verdict is not null && HasTooFewSeeds(study, difference))
-            return $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {difference.PerSeed.Length}.";
-        return null;
-    }
-
-    public static bool HasTooFewSeeds(StudyProtocol study, ArmDifference difference) =>
-        difference.PerSeed.Length < study.Texts.Findings.MinSeeds;
-
     /// <summary>Says which differences a study without an answer could have shown.</summary>
     public static string DescribePower(ArmDifference difference)
     {
@@ -82,9 +71,9 @@ internal static class VerdictText
     private static string GetReason(StudyProtocol study, ArmDifference difference)
     {
         if (difference.Verdict is VerdictKind.Better or VerdictKind.Worse)
-            return study.Texts.Findings.DescribeVerdictRule();
-        if (FindObstacle(study, difference) is { } obstacle)
-            return obstacle;
+            return "By the protocol\u2019s rule the interval must not include 0.";
+        if (difference.IsUnfinished)
+            return TrainingAdvice.ForUnfinished(study, difference);
         if (difference.Verdict == VerdictKind.NotInferior)
         {
             return $"The interval includes 0 and lies above \u2212{study.Reporting.Verdict!.Margin:0.###}, the difference that the "

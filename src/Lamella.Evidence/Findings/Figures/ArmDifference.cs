@@ -39,9 +39,6 @@ internal sealed record ArmDifference(string Strategy, ArmId Rival, PatientScope 
     /// <summary>Gets whether the study's model may be no better than chance.</summary>
     public bool IsAtChance { get; init; }
 
-    /// <summary>Gets whether a hospital is not in the mean, because it tested a single patient of an outcome.</summary>
-    public bool IsOutOfMean { get; init; }
-
     /// <summary>Gets whether the rival is one hospital's own model, or those of all.</summary>
     public bool IsFromOwnModel => Rival.Kind is ArmKind.OwnModel or ArmKind.OwnModels;
 }

@@ -37,12 +37,6 @@ internal enum ArmKind
     /// <summary>A model of all patients in one place.</summary>
     Pooled,
 
-    /// <summary>Federated models, each tested at the hospital that it was trained without.</summary>
-    LeftOut,
-
-    /// <summary>The federated model after each hospital has trained it further.</summary>
-    FineTuned,
-
     /// <summary>Each hospital's own model, on its own patients.</summary>
     OwnModels,
 

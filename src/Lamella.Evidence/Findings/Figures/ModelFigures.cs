@@ -46,26 +46,4 @@ internal sealed record ModelFigures(string Study, string ProtocolSha256, string 
     public ArmFigure? Find(ArmId arm, PatientScope scope) => Arms.FirstOrDefault(figure => figure.Arm == arm && figure.Scope == scope);
 
     public ArmFigure? FindShortcut(ArmKind kind) => Shortcuts?.FirstOrDefault(figure => figure.Arm.Kind == kind);
-
-    /// <summary>
-    /// Finds the strategy that the answers are about: the first in the protocol that has a result, or null if none has. Choosing the best
-    /// one after seeing the results would overstate its performance.
-    /// </summary>
-    public string? FindMainStrategy(StudyProtocol protocol, FigureSource source)
-    {
-        // The totals are about the first strategy, even if its figure is withheld.
-        if (source == FigureSource.Totals)
-            return Model ?? protocol.Strategies[0].Name;
-
-        var tested = Arms.Where(figure => figure.Arm.Kind == ArmKind.Federated).Select(figure => figure.Arm.Strategy);
-        return protocol.Strategies.Select(strategy => strategy.Name).FirstOrDefault(tested.Contains);
-    }
-
-    /// <summary>Infers the source of stored figures. Only totals count the hospitals behind the figures of all patients.</summary>
-    public FigureSource InferSource()
-    {
-        if (Arms.Any(figure => figure is { Scope.Kind: FigureKind.Overall or FigureKind.WithinHospitals, Hospitals: not null }))
-            return FigureSource.Totals;
-        return Arms.Any(figure => figure.Scope == PatientScope.Overall) ? FigureSource.Predictions : FigureSource.SignedScores;
-    }
 }

@@ -1,18 +1,11 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists the figures that a study asks for, each with its hospitals and method, or with the reason for its absence.</summary>
-internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, FigureSource source, StudySetting setting)
+internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, StudyTally tally, StudySetting setting)
 {
-    private readonly FigureNotes notes = setting.GetNotes(protocol, source);
+    private readonly FigureNotes notes = setting.GetNotes(protocol);
 
-    /// <summary>Gets what names the hospitals in the totals; null if there are none, or they are unknown.</summary>
-    public StudyTally? Tally { get; init; }
-
-    public string? Model { get; } = all.FindMainStrategy(protocol, source);
-
-    private List<SiteId> ExternalSites => ListExternalSites(protocol);
-
-    private List<SiteId> TalliedSites => [.. Tally?.Hospitals.Select(hospital => hospital.Site) ?? protocol.MainSites];
+    private List<SiteId> TalliedSites => [.. tally.Hospitals.Select(hospital => hospital.Site)];
 
     /// <summary>Lists the hospitals that only test, apart from a test set.</summary>
     public static List<SiteId> ListExternalSites(StudyProtocol protocol) =>
@@ -20,43 +13,21 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Figur
 
     public ImmutableArray<ReportedFigure> Read()
     {
-        var together = source == FigureSource.Totals ? ReadFromTotals() : ReadFromHospitals();
         var each = setting.ListHospitals(protocol).Select(site => ReadMetric(PatientScope.At(site), [site]));
-        return [.. together, .. setting.Comparisons.SelectMany(Read), .. each];
+        return [.. ReadGroups(), .. setting.Comparisons.SelectMany(Read), .. each];
     }
 
-    private IEnumerable<ReportedFigure> ReadFromTotals()
+    private IEnumerable<ReportedFigure> ReadGroups()
     {
         yield return ReadMetric(PatientScope.Overall, TalliedSites);
         if (protocol.MainSites.Length > 1)
             yield return ReadMetric(PatientScope.WithinHospitals, TalliedSites);
         foreach (var group in protocol.Plan.Groups.Further)
         {
-            var members = Tally?.Further.First(further => further.Group == group).Hospitals.Select(hospital => hospital.Site);
-            yield return ReadMetric(PatientScope.Of(group), [.. members ?? protocol.Plan.Groups.ListSites(group)]);
+            var members = tally.Further.First(further => further.Group == group).Hospitals.Select(hospital => hospital.Site);
+            yield return ReadMetric(PatientScope.Of(group), [.. members]);
         }
-
-        if (CountOutsideSums() == 0)
-            yield break;
-
-        var external = Tally?.External.Select(hospital => hospital.Site) ?? ExternalSites;
-        yield return ReadMetric(PatientScope.External, [.. external]);
     }
-
-    private IEnumerable<ReportedFigure> ReadFromHospitals()
-    {
-        var pooled = protocol.Texts.Findings.PooledSites;
-        yield return ReadMetric(PatientScope.Overall, [.. pooled.Where(HasTested)]);
-        if (protocol.MainSites.Length > 1 || source == FigureSource.SignedScores)
-            yield return ReadMetric(PatientScope.MeanOfHospitals, [.. protocol.MainSites.Where(HasValue)]);
-        foreach (var group in protocol.Plan.Groups.Further)
-            yield return ReadMetric(PatientScope.Of(group), [.. protocol.Plan.Groups.ListSites(group)]);
-        if (CountOutsideSums() > 1)
-            yield return ReadMetric(PatientScope.External, [.. ExternalSites.Where(HasTested)]);
-    }
-
-    /// <summary>Counts the external hospitals that are in no masked sum.</summary>
-    private int CountOutsideSums() => ExternalSites.Except(protocol.Plan.Recipe.SummingSites).Count();
 
     private IEnumerable<ReportedFigure> Read(Comparison comparison) =>
         comparison == Comparison.OwnModels ? [ReadDifference(FigureKind.MinusOwnModels, all.OverOwn)] : ReadSlides();
@@ -85,8 +56,7 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Figur
 
     private ReportedFigure ReadDifference(FigureKind kind, ArmDifference? difference)
     {
-        var sites = source == FigureSource.Totals ? TalliedSites : [.. protocol.MainSites.Where(HasValue)];
-        var figure = Create(kind, difference?.Hospitals, sites) with
+        var figure = Create(kind, difference?.Hospitals, TalliedSites) with
         {
             Patients = difference?.Patients ?? 0,
             Verdict = difference?.Verdict,
@@ -97,20 +67,10 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Figur
     private ReportedFigure ReadSlideRatio(StudyProtocol model)
     {
         var effect = all.SlideEffect;
-        var figure = Create(FigureKind.SlideRatio, hospitals: null, ListSitesInFit(model));
+        var figure = Create(FigureKind.SlideRatio, hospitals: null, TalliedSites);
         var method = $"{figure.Method} It is adjusted for {new AdjustmentText(model, dropped: []).Terms}.";
         figure = figure with { Method = method, Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
         return Fill(figure, effect?.Ratio, effect?.Low, effect?.High, effect?.Level);
-    }
-
-    /// <summary>Without masks, the adjusted fit leaves out a hospital that has too few events.</summary>
-    private List<SiteId> ListSitesInFit(StudyProtocol model)
-    {
-        if (Tally is null || source == FigureSource.Totals)
-            return TalliedSites;
-
-        var fit = model.Plan.Methods[0].Tally!.Effects.Adjusted!;
-        return [.. Tally.Hospitals.Where(hospital => !fit.IsSmall(new TallyTotals(hospital.Totals))).Select(hospital => hospital.Site)];
     }
 
     /// <param name="hospitals">How many of the candidates stand behind the figure; null for all.</param>
@@ -131,9 +91,5 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Figur
         return figure with { Value = value, Low = low, High = high, Level = low is null ? null : level ?? ReportFormat.UsualLevel };
     }
 
-    private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(Model), scope);
-
-    private bool HasTested(SiteId site) => FindSummary(PatientScope.At(site))?.Patients > 0;
-
-    private bool HasValue(SiteId site) => FindSummary(PatientScope.At(site))?.Value is not null;
+    private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(all.Model ?? protocol.Strategies[0].Name), scope);
 }

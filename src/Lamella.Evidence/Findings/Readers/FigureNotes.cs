@@ -1,29 +1,19 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says how each figure is calculated, and why it can be absent.</summary>
-internal class FigureNotes(StudyProtocol protocol, FigureSource source)
+internal class FigureNotes(StudyProtocol protocol)
 {
     private const string Undefined =
         "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.";
 
     private readonly RecipeFindings recipe = protocol.Texts.Findings;
 
-    private bool IsTallied => source == FigureSource.Totals;
-
     protected string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
 
     /// <summary>Gets how the patients of a figure are taken together.</summary>
-    protected virtual string Pooling
-    {
-        get
-        {
-            if (!IsTallied)
-                return "from their predictions, averaged over seeds";
-            return protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
-        }
-    }
+    protected virtual string Pooling => protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
 
-    /// <summary>Says which patients a hospital needs for a model of its own in a study with totals.</summary>
+    /// <summary>Says which patients a hospital needs for a model of its own.</summary>
     public static string DescribeOwnModel(StudyProtocol protocol) => $"{TallyRules.MinOwnPatients} training patients" + protocol.Task switch
     {
         RegressionTask => "",
@@ -51,19 +41,18 @@ internal class FigureNotes(StudyProtocol protocol, FigureSource source)
     public virtual string DescribeMethod(FigureKind kind, int hospitals)
     {
         var centring = DescribeCentring(protocol.Task);
-        var mean = IsTallied ? $"each weighted by {DescribeWeight(protocol.Task)}" : "each with the same weight, and over seeds";
+        var mean = $"each weighted by {DescribeWeight(protocol.Task)}";
         return kind switch
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {Pooling}.",
             FigureKind.External when !protocol.AddedCohorts.IsEmpty => $"{Metric} of the external cohort, from its predictions.",
-            FigureKind.External when IsTallied && hospitals == 1 && recipe.FindOmission(FigureKind.Hospital) is null =>
+            FigureKind.External when hospitals == 1 && recipe.FindOmission(FigureKind.Hospital) is null =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
             FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {Pooling}.",
             FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {Pooling}.",
             FigureKind.SlidesAlone => $"{Metric} of a ridge regression on the slides alone, {Pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
-            FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
                 $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
@@ -80,19 +69,17 @@ internal class FigureNotes(StudyProtocol protocol, FigureSource source)
     /// <param name="hasOverall">Whether the study has its figure over all patients.</param>
     public virtual string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
     {
-        FigureKind.Overall or FigureKind.External or FigureKind.TestSet when source == FigureSource.SignedScores =>
-            "Predictions stay at the hospitals, and the study has no totals for this figure.",
-        FigureKind.Overall when IsTallied => DescribeSmallGroup(),
+        FigureKind.Overall => DescribeSmallGroup(),
         FigureKind.TestSet => $"The test set has no figure: it has {DescribeShortage(isHeldOut: true)}",
-        FigureKind.External when IsTallied => recipe.DescribeAbsentExternal(DescribeShortage(isHeldOut: true), hasOverall),
+        FigureKind.External =>
+            $"The hospitals that did not train have no figure together: their totals have {DescribeShortage(isHeldOut: true)}",
         FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when recipe.FindOmission(kind) is { } omission => omission,
         FigureKind.WithinHospitals when !hasOverall => DescribeSmallGroup(),
         FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
-        FigureKind.MeanOfHospitals => "No hospital has a result of its own.",
-        FigureKind.Overall or FigureKind.External or FigureKind.Hospital => Undefined,
+        FigureKind.Hospital => Undefined,
         FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
-        FigureKind.MinusClinicalModel => DescribeAbsentClinicalModel(),
-        FigureKind.SlideRatio or FigureKind.SlideSlope when !IsTallied && recipe.DescribePendingTotals() is { } pending => pending,
+        FigureKind.MinusClinicalModel =>
+            "The totals have no difference between the two models: they are pending, or too few patients stand behind them.",
         FigureKind.SlideRatio =>
             "The protocol\u2019s adjusted ratio of the slide score is withheld: there are too few patients or events for its terms.",
         FigureKind.SlideSlope => "The adjusted effect of the slide score is withheld: there are too few patients.",
@@ -109,7 +96,7 @@ internal class FigureNotes(StudyProtocol protocol, FigureSource source)
     {
         var group = protocol.Task switch
         {
-            RegressionTask when protocol.Analyses?.CountOutliers is true => "patients with different outcomes, or too many outliers",
+            RegressionTask when protocol.Analyses!.CountOutliers is true => "patients with different outcomes, or too many outliers",
             RegressionTask => "patients with different outcomes",
             SurvivalTask => "patients with the event",
             _ => "patients of one of the classes",
@@ -119,33 +106,15 @@ internal class FigureNotes(StudyProtocol protocol, FigureSource source)
 
     private string DescribeAbsentOwnModels(bool hasOverall)
     {
-        if (OwnModelComparer.GetBlockingReason(protocol) is { } reason)
+        if (TalliedComparer.GetBlockingReason(protocol) is { } reason)
             return reason;
         if (recipe.FindOmission(FigureKind.MinusOwnModels) is { } omission)
             return omission;
         if (!protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
-        if (IsTallied && !hasOverall)
+        if (!hasOverall)
             return "The hospitals that trained have tested too few patients for a comparison.";
-        if (IsTallied)
-        {
-            return "The hospitals that could train a model of their own have too few patients for a comparison. A hospital needs "
-                + $"{DescribeOwnModel(protocol)} for one.";
-        }
-
-        if (recipe.DescribePendingTotals() is { } pending)
-            return pending;
-        return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "
-            + "or undefined: all of its test patients have the same outcome, or a model gave no finite score.";
-    }
-
-    private string DescribeAbsentClinicalModel()
-    {
-        if (IsTallied)
-            return "The totals have no difference between the two models: they are pending, or too few patients stand behind them.";
-        if (recipe.DescribePendingTotals() is { } pending)
-            return pending;
-        return "No hospital has results for both models under every seed: they are pending, or withheld because it tested too few "
-            + "patients.";
+        return "The hospitals that could train a model of their own have too few patients for a comparison. A hospital needs "
+            + $"{DescribeOwnModel(protocol)} for one.";
     }
 }

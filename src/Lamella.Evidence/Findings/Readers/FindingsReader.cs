@@ -1,89 +1,42 @@
 namespace Lamella.Evidence;
 
-/// <summary>Reads what a study found. There is one reader for each <see cref="FigureSource"/>, and nothing changes its result.</summary>
-internal abstract class FindingsReader(ResultIndex results)
+/// <summary>Reads what a study found from its totals, which are the same in a simulation and between hospitals.</summary>
+internal sealed class FindingsReader(ResultIndex results, TalliedFigures totals)
 {
-    /// <summary>The sentences that belong to the answer about training together; further ones are remarks.</summary>
-    private const int AnswerSentences = 2;
-
-    protected ResultIndex Results => results;
-
-    protected StudyProtocol Protocol => results.Protocol;
-
-    /// <summary>Gets whether the model may tell the outcomes apart no better than chance.</summary>
-    protected virtual bool IsAtChance =>
-        results.Main is not null && ChanceCheck.IsAtChance(Protocol, results.Model.Results, results.Figures, results.Main);
+    private StudyProtocol Protocol => results.Protocol;
 
     /// <summary>Reads the findings about a model, after <see cref="ModelComparer"/> has compared it with the others.</summary>
     public static ReportFindings Read(ReportModel model)
     {
         var results = new ResultIndex(model);
-        var totals = model.ReadTotals();
-        FindingsReader reader = model.Source switch
-        {
-            FigureSource.Totals => new TotalsReader(results, totals!),
-            FigureSource.SignedScores => new SignedScoresReader(results),
-            FigureSource.Predictions => new PredictionsReader(results),
-            _ => throw new ArgumentOutOfRangeException(nameof(model)),
-        };
-        return reader.Read(totals);
+        return model.ReadTotals() is { } totals ? new FindingsReader(results, totals).Read() : StatusFindings.Read(results);
     }
 
-    /// <summary>Reads the figures and the answers' headlines from a study's stored figures alone.</summary>
-    public static ReportFindings ReadMain(StudyProtocol study, ModelFigures all)
-    {
-        var source = all.InferSource();
-        var list = new FigureList(study, all, source, study.Setting);
-        var figures = list.Read();
-        return new ReportFindings
-        {
-            Model = list.Model,
-            Source = source,
-            Figures = figures,
-            Accuracy = new AccuracyAnswer(study, figures).Read(source, groups: []),
-            Together = VerdictText.Answer(study, all.OverOwn, sentences: []),
-            Slides = new SlidesAnswer(study, all, figures).Read(),
-            Warnings = [.. StudyWarnings.ListStored(study, all)],
-            AllFigures = all,
-        };
-    }
-
-    protected virtual IHospitalAnswers GetHospitalAnswers(ImmutableArray<ReportedFigure> figures) =>
-        new HospitalMeanVerdict(results, figures);
-
-    /// <summary>Lists the limits that only this source has.</summary>
-    protected abstract IEnumerable<string> ListLimits();
-
-    /// <summary>Describes the main comparison, and then the figures.</summary>
-    protected abstract IEnumerable<string> DescribeMethods();
-
-    /// <param name="totals">The totals, which two hospitals also have, but without masks; null if there are none.</param>
-    private ReportFindings Read(TalliedFigures? totals)
+    private ReportFindings Read()
     {
         var model = results.Model;
         var study = model.DeclaredProtocol ?? Protocol;
-        var list = new FigureList(study, model.Figures, model.Source, results.Setting) { Tally = totals?.Tally };
-        var figures = list.Read();
-        if (totals is not null && TileCountWarning.Read(totals, Protocol.Setting) is { } tiles)
+        var figures = new FigureList(study, model.Figures, totals.Tally, results.Setting).Read();
+        if (TileCountWarning.Read(totals, Protocol.Setting) is { } tiles)
             figures = figures.Add(tiles);
-        var together = results.Setting.AnswerTogether(GetHospitalAnswers(figures), Protocol);
+
+        var limits = new TotalsLimits(results);
         var tallied = model.ListGroups();
         var counted = tallied.ConvertAll(group => ReadGroup(group, figures));
-        ImmutableArray<EffectFindings> effects = [.. tallied.Zip(counted, ListEffects).SelectMany(ofGroup => ofGroup)];
+        ImmutableArray<EffectFindings> effects = [.. tallied.Zip(counted, ReadEffects).OfType<EffectFindings>()];
         ImmutableArray<GroupFindings> groups = [.. tallied.Zip(counted, (sums, group) => SurvivalSummary.Add(group, sums, effects))];
         figures = figures.AddRange(ListSingleInputs(groups));
         var hardestFirst = groups.Skip(1).Concat(groups.Take(1));
         var calibrations = hardestFirst.Select(group => new CalibrationText(Protocol, group)).ToList();
         return new ReportFindings
         {
-            Model = list.Model,
-            Source = model.Source,
+            Model = results.Main,
             IsLocal = results.Setting is OneComputerSetting,
             SampleSize = results.Setting.AnswerSampleSize(results),
             Figures = figures,
-            OverallInterval95 = totals?.Overall?.GetMetricInterval(),
-            Accuracy = CohortText.AddTo(new AccuracyAnswer(Protocol, figures).Read(model.Source, groups), model),
-            Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
+            OverallInterval95 = totals.Overall?.GetMetricInterval(),
+            Accuracy = CohortText.AddTo(new TalliedAccuracy(Protocol, figures, groups).Read(), model),
+            Together = results.Setting.AnswerTogether(new TalliedHospitals(results, totals, figures), Protocol),
             Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Figures, figures)
             {
                 Groups = groups,
@@ -91,20 +44,19 @@ internal abstract class FindingsReader(ResultIndex results)
                 Dropped = model.DroppedColumns,
                 Shortcuts = model.SlideShortcuts,
             }),
-            Tissue = TissueAnswer.Read(model, IsAtChance),
+            Tissue = TissueAnswer.Read(model, limits.IsAtChance),
             Update = results.Basis.AnswerUpdate(model),
-            Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures), .. calibrations.SelectMany(text => text.ListWarnings())],
             Limits =
             [
-                .. StudyLimits.OfEveryStudy(results, IsAtChance),
+                .. StudyLimits.OfEveryStudy(results, limits.IsAtChance),
                 .. StudyLimits.ListUntried(model, figures),
-                .. ListLimits(),
+                .. limits.List(),
                 .. calibrations.SelectMany(text => text.ListLimits()),
                 .. ListPooledCalibration(tallied, groups),
                 StudyLimits.Research,
             ],
-            Methods = [.. DescribeMethods(), .. TissueSection.DescribeMethod(model)],
+            Methods = [.. model.Texts.DescribeStatistics(results.MetricName, totals), .. TissueSection.DescribeMethod(model)],
             Patients = model.Withheld?.UncountedPatients > 0 ? null : CountAllPatients(tallied),
             Groups = groups,
             Effects = effects,
@@ -126,28 +78,27 @@ internal abstract class FindingsReader(ResultIndex results)
         return main.Figures.Where(figure => figure.Kind is FigureKind.ClinicalModel or FigureKind.SlidesAlone);
     }
 
-    private GroupFindings ReadGroup(TalliedFigures totals, ImmutableArray<ReportedFigure> figures)
+    private GroupFindings ReadGroup(TalliedFigures sums, ImmutableArray<ReportedFigure> figures)
     {
-        var group = new GroupReader(results.Model, totals).Read(figures);
-        return results.Model.Withheld is { } withheld ? new PublicFindings(Protocol, withheld, totals.Group).Hide(group) : group;
+        var group = new GroupReader(results.Model, sums).Read(figures);
+        return results.Model.Withheld is { } withheld ? new PublicFindings(Protocol, withheld, sums.Group).Hide(group) : group;
     }
 
-    private IEnumerable<EffectFindings> ListEffects(TalliedFigures totals, GroupFindings group)
+    private EffectFindings? ReadEffects(TalliedFigures sums, GroupFindings group)
     {
-        var all = TalliedEffects.List(Protocol, totals);
-        if (results.Model.Withheld is not { } withheld)
-            return all;
-        var findings = new PublicFindings(Protocol, withheld, totals.Group);
-        return all.Select(effects => effects.Group == totals.Group ? findings.Hide(effects, group.Outcomes, totals.Patients) : effects);
+        var effects = TalliedEffects.Read(Protocol, sums);
+        if (effects is null || results.Model.Withheld is not { } withheld)
+            return effects;
+        return new PublicFindings(Protocol, withheld, sums.Group).Hide(effects, group.Outcomes, sums.Patients);
     }
 
     private int? CountAllPatients(List<TalliedFigures> groups)
     {
-        if (groups is not [{ IsCountExact: true } main, ..])
+        if (groups is not [{ IsCountExact: true }, ..])
             return null;
-        var counted = groups.SelectMany(group => group.Tally.Hospitals).Concat(main.Tally.External).DistinctBy(hospital => hospital.Site);
+        var counted = groups.SelectMany(group => group.Tally.Hospitals).DistinctBy(hospital => hospital.Site);
         if (counted.Count() < Protocol.Sites.Length)
             return null;
-        return groups.Sum(group => group.Patients + group.UnhiddenPatients) + main.ExternalPatients;
+        return groups.Sum(group => group.Patients + group.UnhiddenPatients);
     }
 }

@@ -84,7 +84,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 
     private ReportedFigure Create(FigureKind kind, int hospitals)
     {
-        var method = report.Setting.GetNotes(protocol, FigureSource.Totals).DescribeMethod(kind, hospitals);
+        var method = report.Setting.GetNotes(protocol).DescribeMethod(kind, hospitals);
         return new ReportedFigure(kind, method) { Level = ReportFormat.UsualLevel, Hospitals = hospitals };
     }
 

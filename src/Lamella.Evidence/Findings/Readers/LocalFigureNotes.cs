@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says how the figures of a local study are calculated. None is withheld, so one is absent only if it is undefined.</summary>
-internal sealed class LocalFigureNotes(StudyProtocol protocol) : FigureNotes(protocol, FigureSource.Totals)
+internal sealed class LocalFigureNotes(StudyProtocol protocol) : FigureNotes(protocol)
 {
     protected override string Pooling => "from their predictions";
 

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Derives the points of curves from noisy bins. Counts stay as they are, and only results are clipped.</summary>
-internal sealed class NoisyPoints(TalliedFigures figures, bool isWithinHospitals) : ICurvePoints
+internal sealed class NoisyPoints(TalliedFigures figures) : ICurvePoints
 {
     private readonly ScoreBins bins = figures.Plan.Bins;
     private readonly TallyTotals totals = figures.Totals;
@@ -57,8 +57,8 @@ internal sealed class NoisyPoints(TalliedFigures figures, bool isWithinHospitals
 
             // Noise must not move the mean prediction beyond the group's borders.
             var mean = group.Sum(bin => bins.ReadPredictionSum(totals, output, bin)) / group.Patients;
-            var lowest = isWithinHospitals ? 0 : GetProbability(output, group.Start);
-            var highest = isWithinHospitals ? 1 : GetProbability(output, group.End);
+            var lowest = GetProbability(output, group.Start);
+            var highest = GetProbability(output, group.End);
             var predicted = Math.Clamp(mean, lowest, highest);
             var patients = (int)Math.Round(group.Patients);
             yield return new CalibrationGroup(predicted, observed.Mean, observed.Low!.Value, observed.High!.Value, patients);

@@ -7,14 +7,13 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     private readonly TalliedRates rates = new(figures);
 
     /// <summary>Gets the findings without any curve.</summary>
-    public PredictionCurves Empty { get; } =
-        new(figures.Totals.HasExactOutcomes ? 0 : figures.Totals.CountNoise, IsWithinHospitals: !figures.IsJoint);
+    public PredictionCurves Empty { get; } = new(figures.Totals.HasExactOutcomes ? 0 : figures.Totals.CountNoise);
 
     public ICurvePoints Points => totals switch
     {
         { Patients: { } patients } => new LocalPoints(patients, figures.Plan.Bins),
         { IsExact: true } => new ExactPoints(figures),
-        _ => new NoisyPoints(figures, Empty.IsWithinHospitals),
+        _ => new NoisyPoints(figures),
     };
 
     private ClassCalibration Calibration => new(figures, Points);
@@ -55,16 +54,11 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
     private PredictionCurves ReadTwoClasses(StudyProtocol model, BinaryTask task, PredictionCurves empty)
     {
-        var tables = empty with { Rates = [.. rates.ReadThresholds(model.Analyses!.Thresholds ?? [])] };
-
-        // A decision curve needs borders that are the same probabilities at all hospitals.
-        var curves = tables with { Classes = [ReadClass(task.PositiveName, output: 0)] };
-        if (curves.IsWithinHospitals)
-            return curves;
-
         var (observed, predicted) = Points.ReadShares(output: 0);
-        return curves with
+        return empty with
         {
+            Rates = [.. rates.ReadThresholds(model.Analyses!.Thresholds ?? [])],
+            Classes = [ReadClass(task.PositiveName, output: 0)],
             Prevalence = observed,
             MeanProbability = Math.Clamp(predicted, 0, 1),
             CalibrationSlope = WithInterval(Calibration.ReadSlope(outputs: 1)),

@@ -17,28 +17,19 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
 
     private string ScoreName => plan.HasSlideScore ? "slide score" : "model\u2019s score";
 
-    /// <summary>Reads those of a group, and then those of the external hospitals that have signed their totals alone.</summary>
-    public static IEnumerable<EffectFindings> List(StudyProtocol model, TalliedFigures figures)
+    /// <summary>Reads those of a group; null if it has sent only its size.</summary>
+    public static EffectFindings? Read(StudyProtocol model, TalliedFigures figures)
     {
         if (figures.HasOnlySize)
-            yield break;
+            return null;
         var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
-        var isAlone = !figures.IsJoint || (figures.IsHeldOut && figures.Hospitals == 1);
+        var isAlone = figures.IsHeldOut && figures.Hospitals == 1;
         var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
         if (figures.Totals.IsExact)
             effects = new ExactEffects(model, figures).Apply(effects);
         if (figures.Totals.Patients is not null)
             effects = new LocalEffects(model, figures).Apply(effects);
-        yield return figures.HasEnoughForCurves() ? effects : effects with { Curves = [], Calibration = null };
-
-        var hospitals = figures.Tally.External.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients));
-        if (hospitals.IsEmpty)
-            yield break;
-
-        // External patients have not shaped each other's scores.
-        var patients = (int)hospitals.Sum(hospital => hospital.Patients);
-        var external = new TalliedEffects(model, TallyTotals.Add(hospitals), varianceFactor: 1, patients);
-        yield return external.Read(PatientGroup.External, hospitals.Length, isAlone: true);
+        return figures.HasEnoughForCurves() ? effects : effects with { Curves = [], Calibration = null };
     }
 
     public ImmutableArray<Effect> ReadAdjusted() => ReadTerms(plan.Adjusted);

@@ -24,18 +24,6 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
             var scaling = protocol.Task is SurvivalTask ? ", each standardised on the patients on whom it was trained" : "";
             yield return $"The ensemble is the mean of the predictions of the hospitals\u2019 own models{scaling}.";
         }
-
-        if (baselines.FineTuned is true)
-        {
-            yield return "Each hospital also adapted the federated model to its own training patients, and tested it on its own test "
-                + "patients.";
-            yield return protocol.Plan.HasRegression
-                ? "A regression was fitted to them, with the same penalty on the distance from the federated weights."
-                : $"It took {BaselineSpec.FineTuningPasses} passes at {BaselineSpec.FineTuningRate} times the learning rate.";
-        }
-
-        if (baselines.LeftOut is true)
-            yield return "For each hospital, a federated model was also trained without it, and tested on its test patients.";
     }
 
     private string DescribeFit()
@@ -66,7 +54,7 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
     {
         if (protocol.Plan.HasNetwork)
         {
-            var split = protocol.Split is SeededSplit { Seed: null } or FoldSplit or CrossValidation ? ", and who is in the test set" : "";
+            var split = protocol.Split is SeededSplit { Seed: null } or CrossValidation ? ", and who is in the test set" : "";
             return $"A seed decides the initial weights, the order of the patients and dropout{split}.";
         }
 

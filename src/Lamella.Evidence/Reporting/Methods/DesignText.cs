@@ -4,15 +4,12 @@ namespace Lamella.Evidence;
 internal sealed class DesignText(StudyProtocol protocol)
 {
     /// <summary>Gets a clause on how patients are drawn.</summary>
-    public string Strata { get; init; } = protocol.Task switch
+    private string Strata => protocol.Task switch
     {
         RegressionTask => "",
         SurvivalTask => ", stratified by event",
         _ => ", stratified by class",
     };
-
-    /// <summary>Gets a clause on how the folds give a result; empty if their patients are taken together.</summary>
-    public string FoldResult { get; init; } = "";
 
     private string Dividers => protocol.Setting.NameDividers(protocol);
 
@@ -21,10 +18,6 @@ internal sealed class DesignText(StudyProtocol protocol)
     public string DescribeSplit() => protocol.Split switch
     {
         SeededSplit split => DescribeTestSet(split),
-        FoldSplit { Seed: null } split =>
-            $"{DescribeFolds(split.Folds)}, again for each seed, and tested each fold with a model of the others.",
-        FoldSplit split =>
-            $"{DescribeFolds(split.Folds)}, the same for every run; each run tested one fold with a model of the others.",
         CrossValidation split => DescribeCrossValidation(split.Folds),
         _ => $"{Tables} say who is in the test set; it is the same for every seed.",
     };
@@ -50,7 +43,7 @@ internal sealed class DesignText(StudyProtocol protocol)
         }
 
         var where = protocol.AddedCohorts.IsEmpty ? protocol.Setting.IfSeveral(" at these hospitals") : " on these patients";
-        return $"{DescribeFolds(folds)}, {repeated}and tested each fold with a model of the others{FoldResult}. The released model "
+        return $"{DescribeFolds(folds)}, {repeated}and tested each fold with a model of the others. The released model "
             + $"{released}, and was not tested itself{where}.";
     }
 

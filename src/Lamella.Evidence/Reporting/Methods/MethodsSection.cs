@@ -87,7 +87,7 @@ internal static class MethodsSection
 
         var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
         text += protocol.Texts.Findings.NoteSilentHospitals(silent);
-        if (view.Setting.TestsEveryPatient(protocol) || protocol.Split is FoldSplit || protocol.Plan.RoundsCounts)
+        if (view.Setting.TestsEveryPatient(protocol) || protocol.Plan.RoundsCounts)
             return $"{text}.";
 
         var training = sites.Sum(site => site.TrainPatients);

@@ -7,10 +7,9 @@ internal static class ModelText
     public static string Describe(StudyProtocol p)
     {
         var shape = UpdateLayout.ShapeOf(p);
-        var kept = p.Training.KeepLocal.IsEmpty ? "" : $" These stay at each hospital: {string.Join(", ", p.Training.KeepLocal)}.";
         var chain = p.Model.Blocks.IsEmpty ? "" : $": {string.Join(", ", p.Model.Blocks.Select(block => block.Describe()))}"
             + (p.Model.EndsInBlocks ? "" : ", linear output layer");
-        return $"The model is {Name(p)} with {ReportFormat.Count(shape.Manifest.TotalCount, "parameter")}{chain}.{kept} Loss: {Loss(p)}."
+        return $"The model is {Name(p)} with {ReportFormat.Count(shape.Manifest.TotalCount, "parameter")}{chain}. Loss: {Loss(p)}."
             + (p.Model.Members is { } members ? $" The outputs of {members} such models are averaged." : "");
     }
 
@@ -22,7 +21,6 @@ internal static class ModelText
             {
                 BinaryTask => "a logistic regression",
                 MulticlassTask => "a multinomial logistic regression",
-                SurvivalTask when p.Plan.Guarantee?.Cuts is not null => "a discrete-time hazard regression",
                 SurvivalTask { Loss: CoxLoss.Exponential } => "an exponential proportional hazards regression",
                 SurvivalTask => "a Cox proportional hazards regression",
                 _ => "a linear regression",
@@ -44,7 +42,6 @@ internal static class ModelText
 
     private static string Loss(StudyProtocol p) => p.Task switch
     {
-        SurvivalTask when p.Plan.Guarantee?.Cuts is not null => "negative log likelihood of the discrete-time hazard",
         SurvivalTask { Loss: CoxLoss.BatchMean } => "Cox partial likelihood over the rows of a batch, in the form of the TCGA-BRCA "
             + "benchmark",
         SurvivalTask { Loss: CoxLoss.Exponential } => "negative log likelihood of a constant hazard"

@@ -83,16 +83,9 @@ internal static class PredictorText
         yield return DescribeMissingValues(view.Model.Texts, view.Model.Patients);
         if (Variables(p).Any(v => v.Type == VariableType.Code))
             yield return "Codes were one-hot encoded.";
-        if (p.Inputs.SmallestGroup > 1)
-        {
-            yield return $"In training, a code (or a 0 or 1) that fewer than {p.Inputs.SmallestGroup} training patients of a hospital had "
-                + "was hidden there, since a model would describe these patients.";
-            if (p.Baselines.Local)
-                yield return view.Basis.DescribeOwnModels(view);
-        }
 
-        foreach (var sentence in p.Texts.DescribeNumberScale())
-            yield return sentence;
+        if (Variables(p).Any(v => v.Type == VariableType.Number))
+            yield return Scaling(p, p.Inputs.Standardise, "Numbers");
     }
 
     private static string DescribeMissingValues(RecipeTexts texts, ImmutableArray<StudyPatient> patients)
@@ -117,7 +110,7 @@ internal static class PredictorText
             yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";
-        foreach (var sentence in p.Texts.DescribeBagScale())
+        foreach (var sentence in DescribeBagScale(p))
             yield return sentence;
     }
 
@@ -128,13 +121,7 @@ internal static class PredictorText
         return knowsArea ? extraction.Describe() : extraction.DescribeEncoding();
     }
 
-    public static IEnumerable<string> DescribeNumberScale(StudyProtocol p)
-    {
-        if (Variables(p).Any(v => v.Type == VariableType.Number))
-            yield return Scaling(p, p.Inputs.Standardise, "Numbers");
-    }
-
-    public static IEnumerable<string> DescribeBagScale(StudyProtocol p)
+    private static IEnumerable<string> DescribeBagScale(StudyProtocol p)
     {
         var bags = p.Inputs.Bags!;
         if (bags.Standardise is not { } rule)
@@ -186,16 +173,11 @@ internal static class PredictorText
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
         Standardisation.Noisy when p.NeedsSums && p.Setting.OwnNoisyScale is { } own => $"{what} {own}",
-        Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Reusable, what)
+        Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Federated, what)
+            + " A hospital that had released such sums for an earlier study sent those instead, which may cover other patients."
             + $" Each hospital clipped extreme values, and added normal noise of {NoisySums.MeanNoise} standard deviations to its means "
             + $"and of {NoisySums.DeviationNoise} to the logarithms of its standard deviations. Hospitals with fewer than "
             + $"{NoisySums.MinPatients} patients added nothing.",
-        Standardisation.Reusable when p.NeedsSums => Scaling(p, Standardisation.Federated, what)
-            + " A hospital that had released such sums for an earlier study sent those instead, which may cover other patients.",
-        Standardisation.Harmonised => $"{what} were harmonised between hospitals as in ComBat (Johnson et al. 2007): each hospital\u2019s "
-            + "values were shifted and scaled to a common mean and spread, estimated on training patients after the effect of the outcome "
-            + "had been set aside." + (p.Sites.Any(s => s.Role == SiteRole.External)
-                ? " Where a hospital only tested, the mean and standard deviation of all its patients were used." : ""),
         _ when !p.NeedsSums => $"{what} were scaled with the mean and standard deviation of the patients in the finished model\u2019s "
             + "training.",
         _ => $"{what} were scaled with the mean and standard deviation over all hospitals that train, from one sum released by each. "

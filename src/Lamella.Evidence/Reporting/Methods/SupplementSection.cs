@@ -7,7 +7,7 @@ internal static class SupplementSection
         "supplement",
         "Supplementary methods",
         El("p", Class("small"), "The file protocol.yaml has every setting. "
-            + $"Seeds: {string.Join(", ", ProtocolYaml.SeedsAsWritten(view.Protocol.Split, view.Protocol.Seeds))}."),
+            + $"Seeds: {string.Join(", ", view.Protocol.Seeds)}."),
         El("h3", "Predictors"),
         PredictorText.List(view.Protocol),
         El("p", string.Join(' ', PredictorText.Preparation(view))),
@@ -16,16 +16,11 @@ internal static class SupplementSection
         El("p", string.Join(' ', view.Model.Texts.DescribeTraining(view))),
         El("p", string.Join(' ', view.Model.Texts.DescribeBaselines(view.Basis.GetBaselines(view.Protocol)))),
         ModelsSection.BuildMethods(view),
-        BuildPrivacy(view),
+        El("h3", "Privacy"),
+        El("p", string.Join(' ', view.Model.Texts.DescribePrivacy(view.Model))),
         El("h3", "Statistical analysis"),
         view.Findings.Methods.Select(paragraph => El("p", paragraph)),
         BuildFits(view));
-
-    private static XElement[] BuildPrivacy(ReportView view)
-    {
-        var text = string.Join(' ', view.Model.Texts.DescribePrivacy(view.Model));
-        return text.Length == 0 ? [] : [El("h3", "Privacy"), El("p", text)];
-    }
 
     private static XElement? BuildFits(ReportView view)
     {

@@ -57,8 +57,9 @@ internal static class TallyText
     }
 
     /// <summary>Describes how the small regressions and the life table follow from totals.</summary>
-    public static string DescribeFits(StudyProtocol protocol, string standardised)
+    public static string DescribeFits(StudyProtocol protocol)
     {
+        var standardised = protocol.Split is CrossValidation ? "in each fold" : "over all test patients";
         var strata = protocol.Task is SurvivalTask
             ? "Each hospital formed its own risk sets, with Breslow\u2019s rule for ties. The intervals of survival follow "
                 + "Greenwood\u2019s formula on the logarithmic scale."

@@ -4,9 +4,8 @@ namespace Lamella.Evidence;
 internal static class TrainingText
 {
     /// <summary>Describes what all strategies share, then each strategy.</summary>
-    public static List<string> Describe(ReportView view)
+    public static List<string> Describe(StudyProtocol protocol)
     {
-        var protocol = view.Protocol;
         var sentences = new List<string>();
         if (protocol.Start is { } start)
             sentences.Add($"Training started from a finished model, whose weights have the SHA-256 {start.Model}.");
@@ -17,10 +16,6 @@ internal static class TrainingText
         }
 
         sentences.AddRange(protocol.Plan.Methods.Select(DescribeMethod));
-        if (protocol.Tune is { } tune)
-            sentences.AddRange(DescribeTuning(view, tune));
-        if (protocol.Aggregation is not null)
-            sentences.Add($"The hospitals\u2019 updates were combined by {DescribeAggregation(protocol)}.");
         return sentences;
     }
 
@@ -33,7 +28,7 @@ internal static class TrainingText
 
         // Nothing is sent between two rounds, so the optimiser simply continues.
         var optimiser = protocol.Training.Optimiser with { KeepState = true };
-        var training = protocol.Training with { Optimiser = optimiser, UpdatePrecision = UpdatePrecision.Float32 };
+        var training = protocol.Training with { Optimiser = optimiser };
         return [.. DescribeSteps(training, protocol.Setting), .. DescribeStopping(protocol)];
     }
 
@@ -74,8 +69,6 @@ internal static class TrainingText
         yield return $"Optimiser: {DescribeOptimiser(training.Optimiser)}; its state is {state} between rounds.";
         if (training.ClipGradient > 0)
             yield return $"Gradients were clipped to norm {training.ClipGradient}.";
-        if (training.UpdatePrecision == UpdatePrecision.Bfloat16)
-            yield return "Updates were sent in bfloat16, with error feedback.";
     }
 
     private static string DescribeRounds(int rounds, bool canEndEarly) =>
@@ -134,36 +127,4 @@ internal static class TrainingText
         return $"{text}. Each fold {judged} these penalties for a column of the slides: {string.Join(", ", penalties)}; otherwise "
             + $"clinical variables had {LbfgsSpec.ColumnRidge} for each of their columns. {choice.Description}";
     }
-
-    private static IEnumerable<string> DescribeTuning(ReportView view, TuneSpec tune)
-    {
-        yield return $"The settings of each model were chosen on its training patients, by cross-validation with {tune.Folds} folds, "
-            + $"between those described here and: {string.Join("; ", tune.Settings.Select(setting => setting.Name))}. The first was taken "
-            + "that was not worse than the best by more than the standard error of their difference in mean loss.";
-
-        var runs = view.Model.Results.Runs;
-        var choices = new List<string>();
-        var arms = runs.Where(run => run.Setting is not null).GroupBy(run => run.ArmId);
-        foreach (var arm in arms.OrderBy(group => group.Key.Order))
-        {
-            var counts = arm.CountBy(run => run.Setting!).OrderByDescending(setting => setting.Value);
-            var settings = counts.Select(setting => $"{setting.Key} ({ReportFormat.Count(setting.Value, "seed")})");
-            choices.Add($"{view.ArmName(arm.Key)}: {string.Join(", ", settings)}");
-        }
-
-        if (choices.Count > 0)
-            yield return $"Chosen: {string.Join("; ", choices)}.";
-
-        var federated = view.ListFederatedRuns().ToList();
-        if (2 * federated.Count(run => run.Setting == tune.Settings[^1].Name) > federated.Count)
-            yield return "The last setting was chosen most often; a further one might do better.";
-    }
-
-    private static string DescribeAggregation(StudyProtocol protocol) => protocol.Aggregation switch
-    {
-        MedianSpec => "their median (Yin et al. 2018)",
-        TrimmedMeanSpec rule => $"their mean without the {100 * rule.Trim:0.#} % largest and smallest values (Yin et al. 2018)",
-        KrumSpec rule => $"Krum (Blanchard et al. 2017) against {rule.Hostile} hostile sites, {rule.Keep} kept",
-        _ => "their weighted mean after clipping of their norms (Sun et al. 2019)",
-    };
 }

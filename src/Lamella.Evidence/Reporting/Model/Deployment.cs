@@ -21,9 +21,6 @@ internal sealed record Deployment
     /// <summary>Gets how many models each site has tested, in site-id order.</summary>
     public required ImmutableArray<SiteScoringStatus> ScoringStatuses { get; init; }
 
-    /// <summary>Gets the calibrations that sites signed, in site-id order.</summary>
-    public required ImmutableArray<(string Strategy, SiteId Site, SiteCalibration Calibration)> Calibrations { get; init; }
-
     /// <summary>Gets the entry that contains the protocol.</summary>
     internal (long Entry, string Date) Proposal { get; init; }
 }

@@ -14,9 +14,6 @@ internal sealed partial record ReportModel
     /// <summary>Gets the figures about the model and its rivals.</summary>
     internal ModelFigures Figures { get; init; } = ModelFigures.None;
 
-    /// <summary>Gets the predictions of every arm and seed. Training rows of survival studies set the cut between risk groups.</summary>
-    public required ImmutableArray<PredictionTable> Predictions { get; init; }
-
     /// <summary>Gets the sites and their patient counts; 0 if a deployed site has not reported its count.</summary>
     public required ImmutableArray<SiteSummary> Sites { get; init; }
 
@@ -90,10 +87,10 @@ internal sealed partial record ReportModel
     /// <summary>Gets the error code of each hospital whose last work for the study failed.</summary>
     internal IReadOnlyDictionary<SiteId, string> Failures { get; init; } = ImmutableDictionary<SiteId, string>.Empty;
 
-    /// <summary>Gets the number of attempts of a masked study; 0 without masks.</summary>
+    /// <summary>Gets the number of attempts between hospitals; 0 in a simulation.</summary>
     public int Attempts { get; init; }
 
-    /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
+    /// <summary>Gets the totals of the first strategy; null until their last round has ended.</summary>
     internal StudyTally? Tally { get; init; }
 
     /// <summary>Gets the cohorts that have tested the finished model on the same computer.</summary>
@@ -122,28 +119,19 @@ internal sealed partial record ReportModel
     /// <summary>Gets the model on clinical data alone, if this one reads slides and both have totals about the same patients.</summary>
     internal ReportModel? Clinical { get; init; }
 
-    /// <summary>Gets whether a simulation has totals of 0.3.0 about a number, which include each hospital's mean error.</summary>
-    internal bool HasUncentredTotals { get; init; }
-
-    /// <summary>Gets whether a training hospital's patients are in the totals, with masks or without.</summary>
-    internal bool HasTalliedPatients => Tally?.WithoutSilentHospitals() is { Hospitals.IsEmpty: false };
-
-    /// <summary>Gets what the figures over several hospitals are calculated from.</summary>
-    internal FigureSource Source => HasJointTotals(Tally) ? FigureSource.Totals : Basis.SourceWithoutTotals;
+    /// <summary>Gets whether the totals have arrived, and have any patients. Without them, a study has a status, but no report.</summary>
+    internal bool HasTotals => Tally is { Hospitals.IsEmpty: false };
 
     /// <summary>Gets the table of the patients of all hospitals, from a masked sum; empty without one.</summary>
     public ImmutableArray<TableRowSummary> SummedPatients { get; init; } = [];
-
-    /// <summary>Gets whether a tally gives the figure over all patients, and the differences between models.</summary>
-    internal static bool HasJointTotals(StudyTally? tally) => tally is { IsJoint: true, Hospitals.IsEmpty: false };
 
     internal bool HidesSize(SiteId site) => Withheld?.Sizes.Contains(site) is true;
 
     /// <inheritdoc cref="Withholding.DescribeSize"/>
     internal string DescribeSize(int patients) => (Withheld ?? Withholding.None).DescribeSize(patients);
 
-    /// <summary>Reads what follows from the totals; null unless <see cref="HasTalliedPatients"/>.</summary>
-    internal TalliedFigures? ReadTotals() => HasTalliedPatients ? Tally!.GetFigures(Protocol) : null;
+    /// <summary>Reads what follows from the totals; null unless <see cref="HasTotals"/>.</summary>
+    internal TalliedFigures? ReadTotals() => HasTotals ? Tally!.GetFigures(Protocol) : null;
 
     /// <summary>Reads the totals of the main group, and then those of each further one.</summary>
     internal List<TalliedFigures> ListGroups() => ReadTotals() is { } main ? [main, .. Tally!.ListFurtherFigures(Protocol)] : [];

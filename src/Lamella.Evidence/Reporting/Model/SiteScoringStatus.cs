@@ -4,8 +4,7 @@ namespace Lamella.Evidence;
 /// <param name="ReportedModels">Models with signed scores.</param>
 /// <param name="RequestedModels">Models to test so far.</param>
 /// <param name="Withheld">Why metrics are withheld; empty if they are not.</param>
-/// <param name="IsCounted">True if the site counts in means over sites.</param>
-internal sealed record SiteScoringStatus(SiteId Site, int ReportedModels, int RequestedModels, string Withheld, bool IsCounted)
+internal sealed record SiteScoringStatus(SiteId Site, int ReportedModels, int RequestedModels, string Withheld)
 {
     internal string DescribeProgress()
     {

@@ -8,9 +8,6 @@ internal sealed record SiteSummary(SiteId Site, int TrainPatients, int TestPatie
     /// <summary>Gets notes for the reader, for example which rows were skipped and why.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
-    /// <summary>Gets the share of patients that are tested at a time.</summary>
-    public double TestShare { get; init; }
-
     /// <summary>Counts the site's patients; in a <see cref="CrossValidation"/> each is in both sets.</summary>
     internal int CountPatients(StudyProtocol protocol) =>
         protocol.Split is CrossValidation ? Math.Max(TrainPatients, TestPatients) + HeldOutPatients : TrainPatients + TestPatients;

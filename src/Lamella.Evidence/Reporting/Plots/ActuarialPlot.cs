@@ -16,6 +16,15 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
 
     private readonly ImmutableArray<RiskCurve> groups = effects.Curves;
 
+    /// <summary>Gets the title of the axis of time.</summary>
+    public static string NameTime(StudyProtocol protocol)
+    {
+        var time = ((SurvivalTask)protocol.Task).Time;
+        var words = new StudyWords(protocol);
+        var unit = words.UnitOf(time);
+        return unit.Length > 0 ? $"Time ({unit})" : $"Time ({words.LabelOf(time)})";
+    }
+
     public XElement Draw(string id)
     {
         var narrow = Draw($"{id}-narrow", width: 350, left: 36, bottom: 250);

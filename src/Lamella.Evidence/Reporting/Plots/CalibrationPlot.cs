@@ -5,30 +5,18 @@ internal static class CalibrationPlot
 {
     private const double Size = 400, Left = 46, Right = 386, Top = 30, Bottom = 370;
 
-    public static XElement Build(ReportView view, ScoredPatients patients)
-    {
-        var groups = Calibration.Groups(patients.Scores, patients.Outcome, Math.Min(10, Math.Max(1, patients.Count / 15)));
-        var line = Calibration.Line(patients.Scores, patients.Outcome);
-        var words = line is { } l
-            ? $" Calibration slope {l.Slope:0.00} (1 is perfect; below 1, predictions are too extreme; above 1, too cautious), intercept "
-                + $"{ReportFormat.Difference(Math.Round(l.Intercept, 2))[..^1]} (0 is perfect)."
-            : "";
-        return Draw("calibration", groups, PredictionSection.DescribeRun(view), words);
-    }
-
     /// <param name="subject">What is calibrated.</param>
-    /// <param name="words">Further sentences, after a space.</param>
-    public static XElement Draw(string id, ImmutableArray<CalibrationGroup> groups, string subject, string words = "") => Figure(
+    public static XElement Draw(string id, ImmutableArray<CalibrationGroup> groups, string subject) => Figure(
         DrawPlot(id, groups, "Predicted probability", "Share that was positive"),
         El("b", "Calibration"),
         $" of {subject}: {ReportFormat.Count(groups.Length, "group")} of patients by predicted "
-            + $"probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.{words}");
+            + "probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.");
 
     public static XElement DrawPlot(string id, ImmutableArray<CalibrationGroup> groups, string predictedTitle, string observedTitle)
     {
         var x = new Axis(0, 1, Left, Right);
         var y = new Axis(0, 1, Bottom, Top);
-        var content = PredictionSection.UnitFrame(x, y, Left, Bottom, predictedTitle, observedTitle).ToList();
+        var content = Svg.UnitFrame(x, y, Left, Bottom, predictedTitle, observedTitle).ToList();
         content.AddRange(groups.Select(g => Svg.Line(x[g.Predicted], y[g.Low], x[g.Predicted], y[g.High], "interval federated")));
         content.Add(Svg.Path(groups.Select(g => (x[g.Predicted], y[g.Observed])), "curve thin federated"));
         content.AddRange(groups.Select(g => Svg.Mark("federated", x[g.Predicted], y[g.Observed])));

@@ -1,10 +1,10 @@
 namespace Lamella.Evidence;
 
-/// <summary>Plots the net benefit of the main arms against the threshold, beside treating all patients and treating none.</summary>
+/// <summary>Plots the net benefit of models against the threshold, beside treating all patients and treating none.</summary>
 internal static class DecisionPlot
 {
     /// <summary>What a decision curve shows.</summary>
-    public const string Meaning = "patients treated rightly minus those treated without need, the latter weighted by the odds of the "
+    private const string Meaning = "patients treated rightly minus those treated without need, the latter weighted by the odds of the "
         + "threshold, as a share of all patients (Vickers and Elkin 2006). A model is useful at thresholds where it is above both treating "
         + "all (dashed) and treating none (0).";
 
@@ -12,28 +12,9 @@ internal static class DecisionPlot
 
     private static readonly ImmutableArray<double> Thresholds = [.. Enumerable.Range(1, 99).Select(i => i / 100.0)];
 
-    public static XElement Build(ReportView view)
-    {
-        var curves = new List<PlotCurve>();
-        var positives = 0.0;
-        foreach (var arm in view.MainArms())
-        {
-            var seeds = view.Tables(arm).Select(t => PredictionTable.Score(t.TestRows(PatientScope.Overall)))
-                .Where(p => p.Count > 0 && p.AllFinite).ToArray();
-            if (seeds.Length == 0)
-                continue;
-            positives = seeds.Average(p => p.Outcome.Average(outcome => (double)outcome));
-            curves.Add(new PlotCurve(ReportView.Kind(arm), view.ArmName(arm),
-                [.. Thresholds.Select(t => (t, seeds.Average(p => DecisionCurve.NetBenefit(p.Scores, p.Outcome, t))))]));
-        }
-
-        return Draw(curves, positives, ", mean over seeds");
-    }
-
     /// <param name="curves">The curves; the first lies on top.</param>
     /// <param name="positives">The share of positive patients.</param>
-    /// <param name="caption">What follows the figure's name.</param>
-    public static XElement Draw(List<PlotCurve> curves, double positives, string caption, string idPrefix = "")
+    public static XElement Draw(List<PlotCurve> curves, double positives, string idPrefix)
     {
         List<PlotCurve> all = [new("all", "", [.. Thresholds.Select(t => (t, positives - ((1 - positives) * t / (1 - t))))]),
             .. Enumerable.Reverse(curves)];
@@ -51,7 +32,7 @@ internal static class DecisionPlot
                 all.Select(Describe)),
                 content),
             El("b", curves.Count > 1 ? "Decision curves" : "Decision curve"),
-            $"{caption}: {Meaning}",
+            $": {Meaning}",
             PlotCurve.BuildLegend(curves));
     }
 

@@ -2,32 +2,14 @@ using MathNet.Numerics.Statistics;
 
 namespace Lamella.Evidence;
 
-/// <summary>
-/// Plots predicted against measured values. With a minimum cell above 1, it plots means of groups instead of single patients.
-/// </summary>
+/// <summary>Plots predicted against measured values, of single patients or as means of groups.</summary>
 internal static class ScatterPlot
 {
     private const double Size = 440, Left = 56, Right = 426, Top = 30, Bottom = 400;
 
-    public static XElement Build(ReportView view, ScoredPatients patients)
-    {
-        var grouped = view.Protocol.Reporting.MinimumCell > 1;
-        var points = patients.Scores.Zip(patients.Outcome, (p, o) => (Predicted: (double)p, Measured: (double)o))
-            .OrderBy(p => p.Predicted).ToArray();
-        var minimum = view.Protocol.Reporting.MinimumCell;
-        if (grouped)
-        {
-            points = [.. points.Chunk(Math.Max(minimum, (points.Length + 9) / 10))
-                .Where(c => c.Length >= minimum)
-                .Select(c => (c.Average(p => p.Predicted), c.Average(p => p.Measured)))];
-        }
-
-        return Draw(view.Protocol, points, grouped, PredictionSection.DescribeRun(view));
-    }
-
     /// <param name="subject">What has predicted.</param>
     public static XElement Draw(StudyProtocol protocol, (double Predicted, double Measured)[] points, bool grouped, string subject,
-        string idPrefix = "")
+        string idPrefix)
     {
         var words = new StudyWords(protocol);
         var unit = words.UnitOf(protocol.Task.OutcomeVariables[0]);

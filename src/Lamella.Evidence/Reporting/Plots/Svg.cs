@@ -72,4 +72,24 @@ internal static class Svg
     /// <summary>Shortens a label in its middle, since similar names often differ at their end.</summary>
     internal static string Shorten(string label, int maxLength) => label.Length <= maxLength ? label
         : $"{label[..((maxLength - 1) / 2)]}\u2026{label[^(maxLength / 2)..]}";
+
+    /// <summary>Draws the frame of a square plot from 0 to 1 on both axes.</summary>
+    public static IEnumerable<XElement> UnitFrame(Axis x, Axis y, double left, double bottom, string xTitle, string yTitle)
+    {
+        foreach (var t in x.Ticks)
+        {
+            yield return Line(x[t], y[1], x[t], bottom, "grid");
+            yield return Text(x[t], bottom + 16, x.Label(t), "small", "middle");
+        }
+
+        foreach (var t in y.Ticks)
+        {
+            yield return Line(left, y[t], x[1], y[t], "grid");
+            yield return Text(left - 6, y[t] + 4, y.Label(t), "small", "end");
+        }
+
+        yield return Line(x[0], y[0], x[1], y[1], "chance");
+        yield return Text((x[0] + x[1]) / 2, bottom + 34, xTitle, "small", "middle");
+        yield return Text(left, y[1] - 10, yTitle, "small");
+    }
 }

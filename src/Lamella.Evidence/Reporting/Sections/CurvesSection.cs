@@ -79,21 +79,12 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private XElement DrawTwoClasses()
     {
-        if (curves.CurvesAbsence is not null)
-            return El("p", Class("withheld"), curves.CurvesAbsence);
-
         var positive = curves.Classes[0];
         return El("div", Class("pair"), DrawRoc(positive), DrawCalibration("calibration", positive, Subject), DrawDecisionCurve());
     }
 
     private XElement DrawRoc(ClassCurves positive)
     {
-        if (curves.IsWithinHospitals)
-        {
-            var within = new PlotCurve("federated", "Federated, within hospitals", ToPairs(positive.Roc));
-            return RocPlot.Draw([within], ", with each hospital\u2019s patients in five ranges of its own scores.");
-        }
-
         List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", ToPairs(positive.Roc))];
         if (group.ClinicalCurves is { Classes: [var ofClinical] } clinical)
             lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
@@ -109,7 +100,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         List<PlotCurve> lines = [new("federated", ModelName, ToPairs(curves.NetBenefit))];
         if (group.ClinicalCurves is { NetBenefit.IsEmpty: false } clinical)
             lines.Add(new PlotCurve("local", ClinicalName, ToPairs(clinical.NetBenefit)));
-        return DecisionPlot.Draw(lines, prevalence, caption: "", idPrefix);
+        return DecisionPlot.Draw(lines, prevalence, idPrefix);
     }
 
     private XElement? DescribeFollowUp() => OutcomeText.DescribeFollowUp(view.Protocol, group) is { } text ? El("p", text) : null;
@@ -190,7 +181,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private IEnumerable<XElement?> BuildClasses(MulticlassTask task)
     {
-        yield return ConfusionTable.Draw(task, curves.Confusion, minimum: 1, DescribeConfusion());
+        yield return ConfusionTable.Draw(task, curves.Confusion, DescribeConfusion());
         yield return Table("Each class against the others; a patient is given the class with the highest probability. With 95 % intervals.",
             ["Class", .. RateHeads], curves.Rates.Select(BuildRow));
         yield return BuildCounts("Class");

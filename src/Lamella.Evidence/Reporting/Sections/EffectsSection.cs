@@ -41,21 +41,6 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         return Section("subgroups", "Subgroups", El("p", Note), ListSubgroups());
     }
 
-    /// <summary>Builds one section with all analyses of the external hospitals that have signed their totals alone.</summary>
-    public XElement? BuildExternal()
-    {
-        var survival = effects.Curves.IsEmpty ? [] : new SurvivalSection(view, effects).Build();
-        XElement[] content = [.. survival, .. ListRatios(), .. ListSubgroups()];
-        if (content.Length == 0)
-            return null;
-
-        var introduction = $"The released model was tested at {ReportFormat.Count(effects.Hospitals, "hospital")} that did not train. "
-            + "Each standardised the scores of its own patients.";
-        if (effects.Hospitals < view.Protocol.Sites.Length - view.Protocol.MainSites.Length)
-            introduction += $" The other external hospitals have fewer than {Tally.MinGroup} patients, or have sent no totals.";
-        return Section("external", "Analyses at the external hospitals", El("p", introduction), content);
-    }
-
     private static string DescribeSize(GroupSize? size) =>
         size is null ? "" : $"{size.Events?.ToString("#,0") ?? ReportFormat.Dash} / {size.Patients:#,0}";
 

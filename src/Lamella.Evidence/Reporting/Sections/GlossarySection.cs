@@ -12,7 +12,10 @@ internal static class GlossarySection
         yield return ("Federated", "Hospitals train one model together. Each hospital trains it on its own patients and sends changed "
             + "weights, counts and figures on the model's accuracy. Patient data stay at the hospital.");
         yield return ("Alone (local)", "A model trained on one hospital's patients only.");
-        foreach (var term in view.Layout.Terms.Concat(view.Basis.Terms))
+        yield return ("Totals", "Sums over the patients of all hospitals. Each hospital masks its part, so that only the sum can be read. "
+            + "The methods say which totals carry noise.");
+        yield return ("Within hospitals", "A figure that compares only patients of the same hospital. Larger hospitals weigh more.");
+        foreach (var term in view.Basis.Terms)
             yield return term;
         yield return ("Strategy", "The rule for combining the hospitals' weights.");
         yield return ("Round", "One cycle of training: hospitals receive the model, train it, and send updates, which are "

@@ -81,7 +81,8 @@ internal static class ModelsSection
         {
             if (view.Figures.Models.Any(model => model.Find(PatientScope.Overall) is null))
                 return "This choice is provisional: not every model has a figure over all patients.";
-            var rule = $"By the protocol\u2019s rule, it is {study.Texts.Findings.DescribeChoice(view.MetricName)}";
+            var rule = $"By the protocol\u2019s rule, it is the model on slides with the best {view.MetricName} (a more complex one must "
+                + $"lead by {StudyModels.MinLead})";
             var where = study.Plan.Groups.Further.IsEmpty ? "" : " in the cross-validation; held-out patients had no part in the choice";
             return $"{rule}{where}. Verdicts allow for this choice by wider intervals. Other intervals have 95 %, unless only the wider "
                 + "one includes chance.";

@@ -101,7 +101,7 @@ internal static partial class ParticipationSection
     [GeneratedRegex(@"^\d+ of \d+ patients")]
     private static partial Regex Selected();
 
-    private static XElement? BuildEndings(ImmutableArray<RunConclusion> endings)
+    public static XElement? BuildEndings(ImmutableArray<RunConclusion> endings)
     {
         if (endings.IsEmpty)
             return null;

@@ -5,19 +5,10 @@ internal static class ShortcutSection
 {
     public static XElement Build(ReportView view)
     {
-        var table = BuildTable(view, PatientScope.MeanOfHospitals, "within hospitals (mean over hospitals)");
-        return Build(view, introduction: null, table);
-    }
-
-    public static XElement BuildBesideTotals(ReportView view)
-    {
         var introduction = El("p", "Where hospitals differ in outcome, a model can score by recognising the hospital. It is then clearly "
             + "better over all patients than within hospitals.");
-        return Build(view, introduction, BuildTable(view, PatientScope.WithinHospitals, "within hospitals"));
+        return Section("shortcuts", "Disease or hospital?", introduction, BuildTable(view), DescribeTiles(view), DescribeSignature(view));
     }
-
-    private static XElement Build(ReportView view, XElement? introduction, XElement table) =>
-        Section("shortcuts", "Disease or hospital?", introduction, table, DescribeTiles(view), DescribeSignature(view));
 
     private static XElement? DescribeTiles(ReportView view)
     {
@@ -28,7 +19,7 @@ internal static class ShortcutSection
     }
 
     /// <summary>Only a simulation has the models that do not read the tissue.</summary>
-    private static XElement BuildTable(ReportView view, PatientScope withinScope, string withinName)
+    private static XElement BuildTable(ReportView view)
     {
         var rows = new List<object?[]>();
         void Add(string name, ArmFigure? summary)
@@ -40,9 +31,7 @@ internal static class ShortcutSection
         }
 
         Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.FindMain(PatientScope.Overall));
-        Add($"Federated model {withinName}", view.FindMain(withinScope));
-        Add("Federated model at a hospital that was left out (mean over hospitals)",
-            view.FindMain(PatientScope.MeanOfHospitals, ArmKind.LeftOut));
+        Add("Federated model within hospitals", view.FindMain(PatientScope.WithinHospitals));
 
         var shortcuts = view.Figures.Shortcuts ?? [];
         // A second regression on clinical data would contradict the study's own clinical model.

@@ -8,30 +8,24 @@ internal static class SitesSection
 
     public static XElement Build(ReportView view)
     {
-        var scopes = view.Scopes().Select(scope => new ScopeRows(scope.Name, [.. ListRows(view, scope.Scope)]));
-        var groups = scopes.Where(group => group.Rows.Length > 0).ToList();
-        var small = view.Layout.PlotsSmallHospitals ? [] : groups.FindAll(group => group.Rows[0].Summary.Value is null);
-        var subgroups = view.Protocol.Analyses is null ? SubgroupTable.Build(view) : null;
-        subgroups?.Add(At("id", "groups"));
+        var sites = view.Protocol.Sites.OrderBy(site => site.Id);
+        var hospitals = sites.Select(site => new ScopeRows(view.NameWithRole(site), [.. ListRows(view, site.Id)]));
+        var groups = hospitals.Where(group => group.Rows.Length > 0).ToList();
+        var small = groups.FindAll(group => group.Rows[0].Summary.Value is null);
         return Section(
             "sites",
             "Results at each hospital",
             BuildFigure(view, [.. groups.Except(small)]),
             NameSmallHospitals(view, small),
-            EstimateNext(view),
-            BuildFineTuned(view),
-            subgroups);
+            EstimateNext(view));
     }
 
-    private static IEnumerable<(string Label, ArmFigure Summary)> ListRows(ReportView view, PatientScope scope)
+    private static IEnumerable<(string Label, ArmFigure Summary)> ListRows(ReportView view, SiteId site)
     {
-        foreach (var arm in view.Layout.ListArmsByHospital(view))
-        {
-            var isOwn = arm.Kind == ArmKind.OwnModels && scope.Site is not null;
-            var summary = view.Figures.Find(isOwn ? ArmId.OwnModel(scope.Site!.Value) : arm, scope);
-            if (summary is not null)
-                yield return (isOwn ? "Its own model" : view.ArmName(arm), summary);
-        }
+        if (view.FindMain(PatientScope.At(site)) is { } federated)
+            yield return (view.ArmName(view.MainArm), federated);
+        if (view.Figures.Find(ArmId.OwnModel(site), PatientScope.At(site)) is { } own)
+            yield return ("Its own model", own);
     }
 
     private static XElement BuildFigure(ReportView view, List<ScopeRows> groups)
@@ -39,7 +33,7 @@ internal static class SitesSection
         if (groups.Count == 0)
             return El("p", "No results by hospital can be shown.");
 
-        var legend = view.Protocol.Texts.Findings.ExplainHospitalsPlot(view);
+        var legend = view.Setting.ExplainHospitalsPlot();
         if (view.Protocol.Split is CrossValidation { TestSet: true })
             legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (groups.SelectMany(group => group.Rows).Any(row => row.Summary.Withheld is not null))
@@ -67,8 +61,7 @@ internal static class SitesSection
     /// <summary>Says what to expect in a hospital that did not take part. It rests on an assumption, so the summary omits it.</summary>
     private static XElement? EstimateNext(ReportView view)
     {
-        var hasLeftOut = view.FindMain(PatientScope.MeanOfHospitals, ArmKind.LeftOut) is not null;
-        var hospitals = ListEstimates(view, hasLeftOut ? ArmKind.LeftOut : ArmKind.Federated).ToList();
+        var hospitals = ListEstimates(view).ToList();
         if (view.Metric is not (MetricNames.Auc or MetricNames.CIndex) || hospitals.Count < MinHospitals)
             return null;
 
@@ -76,17 +69,15 @@ internal static class SitesSection
         var text = $"Estimated {view.MetricName} in a hospital that did not take part: {ReportFormat.Value(next.Mean)} (95 % prediction "
             + $"interval {ReportFormat.Range(next.Low, next.High)}). This was not measured: how much hospitals differ is assumed from "
             + "published models of cardiovascular disease; models of slides may differ more.";
-        if (!hasLeftOut)
-            text += view.Setting.OptimismNote;
         return El("p", text);
     }
 
     /// <summary>Lists each hospital's metric with its variance over patients, both averaged over seeds.</summary>
-    private static IEnumerable<(double Value, double Variance)> ListEstimates(ReportView view, ArmKind kind)
+    private static IEnumerable<(double Value, double Variance)> ListEstimates(ReportView view)
     {
-        foreach (var scope in view.Setting.ListAnsweredHospitals(view))
+        foreach (var scope in view.Setting.ListForecastingHospitals(view.Protocol).Select(PatientScope.At))
         {
-            var seeds = view.ListRuns(view.MainArm with { Kind = kind }).Select(run => run.FindMetric(scope, view.Metric)).ToList();
+            var seeds = view.ListRuns(view.MainArm).Select(run => run.FindMetric(scope, view.Metric)).ToList();
             if (seeds.Count == 0 || seeds.Exists(seed => seed is not { Value: not null, Low: not null, High: not null }))
                 continue;
 
@@ -95,26 +86,5 @@ internal static class SitesSection
             if (variance > 0)
                 yield return (seeds.Average(seed => seed!.Value!.Value), variance);
         }
-    }
-
-    /// <summary>Shows what further training at each hospital changes; null if the study did without.</summary>
-    private static XElement? BuildFineTuned(ReportView view)
-    {
-        var rows = new List<object?[]>();
-        var hospitals = view.Scopes().Where(scope => scope.Scope.Site is not null);
-        foreach (var (scope, name) in hospitals.Prepend((PatientScope.MeanOfHospitals, "Mean of the hospitals")))
-        {
-            var federated = view.FindMain(scope)?.Value;
-            var tuned = view.FindMain(scope, ArmKind.FineTuned)?.Value;
-            if (federated is not null && tuned is not null)
-                rows.Add([name, ReportFormat.Value(federated), ReportFormat.Value(tuned), ReportFormat.Difference(tuned - federated)]);
-        }
-
-        if (rows.Count == 0)
-            return null;
-
-        var caption = $"{view.MetricName} of the federated model, and after each hospital had adapted it to its own training patients. "
-            + "Each hospital tested its own.";
-        return Table(caption, ["Hospital", "Federated", "Adapted", "Difference"], rows);
     }
 }

@@ -35,7 +35,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
             legend += $" {competing}";
         var times = view.Protocol.Plan.Methods[0].Tally!.Effects.RiskGroups!.Times;
-        var plot = new ActuarialPlot(effects, times, SurvivalPlot.TimeTitle(view), test).Draw(id);
+        var plot = new ActuarialPlot(effects, times, ActuarialPlot.NameTime(view.Protocol), test).Draw(id);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
     }
 

@@ -49,7 +49,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
     private XElement? DrawRoc()
     {
         var classes = group.Curves.Classes;
-        if (classes.IsEmpty || classes.Length > Kinds.Length || group.Curves.IsWithinHospitals)
+        if (classes.IsEmpty || classes.Length > Kinds.Length)
             return null;
 
         var isBinary = view.Protocol.Task is BinaryTask;
@@ -83,7 +83,8 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
         var test = DescribeTest(effects!);
         var top = Top + 8 + ((curves.Count + 1) * LegendRow);
         var lines = test.Select((line, i) => Svg.Text(LegendLeft, top + (i * TestRow), line, "small"));
-        var panel = Frame(x, y, SurvivalPlot.TimeTitle(view), "Share without the event", [.. DrawCurves(curves, x, y), .. lines]);
+        var panel = Frame(x, y, ActuarialPlot.NameTime(view.Protocol), "Share without the event",
+            [.. DrawCurves(curves, x, y), .. lines]);
         panel.Attribute("aria-label")!.Value += $". {string.Join(' ', test)}";
         return panel;
     }

@@ -50,14 +50,11 @@ internal sealed class SummaryPictures(ReportView view)
 
     public XElement? DrawOwnModels()
     {
-        // Without a figure over all patients, this is the first answer, and also shows how well the model does.
-        var mean = findings.Accuracy is null ? figures.Find(FigureKind.MeanOfHospitals) : null;
-        var ofMean = mean is null ? null : DrawMetric([ToRow($"Mean of {new HospitalShare(mean.Hospitals, view.Protocol)}", mean)]);
         if (figures.Find(FigureKind.MinusOwnModels) is not { } difference)
-            return Compose("Federated model.", ofMean);
+            return null;
 
         var caption = $"Federated minus own models{DescribeInterval(difference)}{ExplainVerdict(view.Figures.OverOwn!)}";
-        return Compose(caption, ofMean, DrawDifference(difference));
+        return Compose(caption, DrawDifference(difference));
     }
 
     public XElement? DrawSlides()
@@ -134,8 +131,6 @@ internal sealed class SummaryPictures(ReportView view)
             return " Training had not finished.";
         if (difference.Verdict == VerdictKind.NotInferior)
             return $" Margin: \u2212{view.Protocol.Reporting.Verdict!.Margin:0.###}.";
-        if (difference.Verdict is not null && VerdictText.HasTooFewSeeds(view.Protocol, difference))
-            return " Too few seeds.";
         return difference is { IsAtChance: true, Low: > 0 } ? " Not shown to beat chance." : "";
     }
 

@@ -3,37 +3,21 @@ namespace Lamella.Evidence;
 /// <summary>Shows true classes by predicted class, shaded by share of the true class.</summary>
 internal static class ConfusionTable
 {
-    public static XElement Build(ReportView view, MulticlassTask task, ScoredPatients patients)
-    {
-        var rows = Classification.Confusion(patients).Cast<int?>().Chunk(task.Classes.Length).Select(row => row.ToImmutableArray());
-        return Draw(task, [.. rows], view.Protocol.Reporting.MinimumCell, PredictionSection.DescribeRun(view));
-    }
-
-    /// <param name="minimum">The smallest count that is shown.</param>
     /// <param name="subject">What has predicted.</param>
-    public static XElement Draw(MulticlassTask task, ImmutableArray<ImmutableArray<int?>> counts, int minimum, string subject)
+    public static XElement Draw(MulticlassTask task, ImmutableArray<ImmutableArray<int?>> counts, string subject)
     {
         var caption = $"Test patients by true class (rows) and predicted class (columns); {subject}. Shade and percentage: share of the "
             + "true class.";
-        var rows = counts.Select((row, trueClass) => BuildRow(task.Classes[trueClass], row, trueClass, minimum));
+        var rows = counts.Select((row, trueClass) => BuildRow(task.Classes[trueClass], row, trueClass));
         return El("div", Class("confusion"), Table(caption, ["True \\ predicted", .. task.Classes, "All"], rows));
     }
 
-    private static object?[] BuildRow(string name, ImmutableArray<int?> known, int trueClass, int minimum)
+    private static object?[] BuildRow(string name, ImmutableArray<int?> known, int trueClass)
     {
-        bool IsSmall(int count) => ShownCount.IsSmall(count, minimum);
-
         if (known.Contains(null))
             return [name, .. known.Select(count => count is null ? ReportFormat.Dash : $"{count:#,0}"), ReportFormat.Dash];
 
         var counts = known.OfType<int>().ToList();
-
-        // The total or a percentage would reveal a withheld cell.
-        if (counts.Any(IsSmall))
-        {
-            var cells = counts.Select(count => IsSmall(count) ? El("td", Class("withheld"), $"< {minimum}") : El("td", $"{count:#,0}"));
-            return [name, .. cells, ReportFormat.Dash];
-        }
 
         var total = counts.Sum();
         return [name, .. counts.Select((count, predicted) => BuildCell(count, total, isRight: predicted == trueClass)), $"{total:#,0}"];

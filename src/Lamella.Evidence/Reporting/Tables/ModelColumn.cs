@@ -9,18 +9,8 @@ internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Valu
 
     public static List<ModelColumn> List(ImmutableArray<ModelOverview> models, StudyProtocol protocol)
     {
-        var columns = new List<ModelColumn>();
-        if (models.Any(IsTallied))
-        {
-            var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.Find(scope.Scope) is not null));
-            columns.AddRange(scopes.Select(scope => OfFigure(scope.Name, model => model.Find(scope.Scope))));
-        }
-        else
-        {
-            if (models.Any(model => model.Find(PatientScope.Overall) is { } overall && overall != model.Main))
-                columns.Add(OfFigure("all patients", model => model.Find(PatientScope.Overall)));
-            columns.Add(OfFigure(NameMainFigure(models, protocol), model => model.Main));
-        }
+        var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.Find(scope.Scope) is not null));
+        var columns = scopes.Select(scope => OfFigure(scope.Name, model => model.Find(scope.Scope))).ToList();
 
         columns.AddRange(protocol.Setting.ListRivalColumns());
         if (models.Any(model => model.OverClinical is not null))
@@ -41,18 +31,9 @@ internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Valu
         return (ReportFormat.Difference(difference?.Value), range);
     }
 
-    private static bool IsTallied(ModelOverview model) =>
-        model.Find(PatientScope.WithinHospitals) is not null || model.Find(PatientScope.Overall)?.Hospitals is not null;
-
     private static ModelColumn OfFigure(string head, Func<ModelOverview, ArmFigure?> find) =>
         new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
 
     public static ModelColumn OfDifference(string head, Func<ModelOverview, ArmDifference?> find) =>
         new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
-
-    private static string NameMainFigure(ImmutableArray<ModelOverview> models, StudyProtocol protocol)
-    {
-        var inMean = models.Max(model => model.Main?.Hospitals);
-        return inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}";
-    }
 }

@@ -59,7 +59,7 @@ internal sealed class PatientTable
     }
 
     /// <summary>Gets the codes of a variable: of a code variable, or 0 and 1 of a number that has no other values.</summary>
-    public static ImmutableArray<string> CodesOf(Variable variable, int index, IEnumerable<StudyPatient> patients) =>
+    private static ImmutableArray<string> CodesOf(Variable variable, int index, IEnumerable<StudyPatient> patients) =>
         variable.Type == VariableType.Code ? variable.Codes
         : patients.All(p => p.Values[index] is 0 or 1 or double.NaN) ? ["0", "1"] : [];
 

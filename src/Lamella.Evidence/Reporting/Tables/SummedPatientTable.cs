@@ -23,8 +23,8 @@ internal sealed class SummedPatientTable(ReportView view)
             var cell = Math.Max(1, protocol.Reporting.MinimumCell);
             if (Counted.Any(rows => rows is not null))
                 return DescribeCounted(whose, cell);
-            return $"{protocol.Texts.Findings.CaptionPatients(whose)} Withheld: a group has fewer than {cell} patients, or the others "
-                + "would reveal one. patients.csv has the same table.";
+            return $"Patients{whose}, from one masked sum. The figures are approximate: each sum carries noise. Withheld: a group has "
+                + $"fewer than {cell} patients, or the others would reveal one. patients.csv has the same table.";
         }
     }
 

@@ -20,15 +20,6 @@ internal sealed record BasisWords
     /// <summary>Gets what follows the numbers of training and test patients in Methods.</summary>
     public required string Counted { get; init; }
 
-    /// <summary>Gets why a plot of differences has no intervals.</summary>
-    public required string WhyNoIntervals { get; init; }
-
-    /// <summary>Gets why the verdict has no interval.</summary>
-    public required string NoInterval { get; init; }
-
-    /// <summary>Gets the answer of a study without a federated run.</summary>
-    public required string NoRun { get; init; }
-
     /// <summary>Gets what is known about slides that two hospitals share.</summary>
     public required string SharedSlides { get; init; }
 
@@ -37,9 +28,6 @@ internal sealed record BasisWords
 
     /// <summary>Gets the limit that follows from who calculated the totals.</summary>
     public required string OriginOfTotals { get; init; }
-
-    /// <summary>Gets what the lack of totals costs a study with a test set, after a space; may be empty.</summary>
-    public string LostTestSet { get; init; } = "";
 
     /// <summary>Gets where the report shows the hospitals' approvals; empty if it has none.</summary>
     public string Approvals { get; init; } = "";

@@ -14,20 +14,13 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
             + "also records what was sent to measure accuracy. Slides, tiles, labels and identifiers did not leave the hospitals.",
         TrainingLoss = "Mean over the hospitals of the round, weighted by their training patients.",
         Counted = " under one seed, as signed by the hospitals",
-        WhyNoIntervals = "the hospitals did not sign what these need",
-        NoInterval = "The hospitals did not sign what an interval needs, so this report cannot tell a real difference from chance. "
-            + "Propose the next study with \u201Creporting: verdict\u201D.",
-        NoRun = "No run has finished yet.",
         SharedSlides = "Hospitals cannot compare their slides with each other. A patient whom two of them have counts twice, which can "
             + "make the results too good.",
         SeenPatients = "Each hospital left out the patients on whom it had trained the model in this federation. It cannot recognise "
             + "those who were used elsewhere, or under another id.",
         OriginOfTotals = "Each hospital calculated its part of the totals on its own patients. Nobody outside the hospital can check it.",
-        LostTestSet = " So the test set has no figure, and the hospitals that trained show their cross-validation.",
         Approvals = "Report, \"Origin\" (approval by each hospital)",
     };
-
-    public override FigureSource SourceWithoutTotals => FigureSource.SignedScores;
 
     public override Audience AudienceOfModels => Audience.Members;
 
@@ -58,33 +51,15 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => Capability.WithoutSkipped(protocol.Baselines);
 
-    /// <summary>Hospitals report each fold.</summary>
-    public override int CountPlannedRuns(StudyProtocol protocol) => protocol.Seeds.Length;
-
-    public override ulong GetRepetition(StudyProtocol protocol, RunResult run) => protocol.Split.RepetitionOf(run.Seed);
-
-    public override bool IsComplete(ResultIndex results) => ScoringStatuses.All(t => t.ReportedModels == t.RequestedModels)
-        && results.ListFederatedRuns().Any();
-
-    public override SiteCalibration? GetCalibration(ResultIndex results, SiteId site) =>
-        ledger.Calibrations.FirstOrDefault(c => c.Strategy == results.Main && c.Site == site).Calibration;
-
     public override string DescribeFixing() =>
         $"The protocol names these analyses. Entry {ledger.Proposal.Entry} of the ledger fixed it on {ledger.Proposal.Date}, "
         + "before any hospital had approved the study or sent a result.";
 
     public override string DescribeSize(ReportView view) => $"federation {ledger.Federation}";
 
-    public override string DescribeFigure(ArmFigure arm, HospitalShare share) => $"mean of {share}";
-
     public override string DescribePatients(ReportView view) => "patients";
 
-    public override string DescribeOwnModels(ReportView view) => !view.Figures.Models.IsEmpty ? base.DescribeOwnModels(view)
-        : "Hospitals\u2019 own models see all values, except at sites whose Lamella is too old for studies with several models.";
-
     public override XElement BuildSites(ReportView view) => DeployedSites.Build(view);
-
-    public override XElement BuildPredictions(ReportView view) => DeployedPredictions.Build(view);
 
     public override IEnumerable<XElement?> BuildOrigin(ReportView view) =>
     [

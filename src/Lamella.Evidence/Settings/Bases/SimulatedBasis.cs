@@ -13,9 +13,6 @@ internal class SimulatedBasis : ReportBasis
             + "size below. Slides, tiles, labels and identifiers would have stayed at the hospitals.",
         TrainingLoss = "Each arm's loss is measured on its own training patients, so do not compare its level between arms.",
         Counted = "",
-        WhyNoIntervals = "the models do not differ, or few patients were tested",
-        NoInterval = "There is no interval, because too few patients were tested, or because the models never differ.",
-        NoRun = "No federated model was trained, so there is nothing to compare.",
         SharedSlides = "No two hospitals had identical slides. Only a simulation can check that: real hospitals cannot compare their "
             + "slides.",
         SeenPatients = "A simulation cannot always tell whether the model was trained on some of these patients. If so, its results are "
@@ -23,8 +20,6 @@ internal class SimulatedBasis : ReportBasis
         OriginOfTotals = StudyLimits.Simulated,
         RetrainingObstacle = "a simulation cannot compare it with the study that it retrains",
     };
-
-    public override FigureSource SourceWithoutTotals => FigureSource.Predictions;
 
     /// <summary>A simulation also has each hospital's own model, which never leaves a real one.</summary>
     public override Audience AudienceOfModels => Audience.Home;
@@ -42,36 +37,15 @@ internal class SimulatedBasis : ReportBasis
 
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => protocol.Baselines;
 
-    /// <summary>The folds of a seed are one result.</summary>
-    public override int CountPlannedRuns(StudyProtocol protocol) => protocol.Seeds.DistinctBy(protocol.Split.RepetitionOf).Count();
-
-    public override ulong GetRepetition(StudyProtocol protocol, RunResult run) => run.Seed;
-
-    public override bool IsComplete(ResultIndex results) => true;
-
-    public override SiteCalibration? GetCalibration(ResultIndex results, SiteId site)
-    {
-        var protocol = results.Protocol;
-        var patients = PredictionTable.Score(results.MainPredictions()!.TestRows(PatientScope.At(site)));
-        if (patients.Count == 0 || MinimumCell.GetSuppressionReason(protocol.Task, patients, protocol.Reporting.MinimumCell) is not null)
-            return null;
-        return SiteCalibration.Of(patients.Distinct, 1, 1);
-    }
-
     public override string DescribeFixing() =>
         "The protocol names these analyses. A simulation cannot show that it was written before the results.";
 
     public override string DescribeSize(ReportView view) =>
         view.Model.DescribeSize(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)));
 
-    public override string DescribeFigure(ArmFigure arm, HospitalShare share) =>
-        ReportFormat.Range(arm.Low, arm.High) + (arm.Hospitals is null ? "" : $", mean of {share}");
-
     public override string DescribePatients(ReportView view) => DescribeSize(view);
 
     public override XElement BuildSites(ReportView view) => new HospitalTable(view).Build();
-
-    public override XElement BuildPredictions(ReportView view) => PredictionSection.Build(view);
 
     public override IEnumerable<XElement?> BuildOrigin(ReportView view) =>
     [

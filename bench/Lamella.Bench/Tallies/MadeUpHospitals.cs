@@ -12,45 +12,8 @@ namespace Lamella.Bench;
 /// <param name="HasGain">Whether the federated model is trained on all patients, not only on as many as one hospital has.</param>
 internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain)
 {
-    private const int Columns = 8, Folds = 5, Seeds = MeanDifference.MinSeeds;
+    private const int Columns = 8, Folds = 5;
     private const double Signal = 0.42, Ridge = 1;
-
-    /// <summary>How the folds are dealt: each seed of the verdict is a complete cross-validation.</summary>
-    private static readonly StudyProtocol Protocol = TallyTrial.Binary with
-    {
-        Seeds = [.. Enumerable.Range(0, Folds * Seeds).Select(s => (ulong)s)],
-        Split = new FoldSplit(Folds, 0),
-        Strategies = [],
-        Analyses = null,
-    };
-
-    /// <summary>Runs one study and returns the mean difference with its error.</summary>
-    public MeanDifference Run(ulong study)
-    {
-        var draw = new RandomStream(study, new SiteId("all"), "made-up", 0);
-        var patients = Enumerable.Range(0, Hospitals).Select(_ => Draw(ref draw)).ToArray();
-        var tests = Enumerable.Range(0, Hospitals).Select(_ => new Dictionary<ulong, PairedScores>()).ToArray();
-        for (var seed = 0; seed < Seeds; seed++)
-        {
-            var order = patients.Select(_ => Deal(ref draw)).ToArray();
-            for (var fold = 0; fold < Folds; fold++)
-            {
-                var (federated, owns) = FitFold(patients, order, fold, ref draw);
-                for (var k = 0; k < Hospitals; k++)
-                {
-                    var own = owns[k];
-                    var tested = patients[k].Select((p, i) => (Patient: p, Id: $"{i}")).Where((_, i) => order[k][i] == fold).ToArray();
-                    float[] outcome = [.. tested.Select(t => t.Patient.IsPositive ? 1f : 0f)];
-                    tests[k][(ulong)((seed * Folds) + fold)] = new PairedScores([.. tested.Select(t => t.Id)],
-                        new ScoredPatients(outcome, [.. tested.Select(t => Score(federated, t.Patient))]),
-                        new ScoredPatients(outcome, [.. tested.Select(t => Score(own, t.Patient))]));
-                }
-            }
-        }
-
-        return MeanDifference.Of(
-            [.. tests.Select(t => SiteDifference.Of(Protocol, PairedScores.JoinFolds(Protocol.Split, t), 1.0 / Folds)!)]);
-    }
 
     /// <summary>Runs one study as a draft does: one cross-validation, whose figures come from the tally.</summary>
     public TalliedStudy RunTallied(int study)
