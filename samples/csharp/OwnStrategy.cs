@@ -17,7 +17,7 @@ internal static class OwnStrategy
         var (data, results) = (Path.Combine(args[0], "data"), Path.Combine(args[0], "results"));
         WriteTables(data);
 
-        // A strategy of your own rules out masks, so this protocol lacks the SecureAggregation and Analyses of a draft.
+        // The study gets masks and the analyses of a draft, although the protocol does not name them.
         var protocol = new StudyProtocol
         {
             Study = "own-strategy",

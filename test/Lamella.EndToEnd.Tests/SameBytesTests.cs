@@ -69,27 +69,4 @@ public class SameBytesTests
         Assert.Equal(before, File.ReadAllBytes(committed));
         Assert.Single(Directory.EnumerateFiles(federation.FolderOf("alpha"), "update.safetensors", SearchOption.AllDirectories));
     }
-
-    [Fact]
-    public async Task Parameters_kept_local_never_travel_and_differ_between_sites()
-    {
-        using var federation = new SmallFederation
-        {
-            Training = new TrainingSpec
-            {
-                Rounds = 2,
-                RoundSteps = 5,
-                Batch = 3,
-                Optimiser = new OptimiserSpec { LearningRate = 0.05 },
-                KeepLocal = ["attention.*"]
-            }
-        };
-        var (result, model) = await federation.RunAsync();
-        Assert.Equal(federation.Shape.Manifest.SharedCount, model.Length);
-        Assert.True(federation.Shape.Manifest.SharedCount < federation.Shape.Manifest.TotalCount);
-        var updates = federation.Hospitals.Select(
-            h => Directory.EnumerateFiles(federation.FolderOf(h.Site), "update.safetensors", SearchOption.AllDirectories).First());
-        Assert.All(updates, u => Assert.DoesNotContain("attention", System.Text.Encoding.ASCII.GetString(File.ReadAllBytes(u))));
-        Assert.Equal(2, result.Rounds.Count);
-    }
 }

@@ -126,7 +126,7 @@ public class NamedScenarioTests
         Assert.False(worksOn);
         Assert.Equal([1], played.RoundsOf(B));
         Assert.Equal((RunStatus.CompletedDegraded, "3 rounds lacked a site"), (played.Run.Status, played.Run.Reason));
-        Assert.Contains(played.Events.OfType<SiteExcluded>(), x => x.Site == B && x.Round == 2 && x.Reason == "has revoked its approval");
+        Assert.Equal(["", "site-b can no longer take part"], played.Events.OfType<AttemptOpened>().Select(a => a.Reason));
         Assert.All(played.Events.OfType<SitesSelected>().Where(s => s.Round > 2),
             s => Assert.Equal([new ExcludedSite(B, "has revoked its approval")], s.Excluded));
     }

@@ -71,7 +71,9 @@ internal sealed class RunOracle(SimulatedFederation federation, RunState run, Li
     {
         var hasCause = federation.Scenario.Faults.Any(f => opened.Reason.Contains(f.Site.Value, StringComparison.Ordinal)
             && f.Kind is FaultKind.ConsentWithdrawn or FaultKind.SiteRestored or FaultKind.WorkDiffers or FaultKind.LyingSite
-                or FaultKind.ApprovalRevoked or FaultKind.SiteReplaced or FaultKind.SiteRevoked or FaultKind.SiteCloned);
+                or FaultKind.SiteReplaced or FaultKind.SiteRevoked or FaultKind.SiteCloned);
+        hasCause |= events.OfType<ApprovalRevoked>()
+            .Any(e => !Reapprovals.IsAutomatic(e) && opened.Reason.Contains(e.Site.Value, StringComparison.Ordinal));
         if (opened.Attempt > 1 && !hasCause && !opened.Reason.EndsWith("stayed away", StringComparison.Ordinal))
             violations.Add($"attempt {opened.Attempt} begins without a cause: {opened.Reason}");
     }

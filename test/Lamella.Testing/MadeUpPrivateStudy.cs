@@ -16,7 +16,7 @@ internal sealed class MadeUpPrivateStudy
         Protocol = Protocols.GuaranteeSettings.Apply(sample with
         {
             Sites = sample.Sites.Add(new SiteSpec(new SiteId("external"), SiteRole.External)),
-            Dictionary = [.. sample.Dictionary.SelectMany(x => new[] { x, x with { Name = "y" } })
+            Dictionary = [.. sample.Dictionary.Remove(SampleStudy.Outcome).SelectMany(x => new[] { x, x with { Name = "y" } })
                 .Select(v => v with { Typical = 1, Spread = 1.5 })],
             Inputs = sample.Inputs with { Bags = new BagInput { Dimension = Features } },
             Task = task switch

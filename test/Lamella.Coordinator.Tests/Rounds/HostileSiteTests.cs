@@ -31,7 +31,7 @@ public class HostileSiteTests
     [Fact]
     public void Finite_updates_whose_model_is_not_finite_end_the_run_and_the_last_model_stands()
     {
-        using var federation = new ScriptedFederation { Rounds = 3, Spec = new FedAvgMSpec { Name = "huge", ServerLearningRate = 1e30 } };
+        using var federation = new ScriptedFederation { Spec = new FedAvgMSpec { Name = "huge", ServerLearningRate = 1e300 } };
         var run = federation.Go();
         Assert.Equal(RunStatus.Failed, run.Status);
         Assert.StartsWith(ErrorCodes.TrainingDiverged, run.Reason);

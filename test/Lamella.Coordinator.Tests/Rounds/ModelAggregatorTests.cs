@@ -44,7 +44,7 @@ public class ModelAggregatorTests : FolderTests
     public void Aggregation_gives_the_same_bytes_on_every_processor()
     {
         var hashes = Strategies.Select(s => Aggregate(FederatedStrategies.Create(s.Data), new FileBlobStore(Folder), out _).Model);
-        Assert.Equal("e168ace3d870826135f57a937191b7ee21ac7a3fe12df637465f283d5e0833c3",
+        Assert.Equal("810391df23ea7d08be292ca0c4005e9b074419ab1ebc79d13018b26461e76625",
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(hashes)))));
         Assert.Equal(Environment.GetEnvironmentVariable(Intrinsics) != "0", System.Numerics.Vector.IsHardwareAccelerated);
     }

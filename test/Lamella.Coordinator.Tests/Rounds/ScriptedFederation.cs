@@ -20,7 +20,7 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
 
     public IReadOnlyList<ScriptedSite> Sites { get; init; } = [new("a", 10), new("b", 20), new("c", 30)];
 
-    /// <summary>Sites that only test: enrolled, and no more.</summary>
+    /// <summary>Sites that only test. They reject the study, so that its attempt begins without them.</summary>
     public IReadOnlyList<SiteId> Testers { get; init; } = [];
 
     /// <summary>Called before each job; throws to stop the process there.</summary>
@@ -158,6 +158,8 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
                 site.Samples));
         }
 
+        foreach (var site in Testers)
+            Say(coordinator, new ScriptedSite(site.Value, 0), (number, head) => new StudyRefused(site, number, head, study, "Dr Test", ""));
         coordinator.Queue(Run, "test");
     }
 

@@ -30,22 +30,50 @@ public sealed class SampleProgramTests : FolderTests
     {
         foreach (var site in DeployedConsortium.Sites)
             TrainingWays.WriteHospital(PathOf("data"), site, 20 + (3 * site.Length));
-        var own = new CustomStrategySpec { Name = "own", Description = "a mean", Code = new Mean() };
+        var own = new CustomStrategySpec { Name = "own", Description = "a mean", Code = new Mean(patients => patients) };
         var study = Study.Create(TrainingWays.Of("steps", "seeds=[1]", "reporting.bootstrap=20"), PathOf("data"))
             .With(protocol => protocol with { Strategies = protocol.Strategies.Add(own) });
 
         var outcome = await Simulation.Simulation.RunAsync(study, new SimulationOptions { Output = PathOf("results") });
 
         Assert.Single(outcome.Results.Runs.Where(run => run.Arm == ArmNames.Federated).DistinctBy(run => run.ModelSha256));
-        Assert.Contains("Masks need", Assert.ThrowsCode(ErrorCodes.ProtocolInvalid,
-            () => study.With(p => p with { SecureAggregation = new() })).Fault);
         Assert.Contains("weight", Assert.ThrowsCode(ErrorCodes.ProtocolInvalid,
             () => study.With(p => p with { Inputs = p.Inputs with { Clinical = ["weight"] } })).Fault);
     }
 
+    /// <summary>SCAFFOLD without its controls weighs all hospitals equally. A fixed point could hold neither extreme weight.</summary>
     [Theory]
-    [InlineData(-1, true, "gave the weights -1")]
-    [InlineData(0, true, "gave the weights 0")]
+    [InlineData(1e-12)]
+    [InlineData(1e12)]
+    public async Task The_weights_of_an_own_strategy_take_effect_whatever_their_size(double weight)
+    {
+        foreach (var (number, site) in DeployedConsortium.Sites.Index())
+            TrainingWays.WriteHospital(PathOf("data"), site, 30 * (number + 1));
+        var protocol = TrainingWays.Of("steps", "seeds=[1]", "reporting.bootstrap=20") with
+        {
+            Strategies =
+            [
+                new CustomStrategySpec { Name = "own", Description = "equal weights", Code = new Mean(_ => weight) },
+                new ScaffoldSpec { Name = "equal", HoldControlsAtZero = true },
+                new FedAvgSpec { Name = "patients" },
+            ],
+        };
+
+        await Simulation.Simulation.RunAsync(Study.Create(protocol, PathOf("data")), new SimulationOptions { Output = PathOf("results") });
+
+        Assert.InRange(MeasureGap("equal"), 0, 1e-6);
+        Assert.InRange(MeasureGap("patients"), 1e-3, 1);
+
+        double MeasureGap(string other) => ReadScores("own").Zip(ReadScores(other), (own, theirs) => Math.Abs(own - theirs)).Max();
+
+        IEnumerable<double> ReadScores(string strategy) =>
+            PredictionsCsv.Read(PathOf("results", PredictionsCsv.FolderName, $"federated-{strategy}-seed1.csv"))
+                .TestRows(ScopeNames.Site(new SiteId("west"))).Select(row => (double)row.Scores[0]);
+    }
+
+    [Theory]
+    [InlineData(-1, true, "gave the weight -1")]
+    [InlineData(0, true, "gave all hospitals the weight 0")]
     [InlineData(1, false, "not finite")]
     public async Task A_strategy_with_invalid_numbers_fails_and_is_named_as_the_cause(double weight, bool writes, string reason)
     {
@@ -89,8 +117,10 @@ public sealed class SampleProgramTests : FolderTests
         }
     }
 
-    private sealed class Mean : ICustomStrategy
+    private sealed class Mean(Func<long, double> weigh) : ICustomStrategy
     {
+        public double Weigh(long patients) => weigh(patients);
+
         public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanChange, ReadOnlySpan<Memory<float>> state, Span<float> next)
         {
             for (var i = 0; i < model.Length; i++)

@@ -70,7 +70,7 @@ public sealed class ModelShapeTests
         Assert.Equal(Stage.Matrix, Shape(HeadPresets.Create("deepmil"), slides).Input.Stage);
     }
 
-    internal static TheoryData<Block[]> Faulty => new()
+    public static IEnumerable<ITheoryDataRow> Faulty => new TheoryData<Block[]>
     {
         { [new LinearBlock(8)] },
         { [new PoolBlock(PoolKind.Mean), new PoolBlock(PoolKind.Mean)] },

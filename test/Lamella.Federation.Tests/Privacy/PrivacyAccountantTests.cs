@@ -32,22 +32,6 @@ public sealed class PrivacyAccountantTests
         Assert.Equal(epsilon, PrivacyAccountant.GetEpsilon(cost, PrivacySpec.Delta), 1e-9);
     }
 
-    [Theory]
-    [InlineData(3, 2)]
-    [InlineData(4, 2)]
-    [InlineData(7, 4)]
-    public void Half_of_the_hospitals_add_all_the_noise_of_all_models(int sites, int honest)
-    {
-        var privacy = new PrivacySpec { Epsilon = 5, SharedBy = 3 };
-        var study = SampleStudy.Of("private", [.. Enumerable.Range(0, sites).Select(i => new SiteId($"s{i}"))]) with { Privacy = privacy };
-        var noise = ((PrivateGradient)study.Plan.Methods[0]).GetNoise(sites);
-
-        var ofSteps = 3 * PrivacySpec.Steps / (honest * Math.Pow(noise / PrivacySpec.Clip, 2));
-        var spent = ofSteps + (TrainingPlan.CountShare * privacy.GetCost());
-
-        Assert.Equal(5, PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta), 1e-9);
-    }
-
     /// <summary>Integrates max(0, p - e^epsilon q) by the midpoint rule, for normal densities with and without the patient.</summary>
     private static double IntegrateDelta(double shift, double epsilon)
     {

@@ -8,7 +8,7 @@ public sealed class HospitalLevelTests
     private static readonly float[] WithSlides = [350, 450, 550, 650];
     private static readonly float[] Shifted = [.. WithSlides.Select(prediction => prediction + 100)];
 
-    private static readonly StudyProtocol Protocol = TrainingWays.Of("several-perturbed", "analyses={}").ForModel("network") with
+    private static readonly StudyProtocol Protocol = TrainingWays.Of("several").ForModel("network") with
     {
         Task = new RegressionTask("days"),
     };

@@ -4,11 +4,9 @@ namespace Lamella.Site.Tests;
 public sealed class PatientTraceTests : FolderTests
 {
     private static readonly DateTimeOffset Now = new(2026, 3, 1, 8, 0, 0, TimeSpan.Zero);
-    private static readonly StudyProtocol Protocol = EgressStudy.Protocol with
-    {
-        Dictionary = EgressStudy.Protocol.Dictionary.Add(
-            new Variable { Name = "y", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later }),
-    };
+
+    /// <summary>The run is that of the second seed, which ends without a tally.</summary>
+    private static readonly StudyProtocol Protocol = EgressStudy.Protocol with { Seeds = [0, 1] };
 
     private static readonly SiteId Me = EgressStudy.Me;
 
@@ -84,7 +82,7 @@ public sealed class PatientTraceTests : FolderTests
         Made(round: 1);
         Made(round: 2);
         var model = ledger.State.RunOf(run).Model;
-        ledger.AppendStatement(Me, (number, seen) => new ModelScored(Me, number, seen, run, ArmNames.Federated, model, 2, "too few", []));
+        ledger.AppendStatement(Me, (number, seen) => new ModelScored(Me, number, seen, run, ArmNames.Federated, model, 0, "too few", []));
         Assert.Equal(["ModelScored"], Trace("007").Entries);
         Exclude("007");
         cohorts.AddOrigin(run, model, Protocol, Me, cohorts.Require("all"));
@@ -112,7 +110,7 @@ public sealed class PatientTraceTests : FolderTests
         var model = ledger.State.RunOf(run).Model;
         Exclude("007");
         cohorts.AddOrigin(run, model, Protocol, Me, cohorts.Require("all"));
-        ledger.AppendStatement(Me, (number, seen) => new ModelScored(Me, number, seen, run, ArmNames.Federated, model, 2, "too few", []));
+        ledger.AppendStatement(Me, (number, seen) => new ModelScored(Me, number, seen, run, ArmNames.Federated, model, 0, "too few", []));
         Assert.DoesNotContain("ModelScored", Trace("007").Entries);
         cohorts.AddOrigin(run, model, Protocol, Me, cohorts.Require("all") with { Exclusions = [] });
         Assert.Contains("ModelScored", Trace("007").Entries);

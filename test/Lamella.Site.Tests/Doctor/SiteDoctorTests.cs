@@ -3,7 +3,7 @@ namespace Lamella.Site.Tests;
 /// <summary>What the doctor says of a machine; of the way to the coordinator speak tests on sockets.</summary>
 public sealed class SiteDoctorTests : FolderTests
 {
-    internal static TheoryData<long, long, HealthVerdict> Disks => new()
+    public static IEnumerable<ITheoryDataRow> Disks => new TheoryData<long, long, HealthVerdict>
     {
         { DiskCheck.GoodFreeBytes, 0, HealthVerdict.Pass },
         { DiskCheck.GoodFreeBytes - 1, 0, HealthVerdict.Warn },

@@ -2,7 +2,7 @@ namespace Lamella.Site.Tests;
 
 public sealed class NoisyReleaseTests : FolderTests
 {
-    private static readonly StudyProtocol Noisy = Study("inputs.bags.standardise=noisy");
+    private static readonly StudyProtocol Noisy = Study();
 
     private ReleaseRegister Register => new(new SiteFolder(Folder));
 
@@ -19,10 +19,10 @@ public sealed class NoisyReleaseTests : FolderTests
     [Fact]
     public void Exact_sums_are_neither_an_obstacle_nor_repeated()
     {
-        var exact = Study();
+        var exact = Study("inputs.bags.standardise=federated");
         Release(exact, Ask("first", 0..6), value: 1);
         Assert.Equal(2, Release(Noisy, Ask("first", 0..7), value: 2));
-        Assert.Equal(1, Release(exact, Ask("first", 0..7), value: 3));
+        Assert.Equal(1, Release(exact, Ask("first", 0..6), value: 3));
         var refusal = Assert.Throws<LamellaException>(() => Release(exact, Ask("second", 0..6, "other"), value: 4));
         Assert.Contains("'standardise: noisy' in inputs.bags", refusal.Remedy);
     }
@@ -30,7 +30,7 @@ public sealed class NoisyReleaseTests : FolderTests
     [Fact]
     public void Exact_clinical_sums_beside_noisy_ones_still_leave_only_once()
     {
-        var mixed = Study("inputs.bags.standardise=noisy", "inputs.standardise=federated");
+        var mixed = Study("inputs.standardise=federated");
         Release(Noisy, Ask("first", 0..6), value: 1);
         Assert.Null(Register.Find(mixed, Ask("first", 0..6)));
         Assert.Equal(2, Release(mixed, Ask("first", 0..6), value: 2));

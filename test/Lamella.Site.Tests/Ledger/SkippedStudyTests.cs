@@ -93,7 +93,7 @@ public sealed class SkippedStudyTests : FolderTests
     private string Propose(string protocol)
     {
         var study = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(protocol)));
-        Add(new StudyProposed(study, protocol, "research", [SiteMetrics.TestMetrics, SiteMetrics.TrainingLoss], "test"));
+        Add(new StudyProposed(study, protocol, "research", SiteMetrics.AskedBy(EgressStudy.Protocol), "test"));
         return study;
     }
 

@@ -24,7 +24,7 @@ public sealed class LyingCoordinatorTests : IDisposable
 
     private LedgerBuilder Told => site.Ledger;
 
-    internal static TheoryData<string, Action<StudyProtocol, LedgerBuilder>> Forgeries => new()
+    public static IEnumerable<ITheoryDataRow> Forgeries => new TheoryData<string, Action<StudyProtocol, LedgerBuilder>>
     {
         { "the approved hash with another protocol under it",
             (p, l) => l.AppendInvalid(Proposal(p with { Title = "Another" }, ProtocolEncoding.Hash(p))) },

@@ -31,7 +31,7 @@ public sealed class PolicyMatrixTests : FolderTests
         MaxStudyBytes = Bytes,
     };
 
-    internal static TheoryData<string, Func<SitePolicy, SitePolicy>> Studies => new()
+    public static IEnumerable<ITheoryDataRow> Studies => new TheoryData<string, Func<SitePolicy, SitePolicy>>
     {
         { "coordinators:", p => p with { Coordinators = ["hub.example:7444"] } },
         { "coordinators:", p => p with { Coordinators = [] } },

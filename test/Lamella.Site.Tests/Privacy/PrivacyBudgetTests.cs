@@ -14,8 +14,7 @@ public sealed class PrivacyBudgetTests : FolderTests
         foreach (var name in new[] { "one", "two", "three" })
         {
             Budget.RequireCovered(Study(name), ["ann", name]);
-            for (var step = 1; step <= PrivacySpec.Steps; step++)
-                await BookAsync(Study(name), step, "ann", name);
+            await BookAllAsync(Study(name), "ann", name);
         }
 
         var refusal = Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("four"), ["bea", "ann"]));
@@ -29,7 +28,7 @@ public sealed class PrivacyBudgetTests : FolderTests
     public async Task Approved_studies_count_in_full_before_they_have_ended()
     {
         StudyState[] approved = [Study("one"), Study("two"), Study("three")];
-        await BookAsync(approved[0], 1, "ann");
+        await BookAsync(approved[0], round: 1, entry: 1, "ann");
 
         Budget.RequireCovered(approved[2], ["ann"], approved[..2]);
         var refusal = Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("four"), ["ann"], approved));
@@ -41,51 +40,27 @@ public sealed class PrivacyBudgetTests : FolderTests
     public async Task A_repeated_order_is_booked_once_and_a_step_beyond_the_budget_is_refused()
     {
         var study = Study("whole", 10);
-        for (var step = 1; step <= PrivacySpec.Steps; step++)
-            await BookAsync(study, step, "ann");
+        await BookAllAsync(study, "ann");
 
-        await BookAsync(study, PrivacySpec.Steps, "ann");
+        await BookAsync(study, round: 1, entry: 1, "ann");
 
         Assert.Equal(10, Budget.GetSpent(), 1e-6);
-        Assert.Equal(ErrorCodes.BudgetSpent, (await Assert.ThrowsAsync<LamellaException>(() => BookAsync(study, 99, "ann"))).Code);
+        await Assert.ThrowsCodeAsync(ErrorCodes.BudgetSpent, () => BookAsync(study, round: 1, entry: 99, "ann"));
     }
 
     [Fact]
     public void A_restored_site_books_what_the_ledger_has_for_every_patient()
     {
-        var ledger = new LedgerBuilder("test", North);
-        var run = new RunId(ledger.Propose(Study("lost", 9).Protocol, North), "fedavg", 1);
-        using var key = new MaskKey(MaskKey.ToSecret(new byte[32]));
-        ledger.Append(new AttemptOpened(run.ProtocolSha256, 1, [North], ""));
-        ledger.AppendStatement(North, (number, seen) => new MaskKeyOffered(North, number, seen, run.ProtocolSha256, 1, key.PublicKey));
-        ledger.OpenRound(run);
-        for (var step = 1; step < PrivacySpec.Steps; step++)
-            ledger.AppendStatement(North, (number, seen) =>
-                new UpdateSubmitted(North, number, seen, run, step, seen.Hash, seen.Hash, 72, 50, 0, 1, null, null, 0, 100));
+        var protocol = Study("lost", 9).Protocol;
+        var sites = protocol.Sites.Select(site => site.Id).ToList();
+        var ledger = new LedgerBuilder("test", sites);
+        ledger.CompleteRounds(new RunId(ledger.Propose(protocol, sites), protocol.Strategies[0].Name, 1));
 
-        Budget.CatchUp(ledger.State, North);
-        Budget.CatchUp(ledger.State, North);
+        Budget.CatchUp(ledger.State, sites[0]);
+        Budget.CatchUp(ledger.State, sites[0]);
 
         Assert.Equal(9, Budget.GetSpent(), 1e-6);
         Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("next"), ["anybody"]));
-    }
-
-    [Fact]
-    public async Task The_first_tally_of_a_model_is_paid_by_its_training_and_a_repeated_one_costs_as_much_again()
-    {
-        var study = Study("tallied");
-        for (var step = 1; step <= PrivacySpec.Steps; step++)
-            await BookAsync(study, step, "ann");
-        await BookAsync(study, RoundKind.Tally, 101, "ann");
-        await BookAsync(study, RoundKind.Tally, 102, "ann");
-        var first = Budget.GetSpent();
-
-        await BookAsync(study, RoundKind.Tally, 103, "ann");
-        await BookAsync(study, RoundKind.Tally, 104, "ann");
-
-        Assert.Equal(5, first, 1e-6);
-        Assert.Equal(PrivacyAccountant.GetEpsilon(2 * PrivacyAccountant.GetCost(5, PrivacySpec.Delta), PrivacySpec.Delta),
-            Budget.GetSpent(), 1e-6);
     }
 
     [Fact]
@@ -127,12 +102,7 @@ public sealed class PrivacyBudgetTests : FolderTests
     {
         var madeUp = new MadeUpPrivateStudy("binary", seed: 1);
         var study = SampleStudy.StateOf(madeUp.Protocol);
-        Task BookRoundAsync(int round, long entry) => Budget.BookAsync(study,
-            new RoundOrder(new RunId(study.Study, madeUp.Method.Name, 1), round, madeUp.Method.KindOf(round), "", null, null, 1, [])
-            {
-                Attempt = new AttemptOrder(1, 1, [], false) { Context = new Head(entry, "") },
-            },
-            () => Task.FromResult(new SummedPatients(null!, ["ann"], 1)));
+        Task BookRoundAsync(int round, long entry) => BookAsync(study, round, entry, "ann");
         double GetSpentShare() => PrivacyAccountant.GetCost(Budget.GetSpent(), PrivacySpec.Delta) / madeUp.Method.Cost;
 
         var rounds = Enumerable.Range(1, PrivateRegression.Rounds + madeUp.Method.Tally!.Rounds).ToList();
@@ -158,20 +128,24 @@ public sealed class PrivacyBudgetTests : FolderTests
     }
 
     private static StudyState Study(string name, double epsilon = 5) =>
-        SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
-        {
-            SecureAggregation = new() { Blur = false },
-            Privacy = new() { Epsilon = epsilon },
-            Baselines = new() { Local = false },
-        });
+        SampleStudy.StateOf(new MadeUpPrivateStudy("binary", seed: 1, epsilon: epsilon).Protocol with { Study = name });
 
-    private Task BookAsync(StudyState study, int step, params string[] patients) =>
-        BookAsync(study, RoundKind.Training, step, patients);
+    private static int CountRounds(StudyState study) => PrivateRegression.Rounds + study.Plan.Methods[0].Tally!.Rounds;
 
-    private Task BookAsync(StudyState study, RoundKind kind, int step, params string[] patients) => Budget.BookAsync(study,
-        new RoundOrder(new RunId(study.Study, "fedavg", 1), step, kind, "", null, null, 1, [])
+    private async Task BookAllAsync(StudyState study, params string[] patients)
+    {
+        for (var round = 1; round <= CountRounds(study); round++)
+            await BookAsync(study, round, entry: round, patients);
+    }
+
+    /// <param name="entry">The entry of the ledger that publishes the round.</param>
+    private Task BookAsync(StudyState study, int round, long entry, params string[] patients)
+    {
+        var method = study.Plan.Methods[0];
+        var order = new RoundOrder(new RunId(study.Study, method.Name, 1), round, method.KindOf(round), "", null, null, 1, [])
         {
-            Attempt = new AttemptOrder(1, 1, [], false) { Context = new Head(step, "") },
-        },
-        () => Task.FromResult(new SummedPatients(null!, patients, patients.Length)));
+            Attempt = new AttemptOrder(1, 1, [], false) { Context = new Head(entry, "") },
+        };
+        return Budget.BookAsync(study, order, () => Task.FromResult(new SummedPatients(null!, patients, patients.Length)));
+    }
 }

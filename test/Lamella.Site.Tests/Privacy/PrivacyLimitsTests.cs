@@ -10,12 +10,12 @@ public sealed class PrivacyLimitsTests
     [InlineData("", 2, "privacy={epsilon: 5}", "")]
     [InlineData("updates: {minimumSites: 2}", 2, "", "")]
     [InlineData("updates: {minimumSites: 4}", 5, "quorum.sites=3", "updates.minimumSites")]
-    [InlineData("updates: {minimumSites: 3}", 3, "secureAggregation.blur=off", "updates.exactSums")]
-    [InlineData("updates: {minimumSites: 3, exactSums: true}", 3, "secureAggregation.blur=off", "")]
+    [InlineData("updates: {minimumSites: 3}", 3, "secureAggregation.perturbation=off", "updates.exactSums")]
+    [InlineData("updates: {minimumSites: 3, exactSums: true}", 3, "secureAggregation.perturbation=off", "")]
     [InlineData("privacy: {epsilon: 2}", 3, "", "privacy.epsilon")]
     [InlineData("privacy: {epsilon: 2}", 3, "privacy={epsilon: 5}", "privacy.epsilon")]
     [InlineData("", 3, "privacy={epsilon: 12}", "privacy.budget")]
-    public void A_policy_demands_masks_blur_or_noise_and_its_remedy_works(string keys, int sites, string setting, string refused)
+    public void A_policy_demands_sites_perturbation_or_noise_and_its_remedy_works(string keys, int sites, string setting, string refused)
     {
         var policy = PolicyReader.ParseOrThrow(
             $"coordinators: [a]\nstudies: [a]\npurposes: [a]\napproval: {{names: [a], accounts: [a]}}\n{keys}", "policy.yaml");

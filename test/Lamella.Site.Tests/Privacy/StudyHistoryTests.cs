@@ -22,7 +22,7 @@ public sealed class StudyHistoryTests : IDisposable
         Assert.Equal<string>(["trained"], Read(asked, North).StudiesWithoutNoise);
         Assert.Empty(Read(asked, River).StudiesWithoutNoise);
         Assert.Empty(Read(trained, North).StudiesWithoutNoise);
-        Assert.Equal((0, 0), (Read(asked, North).SpentEpsilon, Read(asked, North).EarlierAttempts));
+        Assert.Equal((0, 1), (Read(asked, North).SpentEpsilon, Read(asked, North).EarlierAttempts));
     }
 
     [Fact]

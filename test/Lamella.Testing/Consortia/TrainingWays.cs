@@ -45,9 +45,9 @@ internal static class TrainingWays
         primary: network
         """;
 
-    private const string Regression = "strategies=[{kind: lbfgs}]", Masks = "secureAggregation={blur: off}",
-        Perturbed = "secureAggregation={}", Private = "privacy={epsilon: 5}", Two = "sites=[{id: north}, {id: south}]",
-        Sums = "inputs.standardise=federated", Bags = "inputs.bags={dimension: 8, standardise: reusable}";
+    private const string Regression = "strategies=[{kind: lbfgs}]", Exact = "secureAggregation={perturbation: off}",
+        Private = "privacy={epsilon: 5}", Two = "sites=[{id: north}, {id: south}]",
+        Sums = "inputs.standardise=federated", Bags = "inputs.bags={dimension: 8, standardise: noisy}";
 
     /// <summary>What an author must write into a draft.</summary>
     private static readonly string[] Written = ["title=Ways of training", "question=Who has a relapse?"];
@@ -60,23 +60,19 @@ internal static class TrainingWays
         ["drafted-two"] = Written,
         ["steps"] = [],
         ["steps-kinds"] = ["strategies=[{kind: fedprox, mu: 0.9}, {kind: scaffold}, {kind: fedadam, serverLearningRate: 0.1}, "
-            + "{kind: fedadagrad, serverLearningRate: 0.1}, {kind: fedavgm, rounds: 2}, {kind: cyclic}]"],
-        ["steps-masked"] = [Perturbed, "training.earlyStopping={share: 0.2, patience: 2}"],
-        ["exact"] = [Regression, Sums, "baselines.fineTuned=true"],
-        ["exact-analysed-two"] = [Regression, Two, "inputs.smallestGroup=10", "analyses={thresholds: [0.5], adjustFor: [age, grade]}"],
-        ["exact-masked"] = [Regression, Masks, Sums],
-        ["exact-masked-two"] = [Regression, Masks, Two],
-        ["perturbed"] = [Regression, Perturbed, Sums],
-        ["perturbed-folds"] = [Regression, Perturbed, "split={kind: cross-validation, folds: 3}"],
-        ["perturbed-tallied"] = [Regression, Perturbed, "split={kind: cross-validation, folds: 3}", "analyses={thresholds: [0.5]}"],
-        ["perturbed-two"] = [Regression, Perturbed, Two],
-        ["perturbed-mixed"] = ["strategies=[{kind: lbfgs}, {kind: fedavg}]", Perturbed, "split.seed=7"],
+            + "{kind: fedadagrad, serverLearningRate: 0.1}, {kind: fedyogi, serverLearningRate: 0.2}, {kind: fedavgm, rounds: 2}]"],
+        ["steps-stopped"] = ["training.earlyStopping={share: 0.2, patience: 2}"],
+        ["exact"] = [Regression, Exact, Sums],
+        ["exact-analysed-two"] = [Regression, Exact, Two, "analyses={thresholds: [0.5], adjustFor: [age, grade]}"],
+        ["perturbed"] = [Regression, Sums],
+        ["perturbed-folds"] = [Regression, "split={kind: cross-validation, folds: 3}"],
+        ["perturbed-tallied"] = [Regression, "split={kind: cross-validation, folds: 3}", "analyses={thresholds: [0.5]}"],
+        ["perturbed-two"] = [Regression, Two],
+        ["perturbed-mixed"] = ["strategies=[{kind: lbfgs}, {kind: fedavg}]", "split.seed=7"],
         ["private"] = [Regression, Private],
         ["private-alone"] = [Regression, Private, "sites=[{id: north}]"],
-        ["private-steps"] = [Private],
         ["private-survival"] = [Regression, Private, "task={kind: survival, time: days, event: death}", "model.head=cox"],
         ["several"] = [Bags],
-        ["several-perturbed"] = [Bags, Perturbed],
         ["several-private"] = [Bags, Private],
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 

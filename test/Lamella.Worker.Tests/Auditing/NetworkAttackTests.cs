@@ -5,7 +5,7 @@ public sealed class NetworkAttackTests : FolderTests
     [Fact]
     public void The_audit_reports_the_network_where_the_regression_reveals_little()
     {
-        var study = TrainingWays.Of("several-perturbed", "inputs.bags={dimension: 48, standardise: noisy}");
+        var study = TrainingWays.Of("several", "inputs.bags={dimension: 48, standardise: noisy}");
         var source = TrainingWays.WriteHospital(Folder, "north", patients: 80, features: 48);
         var risk = PrivacyAudit.MeasureMembership(study, [(study.Sites[0], source.Shared())])!;
         Assert.InRange(risk.Outcomes!.GetRevealed(), 0, 10);

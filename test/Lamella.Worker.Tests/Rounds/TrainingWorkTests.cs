@@ -5,11 +5,10 @@ public sealed class TrainingWorkTests
 {
     [Theory]
     [InlineData("steps", nameof(LocalStepsWork))]
-    [InlineData("steps-masked", nameof(LocalStepsWork))]
-    [InlineData("exact-masked", nameof(ExactGradientWork))]
+    [InlineData("steps-stopped", nameof(LocalStepsWork))]
+    [InlineData("exact", nameof(ExactGradientWork))]
     [InlineData("perturbed", nameof(PerturbedGradientWork))]
-    [InlineData("private-alone", nameof(PrivateGradientWork))]
-    [InlineData("private-steps", nameof(PrivateGradientWork))]
+    [InlineData("private-alone", nameof(PrivateRegressionWork))]
     [InlineData("drafted", nameof(FoldStepsWork))]
     public void Each_method_has_its_work(string way, string work) =>
         Assert.Equal(work, Choose(TrainingWays.Of(way).Plan.Methods[^1]).GetType().Name);
