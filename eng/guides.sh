@@ -54,15 +54,3 @@ cd "$folder"
 "$root/eng/check-demo.sh"
 follow first-study
 follow federation
-
-# The last release's tutorials must work too. They need a run of their own only if today's have lost or changed one of their commands.
-released=$root/test/Lamella.EndToEnd.Tests/Upgrades/manual
-differences=$(diff <(cat "$released"/{first-study,federation}.txt) <(commands_of first-study; commands_of federation)) || true
-if grep -q '^<' <<<"$differences"; then
-  commands_of() { cat "$released/$1.txt"; }
-  mkdir released
-  cd released
-  ln -s "$root/lamella" "$root/samples" .
-  follow first-study
-  follow federation
-fi

@@ -9,7 +9,7 @@ set -euo pipefail
 root=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.." && pwd)
 top=$(mkdir -p -- "$1" && cd -- "$1" && pwd)
 data=${LAMELLA_DATA:-$root/../shared/data}
-commit=${2:-d378ffa2}
+commit=${2:-e4f5d29d}
 checkout=$root/artifacts/release-$commit
 cd -- "$root"
 

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What check-federation.sh proves of the guided set-ups, on the machines hub and alder. Expects $root and $check.
 
-released_commit=d378ffa2
+released_commit=e4f5d29d
 mail_port=2525
 hub_folder=/var/lib/lamella/hub
 site_folder=/var/lib/lamella/site

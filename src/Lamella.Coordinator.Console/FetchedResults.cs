@@ -34,12 +34,16 @@ internal sealed class FetchedResults : IDisposable
         await turn.WaitAsync();
         try
         {
-            var (outcome, _) = await StudyDownload.FetchAsync(client, progress.Study, CreatePath(), CancellationToken.None);
-            var findings = await File.ReadAllBytesAsync(Path.Combine(outcome.Folder, ReportFindings.FileName));
+            var folder = CreatePath();
+            var (report, _) = await StudyDownload.FetchAsync(client, progress.Study, folder, CancellationToken.None);
+            if (progress.Study.Retired is { } notice)
+                return new FetchedStudy(progress.Study, folder, new ReportAnswers([], [notice])) { Summary = "" };
+
+            var findings = await File.ReadAllBytesAsync(Path.Combine(folder, ReportFindings.FileName));
             var address = $"{StudyPage.AddressOf(progress.Study.Study)}/results/{ReportWriter.FileName}";
-            return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(findings))
+            return new FetchedStudy(progress.Study, folder, ReportAnswers.Read(findings))
             {
-                Summary = WrittenSummary.Read(outcome.ReportFile, address).ToString(SaveOptions.DisableFormatting),
+                Summary = WrittenSummary.Read(report, address).ToString(SaveOptions.DisableFormatting),
             };
         }
         finally

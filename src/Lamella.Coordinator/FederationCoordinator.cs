@@ -66,8 +66,19 @@ internal sealed class FederationCoordinator
     /// <summary>Proposes a study to the sites in its protocol.</summary>
     public void Propose(StudyProtocol protocol, string purpose, string person) => Ask(CreateProposal(protocol, purpose, person));
 
-    internal static StudyProposed CreateProposal(StudyProtocol protocol, string purpose, string person) =>
-        new(ProtocolEncoding.Hash(protocol), ProtocolEncoding.EncodeText(protocol), purpose, SiteMetrics.AskedBy(protocol), person);
+    /// <exception cref="LamellaException">The protocol has a retired key.</exception>
+    internal static StudyProposed CreateProposal(StudyProtocol protocol, string purpose, string person)
+    {
+        RequireCurrent(protocol);
+        return new(ProtocolEncoding.Hash(protocol), ProtocolEncoding.EncodeText(protocol), purpose, SiteMetrics.AskedBy(protocol), person);
+    }
+
+    /// <exception cref="LamellaException">The protocol has a retired key.</exception>
+    internal static void RequireCurrent(StudyProtocol protocol)
+    {
+        if (RetiredKeys.Find(protocol).FirstOrDefault() is { } key)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"The protocol has a retired setting: {key.Name}.", key.Remedy);
+    }
 
     /// <summary>Cancels a study and its open runs.</summary>
     public void Cancel(string study, string person, string reason) => Ask(new StudyCancelled(study, person, reason));

@@ -19,6 +19,8 @@ internal sealed record LedgerReport(string File, LedgerAuditResult Verdict, Lame
     /// </summary>
     public LamellaException? Fault => Own ?? Stranger ?? Other?.Own ?? Difference;
 
+    private IEnumerable<StudyState> Retired => Verdict.State.Studies.Values.Where(study => study.IsRetired);
+
     private LamellaException? Stranger => Key is null || Key == Verdict.State.CoordinatorKey ? null : new LamellaException(
         ErrorCodes.LedgerForked, $"'{File}' was not signed by the given coordinator.",
         "It belongs to another federation or is forged. Compare the coordinators' keys.");
@@ -50,6 +52,12 @@ internal sealed record LedgerReport(string File, LedgerAuditResult Verdict, Lame
             to.WriteLine($"coordinator: {Verdict.State.CoordinatorKey}");
         foreach (var (site, voice) in Verdict.Sites)
             to.WriteLine($"site {site}: {DescribeStatements(voice)}{(voice.PublicKey.Length == 0 ? "; removed" : "")}{KeyChanges(voice)}");
+        foreach (var study in Retired)
+        {
+            to.WriteLine(EventDescriber.Plain($"study {study.Protocol.Study} ({Readable.Hash(study.Study)}): its rules were not checked, "
+                + $"because its recipe is retired ({RetiredStudies.ListKeys(study.Protocol)})"));
+        }
+
         if (Other is null)
             return;
 
@@ -65,7 +73,7 @@ internal sealed record LedgerReport(string File, LedgerAuditResult Verdict, Lame
         [.. Verdict.Sites.Select(
             s => new VerifyOutput.Member(s.Key, s.Value.PublicKey.Length > 0, s.Value.Statements, s.Value.Seen, s.Value.KeyChanges))],
         Own is { } fault ? new VerifyOutput.Problem(Verdict.Flaw?.Index, Verdict.Flaw?.Flaw, fault.Code, fault.Fault) : null,
-        Other?.ToJson(), Comparison);
+        Other?.ToJson(), Comparison, [.. Retired.Select(study => study.Study)]);
 
     private static string Words(LedgerComparison found) => found.Kind switch
     {

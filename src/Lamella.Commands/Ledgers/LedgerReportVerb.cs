@@ -29,7 +29,7 @@ internal static class LedgerReportVerb
             var (from, named, folder) = (parsed.GetRequiredValue(file), parsed.GetRequiredValue(study), parsed.GetRequiredValue(to));
             using var source = NamedLedger.Open(from);
             var made = DeployedStudy.Write(source, named, folder, $"./lamella ledger report FILE --study {named} --out DIR");
-            parsed.InvocationConfiguration.Output.WriteLine(made.ReportFile);
+            parsed.InvocationConfiguration.Output.WriteLine(made);
         });
         return command;
     }

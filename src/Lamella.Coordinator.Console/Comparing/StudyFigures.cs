@@ -42,6 +42,8 @@ internal sealed class StudyFigures(FetchedResults results, TimeProvider time)
     /// <summary>Says why <see cref="Find"/> has no figures.</summary>
     public string DescribeAbsence(StudyProgress progress)
     {
+        if (progress.Study.Retired is not null)
+            return "Retired recipe";
         if (!progress.HasResults)
             return progress.Study is { IsOver: true, HasModel: false } ? "None" : "Not yet";
         lock (readings)
@@ -58,6 +60,9 @@ internal sealed class StudyFigures(FetchedResults results, TimeProvider time)
 
     private async Task<ComparedStudy> FetchAsync(StudyProgress progress)
     {
+        if (progress.Study.Retired is { } notice)
+            throw new LamellaException(ErrorCodes.RequestRefused, notice, "Compare results that were fetched earlier, with 'compare'.");
+
         var fetched = await results.Fetch(progress);
         var protocol = ProtocolReader.ReadFinished(Path.Combine(fetched.Folder, ProtocolYaml.FileName));
         return ComparedStudy.Read(protocol.Study, fetched.Folder, protocol);

@@ -92,6 +92,7 @@ internal sealed class CoordinatorAdministration(
     public async Task<StudyView> ProposeAsync(ProposalRequest request, string account)
     {
         var protocol = Read(request.Protocol);
+        FederationCoordinator.RequireCurrent(protocol);
         if (Capability.Refused(protocol).FirstOrDefault() is { } simulated)
             throw new LamellaException(ErrorCodes.UsageWrong, simulated.Reason, simulated.Remedy!);
         var purpose = RequireText(request.Purpose, "purpose");

@@ -19,7 +19,7 @@ internal sealed record ListedStudy(StudyProgress Progress, DateTimeOffset Propos
         var proposed = DateTimeOffset.FromUnixTimeMilliseconds(study.ProposedAt);
         return new ListedStudy(progress with { Runs = [] }, proposed, encoder, parent, DescentOf(study.Protocol))
         {
-            ComparesModels = study.Plan.EarlierModel is not null,
+            ComparesModels = !study.IsRetired && study.Plan.EarlierModel is not null,
         };
     }
 

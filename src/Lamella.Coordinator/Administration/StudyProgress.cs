@@ -16,7 +16,7 @@ internal sealed record StudyProgress(StudyView Study, string Title, IReadOnlyLis
     public bool IsSettled { get; init; }
 
     /// <summary>Gets whether its report can be written.</summary>
-    internal bool HasResults => IsSettled && Study.HasModel;
+    internal bool HasResults => IsSettled && Study.HasModel && Study.Retired is null;
 
     /// <summary>Gets whether it has trained its models to the end.</summary>
     internal bool CanBeUpdated => TrainingSites.Count > 0 && Study.Status is StudyStatus.Completed or StudyStatus.CompletedDegraded;

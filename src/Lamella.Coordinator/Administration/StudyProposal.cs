@@ -17,13 +17,19 @@ internal sealed record StudyProposal(string Study, string Protocol, string Purpo
     internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
 
     /// <summary>Gets what the dossier for all hospitals describes.</summary>
-    internal DossierSubject ToDossier(DateTimeOffset now) => new()
+    /// <exception cref="LamellaException">The study is retired.</exception>
+    internal DossierSubject ToDossier(DateTimeOffset now)
     {
-        Protocol = ReadProtocol(),
-        Purpose = Purpose,
-        ProposedBy = ProposedBy,
-        Metrics = [.. Metrics],
-        Status = $"{StatusText.Of(Status)}, in federation {Federation}",
-        WrittenAt = now,
-    };
+        var protocol = ReadProtocol();
+        RetiredStudies.Refuse(protocol);
+        return new DossierSubject
+        {
+            Protocol = protocol,
+            Purpose = Purpose,
+            ProposedBy = ProposedBy,
+            Metrics = [.. Metrics],
+            Status = $"{StatusText.Of(Status)}, in federation {Federation}",
+            WrittenAt = now,
+        };
+    }
 }

@@ -17,6 +17,9 @@ internal sealed record StudyView(string Study, string Name, string Purpose, stri
     /// <summary>Gets what the coordinator sees of the hospitals' updates.</summary>
     public string Disclosure { get; init; } = "";
 
+    /// <summary>Says what remains of a study with a retired recipe; null for any other.</summary>
+    public string? Retired { get; init; }
+
     /// <summary>Describes the current attempt of a masked study; null for none.</summary>
     public string? Attempt { get; init; }
 

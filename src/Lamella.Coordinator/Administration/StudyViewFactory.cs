@@ -42,7 +42,8 @@ internal sealed class StudyViewFactory(
         [.. study.Runs.Select(state.RunOf).Select(run => RunIn(study, run))])
     {
         Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
-        Disclosure = Disclosure.Describe(study.Protocol, Disclosure.ForEveryone),
+        Disclosure = study.IsRetired ? RetiredStudies.Refusal : Disclosure.Describe(study.Protocol, Disclosure.ForEveryone),
+        Retired = study.IsRetired ? RetiredStudies.Describe(study.Protocol) : null,
         Attempt = AttemptRules.Describe(study, study.SummingSites),
         Warning = WithheldAnalyses.GetWarning(study, now),
     };
@@ -70,14 +71,21 @@ internal sealed class StudyViewFactory(
         };
     }
 
+    private static int CountRounds(StudyState study, RunState run)
+    {
+        if (study.IsRetired || FoldFits.FindLeader(study.Protocol, run.Run) is not null)
+            return 0;
+        if (run is { IsScorable: true, Masks.IsConverged: true })
+            return run.Round;
+        return RunLength.Rounds(study.Protocol, study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy));
+    }
+
     private RunView RunIn(StudyState study, RunState run) => new(
         run.Run.Strategy,
         run.Run.Seed,
         run.Status,
         Math.Max(0, run.Round),
-        FoldFits.FindLeader(study.Protocol, run.Run) is not null ? 0
-            : run is { IsScorable: true, Masks.IsConverged: true } ? run.Round
-            : RunLength.Rounds(study.Protocol, study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy)),
+        CountRounds(study, run),
         run.LastOutcome?.Loss,
         run.Model,
         run.Phase == RunPhase.Ended ? run.Reason

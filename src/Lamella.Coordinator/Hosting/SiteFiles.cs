@@ -84,7 +84,7 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
 
     /// <summary>Exports the passport with a name; null unless the site may read its model.</summary>
     private Task<Stream>? OpenPassport(SiteId site, string name) =>
-        (from run in RunsOf(site).Where(run => run.IsScorable).Concat(ScoredBy(site))
+        (from run in RunsOf(site).Where(run => run.IsScorable).Concat(ScoredBy(site)).Concat(ListRetired(site))
          let model = state().StudyOf(run.Run).Protocol.Models is null ? null : run.Run.Strategy
          where PassportArchive.NameOf(run.Run.ProtocolSha256, model) == name
          select ExportPassport?.Invoke(run.Run.ProtocolSha256, model)).FirstOrDefault();
@@ -103,6 +103,15 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
         var federation = state();
         return federation.Runs.Values.Where(run =>
             run.IsScorable && federation.StudyOf(run.Run).GetScoringBlockingReason(federation.Sites.GetValueOrDefault(site), Now) is null);
+    }
+
+    /// <summary>Lists the completed runs of the retired studies that the site has approved.</summary>
+    private IEnumerable<RunState> ListRetired(SiteId site)
+    {
+        var federation = state();
+        var approved = federation.Studies.Values.Where(study => study is { IsRetired: true, Cancellation: null }
+            && study.GetMissingApprovalReason(federation.Sites.GetValueOrDefault(site), Now) is null);
+        return approved.SelectMany(study => study.Runs).Select(federation.RunOf).Where(run => run.IsScorable);
     }
 
     /// <summary>Gets the maximum length of an update that the site may send now, late ones included.</summary>

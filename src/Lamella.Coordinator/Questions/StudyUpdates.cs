@@ -46,6 +46,7 @@ internal static class StudyUpdates
 
     public static void RequireFinished(FederationState state, StudyState study)
     {
+        RetiredStudies.Refuse(study.Protocol);
         if (!study.Protocol.IsEvaluation && state.StatusOf(study) is StudyStatus.Completed or StudyStatus.CompletedDegraded)
             return;
 
@@ -70,7 +71,7 @@ internal static class StudyUpdates
         if (!copy.Sites.Any(site => site.Role == SiteRole.Train))
             throw new LamellaException(ErrorCodes.UsageWrong, "No hospital would train the model.", "Let at least one train.");
 
-        copy = NameEarlierModel(copy, name: null) with { Inputs = AddNoiseToSums(copy.Inputs) };
+        copy = NameEarlierModel(copy, name: null);
         return AskForExactTotals(FitToSites(copy));
     }
 
@@ -88,7 +89,7 @@ internal static class StudyUpdates
     }
 
     private static StudyProtocol NameEarlierModel(StudyProtocol copy, string? name) =>
-        copy.Analyses?.Version is null ? copy : copy with { Analyses = copy.Analyses with { EarlierModel = name } };
+        copy with { Analyses = copy.Analyses! with { EarlierModel = name } };
 
     /// <summary>Members that took part in the study keep their role, unless the researcher chooses otherwise.</summary>
     private static ImmutableArray<SiteSpec> ChooseSites(FederationState state, StudyState study, UpdateChoices choices)
@@ -111,14 +112,6 @@ internal static class StudyUpdates
         }
 
         return [.. sites];
-    }
-
-    /// <summary>A hospital that joins, or whose earlier sums do not serve, would otherwise release exact ones.</summary>
-    private static InputSpec AddNoiseToSums(InputSpec inputs)
-    {
-        if (inputs.Bags is not { Standardise: Standardisation.Reusable } bags)
-            return inputs;
-        return inputs with { Bags = bags with { Standardise = Standardisation.Noisy } };
     }
 
     /// <summary>Asks for exact totals as a new draft does, if the study's recipe permits them.</summary>

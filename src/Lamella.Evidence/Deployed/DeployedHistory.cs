@@ -69,7 +69,7 @@ internal sealed class DeployedHistory
             .Where(other => !other.Protocol.IsEvaluation && proposed[other.Study].Entry < Proposal.Entry && FindOrigin(other) == origin)
             .OrderBy(other => proposed[other.Study].Entry)
             .Select(other => new DeployedHistory(this, other))
-            .Where(other => other.Ended.Any());
+            .Where(other => !other.Study.IsRetired && other.Ended.Any());
     }
 
     /// <summary>Gets a site's score of its own model under a seed; null if it has signed none.</summary>

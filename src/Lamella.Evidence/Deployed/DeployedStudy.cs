@@ -10,14 +10,17 @@ internal static class DeployedStudy
     /// <param name="study">The study's short name, its hash, or the first digits of the hash.</param>
     /// <param name="folder">The output folder; created if missing. Existing files with these names are replaced.</param>
     /// <param name="command">The command that recreates the report.</param>
+    /// <returns>The path of the report; for a retired study, of its <see cref="RetiredResults"/>.</returns>
     /// <exception cref="LamellaException">The ledger is invalid or does not contain the study.</exception>
-    public static StudyOutcome Write(IEnumerable<LedgerEntry> ledger, string study, string folder, string command)
+    public static string Write(IEnumerable<LedgerEntry> ledger, string study, string folder, string command)
     {
         var verdict = LedgerAudit.Run(ledger);
         if (verdict.Flaw is { } flaw)
             throw flaw;
         var history = DeployedHistory.Read(ledger, study);
-        return StudyFiles.Write(folder, DescribeModels(history, command, verdict.ProvesIdentity));
+        if (history.Study.IsRetired)
+            return RetiredResults.Write(history.State, history.Study, folder);
+        return StudyFiles.Write(folder, DescribeModels(history, command, verdict.ProvesIdentity)).ReportFile;
     }
 
     /// <summary>Writes the passport of a study's main model.</summary>
@@ -34,14 +37,20 @@ internal static class DeployedStudy
         ISigner signer, ISignatureScheme scheme, string folder)
     {
         var history = DeployedHistory.Read(ledger, study);
-        var found = DescribeModels(history, "", scheme.ProvesIdentity).FirstOrDefault(m => model is null ? m.IsPrimary : m.Name == model);
-        if (found is null || ModelPassport.Of(found.Report, found.Runs) is not { } passport)
+        var passport = history.Study.IsRetired ? RetiredResults.CreatePassport(history.State, history.Study, model) : DescribeModel();
+        if (passport is null)
             return null;
         var state = history.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).State;
         using var weights = open(state.Model!);
         using var totals = state.Aggregates is { } sums ? open(sums) : null;
         return PassportFolder.Write(folder, passport, history.Study.Protocol, weights, totals is null ? null
-            : ColumnSums.Read(totals, found.Report.Protocol, "The totals"), signer, scheme.Name);
+            : ColumnSums.Read(totals, history.Study.Protocol.ForModel(passport.Strategy), "The totals"), signer, scheme.Name);
+
+        ModelPassport? DescribeModel()
+        {
+            var found = DescribeModels(history, "", scheme.ProvesIdentity).Find(m => model is null ? m.IsPrimary : m.Name == model);
+            return found is null ? null : ModelPassport.Of(found.Report, found.Runs);
+        }
     }
 
     /// <summary>Gets a name that changes whenever the study's report would.</summary>

@@ -16,17 +16,15 @@ internal static class EvaluationProtocol
             + simulated;
     }
 
-    /// <summary>Creates the protocol. It has the analyses of the model's study, unless the model allows no masked totals.</summary>
+    /// <summary>Creates the protocol, with masks and the analyses of the model's study. Its reader says what cannot be tested.</summary>
     public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)
     {
-        var plain = Strip(trained, strategy, name, sites, start);
         var analyses = trained.Analyses ?? new AnalysesSpec();
-        var tallied = plain with
+        return RemoveRetired(Strip(trained, strategy, name, sites, start)) with
         {
             SecureAggregation = new SecureAggregationSpec(),
             Analyses = analyses with { EarlierModel = null, Version = AnalysesSpec.NewestVersion, Exact = true },
         };
-        return MaskRequirements.FindConflicts(tallied).Any() ? plain : tallied;
     }
 
     /// <summary>Limits a test to the patients who were not in the model's study.</summary>
@@ -53,20 +51,41 @@ internal static class EvaluationProtocol
                 new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
             Split = ((trained.Split as FoldSplit)?.Folds ?? (trained.Split as CrossValidation)?.Folds) is { } folds
                 ? new SeededSplit(1.0 / Math.Max(2, folds)) : trained.Split,
-            SecureAggregation = null,
             Privacy = null,
-            Analyses = null,
             Model = trained.Model with { Members = FoldFits.CountMembers(trained) is > 1 and var members ? members : null },
             Training = trained.Training with { Rounds = 0, EarlyStopping = null },
             Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],
             Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
-            Tune = null,
             Quorum = new QuorumSpec(),
-            Aggregation = null,
-            Late = null,
-            NormFactor = null,
             Reporting = trained.Reporting with { Verdict = null, TileCategories = null },
             Start = start,
             Updates = null,
         };
+
+    /// <summary>Removes the retired keys that only said how the model was trained. Its inputs keep their scale.</summary>
+    private static StudyProtocol RemoveRetired(StudyProtocol test)
+    {
+        var strategy = test.Strategies[0] switch
+        {
+            CyclicSpec cyclic => new FedAvgSpec { Name = cyclic.Name },
+            LbfgsSpec { ChooseRidge: true } choosing => choosing with { BlendRidge = true },
+            var other => other,
+        };
+
+        // Reusable and noisy sums have one layout.
+        var bags = test.Inputs.Bags;
+        if (bags?.Standardise == Standardisation.Reusable)
+            bags = bags with { Standardise = Standardisation.Noisy };
+        return test with
+        {
+            Strategies = [strategy],
+            Inputs = test.Inputs with { Bags = bags, SmallestGroup = null },
+            Training = test.Training with { UpdatePrecision = null },
+            Reporting = test.Reporting with { ProbabilityBins = null },
+            Tune = null,
+            Aggregation = null,
+            Late = null,
+            NormFactor = null,
+        };
+    }
 }

@@ -110,13 +110,7 @@ internal sealed record ModelPassport
         {
             Study = protocol.Study,
             Title = protocol.Title,
-            Predicts = protocol.Task switch
-            {
-                BinaryTask binary => $"The probability of {binary.Outcome} = {binary.PositiveName}.",
-                MulticlassTask => $"The probability of each class of {protocol.Task.OutcomeVariables[0]}.",
-                SurvivalTask => "A score of risk. It ranks patients; it is no probability of survival.",
-                _ => $"The value of {protocol.Task.OutcomeVariables[0]}.",
-            },
+            Predicts = DescribeOutput(protocol.Task),
             ProtocolSha256 = model.Results.ProtocolSha256,
             Strategy = run.Strategy,
             Seed = run.Seed,
@@ -151,6 +145,14 @@ internal sealed record ModelPassport
             warnings = warnings.Append(rare.Trim());
         return passport with { Limits = [.. warnings, .. passport.Limits] };
     }
+
+    internal static string DescribeOutput(TaskSpec task) => task switch
+    {
+        BinaryTask binary => $"The probability of {binary.Outcome} = {binary.PositiveName}.",
+        MulticlassTask => $"The probability of each class of {task.OutcomeVariables[0]}.",
+        SurvivalTask => "A score of risk. It ranks patients; it is no probability of survival.",
+        _ => $"The value of {task.OutcomeVariables[0]}.",
+    };
 
     /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>
     private static string RoleOf(SiteId site, FederatedRun run, ImmutableArray<MetricResult> results)

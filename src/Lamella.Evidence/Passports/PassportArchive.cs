@@ -2,10 +2,11 @@ using System.IO.Compression;
 
 namespace Lamella.Evidence;
 
-/// <summary>Names and opens the zip file in which a site gets a passport from its coordinator (blobs.proto).</summary>
+/// <summary>Names and opens the zip file in which a site gets a passport from its coordinator.</summary>
+/// <remarks>The coordinator signs it for each request, so the site starts at offset 0, and checks the signature, not a hash.</remarks>
 internal static class PassportArchive
 {
-    /// <summary>Room for protocol, card and facts, in bytes.</summary>
+    /// <summary>Room for protocol, card, scale and facts, in bytes.</summary>
     private const long MaxTextBytes = 16 << 20;
 
     /// <summary>Gets the name by which a site asks for it.</summary>
@@ -15,7 +16,11 @@ internal static class PassportArchive
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"passport/{study}/{model}")));
 
     /// <summary>Gets the maximum size of the archive and of each file in it; the ONNX file repeats weights and scale.</summary>
-    public static long GetMaxBytes(StudyProtocol protocol) => MaxTextBytes + (4 * UpdateLayout.GetMaxModelBytes(protocol));
+    public static long GetMaxBytes(StudyProtocol protocol)
+    {
+        var weights = protocol.EachModel().Max(model => (long)UpdateLayout.ShapeOf(model).Finished.TotalCount);
+        return MaxTextBytes + (4 * weights * sizeof(float));
+    }
 
     /// <summary>Extracts a passport into a folder, and checks it.</summary>
     /// <exception cref="LamellaException">The archive or the passport is invalid.</exception>

@@ -98,7 +98,7 @@ internal sealed class PassportFolder
             Add(Onnx, stream => WriteOnnx(stream, protocol, file, totals));
         }
 
-        Add(Card, stream => Html.Write(stream, ModelCard.Of(passport, protocol)));
+        Add(Card, stream => Html.Write(stream, BuildCard(passport, protocol)));
         var bytes = JsonSerializer.SerializeToUtf8Bytes(passport with { Files = files.ToImmutable() }, Json);
         DurableFile.Replace(Path.Combine(folder, Facts), stream => stream.Write(bytes));
         JsonFile.Replace(Path.Combine(folder, Signature),
@@ -162,7 +162,7 @@ internal sealed class PassportFolder
     public bool HasOwnCard()
     {
         using var card = new MemoryStream();
-        Html.Write(card, ModelCard.Of(Passport, ReadProtocol()));
+        Html.Write(card, BuildCard(Passport, ReadProtocol()));
         return card.ToArray().AsSpan().SequenceEqual(ReadBytes(folder, Card));
     }
 
@@ -212,6 +212,9 @@ internal sealed class PassportFolder
                 "Use a model of a study without 'keepLocal'.");
         return manifest;
     }
+
+    private static XElement BuildCard(ModelPassport passport, StudyProtocol protocol) =>
+        protocol.IsRetired ? RetiredResults.BuildCard(passport) : ModelCard.Of(passport, protocol);
 
     private static string DescribeScale(StudyProtocol protocol)
     {

@@ -52,6 +52,10 @@ internal static class FileAudiences
     }
 
     /// <summary>Says who may have a model; null if differential privacy protects it. Anybody can repeat a simulation's noise.</summary>
-    public static string? WarnOfModel(StudyProtocol model, bool isSimulated) =>
-        isSimulated ? ModelRiskTexts.Warn(model) : model.Texts.WarnOfModel();
+    public static string? WarnOfModel(StudyProtocol model, bool isSimulated)
+    {
+        if (model.IsRetired)
+            return $"{RetiredResults.Protection} {ModelRiskTexts.Recipients}";
+        return isSimulated ? ModelRiskTexts.Warn(model) : model.Texts.WarnOfModel();
+    }
 }

@@ -22,6 +22,9 @@ internal static class EventEncoding
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { OrderProperties, RequireFields } },
     };
 
+    /// <summary>Gets options that write events with the ledger's keys, for people.</summary>
+    public static JsonSerializerOptions Indented { get; } = new(Options) { WriteIndented = true, NewLine = "\n" };
+
     // Reading, verifying and appending an entry each need the bytes of the same event, which is immutable.
     [ThreadStatic]
     private static (LedgerEvent? Event, ImmutableArray<byte> Body) last;

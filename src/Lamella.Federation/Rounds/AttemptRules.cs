@@ -61,7 +61,7 @@ internal static class AttemptRules
     /// <summary>Gets the reason why a site's approval does not cover the current attempt; null if it does.</summary>
     public static string? GetUncoveredReason(StudyState study, SiteId site)
     {
-        if (study.Attempt is not { } attempt || attempt.Keys.ContainsKey(site) || !attempt.Sites.ContainsKey(site))
+        if (study.IsRetired || study.Attempt is not { } attempt || attempt.Keys.ContainsKey(site) || !attempt.Sites.ContainsKey(site))
             return null;
         var (use, covered) = (study.UseOf(site).Enter(attempt), study.Plan.Sum.Attempts);
         return use.Attempts > covered ? $"must approve again: its approval covers {Readable.Counted(covered, "attempt")}"
@@ -71,7 +71,7 @@ internal static class AttemptRules
     /// <summary>Describes a study's attempt, and how many more the approvals of some sites cover; null without one.</summary>
     public static string? Describe(StudyState study, IEnumerable<SiteId> sites)
     {
-        if (study.Attempt is not { } attempt)
+        if (study.IsRetired || study.Attempt is not { } attempt)
             return null;
         var used = sites.Where(attempt.Sites.ContainsKey).Max(s => (int?)study.UseOf(s).Attempts + (attempt.Keys.ContainsKey(s) ? 0 : 1));
         var left = study.Plan.Sum.Attempts - used;

@@ -76,6 +76,8 @@ internal sealed record FederationState
         var runs = study.Runs.Select(r => Runs[r].Status).ToList();
         if (study.Cancellation is not null)
             return StudyStatus.Cancelled;
+        if (study.IsRetired && runs.Count == 0)
+            return StudyStatus.Failed;
         if (runs.Count == 0 || runs.All(r => r == RunStatus.Queued))
             return study.Answers.Values.Any(a => a is StudyApproved) ? StudyStatus.Approved : StudyStatus.Proposed;
         if (runs.Any(r => r is RunStatus.Queued or RunStatus.Running or RunStatus.Waiting))
@@ -103,6 +105,8 @@ internal sealed record FederationState
     {
         if (e is not LedgerOpened && Head.Index < 0)
             throw Broken("A ledger must start with ledger-opened.");
+        if (RetiredStudies.FindStudy(this, e) is { } retired)
+            return RetiredStudies.Apply(e is SiteStatement signed ? RecordStatement(signed) : this, retired, e, time);
         if (e is SiteStatement statement)
             return RecordStatement(statement).ApplyStatement(statement, time);
         return e switch
@@ -317,15 +321,10 @@ internal sealed record FederationState
 
         if (!StudyModels.AreValid(protocol))
             throw Broken("The proposed protocol's models do not match its strategies, or it names no primary model.");
-        if (MaskRequirements.FindConflicts(protocol).FirstOrDefault() is { } conflict)
-            throw Broken($"The proposed protocol is invalid: {conflict.Fault}");
         if (protocol.Start?.Files.All(EventValidator.IsHash) is false)
             throw Broken("The proposed protocol does not name its model by a hash.");
-
-        // Studies proposed before sites scored models ask only for the figures that their rounds need.
-        if (!proposed.Metrics.SequenceEqual(SiteMetrics.AskedBy(protocol))
-            && !proposed.Metrics.SequenceEqual(SiteMetrics.AskedInRounds(protocol)))
-            throw Broken("The proposal does not ask for the figures that its protocol needs.");
+        if (!protocol.IsRetired)
+            RequireRecipe(protocol, proposed);
         if (Studies.ContainsKey(proposed.Study))
             throw Broken("The study is already proposed.");
         return WithStudy(new StudyState(proposed.Study, protocol, proposed)
@@ -336,6 +335,14 @@ internal sealed record FederationState
         });
     }
 
+    private static void RequireRecipe(StudyProtocol protocol, StudyProposed proposed)
+    {
+        if (MaskRequirements.FindConflicts(protocol).FirstOrDefault() is { } conflict)
+            throw Broken($"The proposed protocol is invalid: {conflict.Fault}");
+        if (!proposed.Metrics.SequenceEqual(SiteMetrics.AskedBy(protocol)))
+            throw Broken("The proposal does not ask for the figures that its protocol needs.");
+    }
+
     /// <summary>Finds the runs that ended with a model, and those that trained the models from which they started.</summary>
     private ImmutableArray<RunId> FindRuns(StartSpec? start) => start is null ? []
         : [.. Runs.Values.Where(r => r.IsScorable && (r.Model == start.Model || r.Model == start.Origin))
@@ -344,7 +351,7 @@ internal sealed record FederationState
     private FederationState Skip(string study) =>
         this with { SkippedStudies = SkippedStudies.Add(study), OpenRuns = OpenRuns.RemoveAll(run => run.ProtocolSha256 == study) };
 
-    private FederationState Queue(RunQueued queued)
+    public FederationState Queue(RunQueued queued)
     {
         var study = StudyOf(queued.Run);
         if (study.Cancellation is not null || Runs.ContainsKey(queued.Run)
@@ -361,9 +368,7 @@ internal sealed record FederationState
         var state = StudyNamed(study);
         if (state.Protocol.Sites.All(s => s.Id != answer.Site))
             throw Invalid($"The study does not name {answer.Site}.");
-        if (state.Plan.Sum.IsMasked)
-            state = AttemptReducer.Answer(state, answer, time);
-        return WithStudy(Reapprovals.Answer(state, answer));
+        return WithStudy(Reapprovals.Answer(AttemptReducer.Answer(state, answer, time), answer));
     }
 
     private FederationState RecordRequest(ChangeRequested request)
@@ -380,9 +385,9 @@ internal sealed record FederationState
 
     private FederationState WithSite(SiteState site) => this with { Sites = Sites.SetItem(site.Site, site) };
 
-    private FederationState WithStudy(StudyState study) => this with { Studies = Studies.SetItem(study.Study, study) };
+    public FederationState WithStudy(StudyState study) => this with { Studies = Studies.SetItem(study.Study, study) };
 
     private FederationState WithQuestion(QuestionState asked) => this with { Questions = Questions.SetItem(asked.Hash, asked) };
 
-    private FederationState WithRun(RunState run) => this with { Runs = Runs.SetItem(run.Run, run) };
+    public FederationState WithRun(RunState run) => this with { Runs = Runs.SetItem(run.Run, run) };
 }

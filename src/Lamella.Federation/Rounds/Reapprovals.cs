@@ -17,10 +17,13 @@ internal static class Reapprovals
 
     /// <summary>Says to people why a site does not work for a study; null if it does. An ended study needs no new approval.</summary>
     /// <param name="time">Milliseconds since 1970 UTC.</param>
-    public static string? DescribeAbsence(FederationState state, StudyState study, SiteId site, long time) =>
-        study.GetBlockingReason(state.Sites.GetValueOrDefault(site), time) is not { } why ? null
-        : study.Lapsed.Contains(site) && !state.Sites[site].IsRemoved && !state.StatusOf(study).IsOpen()
-            ? $"had approved it until {study.KeyChange!.Site} got a new key" : why;
+    public static string? DescribeAbsence(FederationState state, StudyState study, SiteId site, long time)
+    {
+        var member = state.Sites.GetValueOrDefault(site);
+        var why = study.IsRetired ? study.GetMissingApprovalReason(member, time) : study.GetBlockingReason(member, time);
+        var hasLapsed = why is not null && study.Lapsed.Contains(site) && !member!.IsRemoved;
+        return hasLapsed && !state.StatusOf(study).IsOpen() ? $"had approved it until {study.KeyChange!.Site} got a new key" : why;
+    }
 
     /// <summary>Applies a site's new key to a study.</summary>
     /// <param name="index">The entry that enrols the key.</param>

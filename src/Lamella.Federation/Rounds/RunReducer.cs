@@ -271,6 +271,6 @@ internal static class RunReducer
             throw Fault(what);
     }
 
-    private static LamellaException Fault(string what) => new(ErrorCodes.LedgerBroken, what,
+    public static LamellaException Fault(string what) => new(ErrorCodes.LedgerBroken, what,
         "Do not use this copy of the ledger. Compare it with another site's: ./lamella ledger verify FILE --against OTHER");
 }

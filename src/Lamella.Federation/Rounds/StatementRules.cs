@@ -19,6 +19,7 @@ internal static class StatementRules
     /// </summary>
     public static bool CanBeOvertaken(FederationState state, SiteStatement e) => e switch
     {
+        _ when IsAboutRetiredWork(state, e) => true,
         ModelScored x => state.Runs.GetValueOrDefault(x.Run) is { } run
             && (run.ScoreOf(x.Site, x.Arm) is not null || HasLapsed(state, state.StudyOf(x.Run), x.Site)),
         TilesReviewed x => state.Studies.GetValueOrDefault(x.Run.ProtocolSha256) is { } study
@@ -49,6 +50,7 @@ internal static class StatementRules
     /// <summary>Gets why the ledger no longer needs a statement; null if it does.</summary>
     private static string? GetRepetition(FederationState state, SiteStatement e) => e switch
     {
+        _ when IsAboutRetiredWork(state, e) => RetiredStudies.Refusal,
         // People may still say no after the site has revoked their approval by itself.
         StudyRefused x when Reapprovals.IsAutomatic(Answer(state, x.Study, x.Site)) => null,
         ApprovalRevoked x when Reapprovals.IsAutomatic(Answer(state, x.Study, x.Site)) && !Reapprovals.IsAutomatic(x) => null,
@@ -70,6 +72,13 @@ internal static class StatementRules
         UpdateSubmitted x => GetRepetition(state, x.Run, x.Round, x.Site),
         _ => null,
     };
+
+    /// <summary>A hospital may still reject a retired study, or revoke its approval.</summary>
+    private static bool IsAboutRetiredWork(FederationState state, SiteStatement e)
+    {
+        var hash = (e as StudyApproved)?.Study ?? (e as DataChecked)?.Study ?? "";
+        return (state.Studies.GetValueOrDefault(hash) ?? RetiredStudies.FindStudy(state, e)) is { IsRetired: true };
+    }
 
     /// <summary>Validates a late statement: a site makes one for each closed round in which it was selected.</summary>
     private static string? GetRepetition(FederationState state, RunId id, int round, SiteId site)

@@ -8,6 +8,8 @@ internal static class TileReviewRules
     {
         if (!TissueQuestion.ReadsTiles(study.Protocol))
             return "No model of the study reads tiles.";
+        if (study.IsRetired)
+            return RetiredStudies.Describe(study.Protocol);
         if (study.Cancellation is not null)
             return "The study was cancelled.";
         if (study.AskedTissue is not null || !study.TileReviews.IsEmpty)

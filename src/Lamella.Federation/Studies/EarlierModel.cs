@@ -9,7 +9,11 @@ internal static class EarlierModel
         if (update.Plan.EarlierModel is not { } name || UpdatedStudy.Find(state, update.Updates) is not { } updated)
             return null;
 
+        // Nobody checks how the run of a retired study ends, so the coordinator could name any file as its model.
         var earlier = state.Studies[updated.Study].Protocol;
+        if (earlier.IsRetired)
+            return null;
+
         var run = state.Runs.GetValueOrDefault(new RunId(updated.Study, name, earlier.Seeds.Min()));
         if (run is not { IsScorable: true } || update.Strategies.All(strategy => strategy.Name != name))
             return null;

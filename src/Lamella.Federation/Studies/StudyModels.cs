@@ -92,6 +92,8 @@ internal static class StudyModels
         var protocol = study.Protocol;
         if (protocol.Models is null || study.Runs.Any(state.OpenRuns.Contains))
             return null;
+        if (study.IsRetired)
+            return protocol.ChoosesPrimary() ? null : protocol.Primary;
 
         var runs = study.Runs.ToLookup(run => run.Strategy, state.RunOf);
         if (PrimaryChoice.FindRecorded(state, study) is { } chosen && runs[chosen].Any(run => StudyTally.Read(study, run) is not null))

@@ -59,12 +59,15 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     /// <summary>Gets the sites whose approval a new key has ended, and whose people have not decided again.</summary>
     internal ImmutableSortedSet<SiteId> Lapsed { get; init; } = [];
 
+    /// <summary>Gets whether the study is only read (<see cref="RetiredStudies"/>). It then has no <see cref="Plan"/>.</summary>
+    public bool IsRetired { get; } = Protocol.IsRetired;
+
     /// <summary>Gets the sites that train, in site-id order.</summary>
     public ImmutableArray<SiteId> TrainingSites { get; } =
         [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
     /// <summary>Gets the sites that take part in rounds, in site-id order: those that train, and the testers.</summary>
-    internal ImmutableArray<SiteId> SummingSites { get; } = [.. Protocol.Plan.Recipe.SummingSites.Order()];
+    internal ImmutableArray<SiteId> SummingSites { get; } = [.. Protocol.Sites.Select(s => s.Id).Order()];
 
     internal TrainingPlan Plan => Protocol.Plan;
 
@@ -123,8 +126,8 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     /// </summary>
     /// <param name="site">Its state in the federation; null if it never joined.</param>
     /// <param name="time">Milliseconds since 1970 UTC.</param>
-    public string? GetBlockingReason(SiteState? site, long time) => Cancellation is not null
-        ? "is not asked any more: the study was cancelled" : GetApprovalBlockingReason(site, ListNeededMetrics(site), time);
+    public string? GetBlockingReason(SiteState? site, long time) =>
+        GetEndReason() ?? GetApprovalBlockingReason(site, ListNeededMetrics(site), time);
 
     /// <summary>
     /// Gets the reason why a site may not score models at a time; null if it may. A site that is only used for testing needs no other
@@ -133,7 +136,7 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     /// <param name="site">Its state in the federation; null if it never joined.</param>
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public string? GetScoringBlockingReason(SiteState? site, long time) =>
-        Cancellation is not null ? "is not asked any more: the study was cancelled"
+        GetEndReason() is { } ended ? ended
         : Proposal.Metrics.Contains(SiteMetrics.TestMetrics) ? GetApprovalBlockingReason(site, [SiteMetrics.TestMetrics], time)
         : $"is not asked: the study does not ask for {SiteMetrics.TestMetrics}";
 
@@ -142,14 +145,24 @@ internal sealed record StudyState(string Study, StudyProtocol Protocol, StudyPro
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public string? GetTileReviewBlockingReason(SiteState? site, long time)
     {
-        if (Cancellation is not null)
-            return "is not asked any more: the study was cancelled";
+        if (GetEndReason() is { } ended)
+            return ended;
         if (Proposal.Metrics.Contains(SiteMetrics.TileCounts))
             return GetApprovalBlockingReason(site, [SiteMetrics.TileCounts], time);
 
         // An approval cannot list what is asked later. The data steward consents by signing the counts themselves.
         return AskedTissue is null ? $"is not asked: the study does not ask for {SiteMetrics.TileCounts}"
             : GetApprovalBlockingReason(site, needed: [], time);
+    }
+
+    /// <summary>Gets the reason why a site has no valid approval, whatever the study needs; null if it has one.</summary>
+    public string? GetMissingApprovalReason(SiteState? site, long time) => GetApprovalBlockingReason(site, needed: [], time);
+
+    private string? GetEndReason()
+    {
+        if (Cancellation is not null)
+            return "is not asked any more: the study was cancelled";
+        return IsRetired ? $"is not asked any more: {RetiredStudies.Refusal}" : null;
     }
 
     private ImmutableArray<string> ListNeededMetrics(SiteState? site) =>

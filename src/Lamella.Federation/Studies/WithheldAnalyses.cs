@@ -24,7 +24,7 @@ internal static class WithheldAnalyses
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public static string? GetWarning(StudyState study, long time)
     {
-        if (!SiteMetrics.AskedInRounds(study.Protocol).Contains(SiteMetrics.Analyses))
+        if (study.IsRetired || !SiteMetrics.AskedInRounds(study.Protocol).Contains(SiteMetrics.Analyses))
             return null;
         var withholding = study.Protocol.Sites.Select(site => site.Id)
             .Where(site => study.ApprovalOf(site, time)?.Metrics.Contains(SiteMetrics.Analyses) is false).ToList();

@@ -11,6 +11,8 @@ internal sealed record TissueQuestion(ImmutableArray<string> Kinds, bool IsPresp
     /// <summary>Gets a study's question; null if it has none that hospitals can answer.</summary>
     public static TissueQuestion? Of(StudyState study)
     {
+        if (study.IsRetired)
+            return null;
         if (study.AskedTissue is { } asked)
             return asked;
         var protocol = study.Protocol;
@@ -48,7 +50,7 @@ internal sealed record TissueQuestion(ImmutableArray<string> Kinds, bool IsPresp
     /// </summary>
     public static RunState? FindRun(FederationState state, StudyState study)
     {
-        if (study.Runs.Any(state.OpenRuns.Contains))
+        if (study.IsRetired || study.Runs.Any(state.OpenRuns.Contains))
             return null;
         var protocol = study.Protocol;
         var primary = StudyModels.FindPrimary(state, study);

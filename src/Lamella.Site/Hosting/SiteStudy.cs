@@ -20,6 +20,9 @@ internal sealed record SiteStudy(
     /// <summary>Gets what others see of this hospital's updates.</summary>
     public string Disclosure { get; init; } = "";
 
+    /// <summary>Says what remains of a study with a retired recipe; null for any other.</summary>
+    public string? Retired { get; init; }
+
     /// <summary>Describes the current attempt of a running masked study; null for none.</summary>
     public string? Attempt { get; init; }
 
@@ -87,12 +90,13 @@ internal sealed record SiteStudy(
         Reapprovals.DescribeAbsence(agent.View, study, site.Identity.Site, now.ToUnixTimeMilliseconds()) is { } why
             ? why + (study.Answers.GetValueOrDefault(site.Identity.Site) is ApprovalRevoked { Reason.Length: > 0 } revoked
                 && !Reapprovals.IsAutomatic(revoked) ? $": {revoked.Reason}" : "") : null,
-        site.Policies.GetBlockingReason(study),
+        study.IsRetired ? null : site.Policies.GetBlockingReason(study),
         study.Answers.GetValueOrDefault(site.Identity.Site) is StudyApproved { Expires: { } end }
             ? DateTimeOffset.FromUnixTimeMilliseconds(end) : null,
         new PurgeRecords(site.Folder).Find(study.Study)?.Asked)
     {
-        Disclosure = Federation.Disclosure.DescribeAt(study.Protocol, site.Identity.Site),
+        Disclosure = study.IsRetired ? RetiredStudies.Refusal : Federation.Disclosure.DescribeAt(study.Protocol, site.Identity.Site),
+        Retired = study.IsRetired ? RetiredStudies.Describe(study.Protocol) : null,
         Attempt = study.Runs.Any(agent.View.OpenRuns.Contains) ? AttemptRules.Describe(study, [site.Identity.Site]) : null,
         Restriction = study.DescribeLeftOut(agent.View.Sites.GetValueOrDefault(site.Identity.Site), now.ToUnixTimeMilliseconds())
             ?? (!new LostRecords(site.Folder, site.Identity.Site).HasLostSplit(agent.View, study) ? null

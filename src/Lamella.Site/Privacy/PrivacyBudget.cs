@@ -128,7 +128,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private static Account ChargeForgotten(Account own, StudyState study, long steps) => own with
     {
         Forgotten = steps + 1 - own.Steps.Count,
-        ForgottenAttempts = TariffOf(study).BoundForgottenUnits(study.Attempt!.Number),
+        ForgottenAttempts = TariffOf(study).BoundForgottenUnits(study.Attempt?.Number ?? 1),
     };
 
     private static double GetMaxCost(IEnumerable<Account> accounts, IEnumerable<string> patients) => patients.Distinct()
@@ -152,7 +152,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
         accounts.GetValueOrDefault(study.Study) ?? new Account(TariffOf(study).UnitCost, 0, [], [], 0);
 
-    private static BudgetTariff TariffOf(StudyState study) => study.Plan.Recipe.Tariff!;
+    private static BudgetTariff TariffOf(StudyState study) => study.IsRetired ? new StepTariff(study.Protocol) : study.Plan.Recipe.Tariff!;
 
     private void Require(StudyState study, double spent, double asked) => Require($"Study {study.Protocol.Study}", spent, asked,
         left => left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise");

@@ -8,7 +8,7 @@ internal static class PurgeRules
     /// <param name="now">The site's own clock, milliseconds since 1970 UTC.</param>
     public static string? GetBlockingReason(FederationState view, StudyState study, SiteId site, long now)
     {
-        if (study.Cancellation is not null || view.Sites.GetValueOrDefault(site) is { IsRemoved: true }
+        if (study.IsRetired || study.Cancellation is not null || view.Sites.GetValueOrDefault(site) is { IsRemoved: true }
             || study.Answers.GetValueOrDefault(site) is StudyRefused or ApprovalRevoked)
             return null;
         if (view.StatusOf(study).IsOpen())

@@ -24,7 +24,7 @@ internal static class SiteResultVerb
             else
                 Write(result, output);
             if (parsed.GetValue(to) is { } place)
-                await SaveAsync(client, name, result.Models, place, parsed.GetValue(json) ? TextWriter.Null : output, cancellation);
+                await SaveAsync(client, name, result, place, parsed.GetValue(json) ? TextWriter.Null : output, cancellation);
         });
         return command;
     }
@@ -43,12 +43,13 @@ internal static class SiteResultVerb
     }
 
     /// <summary>Lays the files out as <c>study fetch</c> does.</summary>
-    private static async Task SaveAsync(LocalClient client, string study, IReadOnlyList<string> models, string folder, TextWriter output,
+    private static async Task SaveAsync(LocalClient client, string study, HospitalResult result, string folder, TextWriter output,
         CancellationToken cancellation)
     {
         await using (var report = await client.ReadReportFileAsync(study, ResultService.AllFiles, cancellation))
             await ZipFile.ExtractToDirectoryAsync(report, folder, overwriteFiles: true, cancellation);
-        output.WriteLine($"Report: {Path.Combine(folder, ReportWriter.FileName)}");
+        output.WriteLine($"Report: {Path.Combine(folder, result.IsRetired ? RetiredResults.FileName : ReportWriter.FileName)}");
+        var models = result.Models;
         var places = models.Take(1).Select(model => (model, folder))
             .Concat(models.Count > 1 ? models.Select(model => (model, Path.Combine(folder, StudyFiles.ByModelName, model))) : []);
         foreach (var (model, results) in places)

@@ -51,8 +51,8 @@ internal static class SiteStatusVerb
                 ?? (!isOpen ? "has approved it" : study.Expires is { } end ? $"takes part until {end:yyyy-MM-dd}" : "takes part")));
             if (study.Failure is { } code)
                 output.WriteLine($"  its last work failed: {code}. The site's log has the cause; see docs/errors/{code}.md");
-            if (study.WhyNot is null)
-                output.WriteLine($"  {study.Disclosure}");
+            if (study.Retired is not null || study.WhyNot is null)
+                output.WriteLine($"  {study.Retired ?? study.Disclosure}");
             if (study.Attempt is { } attempt)
                 output.WriteLine($"  {EventDescriber.Plain(attempt)}");
             if (study.Purged is { } purged)

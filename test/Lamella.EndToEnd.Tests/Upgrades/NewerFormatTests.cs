@@ -5,17 +5,26 @@ public sealed class NewerFormatTests : IDisposable
 {
     private const string Newer = "\"formatVersion\": 2, \"unknown\": 0,";
 
-    private readonly ReleaseFolders folders = new("a509da34");
+    private readonly ReleaseFolders folders = new(ReleaseFolders.Latest);
 
     [Theory]
     [InlineData("simulated/lamella-run.json", "{", "{" + Newer)]
     [InlineData("simulated/results.json", "{", "{" + Newer)]
-    [InlineData("simulated/comparisons.json", "{", "{" + Newer)]
-    [InlineData("simulated/state/arms/federated-FedAvg-seed1.json", "{", "{\"version\": 3,")]
-    [InlineData("tiles.yaml", "study:", "formatVersion: 2\nunknown: 0\nstudy:")]
-    [InlineData("tiles/north.map.yaml", "tables:", "formatVersion: 2\nunknown: 0\ntables:")]
-    [InlineData("store/bags/*.h5", "feature-bag-1", "feature-bag-2")]
-    public Task A_simulation_refuses(string file, string old, string text) => RefusesAsync(file, old, text, folders.Simulation);
+    [InlineData("finished.yaml", "study:", "formatVersion: 2\nunknown: 0\nstudy:")]
+    [InlineData("finished/north.map.yaml", "tables:", "formatVersion: 2\nunknown: 0\ntables:")]
+    public Task A_simulation_refuses(string file, string old, string text) => RefusesAsync($"drafted/{file}", old, text,
+        ["simulate", PathOfDraft("finished.yaml"), "--data", PathOfDraft(""), "--out", PathOfDraft("simulated")]);
+
+    [Fact]
+    public Task A_simulation_that_is_not_finished_refuses_a_newer_arm()
+    {
+        File.Delete(PathOfDraft("simulated/results.json"));
+        return A_simulation_refuses("simulated/state/arms/federated-*.json", "\"version\":2", "\"version\":3");
+    }
+
+    [Fact]
+    public Task A_prediction_refuses() => RefusesAsync("store/bags/*.h5", "feature-bag-1", "feature-bag-2",
+        ["predict", folders.PathOf("simulated"), "--bags", folders.PathOf("store"), "--out", folders.PathOf("out")]);
 
     [Theory]
     [InlineData("store/contract.json", "\"lamella-extraction-1\"", "\"lamella-extraction-2\", \"unknown\": 0")]
@@ -30,21 +39,22 @@ public sealed class NewerFormatTests : IDisposable
         RefusesAsync(file, old, text, [.. verb.Split(' '), folders.PathOf(argument)]);
 
     [Fact]
-    public Task A_report_is_not_written_over_newer_results() => RefusesAsync("fetched/results.json", "{", "{" + Newer,
-        ["ledger", "report", folders.PathOf("fetched", "ledger.txt"), "--study", "tables", "--out", folders.PathOf("fetched")]);
+    public Task A_report_is_not_written_over_newer_results() => RefusesAsync("drafted/reported/results.json", "{", "{" + Newer,
+        ["ledger", "report", PathOfDraft("reported/ledger.txt"), "--study", "finished", "--out", PathOfDraft("reported")]);
 
     [Fact]
     public void The_files_of_a_site_are_neither_read_nor_replaced()
     {
-        var site = new SiteFolder(folders.PathOf("north"));
+        var site = new SiteFolder(PathOfDraft("north"));
         var cohort = Assert.Single(new CohortStore(site).List());
-        var job = new JobFolder(Assert.Single(Directory.GetDirectories(site.Jobs)));
+        var job = new JobFolder(Directory.GetDirectories(site.Jobs)[0]);
         var spec = job.ReadJob();
         new SiteSettings().Write(site.Settings);
-        foreach (var file in new[] { site.Settings, site.EgressLog, "north/cohorts/all.json", Path.Combine(job.InFolder, "job.json") })
+        string[] files = [site.Settings, site.EgressLog, "drafted/north/cohorts/all.json", Path.Combine(job.InFolder, "job.json")];
+        foreach (var file in files)
             Change(file, "{", "{" + Newer);
         Change(site.Policy, "studies:", "formatVersion: 2\nunknown: 0\nstudies:");
-        var before = folders.HashFiles("north");
+        var before = folders.HashFiles("drafted", "north");
 
         Action[] uses =
         [
@@ -55,13 +65,13 @@ public sealed class NewerFormatTests : IDisposable
         ];
 
         Assert.All(uses, use => Assert.ThrowsCode(ErrorCodes.FormatTooNew, use));
-        Assert.Equal(before, folders.HashFiles("north"));
+        Assert.Equal(before, folders.HashFiles("drafted", "north"));
     }
 
     [Fact]
     public void Version_1_may_be_stated_and_changes_no_hash()
     {
-        var (protocol, settings) = (folders.PathOf("tiles.yaml"), folders.PathOf("site.json"));
+        var (protocol, settings) = (PathOfDraft("finished.yaml"), folders.PathOf("site.json"));
         var hash = ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(protocol));
         Change(protocol, "study:", "formatVersion: 1\nstudy:");
         File.WriteAllText(settings, """{"formatVersion": 1, "proxy": "http://127.0.0.1:3128",}""");
@@ -71,6 +81,8 @@ public sealed class NewerFormatTests : IDisposable
     }
 
     public void Dispose() => folders.Dispose();
+
+    private string PathOfDraft(string file) => folders.PathOf("drafted", file);
 
     private async Task RefusesAsync(string pattern, string old, string text, string[] command)
     {

@@ -6,8 +6,11 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>The folders that a release wrote, unpacked for a test. <c>record.sh</c> makes the archives.</summary>
 internal sealed class ReleaseFolders : IDisposable
 {
-    /// <summary>The release whose upgrade is tested on real processes; the others run in the test's process.</summary>
-    public const string Latest = "d378ffa2";
+    /// <summary>Release 0.6.0.</summary>
+    public const string Latest = "e4f5d29d";
+
+    /// <summary>The archive of a federation from before the first release. It has no store and no results.</summary>
+    public const string Earliest = "earlier-folders";
 
     /// <summary>Release 0.4.0, whose private simulations promise a guarantee.</summary>
     public const string Fourth = "b0a1f23c";
@@ -24,12 +27,13 @@ internal sealed class ReleaseFolders : IDisposable
     private static readonly string Archives = Path.Combine(AppContext.BaseDirectory, "Upgrades");
 
     private readonly TemporaryFolder folder = new();
+
+    /// <summary>The folder as the release saw it.</summary>
     private readonly string writtenIn;
 
-    /// <param name="writtenIn">The folder as the release saw it.</param>
-    public ReleaseFolders(string release, string writtenIn = "/srv")
+    public ReleaseFolders(string release)
     {
-        this.writtenIn = writtenIn;
+        writtenIn = release == Earliest ? "/hospital" : "/srv";
         using var packed = File.OpenRead(Path.Combine(Archives, release + Extension));
         using var plain = new GZipStream(packed, CompressionMode.Decompress);
         TarFile.ExtractToDirectory(plain, folder.FullName, overwriteFiles: false);
@@ -38,11 +42,21 @@ internal sealed class ReleaseFolders : IDisposable
     /// <summary>Gets the name of every recorded release.</summary>
     public static TheoryData<string> All => [.. ListReleases()];
 
-    /// <summary>Gets the releases that have masks, a privacy budget and consoles: all but the two builds of 0.1.0.</summary>
-    public static TheoryData<string> WithMasks => [.. ListReleases().Except(First)];
+    /// <summary>Gets the releases that have consoles: all but the two builds of 0.1.0.</summary>
+    public static TheoryData<string> WithConsoles => [.. ListReleases().Except(First)];
 
-    /// <summary>Gets the releases whose drafts have a tally.</summary>
-    public static TheoryData<string> WithTallies => [.. ListReleases().Except([.. First, Second])];
+    /// <summary>Gets the releases that write passports.</summary>
+    public static TheoryData<string> WithPassports => [.. ListReleases().Except([First[0]])];
+
+    /// <summary>Checks a column of predictions, within what another processor than the recording one may round.</summary>
+    public static void AssertSamePredictions(string recorded, string now, Index column)
+    {
+        IEnumerable<double> Read(string file) =>
+            File.ReadLines(file).Skip(1).Select(row => double.Parse(row.Split(',')[column], CultureInfo.InvariantCulture));
+
+        Assert.NotEmpty(Read(recorded));
+        Assert.Equal(Read(recorded), Read(now), (a, b) => Math.Abs(a - b) < 1e-5);
+    }
 
     public string PathOf(params string[] parts) => folder.File(parts);
 
@@ -59,20 +73,12 @@ internal sealed class ReleaseFolders : IDisposable
     public string[] ExtractionInputs =>
         [PathOf("slides"), "--contract", PathOf("contract.json"), "--table", PathOf("owners.csv"), "--overrides", PathOf("overrides.csv")];
 
-    /// <summary>Gets the command that made the simulation.</summary>
-    public string[] Simulation => ["simulate", PathOf("tiles.yaml"), "--data", folder.FullName, "--out", PathOf("simulated")];
-
-    /// <summary>Prepares the federation of two sites for its start.</summary>
-    public ReleasedFederation Install() => new(folder.FullName, writtenIn);
-
-    /// <summary>Prepares the federation of three sites, with its masked study, for its start.</summary>
-    public ReleasedFederation InstallMasked() => new(PathOf("masked"), $"{writtenIn}/masked");
-
-    /// <summary>Prepares the federation of three sites, with its drafted studies, for its start.</summary>
-    public ReleasedFederation InstallDrafted() => new(PathOf("drafted"), $"{writtenIn}/drafted");
+    /// <summary>Prepares a federation for its start.</summary>
+    /// <param name="place">Its folder in the archive; empty for the archive's own.</param>
+    public ReleasedFederation Install(string place) => new(PathOf(place), $"{writtenIn}/{place}".TrimEnd('/'));
 
     public void Dispose() => folder.Dispose();
 
     private static IEnumerable<string> ListReleases() => Directory.GetFiles(Archives, "*" + Extension)
-        .Select(file => Path.GetFileName(file)[..^Extension.Length]).Where(name => name != EarlierFoldersTests.Archive).Order();
+        .Select(file => Path.GetFileName(file)[..^Extension.Length]).Where(name => name != Earliest).Order();
 }

@@ -9,20 +9,55 @@ public sealed class ReleasedAccountTests
     private const string Password = "lamella test password", AuthenticatorKey = "LAMELLATESTKEYLAMELLATESTKEYABCD";
 
     [Theory]
-    [MemberData(nameof(ReleaseFolders.WithMasks), MemberType = typeof(ReleaseFolders))]
+    [MemberData(nameof(ReleaseFolders.WithConsoles), MemberType = typeof(ReleaseFolders))]
     public Task The_console_of_the_consortium_keeps_its_people(string release) =>
         CheckAsync(release, "hub", CoordinatorConsole.Kind, CoordinatorConsole.Build, ("operator", "researcher"));
 
     [Theory]
-    [MemberData(nameof(ReleaseFolders.WithMasks), MemberType = typeof(ReleaseFolders))]
+    [MemberData(nameof(ReleaseFolders.WithConsoles), MemberType = typeof(ReleaseFolders))]
     public Task The_console_of_a_hospital_keeps_its_people(string release) =>
         CheckAsync(release, "north", SiteConsole.Kind, SiteConsole.Build, ("administrator", "steward"));
+
+    [Theory]
+    [InlineData("masked")]
+    [InlineData("")]
+    public async Task The_pages_of_both_consoles_show_retired_studies(string place)
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        await using var federation = folders.Install(place);
+        var studies = federation.ReadLedger().Studies.Values.ToList();
+        await federation.StartAsync();
+
+        await ReadPagesAsync("hub", CoordinatorConsole.Kind, CoordinatorConsole.Build);
+        await ReadPagesAsync("north", SiteConsole.Kind, SiteConsole.Build);
+
+        async Task ReadPagesAsync(string host, ConsoleKind kind, Func<WebApplicationBuilder, WebApplication> build)
+        {
+            var options = new ConsoleOptions(federation.PathOf(host), WebAddress.Parse($"127.0.0.1:{Ports.FindFree()}"));
+            Directory.CreateDirectory(federation.PathOf(host, "console"));
+            Directory.Move(folders.PathOf("drafted", host, "console", "state"), federation.PathOf(host, "console", "state"));
+            await using var console = build(ConsoleProgram.CreateBuilder(kind, options));
+            await console.StartConsoleAsync(CancellationToken.None);
+            using var ben = new ConsoleVisitor(options.Address.Url);
+            await SignInAsync(ben, "ben", Password);
+
+            var home = await ben.ReadAsync("/");
+            foreach (var study in studies)
+            {
+                Assert.Contains(study.Protocol.Title, home);
+                Assert.Contains("This study has a retired recipe", await ben.ReadAsync($"/studies/{Readable.Hash(study.Study)}"));
+            }
+
+            await console.StopLocalAsync();
+        }
+    }
 
     private static async Task CheckAsync(string release, string host, ConsoleKind kind, Func<WebApplicationBuilder, WebApplication> build,
         (string Ada, string Ben) roles)
     {
         using var folders = new ReleaseFolders(release);
-        var options = new ConsoleOptions(folders.PathOf("masked", host), WebAddress.Parse($"127.0.0.1:{Ports.FindFree()}"));
+        var place = File.Exists(folders.PathOf("masked", host, "console", "state", "people.json")) ? "masked" : "drafted";
+        var options = new ConsoleOptions(folders.PathOf(place, host), WebAddress.Parse($"127.0.0.1:{Ports.FindFree()}"));
         await using var console = build(ConsoleProgram.CreateBuilder(kind, options));
         await console.StartConsoleAsync(CancellationToken.None);
         using ConsoleVisitor ada = new(options.Address.Url), ben = new(options.Address.Url);

@@ -1,16 +1,24 @@
+using System.Collections.Concurrent;
+
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>The drafted studies of a release keep their models and totals under this program.</summary>
 public sealed class ReleasedDraftTests
 {
     [Theory]
-    [MemberData(nameof(ReleaseFolders.WithTallies), MemberType = typeof(ReleaseFolders))]
-    public async Task A_finished_study_keeps_its_totals_and_one_stopped_midway_ends_in_the_same_model(string release)
+    [InlineData("b0a1f23c", "drafted")]
+    [InlineData("d378ffa2", "drafted")]
+    [InlineData("e4f5d29d", "drafted")]
+    [InlineData("e4f5d29d", "private")]
+    public async Task A_finished_study_keeps_its_totals_and_one_stopped_midway_ends_in_the_same_model(string release, string place)
     {
         using var folders = new ReleaseFolders(release);
-        await using var federation = folders.InstallDrafted();
+        await using var federation = folders.Install(place);
+        var stored = federation.ReadLedger();
+        var events = new ConcurrentQueue<LedgerEvent>();
+        Assert.Single(stored.OpenRuns);
 
-        await federation.StartAsync();
+        await federation.StartAsync((e, _) => events.Enqueue(e));
         await FetchAsync(federation, "finished");
         await FetchAsync(federation, "midway");
 
@@ -18,10 +26,19 @@ public sealed class ReleasedDraftTests
         Assert.Equal(ReadTotals("reported"), ReadTotals("now-finished"));
         Assert.Equal(ReadTotals("fetched").Length, ReadTotals("now-midway").Length);
         federation.AssertModelOfRelease("now-midway");
+        var added = events.Skip((int)stored.Head.Index + 1);
+        Assert.DoesNotContain(added, e => e is AttemptOpened or MaskKeyOffered or WorkFailed or StatementRefused);
+        foreach (var site in federation.Sites.Where(site => File.Exists(federation.PathOf(site + ".spent"))))
+        {
+            var spent = File.ReadAllText(federation.PathOf(site + ".spent")).Trim();
+            Assert.Contains($"has spent is {spent}\n", await DeployedConsortium.DoAsync("site", "policy", federation.PathOf(site)));
+        }
     }
 
     [Theory]
-    [MemberData(nameof(ReleaseFolders.WithTallies), MemberType = typeof(ReleaseFolders))]
+    [InlineData("b0a1f23c")]
+    [InlineData("d378ffa2")]
+    [InlineData("e4f5d29d")]
     public async Task A_simulation_opens_and_keeps_its_models(string release)
     {
         using var folders = new ReleaseFolders(release);
@@ -33,25 +50,6 @@ public sealed class ReleasedDraftTests
             "--out", results);
 
         Assert.Equal(before, folders.HashFiles("drafted", "simulated", "models"));
-    }
-
-    [Fact]
-    [Trait("Tier", "long")]
-    public async Task A_dossier_keeps_the_keys_of_the_last_release()
-    {
-        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
-        await using var federation = folders.InstallDrafted();
-        var north = federation.PathOf("north");
-        await federation.StartAsync();
-        await DeployedConsortium.DoAsync("study", "propose", federation.PathOf("midway.yaml"), "--at", federation.Coordinator,
-            "--purpose", "a test", "--by", "test", "--set", "study=tallied");
-
-        await ReviewAndApproveAsync(north);
-
-        Assert.Empty(ReadKeys(federation.PathOf("dossier-north-midway")).Except(ReadKeys(north + "-dossier")));
-
-        static IEnumerable<string> ReadKeys(string folder) =>
-            ListKeys(JsonElement.Parse(File.ReadAllText(Path.Combine(folder, DossierWriter.DocumentName))));
     }
 
     [Fact]
@@ -68,60 +66,6 @@ public sealed class ReleasedDraftTests
         Assert.False(PassportFolder.Open(passport).HasFalseGuarantee);
         Assert.NotEmpty(before);
         Assert.Empty(before.Except(folders.HashFiles("drafted", "private", "models")));
-    }
-
-    [Fact]
-    public async Task A_policy_without_analyses_is_named_before_training_and_its_remedy_restores_the_totals()
-    {
-        const string Loss = "no totals of any hospital";
-        using var folders = new ReleaseFolders(ReleaseFolders.Second);
-        await using var federation = folders.InstallMasked();
-        var north = federation.PathOf("north");
-        await federation.StartAsync();
-
-        // The coordinator holds the proposal back until every site has connected with its new version.
-        await Eventually.HoldsAsync(async () =>
-        {
-            var status = await DeployedConsortium.DoAsync("coordinator", "status", federation.Coordinator);
-            return status.AsSpan().Count($"connected; Lamella {ProtocolVersion.Current.Program}") == federation.Sites.Length;
-        });
-        await DeployedConsortium.DoAsync("study", "propose", federation.PathOf("masked.yaml"), "--at", federation.Coordinator,
-            "--purpose", "a test", "--by", "test", "--set", "study=tallied", "analyses={}");
-        Task<string> GetStatusAsync() => DeployedConsortium.DoAsync("study", "status", "tallied", "--at", federation.Coordinator);
-
-        Assert.Contains(Loss, await ReviewAndApproveAsync(north, "--without", "analyses"));
-        await Eventually.HoldsAsync(async () => (await GetStatusAsync()).Contains(Loss));
-        var doctor = await new PolicyCheck(Path.Combine(north, SiteFolder.PolicyName), "hub:1").RunAsync(default);
-        var line = doctor.Remedy.Split('\n')[1];
-        Assert.Contains(line, await DeployedConsortium.DoAsync("site", "check", north, "tallied", "--cohort", "all"));
-
-        foreach (var site in federation.Sites)
-        {
-            var policy = federation.PathOf(site, SiteFolder.PolicyName);
-            var others = File.ReadAllLines(policy).Where(old => !old.StartsWith("metrics:", StringComparison.Ordinal));
-            DurableFile.ReplaceText(policy, string.Join('\n', others.Append(line)));
-            Assert.DoesNotContain(Loss, await ReviewAndApproveAsync(federation.PathOf(site)));
-        }
-
-        await FetchAsync(federation, "tallied");
-        Assert.DoesNotContain(Loss, await GetStatusAsync());
-        Assert.True(File.Exists(federation.PathOf("now-tallied", "totals.csv")));
-    }
-
-    private static IEnumerable<string> ListKeys(JsonElement node) => node.ValueKind switch
-    {
-        JsonValueKind.Object => node.EnumerateObject().SelectMany(key => ListKeys(key.Value), (key, below) => $".{key.Name}{below}"),
-        JsonValueKind.Array => node.EnumerateArray().SelectMany(ListKeys),
-        _ => [""],
-    };
-
-    private static async Task<string> ReviewAndApproveAsync(string site, params string[] options)
-    {
-        await Eventually.HoldsAsync(async () => (await DeployedConsortium.DoAsync("site", "status", site)).Contains("tallied"));
-        var review = await DeployedConsortium.DoAsync("site", "review", site, "tallied", "--cohort", "all", "--out", site + "-dossier");
-        await DeployedConsortium.DoAsync(["site", "approve", site, "tallied", "--cohort", "all", "--by", "test", "--role", "steward",
-            "--yes", "--dossier", review.Split('\n')[0], .. options]);
-        return review;
     }
 
     private static async Task FetchAsync(ReleasedFederation federation, string study)

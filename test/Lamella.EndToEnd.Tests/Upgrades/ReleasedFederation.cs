@@ -7,7 +7,6 @@ internal sealed class ReleasedFederation : IAsyncDisposable
 {
     private readonly string folder;
     private readonly Stack<IAsyncDisposable> hosts = [];
-    private readonly Stack<LamellaProcess> processes = [];
 
     /// <param name="folder">Contains the coordinator's folder <c>hub</c>, and one for each site.</param>
     /// <param name="writtenIn">That folder as the release saw it.</param>
@@ -34,36 +33,40 @@ internal sealed class ReleasedFederation : IAsyncDisposable
             hosts.Push(await SiteProgram.StartAsync(new SiteFolder(PathOf(site)), TimeProvider.System, new InProcessExecutor()));
     }
 
-    /// <summary>Starts coordinator and sites as processes of their own.</summary>
-    public async Task StartProcessesAsync()
+    /// <summary>Reads the coordinator's ledger, before its start.</summary>
+    public FederationState ReadLedger()
     {
-        processes.Push(LamellaProcess.Start("coordinator", "run", Coordinator));
-        await processes.Peek().HearAsync("listens on");
-        foreach (var site in Sites)
-            processes.Push(LamellaProcess.Start("site", "run", PathOf(site)));
+        using var ledger = LedgerSource.Open(CoordinatorFolder.Open(Coordinator).Ledger);
+        return LedgerAudit.Run(ledger).State;
     }
 
-    /// <summary>Waits until a study has ended, and fetches and verifies it.</summary>
-    /// <returns>The study's only run, as <c>study status --json</c> prints it.</returns>
-    public async Task<JsonElement> FinishAsync(string study, string results)
+    /// <summary>Waits until every site has the whole ledger, and nothing left to send.</summary>
+    public Task AwaitSitesAsync() => Eventually.HoldsAsync(async () =>
     {
-        await DeployedConsortium.DoAsync("study", "watch", study, "--at", Coordinator);
-        var status = JsonElement.Parse(await DeployedConsortium.DoAsync("study", "status", study, "--at", Coordinator, "--json"));
-        await DeployedConsortium.DoAsync("study", "fetch", study, "--at", Coordinator, "--out", PathOf(results));
-        await DeployedConsortium.DoAsync("ledger", "verify", PathOf(results, "ledger.txt"));
-        return Assert.Single(status.GetProperty("runs").EnumerateArray());
-    }
+        using var coordinator = CoordinatorVerb.CreateClient(Coordinator);
+        var entries = (await coordinator.GetFederationAsync(default)).Entries;
+        foreach (var site in Sites)
+        {
+            using var client = SiteVerb.Ask(PathOf(site));
+            if (await client.GetSiteAsync(default) is not { IsConnected: true, Unsent: 0 } status || status.Entries < entries)
+                return false;
+        }
+
+        return true;
+    });
 
     /// <summary>Checks that results have the model in which the study ended under the release.</summary>
-    /// <param name="tolerance">By default, what another processor than the recording one may round differently.</param>
-    public void AssertModelOfRelease(string results, double tolerance = 1e-5)
+    /// <remarks>Another processor than the recording one may round differently.</remarks>
+    public void AssertModelOfRelease(string results)
     {
-        Assert.Equal(ReadModel(PathOf("fetched")), ReadModel(PathOf(results)), (a, b) => Math.Abs(a - b) < tolerance);
+        Assert.Equal(ReadModel(PathOf("fetched")), ReadModel(PathOf(results)), (a, b) => Math.Abs(a - b) < 1e-5);
 
         static float[] ReadModel(string results)
         {
-            using var file = File.OpenRead(Assert.Single(Directory.GetFiles(Path.Combine(results, "models"), "federated-*.safetensors")));
-            return Safetensors.Read(file, UpdateLayout.ShapeOf(ResultsProtocol.Read(results)).Finished, "The model");
+            var protocol = ResultsProtocol.Read(results);
+            var path = ResultsModels.FileOf(results, ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
+            using var file = File.OpenRead(path);
+            return Safetensors.Read(file, UpdateLayout.ShapeOf(protocol).Finished, "The model");
         }
     }
 
@@ -71,8 +74,6 @@ internal sealed class ReleasedFederation : IAsyncDisposable
     {
         foreach (var host in hosts)
             await host.DisposeAsync();
-        foreach (var process in processes)
-            process.Dispose();
     }
 
     /// <summary>An upgrade leaves a mask record in its place on the disk, but an unpacked one would count as a restored backup.</summary>

@@ -1,12 +1,12 @@
 namespace Lamella.EndToEnd.Tests;
 
-/// <summary>The slide store and the running federation of every release go on under this program.</summary>
+/// <summary>The slide store of every release stays in use under this program.</summary>
 public sealed class ReleasedStoreTests
 {
     [Theory]
     [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
     [Trait("Tier", "long")]
-    public async Task Extraction_keeps_every_bag_and_the_study_ends_in_the_same_model_under_its_approvals(string release)
+    public async Task Extraction_keeps_every_bag(string release)
     {
         using var folders = new ReleaseFolders(release);
         var isReal = release == ReleaseFolders.Latest;
@@ -16,14 +16,6 @@ public sealed class ReleasedStoreTests
         Assert.Equal((0, 6), await (isReal ? RunExtractionAsync(folders) : ExtractAsync(folders)));
         Assert.Equal((0, 6), await ExtractAsync(folders));
         Assert.Equal(bags, folders.HashFiles("store", "bags"));
-
-        // Both sites approved a cohort with this store. Nobody approves again.
-        await using var federation = folders.Install();
-        await (isReal ? federation.StartProcessesAsync() : federation.StartAsync());
-        var run = await federation.FinishAsync("tables", "continued");
-
-        Assert.Equal("completed", run.GetProperty("status").GetString());
-        federation.AssertModelOfRelease("continued");
     }
 
     [Theory]

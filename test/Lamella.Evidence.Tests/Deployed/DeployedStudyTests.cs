@@ -219,6 +219,6 @@ public sealed class DeployedStudyTests : FolderTests
     private XDocument Write(DeployedExample example)
     {
         var made = DeployedStudy.Write(example.Ledger.Entries, example.Study, PathOf("out"), "again");
-        return XDocument.Parse(File.ReadAllText(made.ReportFile).Replace("<!DOCTYPE html>", ""));
+        return XDocument.Parse(File.ReadAllText(made).Replace("<!DOCTYPE html>", ""));
     }
 }

@@ -13,8 +13,8 @@ internal static class StudyDownload
 
     /// <summary>Downloads ledger, models and results, and writes the report; replaces files of an earlier download.</summary>
     /// <param name="folder">The target folder.</param>
-    /// <returns>The report, and each finished run's model.</returns>
-    public static async Task<(StudyOutcome Outcome, IReadOnlyList<(string File, string Sha256)> Models)> FetchAsync(
+    /// <returns>The path of the report, and each finished run's model.</returns>
+    public static async Task<(string Report, IReadOnlyList<(string File, string Sha256)> Models)> FetchAsync(
         LocalClient client, StudyView view, string folder, CancellationToken cancellation)
     {
         Directory.CreateDirectory(Path.Combine(folder, "models"));
@@ -43,6 +43,11 @@ internal static class StudyDownload
         CancellationToken cancellation)
     {
         var folder = Path.Combine(Directory.CreateDirectory(results).FullName, Passport);
+
+        // The passport that came with a retired study's report says more than a new one can.
+        if (view.Retired is not null && File.Exists(Path.Combine(folder, PassportFolder.Facts)) && !HasExactSums(folder))
+            return;
+
         var archive = folder + ".zip";
         await SaveAsync(archive, to => client.CopyPassportAsync(view.Study, model, to, cancellation));
         var hasPassport = new FileInfo(archive).Length > 0;
@@ -62,6 +67,8 @@ internal static class StudyDownload
 
         File.Delete(archive);
     }
+
+    private static bool HasExactSums(string passport) => PassportFolder.Open(passport).HasExactSums;
 
     private static string? HashModel(string passport) =>
         Path.Combine(passport, StartSpec.ModelName) is var file && File.Exists(file) ? HashOf(File.OpenRead(file)) : null;

@@ -17,16 +17,23 @@ internal static class StudyFetchVerb
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             var folder = Path.GetFullPath(parsed.GetRequiredValue(output));
             var view = await client.GetStudyAsync(parsed.GetRequiredValue(study), cancellation);
-            var (outcome, models) = await StudyDownload.FetchAsync(client, view, folder, cancellation);
+            var (report, models) = await StudyDownload.FetchAsync(client, view, folder, cancellation);
             var text = parsed.InvocationConfiguration.Output;
             foreach (var (file, sha256) in models)
                 text.WriteLine($"Model: {file}  {sha256}");
             var ledger = Path.Combine(folder, StudyDownload.Ledger);
             text.WriteLine($"Ledger: {ledger}  (check it: ./lamella ledger verify {ShellWord.Quote(ledger)})");
             DescribePassport(text, Path.Combine(folder, StudyDownload.Passport));
-            text.WriteLine($"Report: {outcome.ReportFile}");
+            if (view.Retired is { } notice)
+            {
+                text.WriteLine($"Status, approvals and signed scores: {report}");
+                text.WriteLine(notice);
+                return;
+            }
+
+            text.WriteLine($"Report: {report}");
             text.WriteLine(SharingNote.PointTo(folder));
-            if (ResultsFile.Read<ReportFindings>(Path.Combine(outcome.Folder, ReportFindings.FileName)).Update?.Answer is { } update)
+            if (ResultsFile.Read<ReportFindings>(Path.Combine(folder, ReportFindings.FileName)).Update?.Answer is { } update)
                 text.WriteLine($"{update.Question} {update.Headline} {update.Sentences[0]}");
             if (!view.IsOver)
                 text.WriteLine($"The study has not ended ({StatusText.Of(view.Status)}). Repeat the command when it has.");

@@ -9,6 +9,8 @@ internal static class StudyStatusWriter
             ? $" by {study.Sites.Count(s => s.WhyNot is null)} of {Readable.Counted(study.Sites.Count, "hospital")}, not started" : "";
         output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}{approvals}. "
             + $"Proposed by {EventDescriber.Plain(study.By)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
+        if (study.Retired is { } notice)
+            output.WriteLine($"  {notice}");
         foreach (var wait in study.Waits)
             output.WriteLine($"  {wait.Describe()} {wait.AdviseWithCommand(CommandName.Current)}");
         if (study.TissueRefusals.Count > 0)

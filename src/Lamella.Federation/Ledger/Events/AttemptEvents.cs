@@ -14,7 +14,7 @@ internal sealed record MaskKeyOffered(SiteId Site, long Number, Head Seen, strin
     : SiteStatement(Site, Number, Seen);
 
 /// <summary>A run abandons its open round and enters the study's attempt. A regression starts again; other models continue.</summary>
-internal sealed record RunRestarted(RunId Run, int Attempt) : LedgerEvent;
+internal sealed record RunRestarted(RunId Run, int Attempt) : LedgerEvent, IRunEvent;
 
 /// <summary>What the sum of a masked round tells besides the next model.</summary>
 internal sealed record MaskedTotals

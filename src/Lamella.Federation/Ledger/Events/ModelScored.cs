@@ -16,7 +16,7 @@ namespace Lamella.Federation;
 internal sealed record ModelScored(
     SiteId Site, long Number, Head Seen, RunId Run, string Arm, string Model, long Patients, string Withheld,
     ImmutableArray<ScoredMetric> Metrics, SiteDifference? Difference = null, SiteCalibration? Calibration = null)
-    : SiteStatement(Site, Number, Seen)
+    : SiteStatement(Site, Number, Seen), IRunEvent
 {
     /// <summary>
     /// Gets the federated model minus the study's federated model on clinical variables alone, signed with the last seed; null elsewhere.

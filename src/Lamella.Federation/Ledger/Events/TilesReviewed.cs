@@ -5,4 +5,5 @@ namespace Lamella.Federation;
 /// <param name="Seen">Last head that the site saw.</param>
 /// <param name="Run">The finished run whose model it is.</param>
 /// <param name="Counts">Tiles by tissue.</param>
-internal sealed record TilesReviewed(SiteId Site, long Number, Head Seen, RunId Run, TileCounts Counts) : SiteStatement(Site, Number, Seen);
+internal sealed record TilesReviewed(SiteId Site, long Number, Head Seen, RunId Run, TileCounts Counts)
+    : SiteStatement(Site, Number, Seen), IRunEvent;

@@ -15,7 +15,7 @@ namespace Lamella.Federation;
 internal sealed record UpdateSubmitted(
     SiteId Site, long Number, Head Seen, RunId Run, int Round, string Base, string Update, long Bytes, long Samples, long FirstStep,
     long Steps, double? Loss,
-    double? HoldoutLoss, long HoldoutSamples, long BytesReceived) : SiteStatement(Site, Number, Seen);
+    double? HoldoutLoss, long HoldoutSamples, long BytesReceived) : SiteStatement(Site, Number, Seen), IRunEvent;
 
 /// <summary>R4: a site failed to do the round's work. Only the code is sent; the error text stays at the site.</summary>
 /// <param name="Number">Number of the statement.</param>
@@ -23,4 +23,4 @@ internal sealed record UpdateSubmitted(
 /// <param name="Code">Stable code.</param>
 /// <param name="Final">Whether the site gives up on this round.</param>
 internal sealed record WorkFailed(SiteId Site, long Number, Head Seen, RunId Run, int Round, string Code, bool Final)
-    : SiteStatement(Site, Number, Seen);
+    : SiteStatement(Site, Number, Seen), IRunEvent;

@@ -20,7 +20,15 @@ internal static class FoldFits
     internal static bool AveragesFolds(StudyProtocol protocol) => protocol.Plan.Methods.Any(m => m.AveragesFolds);
 
     /// <summary>Gets the number of heads whose outputs a finished model averages.</summary>
-    internal static int CountMembers(StudyProtocol model) => model.Model.Members ?? (AveragesFolds(model) ? FoldsOf(model) : 1);
+    internal static int CountMembers(StudyProtocol model)
+    {
+        if (model.Model.Members is { } members)
+            return members;
+
+        // A retired study has no plan, and its passport must still predict.
+        var averages = model.IsRetired ? model.Strategies.Any(s => s is not LbfgsSpec { ChooseRidge: not true }) : AveragesFolds(model);
+        return averages && model.Split is CrossValidation folds ? folds.Folds : 1;
+    }
 
     /// <summary>Gets the fit that leaves out a fold of a seed.</summary>
     public static int IndexOf(StudyProtocol protocol, ulong seed, int fold) =>

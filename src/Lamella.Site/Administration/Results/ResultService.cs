@@ -44,7 +44,10 @@ internal sealed class ResultService(ResultArchives archives, SiteIdentity identi
     }
 
     private HospitalResult Describe(FinishedStudy study, ReportAnswers? answers) =>
-        new(answers, OwnResult.List(study, identity.Site, new JobFolder(folder.JobsOf(study.State.Study))), study.Released);
+        new(answers, OwnResult.List(study, identity.Site, new JobFolder(folder.JobsOf(study.State.Study))), study.Released)
+        {
+            IsRetired = study.State.IsRetired,
+        };
 
     /// <summary>Starts to write the report, unless it is current or being written. A failure is returned once.</summary>
     private Task<ReportAnswers> Prepare(FinishedStudy study)
@@ -59,8 +62,9 @@ internal sealed class ResultService(ResultArchives archives, SiteIdentity identi
         }
     }
 
-    private async Task<ReportAnswers> ReadAnswersAsync(FinishedStudy study) =>
-        ReportAnswers.Read(await ReadFileAsync(study, ReportFindings.FileName));
+    private async Task<ReportAnswers> ReadAnswersAsync(FinishedStudy study) => study.State.IsRetired
+        ? new ReportAnswers([], [RetiredStudies.Describe(study.State.Protocol)])
+        : ReportAnswers.Read(await ReadFileAsync(study, ReportFindings.FileName));
 
     private async Task<Stream> OpenFileAsync(FinishedStudy study, string path)
     {
@@ -90,6 +94,9 @@ internal sealed record HospitalResult(ReportAnswers? Consortium, IReadOnlyList<O
     /// <summary>Says why <see cref="Own"/> may be empty.</summary>
     public const string NoFigures = "No figures are stored here. They appear when the site tests the model, which needs an approval "
         + "that allows accuracy figures.";
+
+    /// <summary>Gets whether the study has signed scores in place of a report.</summary>
+    public bool IsRetired { get; init; }
 
     /// <summary>Gets why writing the report failed; null unless it did.</summary>
     public LocalFault? Fault { get; init; }

@@ -10,6 +10,7 @@ internal sealed class RosterService(SiteHost host, SiteIdentity identity, SiteFo
     {
         var study = await host.RunAsync(agent => SiteStudy.Find(agent.View, identity.Site, request.Study));
         var name = study.Protocol.Study;
+        RetiredStudies.Refuse(study.Protocol);
         if (new PurgeRecords(folder).Contains(study.Study))
             throw new LamellaException(ErrorCodes.RequestRefused, $"The data of study {name} were deleted here.", "Choose another study.");
         var store = new CohortStore(folder);

@@ -43,7 +43,7 @@ internal sealed class SituationReader(FederationState view, StudyState study, Si
     /// <summary>Gets the researcher's forecast; null where she has no choice. An update keeps the protection of its study.</summary>
     private ProtectionForecast? ForecastProtections()
     {
-        var isDraft = !protocol.IsEvaluation && protocol.Updates is null;
+        var isDraft = !protocol.IsEvaluation && protocol.Updates is null && !study.IsRetired;
         if (!isDraft || !GuaranteeSettings.Suits(protocol))
             return null;
         if (view.Questions.Values.Where(HasCounted).MaxBy(asked => asked.Time) is { } question)

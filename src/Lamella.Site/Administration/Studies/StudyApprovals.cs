@@ -21,10 +21,11 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
     internal Func<Task<FederationState>>? ReadView { get; init; }
 
     /// <summary>Gets a study that the site has received and not purged.</summary>
-    /// <exception cref="LamellaException">The study does not exist, or was purged.</exception>
+    /// <exception cref="LamellaException">The study does not exist, is retired, or was purged.</exception>
     public StudyState Find(SiteAgent agent, string hash)
     {
         var study = agent.RequireStudy(hash);
+        RetiredStudies.Refuse(study.Protocol);
         return purges.Find(hash) is { } purged
             ? throw new LamellaException(
                 ErrorCodes.RequestRefused, $"The data of study {study.Protocol.Study} were deleted here on {purged.Asked:yyyy-MM-dd}.",

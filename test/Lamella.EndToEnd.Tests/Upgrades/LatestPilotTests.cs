@@ -1,0 +1,44 @@
+using static Lamella.EndToEnd.Tests.DeployedConsortium;
+
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>The last release's pilot opens with its added cohort, its adjustment and its tissue review.</summary>
+public sealed class LatestPilotTests : IDisposable
+{
+    private readonly ReleaseFolders folders = new(ReleaseFolders.Latest);
+
+    [Fact]
+    public async Task Repeating_it_encodes_and_trains_nothing_and_keeps_cohort_and_review()
+    {
+        string[][] kept = [["store", "bags"], ["results", "models"], ["cohorts", "other"], ["tissue"]];
+        var before = kept.Select(HashFiles).ToList();
+
+        var output = await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--outcome", "response", "--include", "consent=yes",
+            "--yes", "--out", PathOf("pilot"), LamellaCommand.Unconfined);
+
+        Assert.Contains("Slides encoded: 0;", output);
+        Assert.All(kept.Zip(before), pair => Assert.Empty(pair.Second.Except(HashFiles(pair.First))));
+        Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
+        var results = PathOf("pilot", "results");
+        var findings = ReportFindings.Read(results, ResultsProtocol.Read(results));
+        Assert.NotNull(findings.Tissue);
+        Assert.Contains("AUC 0.379", File.ReadAllText(Path.Combine(results, ReportWriter.FileName)));
+    }
+
+    [Fact]
+    public async Task Its_cohort_predicts_the_same_risks_and_adjusts_them()
+    {
+        await DoAsync("predict", PathOf("pilot", "cohorts", "other"), "--slides", PathOf("other"), "--table", PathOf("other.csv"),
+            "--out", PathOf("now"), LamellaCommand.Unconfined);
+
+        var now = PathOf("now", ModelJob.Predictions);
+        ReleaseFolders.AssertSamePredictions(PathOf("predicted.csv"), now, column: 1);
+        ReleaseFolders.AssertSamePredictions(PathOf("predicted.csv"), now, column: ^1);
+    }
+
+    public void Dispose() => folders.Dispose();
+
+    private string PathOf(params string[] parts) => folders.PathOf(["piloted", .. parts]);
+
+    private SortedDictionary<string, string> HashFiles(string[] parts) => folders.HashFiles(["piloted", "pilot", .. parts]);
+}
