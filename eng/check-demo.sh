@@ -14,6 +14,6 @@ require_words() { grep -qF -- "$2" "$1" || fail "$1 does not say: $2"; }
 require_words demo.txt "the slide score is associated with the outcome beyond"
 require_words lamella-demo/report.html "The model relies most on lymphocytes"
 require_words lamella-demo/report.html "No person read the tiles"
-require_words lamella-demo/comparisons.json '"overOwn": {'
+require_words lamella-demo/findings.json '"overOwn": {'
 [[ -s lamella-demo/cases/index.html ]] || fail "The demo wrote no page of cases."
 if grep -rqF 'has no roster' lamella-demo/cases; then fail "The demo's cases doubt which patients were tested."; fi

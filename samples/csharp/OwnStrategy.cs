@@ -50,8 +50,11 @@ internal static class OwnStrategy
 
         var study = Study.Create(protocol, data);
         var outcome = await Simulation.RunAsync(study, new SimulationOptions { Output = results, SyntheticData = true });
-        foreach (var arm in outcome.Comparisons.Summaries.Where(s => s.Scope == ScopeNames.MeanOfSites))
-            Console.WriteLine($"{arm.Strategy ?? arm.Arm,-12} AUC {arm.Mean:F3}");
+        foreach (var runs in outcome.Results.Runs.Where(run => run.Strategy is not null).GroupBy(run => run.Strategy))
+        {
+            var aucs = runs.SelectMany(run => run.Metrics).Where(metric => metric is { Name: "auc", Scope: ScopeNames.MeanOfSites });
+            Console.WriteLine($"{runs.Key,-12} AUC {aucs.Average(metric => metric.Value):F3}");
+        }
 
         // The results have the model of the first strategy.
         var first = TrainedModel.Open(results).Predict(Path.Combine(data, "alder", "map.yaml"))[0];

@@ -7,8 +7,8 @@ internal static class EarlierReports
 
     private static readonly string[] Files =
     [
-        ReportWriter.FileName, ResultsFile.ResultsName, ResultsFile.ComparisonsName, ProtocolYaml.FileName, TripodChecklist.FileName,
-        StudyTables.SummaryName, StudyTables.ComparisonsName, StudyTables.CurvesName, PatientTable.FileName, CoefficientTable.FileName,
+        ReportWriter.FileName, ResultsFile.ResultsName, ComparisonsImport.FileName, ProtocolYaml.FileName, TripodChecklist.FileName,
+        StudyTables.SummaryName, ComparisonsImport.TableName, StudyTables.CurvesName, PatientTable.FileName, CoefficientTable.FileName,
         ReportFindings.FileName, EffectTables.EffectsName, EffectTables.SubgroupsName, EffectTables.SurvivalName,
     ];
 
@@ -54,6 +54,11 @@ internal static class EarlierReports
             DurableFile.Delete(Directory.GetFileSystemEntries(all).Length == 1 ? all : kept);
     }
 
-    private static bool IsUnchanged(string copy, string results) => !File.Exists(copy)
-        || File.ReadAllBytes(copy).AsSpan().SequenceEqual(File.ReadAllBytes(Path.Combine(results, Path.GetFileName(copy))));
+    private static bool IsUnchanged(string copy, string results)
+    {
+        if (!File.Exists(copy))
+            return true;
+        var file = Path.Combine(results, Path.GetFileName(copy));
+        return File.Exists(file) && File.ReadAllBytes(copy).AsSpan().SequenceEqual(File.ReadAllBytes(file));
+    }
 }

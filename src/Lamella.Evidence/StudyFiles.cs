@@ -8,9 +8,6 @@ internal static class StudyFiles
     /// <summary>Name of the folder with the complete output of each model, in a study with several.</summary>
     public const string ByModelName = "by-model";
 
-    /// <summary>Files that a finished study of any release has; <c>results.json</c> is written last.</summary>
-    private static readonly string[] Names = [ResultsFile.ComparisonsName, ReportWriter.FileName, ResultsFile.ResultsName];
-
     /// <summary>Writes all files.</summary>
     /// <param name="folder">The output folder; created if missing. A report that it has goes to <see cref="EarlierReports"/>.</param>
     /// <param name="model">The report without what follows from its runs.</param>
@@ -25,17 +22,18 @@ internal static class StudyFiles
         model = model with { Figures = model.Figures with { LeakWarning = warning } };
         var view = new ReportView(PublicReport.Of(model));
         EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, view));
-        return new StudyOutcome(folder, model.Results, model.Comparisons) { Written = view.Findings };
+        return new StudyOutcome(folder, model.Results) { Written = view.Findings };
     }
 
     /// <param name="view">The model as the public report shows it.</param>
     private static void WriteFiles(string folder, ReportModel model, ReportView view)
     {
         Directory.CreateDirectory(folder);
+        // These files of an earlier release would contradict the new ones. They are kept with its report.
+        File.Delete(Path.Combine(folder, ComparisonsImport.FileName));
+        File.Delete(Path.Combine(folder, ComparisonsImport.TableName));
         ResultsFile.Write(Path.Combine(folder, ReportFindings.FileName), view.Findings);
-        ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), model.Comparisons);
         StudyTables.WriteSummary(folder, model);
-        StudyTables.WriteComparisons(folder, model.Comparisons);
         StudyTables.WriteCurves(folder, model);
         CoefficientTable.Write(folder, model);
         WriteText(Path.Combine(folder, ProtocolYaml.FileName),
@@ -122,13 +120,20 @@ internal static class StudyFiles
 
     /// <summary>Gets the model that an output folder is about; null in a study with one.</summary>
     public static string? ModelOf(string folder, StudyProtocol study) =>
-        study.Models is null ? null : ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)).Model;
+        study.Models is null ? null : ReportFindings.Read(folder, study).AllFigures.Model;
 
     /// <summary>Reads the output of a finished study; null if a file is missing.</summary>
     /// <exception cref="LamellaException">A file is damaged (<see cref="ErrorCodes.ResultsUnreadable"/>).</exception>
-    public static StudyOutcome? Read(string folder) => !Names.All(name => File.Exists(Path.Combine(folder, name))) ? null
-        : new StudyOutcome(folder, ResultsFile.ReadResults(Path.Combine(folder, ResultsFile.ResultsName)),
-            ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+    public static StudyOutcome? Read(string folder)
+    {
+        bool Has(string name) => File.Exists(Path.Combine(folder, name));
+
+        // The results are written last.
+        var hasFigures = Has(ReportFindings.FileName) || Has(ComparisonsImport.FileName);
+        if (!hasFigures || !Has(ReportWriter.FileName) || !Has(ResultsFile.ResultsName))
+            return null;
+        return new StudyOutcome(folder, ResultsFile.ReadResults(Path.Combine(folder, ResultsFile.ResultsName)));
+    }
 
     /// <summary>Returns true if a finished simulation also has the files that earlier releases did not write.</summary>
     public static bool HasLaterFiles(string folder)

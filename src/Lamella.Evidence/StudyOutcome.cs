@@ -5,8 +5,7 @@ namespace Lamella.Evidence;
 /// <summary>The output of a finished study.</summary>
 /// <param name="Folder">The output folder.</param>
 /// <param name="Results">The results, as in results.json.</param>
-/// <param name="Comparisons">The arms averaged over seeds and their differences, as in comparisons.json.</param>
-public sealed record StudyOutcome(string Folder, StudyResults Results, StudyComparisons Comparisons)
+public sealed record StudyOutcome(string Folder, StudyResults Results)
 {
     /// <summary>Gets what the study found: the figures, answers and warnings of its report, as in findings.json.</summary>
     /// <exception cref="LamellaException">The folder is of 0.3.0 or earlier, and has no findings; or they are damaged.</exception>
@@ -25,8 +24,7 @@ public sealed record StudyOutcome(string Folder, StudyResults Results, StudyComp
     /// <summary>Leaves out the findings, which an old folder cannot give.</summary>
     private bool PrintMembers(StringBuilder builder)
     {
-        builder.Append($"Folder = {Folder}, Results = {Results}, Comparisons = {Comparisons}, ResultsFile = {ResultsFile}, ");
-        builder.Append($"ReportFile = {ReportFile}");
+        builder.Append($"Folder = {Folder}, Results = {Results}, ResultsFile = {ResultsFile}, ReportFile = {ReportFile}");
         return true;
     }
 }

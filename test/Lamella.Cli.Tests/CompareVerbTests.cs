@@ -58,7 +58,7 @@ public sealed class CompareVerbTests : FolderTests
         };
         var comparisons = new StudyComparisons(protocol.Study, hash, metric, [figure], [difference]);
         ResultsFile.Write(PathOf(name, ResultsFile.ResultsName), new StudyResults(protocol.Study, hash, []));
-        File.WriteAllText(PathOf(name, ResultsFile.ComparisonsName), JsonSerializer.Serialize(comparisons, ResultsFile.Options));
+        File.WriteAllText(PathOf(name, ComparisonsImport.FileName), JsonSerializer.Serialize(comparisons, ResultsFile.Options));
         File.WriteAllText(PathOf(name, ProtocolYaml.FileName), ProtocolYaml.Write(protocol, protocol.Seeds));
         File.WriteAllText(PathOf(name, ReportWriter.FileName), "");
     }

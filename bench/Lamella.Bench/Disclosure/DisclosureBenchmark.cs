@@ -33,7 +33,7 @@ internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
             Console.Error.WriteLine($"Seed {seed}: {string.Join(' ', faults.Take(3))}");
 
         var published = CountHospitalFigures(Read(study.Results, "findings.json")["comparisons"]!);
-        var result = new AuditResult(faults.Count > 0, published, CountHospitalFigures(Read(study.Results, "comparisons.json")));
+        var result = new AuditResult(faults.Count > 0, published, CountMembersFigures(study.Results));
         if (!consortium.IsRetrained)
             return result;
         var outcomes = Read(study.Retrained, "findings.json")["groups"]![0]!["outcomes"]!.AsArray();
@@ -44,6 +44,12 @@ internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
 
     private static int CountHospitalFigures(JsonNode comparisons) => comparisons["summaries"]!.AsArray().Count(summary =>
         $"{summary!["arm"]} {summary["scope"]}".StartsWith("federated site:", StringComparison.Ordinal) && summary["mean"] is not null);
+
+    private static int CountMembersFigures(string results) => PlainCsv.Read(Path.Combine(results, StudyTables.SummaryName))
+        .Where(row => row["arm"] == ArmNames.Federated && row["scope"].StartsWith("site:", StringComparison.Ordinal))
+        .Where(row => row["mean"].Length > 0)
+        .DistinctBy(row => row["scope"] + row["strategy"])
+        .Count();
 
     private sealed record AuditResult(bool HasFault, int PublicFigures, int MembersFigures, bool? RetrainingHasOutcomes = null);
 }

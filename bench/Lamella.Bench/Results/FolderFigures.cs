@@ -63,7 +63,7 @@ internal static class FolderFigures
 
     private static IEnumerable<BenchmarkRow> ReadShortcuts(string results)
     {
-        if (StudyFiles.Read(results)?.Comparisons is not { Shortcuts: { } shortcuts, Metric: var metric })
+        if (StudyFiles.Read(results)?.Findings.Comparisons is not { Shortcuts: { } shortcuts, Metric: var metric })
             return [];
         return shortcuts.Select(shortcut => BenchmarkRow.Plain($"{shortcut.Scope}/{metric}/{shortcut.Arm}", shortcut.Mean, metric));
     }

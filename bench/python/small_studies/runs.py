@@ -39,7 +39,7 @@ class Study:
         results = self.simulate(seed)
         predictions = {model: self.read_predictions(results, model, seed) for model in LAMELLA_MODELS}
         figures = {model: judge(self.cohort, rows) for model, rows in predictions.items()}
-        primary = json.loads((results / "comparisons.json").read_text())["model"]
+        primary = json.loads((results / "findings.json").read_text())["model"]
         figures["primary"] = figures[primary]
         if has_baselines:
             for model in CALIBRATED_MODELS:

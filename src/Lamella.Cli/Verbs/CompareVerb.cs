@@ -36,7 +36,9 @@ internal static class CompareVerb
             ? new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no finished study.",
                 "Repeat the command that wrote the folder; it finishes the study, or adds what is missing.")
             : new LamellaException(ErrorCodes.FileMissing, $"The folder '{folder}' does not exist.", "Check the path.")));
-        var studies = Array.ConvertAll(finished, f => f.Comparisons);
+        var protocols = Array.ConvertAll(folders, folder => ResultsProtocol.Read(folder));
+        var findings = folders.Zip(protocols, ReportFindings.Read).ToList();
+        var studies = findings.Select(study => study.AllFigures).ToArray();
         if (Array.Find(studies, s => s.Metric != studies[0].Metric) is { } other)
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"'{folders[0]}' is measured by {studies[0].Metric}, '{folders[Array.IndexOf(studies, other)]}' by {other.Metric}.",
@@ -45,12 +47,10 @@ internal static class CompareVerb
         for (var i = 0; i < folders.Length; i++)
             output.WriteLine($"[{i + 1}] {folders[i]}");
         output.WriteLine();
-        var protocols = Array.ConvertAll(folders, folder => ResultsProtocol.Read(folder));
         var compared = folders.Select((folder, i) => ComparedStudy.Read($"[{i + 1}]", folder, protocols[i])).ToList();
         WriteLikeModels(new TerminalTable(output), compared);
 
         // The table of arms is about each study's primary model, so it needs these to be alike. On one computer, all arms are one.
-        var findings = folders.Zip(protocols, ReportFindings.Read).ToList();
         if (compared.DistinctBy(study => study.Primary.Kind).Count() == 1 && !findings.TrueForAll(study => study.IsLocal))
             ResultText.Write(output, findings);
         var differences = ProtocolDifferences.List(protocols)

@@ -2,14 +2,13 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Lamella.Evidence;
 
-/// <summary>Writes a study's figures as the rows of <c>comparisons.json</c>, with the copies and labels that programs expect.</summary>
+/// <summary>Writes a study's figures as the rows of <c>findings.json</c> and <c>summary.csv</c>.</summary>
 internal static class ComparisonsExport
 {
     public static StudyComparisons ToFile(ModelFigures figures)
     {
-        ImmutableArray<ArmSummary> summaries = [.. figures.Arms.Select(figure => ToRow(CopyIfOneModel(figures, figure)))];
         ImmutableArray<ArmComparison> differences = [.. figures.Differences.Select(difference => ToRow(difference))];
-        return new StudyComparisons(figures.Study, figures.ProtocolSha256, figures.Metric, summaries, differences)
+        return new StudyComparisons(figures.Study, figures.ProtocolSha256, figures.Metric, ListSummaries(figures), differences)
         {
             Shortcuts = figures.Shortcuts?.Select(figure => ToRow(figure)).ToImmutableArray(),
             Model = figures.Model,
@@ -20,8 +19,11 @@ internal static class ComparisonsExport
         };
     }
 
+    public static ImmutableArray<ArmSummary> ListSummaries(ModelFigures figures) =>
+        [.. figures.Arms.Select(figure => ToRow(CopyIfOneModel(figures, figure)))];
+
     [return: NotNullIfNotNull(nameof(figure))]
-    public static ArmSummary? ToRow(ArmFigure? figure)
+    private static ArmSummary? ToRow(ArmFigure? figure)
     {
         if (figure is null)
             return null;
@@ -34,7 +36,7 @@ internal static class ComparisonsExport
     }
 
     [return: NotNullIfNotNull(nameof(difference))]
-    public static ArmComparison? ToRow(ArmDifference? difference)
+    private static ArmComparison? ToRow(ArmDifference? difference)
     {
         if (difference is null)
             return null;

@@ -1,8 +1,11 @@
 namespace Lamella.Evidence;
 
-/// <summary>Reads a study's figures from the rows of a finished folder, or from those that a program passes.</summary>
+/// <summary>Reads a study's figures from the rows of a finished folder.</summary>
 internal static class ComparisonsImport
 {
+    /// <summary>The files in which releases up to 0.6.0 repeated the rows. Those up to 0.3.0 have no findings beside them.</summary>
+    public const string FileName = ResultModels.ComparisonsName, TableName = "comparisons.csv";
+
     /// <exception cref="LamellaException">A row has an unknown scope.</exception>
     public static ModelFigures Read(StudyComparisons file) => new(file.Study, file.ProtocolSha256, file.Metric)
     {
@@ -19,7 +22,7 @@ internal static class ComparisonsImport
     /// <summary>Reads the main figures and the verdict of a results folder that has no findings.</summary>
     public static ReportFindings ReadFindings(string folder, StudyProtocol protocol)
     {
-        var all = Read(ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+        var all = Read(ResultsFile.Read<StudyComparisons>(Path.Combine(folder, FileName)));
         var model = all.Model ?? protocol.Strategies[0].Name;
         var figures = all.Arms.Where(figure => figure.Arm == ArmId.Federated(model)).Select(ToFinding).ToList();
         if (!figures.Exists(figure => figure.Kind == FigureKind.Overall))

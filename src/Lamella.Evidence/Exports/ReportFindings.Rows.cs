@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 
 public sealed partial record ReportFindings
 {
-    /// <summary>Gets every arm and model, as in <c>comparisons.json</c> but for what the report withholds.</summary>
+    /// <summary>Gets every arm and model, but for what the report withholds.</summary>
     [JsonInclude]
     [JsonRequired]
     [JsonPropertyOrder(1)]

@@ -6,25 +6,13 @@ internal static class StudyTables
     /// <summary>The file with the totals of a tally.</summary>
     public const string TotalsName = "totals.csv";
 
-    public const string SummaryName = "summary.csv", ComparisonsName = "comparisons.csv", CurvesName = "curves.csv";
+    public const string SummaryName = "summary.csv", CurvesName = "curves.csv";
 
     /// <summary>Writes every metric of every arm, averaged over seeds. Only the first metric has intervals of means.</summary>
     public static void WriteSummary(string folder, ReportModel model) => Write(
         Path.Combine(folder, SummaryName),
         ["arm", "strategy", "scope", "metric", "mean", "sd", "low", "high", "seeds", "patients", "withheld", "level"],
-        model.Comparisons.Summaries.SelectMany(arm => ListSummaryRows(model, arm)));
-
-    /// <summary>Writes the differences between federated and other arms, with the verdicts.</summary>
-    public static void WriteComparisons(string folder, StudyComparisons comparisons) => Write(
-        Path.Combine(folder, ComparisonsName),
-        ["strategy", "against", "arm", "scope", "metric", "mean", "sd", "low", "high", "level", "verdict", "detectable", "unfinished",
-            "atChance", "seeds", "patients"],
-        comparisons.Comparisons.Select(c => (object?[])[
-            c.Strategy, c.Against, c.Arm, c.Scope ?? ScopeNames.Pooled, comparisons.Metric, c.Mean, c.Sd, c.Low, c.High,
-            c.Low is null ? null : c.Level ?? 0.95,
-            c.Verdict is { } verdict ? JsonNamingPolicy.KebabCaseLower.ConvertName($"{verdict}") : null,
-            c.Detectable, c.IsUnfinished is true ? "true" : null, c.IsAtChance is true ? "true" : null,
-            c.PerSeed.Count(s => s.Difference is not null), c.N]));
+        ComparisonsExport.ListSummaries(model.Figures).SelectMany(arm => ListSummaryRows(model, arm)));
 
     /// <summary>Writes the learning curves.</summary>
     public static void WriteCurves(string folder, ReportModel model) => Write(

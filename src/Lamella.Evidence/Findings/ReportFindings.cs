@@ -98,9 +98,9 @@ public sealed partial record ReportFindings
     internal static ReportFindings Read(string folder, StudyProtocol protocol)
     {
         var path = Path.Combine(folder, FileName);
-        if (File.Exists(path))
-            return ResultsFile.Read<ReportFindings>(path);
-        return ComparisonsImport.ReadFindings(folder, protocol);
+        if (!File.Exists(path) && File.Exists(Path.Combine(folder, ComparisonsImport.FileName)))
+            return ComparisonsImport.ReadFindings(folder, protocol);
+        return ResultsFile.Read<ReportFindings>(path);
     }
 
     internal EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);

@@ -22,9 +22,8 @@ internal static class FileAudiences
 
     private static readonly string[] OfMembers =
     [
-        MembersReport, ResultsFile.ResultsName, ResultsFile.ComparisonsName, StudyTables.SummaryName, StudyTables.ComparisonsName,
-        StudyTables.CurvesName, StudyTables.TotalsName, CoefficientTable.FileName, ProtocolYaml.FileName, ResultsPassport.FolderName,
-        ResultsPassport.ReasonName, "ledger.txt",
+        MembersReport, ResultsFile.ResultsName, StudyTables.SummaryName, StudyTables.CurvesName, StudyTables.TotalsName,
+        CoefficientTable.FileName, ProtocolYaml.FileName, ResultsPassport.FolderName, ResultsPassport.ReasonName, "ledger.txt",
     ];
 
     /// <param name="name">A file or folder at the top of the results, or of one model's results.</param>

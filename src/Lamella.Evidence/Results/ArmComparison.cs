@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Lamella.Evidence;
 
 /// <summary>A federated arm minus another arm, on the same test patients.</summary>
-public sealed record ArmComparison
+internal sealed record ArmComparison
 {
     /// <summary>Strategy of the federated arm.</summary>
     public required string Strategy { get; init; }
@@ -76,4 +76,4 @@ public sealed record ArmComparison
 
 /// <summary>A difference under one seed.</summary>
 /// <param name="Difference">Federated minus the other arm; null where undefined.</param>
-public sealed record SeedDifference(ulong Seed, double? Difference);
+internal sealed record SeedDifference(ulong Seed, double? Difference);

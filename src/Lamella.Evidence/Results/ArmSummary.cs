@@ -15,7 +15,7 @@ namespace Lamella.Evidence;
 /// <param name="N">Distinct test patients over all seeds; in a deployed study, the largest number under one seed.</param>
 /// <param name="Withheld">Why the value is withheld; null (and not written) if it is not.</param>
 /// <param name="Sites">Number of sites in a mean of sites, or behind a figure from totals; null (and not written) elsewhere.</param>
-public sealed record ArmSummary(
+internal sealed record ArmSummary(
     string Arm,
     string? Strategy,
     string Scope,

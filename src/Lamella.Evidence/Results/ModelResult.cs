@@ -10,7 +10,7 @@ namespace Lamella.Evidence;
 /// <param name="Federated">The first metric of the federated model; null before it was tested.</param>
 /// <param name="OverOwn">The federated model minus the hospitals' own models of this kind; null if unknown.</param>
 /// <param name="OverClinical">The federated model minus the one on clinical variables alone; null if unknown.</param>
-public sealed record ModelResult(string Name, string Description, bool IsPrimary, double? ValidationLoss, ArmSummary? Federated,
+internal sealed record ModelResult(string Name, string Description, bool IsPrimary, double? ValidationLoss, ArmSummary? Federated,
     ArmComparison? OverOwn, ArmComparison? OverClinical)
 {
     /// <summary>Gets the first metric over all test patients; null (and not written) where predictions stay at the hospitals.</summary>

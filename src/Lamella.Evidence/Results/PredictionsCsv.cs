@@ -1,3 +1,5 @@
+using Microsoft.VisualBasic.FileIO;
+
 namespace Lamella.Evidence;
 
 /// <summary>
@@ -54,7 +56,7 @@ internal static class PredictionsCsv
     {
         if (!File.Exists(path))
             throw new LamellaException(ErrorCodes.FileMissing, $"{path} does not exist.", "Use the output folder of a finished study.");
-        var records = CsvRecords.Parse(File.ReadAllText(path));
+        var records = ReadRecords(path);
         if (records.Count == 0 || !records[0].Take(Leading.Length).SequenceEqual(Leading))
             throw Unreadable(path, 1, $"the columns must begin with {string.Join(",", Leading)}");
         var header = records[0];
@@ -86,6 +88,24 @@ internal static class PredictionsCsv
         return ulong.TryParse(records[1][4], NumberStyles.None, CultureInfo.InvariantCulture, out var seed)
             ? new PredictionTable(records[1][3], strategy, seed, rows.ToImmutable())
             : throw Unreadable(path, 2, $"'{records[1][4]}' is not a seed");
+    }
+
+    /// <summary>Uses the runtime's parser, because the programs that reach the network have no package that reads tables.</summary>
+    private static List<string[]> ReadRecords(string path)
+    {
+        using var parser = new TextFieldParser(new StringReader(File.ReadAllText(path))) { Delimiters = [","], TrimWhiteSpace = false };
+        var records = new List<string[]>();
+        try
+        {
+            while (parser.ReadFields() is { } fields)
+                records.Add(Array.ConvertAll(fields, CsvCell.Read));
+        }
+        catch (MalformedLineException)
+        {
+            throw Unreadable(path, records.Count + 1, "the quotes do not match");
+        }
+
+        return records;
     }
 
     private static LamellaException Unreadable(string path, int line, string what) =>

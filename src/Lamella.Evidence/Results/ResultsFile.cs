@@ -3,14 +3,11 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Evidence;
 
-/// <summary>Reads and writes <c>results.json</c>, <c>comparisons.json</c> and <c>findings.json</c>.</summary>
+/// <summary>Reads and writes <c>results.json</c> and <c>findings.json</c>.</summary>
 internal static class ResultsFile
 {
     /// <summary>Name of the results in the output folder.</summary>
     public const string ResultsName = "results.json";
-
-    /// <summary>Name of the comparisons in the output folder.</summary>
-    public const string ComparisonsName = ResultModels.ComparisonsName;
 
     internal static readonly JsonSerializerOptions Options = new()
     {
@@ -26,14 +23,8 @@ internal static class ResultsFile
     /// <summary>Writes results atomically.</summary>
     public static void Write(string path, StudyResults results) => JsonFile.Replace(path, results, Options);
 
-    /// <summary>Writes comparisons atomically.</summary>
-    public static void Write(string path, StudyComparisons comparisons) => JsonFile.Replace(path, comparisons, Options);
-
     /// <summary>Reads results. Faults: <see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ResultsUnreadable"/>.</summary>
     public static StudyResults ReadResults(string path) => Read<StudyResults>(path);
-
-    /// <summary>Reads comparisons. Faults: <see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ResultsUnreadable"/>.</summary>
-    public static StudyComparisons ReadComparisons(string path) => Read<StudyComparisons>(path);
 
     internal static void Write(string path, ReportFindings findings) => JsonFile.Replace(path, findings, Options);
 

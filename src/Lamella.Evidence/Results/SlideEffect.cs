@@ -9,7 +9,7 @@ namespace Lamella.Evidence;
 /// <param name="Level">The level of the interval, such as 0.95.</param>
 /// <param name="Patients">The test patients who have all these variables, with noise.</param>
 /// <param name="Verdict"><see cref="VerdictKind.Better"/> if the interval lies above 1, else <see cref="VerdictKind.NotShown"/>.</param>
-public sealed record SlideEffect(ImmutableArray<string> AdjustedFor, double Ratio, double Low, double High, double Level, int Patients,
+internal sealed record SlideEffect(ImmutableArray<string> AdjustedFor, double Ratio, double Low, double High, double Level, int Patients,
     VerdictKind Verdict)
 {
     /// <summary>Gets which of several classes the odds are about; null (and not written) in other tasks.</summary>

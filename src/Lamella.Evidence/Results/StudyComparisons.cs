@@ -2,16 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Evidence;
 
-/// <summary>
-/// The content of <c>comparisons.json</c> (docs/comparisons.schema.json): arms averaged over seeds, and their differences.
-/// </summary>
+/// <summary>The key <c>comparisons</c> of <c>findings.json</c>: arms averaged over seeds, and their differences.</summary>
 /// <param name="Study">The study's short name.</param>
 /// <param name="ProtocolSha256">Hash of the protocol's canonical bytes.</param>
 /// <param name="Metric">The primary metric, by which arms are compared; higher is better.</param>
 /// <param name="Summaries">Each arm on each scope.</param>
 /// <param name="Comparisons">Each federated strategy against the sites' own models, and against ensemble and pooled, if they
 /// ran.</param>
-public sealed record StudyComparisons(
+internal sealed record StudyComparisons(
     string Study, string ProtocolSha256, string Metric, ImmutableArray<ArmSummary> Summaries, ImmutableArray<ArmComparison> Comparisons)
 {
     /// <summary>

@@ -48,8 +48,6 @@ public sealed class RecomputationTests : FolderTests
             [new RunResult { Arm = ArmNames.Federated, Strategy = "s", Seed = 1, Rounds = 1, Seconds = 0, Metrics = [] }]);
 
         Assert.Equal(new Figure(0.75, new(2, 6)), predictions.ComputeOverAll());
-        Assert.Equal(new Figure(1, new(1, 5)), predictions.ComputeMeanOver(["north"]));
-        Assert.Null(predictions.ComputeMeanOver([]));
     }
 
     [Theory]

@@ -122,7 +122,7 @@ public sealed class AnalysedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, "privacy={epsilon: 5}", "analyses.version=~");
 
-        var all = outcome.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == ScopeNames.Pooled);
+        var all = outcome.Findings.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == ScopeNames.Pooled);
         Assert.Equal(Federated(outcome, MetricNames.Auc)!.Value, all.Mean!.Value, 0.06);
         Assert.Equal(["patients", "scores", "bins", "calls"], Read(outcome, "totals.csv").Select(row => row["tally"]).Distinct());
         Assert.False(File.Exists(Path.Combine(outcome.Folder, "effects.csv")));
@@ -135,7 +135,7 @@ public sealed class AnalysedDraftTests : DraftTests
     {
         var outcome = await SimulateAsync(DraftTable([400, 1, 200], isSurvival: true, "--external", "h2"), "privacy={epsilon: 5}");
 
-        var all = outcome.Comparisons.Summaries.Single(s => s is { Strategy: "regression", Scope: ScopeNames.Pooled });
+        var all = outcome.Findings.Comparisons.Summaries.Single(s => s is { Strategy: "regression", Scope: ScopeNames.Pooled });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(["outcomes", "centre", "rough", "influence"],
@@ -149,7 +149,7 @@ public sealed class AnalysedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, NoBaselines);
 
-        var effect = outcome.Comparisons.SlideEffect!;
+        var effect = outcome.Findings.Comparisons.SlideEffect!;
         Assert.Equal(VerdictKind.Better, effect.Verdict);
         Assert.InRange(effect.Patients, 255, 300);
         Assert.Contains("the slide score is associated with the outcome beyond the clinical data", File.ReadAllText(outcome.ReportFile));
@@ -176,7 +176,7 @@ public sealed class AnalysedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", $"analyses.adjustFor=[{term}]");
 
-        Assert.Null(outcome.Comparisons.SlideEffect);
+        Assert.Null(outcome.Findings.Comparisons.SlideEffect);
         Assert.Contains("adjusted ratio of the slide score is withheld", File.ReadAllText(outcome.ReportFile));
     }
 

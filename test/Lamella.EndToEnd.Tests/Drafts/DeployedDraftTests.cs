@@ -22,12 +22,12 @@ public sealed class DeployedDraftTests : DraftTests
         Assert.All(simulated, model => Assert.Equal(model.Value, models[model.Key]));
         consortium.AssertSameFigures();
         var (here, there) = (StudyFiles.Read(consortium.PathOf("simulated"))!, StudyFiles.Read(consortium.PathOf("fetched"))!);
-        Assert.Equal(here.Comparisons.Model, there.Comparisons.Model);
+        Assert.Equal(here.Findings.Comparisons.Model, there.Findings.Comparisons.Model);
         using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));
         var state = ledger.Aggregate(FederationState.Empty, (before, entry) => before.Apply(entry));
-        Assert.Equal(there.Comparisons.Model, StudyModels.FindPrimary(state, state.Studies.Values.Single()));
+        Assert.Equal(there.Findings.Comparisons.Model, StudyModels.FindPrimary(state, state.Studies.Values.Single()));
         Assert.Equal(Model(here, "network").OverClinical!.Low!.Value, Model(there, "network").OverClinical!.Low!.Value, 1e-9);
-        Assert.All(here.Comparisons.Models!.Value,
+        Assert.All(here.Findings.Comparisons.Models!.Value,
             m => Assert.Equal(m.OverOwn!.Mean!.Value, Model(there, m.Name).OverOwn!.Mean!.Value, 1e-9));
         Assert.Equal("network", PassportFolder.Open(consortium.PathOf("fetched", "by-model", "network", "passport")).Passport.Strategy);
 

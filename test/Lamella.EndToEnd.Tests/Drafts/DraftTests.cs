@@ -29,5 +29,6 @@ public abstract class DraftTests : FolderTests
     protected static double? Federated(StudyOutcome outcome, string metric) => outcome.Results.Runs.Where(r => r.Arm == ArmNames.Federated)
         .Average(r => r.Metrics.Single(m => m.Scope == ScopeNames.Pooled && m.Name == metric).Value);
 
-    protected static ModelResult Model(StudyOutcome outcome, string name) => outcome.Comparisons.Models!.Value.Single(m => m.Name == name);
+    private protected static ModelResult Model(StudyOutcome outcome, string name) =>
+        outcome.Findings.Comparisons.Models!.Value.Single(m => m.Name == name);
 }

@@ -38,7 +38,7 @@ public sealed class SeveralModelsTests : DraftTests
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "reporting.permuteOutcome=true"]);
 
-        Assert.All(outcome.Comparisons.Models!.Value.SelectMany(m => new[] { m.OverOwn, m.OverClinical }).OfType<ArmComparison>(),
+        Assert.All(outcome.Findings.Comparisons.Models!.Value.SelectMany(m => new[] { m.OverOwn, m.OverClinical }).OfType<ArmComparison>(),
             comparison => Assert.Equal(VerdictKind.NotShown, comparison.Verdict));
     }
 

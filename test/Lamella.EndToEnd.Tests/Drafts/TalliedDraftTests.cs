@@ -20,12 +20,12 @@ public sealed class TalliedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study);
 
-        var (all, exact) = (Summary(outcome, ScopeNames.Pooled), Federated(outcome, outcome.Comparisons.Metric)!.Value);
+        var (all, exact) = (Summary(outcome, ScopeNames.Pooled), Federated(outcome, outcome.Findings.Comparisons.Metric)!.Value);
         Assert.Equal((5, 364), (all.Sites, all.N));
         Assert.Equal(exact, all.Mean!.Value, tolerance: 0.015);
         Assert.InRange(all.Mean.Value, all.Low!.Value, all.High!.Value);
         Assert.Equal(5, Summary(outcome, ScopeNames.WithinSites).Sites);
-        Assert.Equal(3, outcome.Comparisons.Comparisons.Single(c => c.Against == StudyComparisons.OwnModel).Sites);
+        Assert.Equal(3, outcome.Findings.Comparisons.Comparisons.Single(c => c.Against == StudyComparisons.OwnModel).Sites);
         Assert.Equal(all.Mean, PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.Results[0].Value);
         Assert.Contains("Over all 364 patients of 5 hospitals", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(study.File, ["reporting.bootstrap=20"])),
@@ -106,7 +106,7 @@ public sealed class TalliedDraftTests : DraftTests
     }
 
     private static ArmSummary Summary(StudyOutcome outcome, string scope) =>
-        outcome.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == scope);
+        outcome.Findings.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == scope);
 
     private static ImmutableArray<PredictionRow> ReadPredictions(string folder, string arm = "federated") =>
         PredictionsCsv.Read(Directory.GetFiles(Path.Combine(folder, PredictionsCsv.FolderName), arm + "*").Single()).Rows;

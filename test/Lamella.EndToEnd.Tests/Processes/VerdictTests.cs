@@ -51,7 +51,7 @@ public class VerdictTests
         }
 
         List<ArmSummary> FineTuned(string output) =>
-            [.. ResultsFile.ReadComparisons(consortium.PathOf(output, ResultsFile.ComparisonsName)).Summaries
+            [.. StudyFiles.Read(consortium.PathOf(output))!.Findings.Comparisons.Summaries
                 .Where(s => s.Arm == ArmNames.FineTuned && s.Scope != ScopeNames.Pooled).OrderBy(s => s.Scope, StringComparer.Ordinal)];
     }
 
@@ -85,7 +85,7 @@ public class VerdictTests
         Assert.Equal("mean-of-sites", AssertSameAnswers(consortium)[0].Scope);
 
         // The models are the same, so what they reach on all patients together is known from the simulated study.
-        var all = ResultsFile.ReadComparisons(consortium.PathOf("simulated", ResultsFile.ComparisonsName)).Summaries
+        var all = StudyFiles.Read(consortium.PathOf("simulated"))!.Findings.Comparisons.Summaries
             .Single(s => s is { Arm: ArmNames.Federated, Scope: ScopeNames.Pooled });
         Assert.InRange(all.Mean!.Value, 0.835, 1);
     }
@@ -106,7 +106,7 @@ public class VerdictTests
         return deployed;
 
         List<ArmComparison> OwnModels(string output) =>
-            [.. ResultsFile.ReadComparisons(consortium.PathOf(output, ResultsFile.ComparisonsName)).Comparisons
+            [.. StudyFiles.Read(consortium.PathOf(output))!.Findings.Comparisons.Comparisons
                 .Where(c => c.Against == StudyComparisons.OwnModel)];
     }
 

@@ -51,7 +51,7 @@ public sealed class HeldOutReportTests : DraftTests
 
         Assert.Equal(before.Results.Runs[0].ModelSha256, after.Results.Runs[0].ModelSha256);
         Assert.InRange(ReadFindings(after).Figures.Find(FigureKind.TestSet)!.Value!.Value, 0, 0.4);
-        Assert.Equal(120, after.Comparisons.Summaries.Single(s => s is { Arm: ArmNames.LeftOut, Scope: ScopeNames.MeanOfSites }).N);
+        Assert.Equal(120, after.Findings.Comparisons.Summaries.Single(s => s is { Arm: ArmNames.LeftOut, Scope: ScopeNames.MeanOfSites }).N);
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class HeldOutReportTests : DraftTests
             Assert.NotEmpty(group.ClinicalCurves!.NetBenefit);
         }
 
-        Assert.All(outcome.Comparisons.Models!.Value, model => Assert.Equal(100, model.HeldOut!.Value.Single().N));
+        Assert.All(outcome.Findings.Comparisons.Models!.Value, model => Assert.Equal(100, model.HeldOut!.Value.Single().N));
         Assert.EndsWith("score,slide_score", File.ReadLines(FindPredictions(outcome)).First());
     }
 

@@ -80,7 +80,7 @@ public class HospitalShortcutTests : FolderTests
         var output = PathOf($"{name}-{scaling}");
         await Simulation.Simulation.RunAsync(Study.Load(PathOf("study.yaml"), PathOf(name), settings),
             new SimulationOptions { Output = output, Parallel = 2 });
-        return ResultsFile.ReadComparisons(Path.Combine(output, ResultsFile.ComparisonsName));
+        return StudyFiles.Read(output)!.Findings.Comparisons;
     }
 
     /// <summary>The first column follows the disease, the second one only the hospital.</summary>

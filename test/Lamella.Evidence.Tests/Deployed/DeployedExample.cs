@@ -2,7 +2,7 @@ namespace Lamella.Evidence.Tests;
 
 /// <summary>
 /// A deployed study's ledger: three hospitals train, one tests, two strategies under two seeds. The federated model gains .1, .05
-/// and -.02 in AUC, and .01 more under the second seed.
+/// and -.02 in AUC, and .01 more under the second seed. The totals come from made-up predictions.
 /// </summary>
 internal sealed class DeployedExample
 {
@@ -16,28 +16,25 @@ internal sealed class DeployedExample
         [Valley] = (0.77, 0, 50),
     };
 
-    private readonly double level;
-
-    /// <param name="level">Added to the AUC of all models.</param>
-    public DeployedExample(int seeds = 2, int minimumCell = 5, VerdictSpec? verdict = null, int? probabilityBins = null,
-        ImmutableArray<string>? tileCategories = null, double level = 0, BaselineSpec? baselines = null)
+    /// <param name="finishes">Whether the runs are completed; otherwise the study is only approved.</param>
+    public DeployedExample(int seeds = 2, VerdictSpec? verdict = null, ImmutableArray<string>? tileCategories = null,
+        BaselineSpec? baselines = null, bool finishes = true)
     {
-        this.level = level;
-        var example = ExampleStudies.Protocol(new BinaryTask("y", "yes"), sites: 4, minimumCell: minimumCell, seeds: seeds);
+        var example = ExampleStudies.Protocol(new BinaryTask("y", "yes"), sites: 4, minimumCell: 5, seeds: seeds);
         Protocol = example with
         {
             Training = example.Training with { Rounds = 6 },
             Caution = "",
             Baselines = baselines ?? example.Baselines,
-            Reporting = example.Reporting with
-            {
-                Verdict = verdict,
-                ProbabilityBins = probabilityBins,
-                TileCategories = tileCategories,
-            },
+            Reporting = example.Reporting with { Verdict = verdict, TileCategories = tileCategories },
         };
         Ledger = new LedgerBuilder("Four rivers", Hospitals.Keys.Order());
         Study = Ledger.Propose(Protocol, Hospitals.Keys.Order());
+        if (!finishes)
+            return;
+
+        var totals = ExampleTallies.Take(Protocol, ExampleStudies.Predictions(Protocol, federatedGain: 1.2)).Totals;
+        Ledger.GetCells = (_, tally) => [.. totals.Single(total => total.Name == tally.Name).Cells];
         foreach (var run in Runs)
             Ledger.CompleteRun(run);
     }
@@ -69,25 +66,16 @@ internal sealed class DeployedExample
         return this;
     }
 
-    /// <summary>Half of the patients are positive; the model is a little too sure.</summary>
-    private static SiteCalibration Calibration(int patients) => new(patients / 2.0, new CalibrationLine(0, 0.9, 0.2),
-        [new(0, 0, patients / 5), new(3, patients / 5, patients / 5), new(6, patients * 3 / 10, patients / 10)]);
-
     private void Say(SiteId site, ScoreOrder order, string arm, bool withheld)
     {
         var (own, gain, patients) = Hospitals[site];
         var bySeed = 0.01 * (order.Run.Seed - Protocol.Seeds[0]);
-        var auc = level + (arm == ArmNames.OwnModels ? own : own + gain + bySeed);
+        var auc = arm == ArmNames.OwnModels ? own : own + gain + bySeed;
         var model = arm == ArmNames.Federated ? order.ModelSha256 : LedgerBuilder.CreateBlobName($"{site} {order.Run.Seed}");
         ImmutableArray<ScoredMetric> metrics = withheld ? [] : [.. MetricSet.For(Protocol.Task).Metrics.Select((m, i) => i == 0
             ? new ScoredMetric(m.Name, auc, auc - 0.07, auc + 0.06)
             : new ScoredMetric(m.Name, 0.5 + (0.02 * i), 0.4, 0.7))];
-        var signs = Protocol.Reporting.Verdict is not null && !withheld && arm == ArmNames.Federated && site != Valley
-            && order.Run.Seed == Protocol.Seeds[^1];
-        var difference = signs
-            ? new SiteDifference([.. Protocol.Seeds.Select((_, i) => gain + (0.01 * i))], 0.0001, IsSmall: false) : null;
         Ledger.AppendStatement(site, (number, seen) => new ModelScored(site, number, seen, order.Run, arm, model, withheld ? 0 : patients,
-            withheld ? "fewer than 5 patients of a class" : "", metrics, difference, arm == ArmNames.Federated && !withheld
-                && SiteCalibration.IsAsked(Protocol, order.Run.Seed) ? Calibration(patients) : null));
+            withheld ? "fewer than 5 patients of a class" : "", metrics));
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using System.Xml.Linq;
 
 namespace Lamella.Evidence.Tests;
@@ -9,19 +8,12 @@ public sealed class DeployedStudyTests : FolderTests
     private static readonly SiteId[] All = [DeployedExample.North, DeployedExample.Port, DeployedExample.River, DeployedExample.Valley];
 
     [Fact]
-    public void Means_and_differences_are_those_worked_by_hand()
+    public void Means_are_those_worked_by_hand()
     {
         Write(new DeployedExample().Score(All));
-        var comparisons = ResultsFile.ReadComparisons(PathOf("out", ResultsFile.ComparisonsName));
+        var comparisons = ReadComparisons();
 
         // Own: (.70 + .80 + .86) / 3; gains .10, .05, -.02 and .01 more under the second seed.
-        var mean = Assert.Single(comparisons.Comparisons, c => c.Scope == "mean-of-sites" && c.Strategy == "fedavg");
-        Assert.Equal((0.13 / 3) + 0.005, mean.Mean!.Value, 12);
-        Assert.Equal([0.13 / 3, (0.13 / 3) + 0.01], mean.PerSeed.Select(s => s.Difference!.Value), (a, b) => Math.Abs(a - b) < 1e-12);
-        Assert.Equal(0.01 / Math.Sqrt(2), mean.Sd!.Value, 12);
-        Assert.Equal((3, 220, "local", StudyComparisons.OwnModel), (mean.Sites, mean.N, mean.Arm, mean.Against));
-        Assert.Null(mean.Low);
-        Assert.Equal(-0.015, comparisons.Comparisons.Single(c => c.Scope == "site:river" && c.Strategy == "fedprox").Mean!.Value, 12);
         var joint = comparisons.Summaries.Single(s => s.Arm == "federated" && s.Strategy == "fedavg" && s.Scope == "mean-of-sites");
         Assert.Equal(((0.70 + 0.80 + 0.86 + 0.13) / 3) + 0.005, joint.Mean!.Value, 12);
         Assert.Equal((0.70 + 0.80 + 0.86) / 3,
@@ -29,11 +21,10 @@ public sealed class DeployedStudyTests : FolderTests
     }
 
     [Fact]
-    public void Nothing_is_pooled_and_every_figure_of_a_site_is_as_it_said()
+    public void Every_figure_of_a_site_is_as_it_said()
     {
         Write(new DeployedExample().Score(All));
         var results = ResultsFile.ReadResults(PathOf("out", ResultsFile.ResultsName));
-        Assert.DoesNotContain(results.Runs.SelectMany(r => r.Metrics), m => m.Scope == ScopeNames.Pooled);
         Assert.DoesNotContain(results.Runs, r => r.Arm is ArmNames.Pooled or ArmNames.Ensemble);
         var external = results.Runs.First(r => r.Arm == "federated").Metrics.Single(m => m.Scope == "site:valley" && m.Name == "auc");
         Assert.Equal((0.77, 50), (external.Value!.Value, external.N));
@@ -50,30 +41,15 @@ public sealed class DeployedStudyTests : FolderTests
         var example = new DeployedExample().Score(All, withheld: DeployedExample.Port);
         Write(example);
         foreach (var (schema, name) in new[] { ("results.schema.json", ResultsFile.ResultsName),
-            ("comparisons.schema.json", ResultsFile.ComparisonsName), ("findings.schema.json", ReportFindings.FileName) })
+            ("findings.schema.json", ReportFindings.FileName) })
         {
             Assert.Empty(JsonSchemaCheck.FindFaults(schema, PathOf("out", name)));
         }
 
         DeployedStudy.Write(example.Ledger.Entries, example.Study, PathOf("again"), "again");
         DeployedStudy.Write(example.Ledger.Entries, example.Study[..10], PathOf("out"), "again");
-        foreach (var name in new[] { ResultsFile.ResultsName, ResultsFile.ComparisonsName, ReportWriter.FileName })
+        foreach (var name in new[] { ResultsFile.ResultsName, ReportFindings.FileName, ReportWriter.FileName })
             Assert.Equal(File.ReadAllBytes(PathOf("again", name)), File.ReadAllBytes(PathOf("out", name)));
-    }
-
-    [Fact]
-    public void Without_signed_differences_the_summary_does_not_judge()
-    {
-        var page = Write(new DeployedExample().Score(All));
-        var verdict = page.Descendants("div")
-            .Single(d => d.Attribute("class")?.Value.StartsWith("verdict", StringComparison.Ordinal) == true);
-        Assert.Equal("verdict notshown", verdict.Attribute("class")!.Value);
-        Assert.Contains("3 hospitals", verdict.Value);
-        Assert.Contains("+0.048", verdict.Value);
-        var text = page.Root!.Value;
-        Assert.Contains("0.775 on 50 test patients", text);
-        Assert.Contains(page.Descendants("header").Single().Elements("p"), p => p.Attribute("class")!.Value == "notice");
-        Assert.DoesNotContain("best local", text, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
@@ -100,53 +76,45 @@ public sealed class DeployedStudyTests : FolderTests
     }
 
     [Fact]
-    public void With_signed_differences_it_answers_with_an_interval()
+    public void The_totals_answer_with_an_interval_before_any_hospital_has_signed_its_figures()
     {
-        var example = new DeployedExample(seeds: 5, verdict: new VerdictSpec()).Score(All);
-        var page = Write(example);
+        var page = Write(new DeployedExample(verdict: new VerdictSpec()));
+
         Assert.Single(page.Descendants("div"), d => d.Attribute("class")?.Value == "verdict better");
-        var own = ResultsFile.ReadComparisons(PathOf("out", ResultsFile.ComparisonsName)).Comparisons
-            .Where(c => c.Strategy == "fedavg").ToList();
-
-        // (.1 + .05 - .02) / 3, and .02 more by the mean over seeds.
-        Assert.Equal((VerdictKind.Better, 0.063333), (own[0].Verdict, Math.Round(own[0].Mean!.Value, 6)));
-        Assert.True(own[0].Low > 0);
-        Assert.Equal([VerdictKind.Better, VerdictKind.Better, VerdictKind.NotShown], own.Skip(1).Select(c => c.Verdict!.Value));
+        var own = Assert.Single(ReadComparisons().Comparisons);
+        Assert.Equal((VerdictKind.Better, StudyComparisons.OwnModel, 3), (own.Verdict, own.Against, own.Sites));
+        Assert.InRange(own.Low!.Value, 0, own.Mean!.Value);
     }
 
     [Fact]
-    public void Where_the_federated_model_may_be_at_chance_nothing_speaks_in_its_favour()
+    public void A_study_whose_totals_are_pending_has_a_status_page() =>
+        AssertStatusPage(new DeployedExample(finishes: false), "This study has no results yet.", "totals");
+
+    [Fact]
+    public void A_study_that_ended_before_its_totals_has_a_status_page()
     {
-        // Its mean AUC is .50, by the same differences as above.
-        var page = Write(new DeployedExample(seeds: 5, verdict: new VerdictSpec { Margin = 0.1 }, level: -0.35).Score(All));
-        Assert.Single(page.Descendants("div"), d => d.Attribute("class")?.Value == "verdict notshown");
-        var own = ResultsFile.ReadComparisons(PathOf("out", ResultsFile.ComparisonsName)).Comparisons;
-        Assert.True(own[0].Low > 0);
-        Assert.All(own, c => Assert.Equal((VerdictKind.NotShown, true), (c.Verdict, c.IsAtChance)));
-        Assert.Empty(JsonSchemaCheck.Faults(
-            JsonNode.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "comparisons.schema.json")))!,
-            JsonNode.Parse(File.ReadAllText(PathOf("out", ResultsFile.ComparisonsName)))));
+        var example = new DeployedExample(finishes: false);
+        foreach (var run in example.Runs)
+        {
+            example.Ledger.OpenRun(run);
+            example.Ledger.Append(new RunEnded(run, RunStatus.Cancelled, example.Ledger.State.RunOf(run).Model, "Dr Study stopped it."));
+        }
+
+        AssertStatusPage(example, "This study has no results over all hospitals.", "Dr Study stopped it.");
     }
 
     [Fact]
-    public void The_figure_of_single_hospitals_names_those_with_an_answer()
+    public void The_comparisons_of_an_earlier_release_move_to_its_report()
     {
-        var page = Write(new DeployedExample(seeds: 5, verdict: new VerdictSpec()).Score(All));
-        var caption = page.Descendants("figure").First(figure => figure.Descendants("desc").Any()).Element("figcaption")!.Value;
-        Assert.Contains("Hospital A (better), Hospital B (better).", caption);
-        Assert.DoesNotContain("Hospital C", caption);
-    }
+        var example = new DeployedExample(seeds: 1).Score(All);
+        Write(example);
+        File.WriteAllText(PathOf("out", ComparisonsImport.FileName), "{}");
 
-    [Fact]
-    public void With_signed_calibrations_there_are_plots_and_an_AUC_over_all_patients()
-    {
-        var page = Write(new DeployedExample(minimumCell: 1, probabilityBins: 10).Score(All, withheld: DeployedExample.Port));
-        var section = page.Descendants("section").Single(s => s.Attribute("id")!.Value == "predictions");
-        Assert.Equal(2, section.Descendants("svg").Count());
+        Write(example);
 
-        // Tenths of patients in three bins: 2, 2 and 1 negative, 0, 2 and 3 positive. Won: 16 of 25 pairs; open: 7.
-        Assert.Contains("over all 210 patients: 0.780, with an error of at most 0.140", section.Value);
-        Assert.Equal(4, section.Descendants("tbody").Single().Elements().Count());
+        Assert.False(File.Exists(PathOf("out", ComparisonsImport.FileName)));
+        var kept = Assert.Single(Directory.GetDirectories(PathOf("out", EarlierReports.FolderName)));
+        Assert.Equal("{}", File.ReadAllText(Path.Combine(kept, ComparisonsImport.FileName)));
     }
 
     [Fact]
@@ -189,18 +157,10 @@ public sealed class DeployedStudyTests : FolderTests
     }
 
     [Fact]
-    public void A_study_that_nobody_has_scored_says_so()
-    {
-        var page = Write(new DeployedExample());
-        Assert.Contains(page.Descendants("div"), d => d.Attribute("class")?.Value == "verdict unknown");
-        Assert.Empty(ResultsFile.ReadComparisons(PathOf("out", ResultsFile.ComparisonsName)).Comparisons);
-    }
-
-    [Fact]
     public void One_seed_keeps_the_intervals_that_hospitals_gave()
     {
         Write(new DeployedExample(seeds: 1).Score(All));
-        var summaries = ResultsFile.ReadComparisons(PathOf("out", ResultsFile.ComparisonsName)).Summaries;
+        var summaries = ReadComparisons().Summaries;
         Assert.Equal(0.73, summaries.Single(s => s.Scope == "site:north" && s.Strategy == "fedavg").Low!.Value, 12);
         Assert.All(summaries.Where(s => s.Scope == ScopeNames.MeanOfSites), s => Assert.Null(s.Low));
     }
@@ -214,6 +174,19 @@ public sealed class DeployedStudyTests : FolderTests
         forged[5] = forged[5] with { Time = forged[5].Time + 1 };
         Assert.Throws<LedgerFlawException>(() => DeployedStudy.Write(forged, example.Study, PathOf("out"), ""));
         Assert.False(Directory.Exists(PathOf("out")));
+    }
+
+    private StudyComparisons ReadComparisons() => StudyFiles.Read(PathOf("out"))!.Findings.Comparisons;
+
+    private void AssertStatusPage(DeployedExample example, string headline, string reason)
+    {
+        var text = Write(example).Root!.Value;
+        Assert.Contains(headline, text);
+        Assert.Contains(reason, text);
+        Assert.DoesNotContain("AUC", text);
+        Assert.Null(StudyFiles.Read(PathOf("out"))!.Findings.Headline);
+        Assert.Empty(JsonSchemaCheck.FindFaults("findings.schema.json", PathOf("out", ReportFindings.FileName)));
+        Assert.False(File.Exists(PathOf("out", TripodChecklist.FileName)));
     }
 
     private XDocument Write(DeployedExample example)

@@ -34,8 +34,6 @@ public sealed class FindingsSchemaTests
     private static JsonNode Describe(JsonSchemaExporterContext context, JsonNode schema)
     {
         var type = Nullable.GetUnderlyingType(context.TypeInfo.Type) ?? context.TypeInfo.Type;
-        if (type == typeof(StudyComparisons))
-            return new JsonObject { ["description"] = "As in comparisons.schema.json, but for what is withheld.", ["type"] = "object" };
 
         // A number that is not finite is written as null.
         if (type == typeof(double))

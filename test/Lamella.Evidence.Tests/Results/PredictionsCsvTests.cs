@@ -50,6 +50,7 @@ public sealed class PredictionsCsvTests : FolderTests
     [InlineData("id,site,split,arm,seed,outcome,score\n", "no rows")]
     [InlineData("id,site,split,arm,seed,outcome,score\na,north,test,pooled,1,1,x\n", "record 2")]
     [InlineData("id,site,split,arm,seed,outcome,score\na,north,test,pooled,1,1\n", "record 2")]
+    [InlineData("id,site,split,arm,seed,outcome,score\n\"a,north,test,pooled,1,1,1\n", "record 2")]
     [InlineData("id,site,split,arm,seed,outcome,score\na,north,test,pooled,x,1,1\n", "seed")]
     public void A_damaged_file_is_refused_with_its_line(string text, string part)
     {

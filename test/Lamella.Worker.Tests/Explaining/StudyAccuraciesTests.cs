@@ -41,7 +41,8 @@ public sealed class StudyAccuraciesTests : FolderTests
         var summaries = reported.Select(m =>
             new ArmSummary(run.Arm, protocol.Strategies[0].Name, m.Scope, m.Value, null, m.Low, m.High, 1, m.N, Sites: m.Sites));
         ResultsFile.Write(PathOf("results.json"), new StudyResults("ways", "", [run]));
-        ResultsFile.Write(PathOf("comparisons.json"), new StudyComparisons("ways", "", MetricNames.Auc, [.. summaries], []));
+        var comparisons = new StudyComparisons("ways", "", MetricNames.Auc, [.. summaries], []);
+        JsonFile.Replace(PathOf(ComparisonsImport.FileName), comparisons, ResultsFile.Options);
         return StudyAccuracies.Read(protocol, PathOf("results.json"), 42).Find(ArmNames.Federated);
     }
 }

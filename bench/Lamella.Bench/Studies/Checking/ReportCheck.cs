@@ -53,11 +53,12 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         var headline = page.Value is { } value ? new Figure(value, overAll?.Group ?? new GroupSize(0, 0)) : null;
         return new ReportCheck(page.Answer, headline, overAll?.Value, overAll, cohort)
         {
-            Metric = ReportFormat.Metric(reported.Comparisons.Metric),
-            Model = reported.Comparisons.Model,
+            Metric = ReportFormat.Metric(reported.Findings.Metric),
+            Model = reported.Findings.Comparisons.Model,
             IsTallied = totals.Length > 0,
-            Pooled = replayed.Comparisons.Summaries.FirstOrDefault(s => s is { Arm: ArmNames.Pooled, Scope: ScopeNames.Pooled })?.Mean,
-            OverOwn = reported.Comparisons.Comparisons
+            Pooled = replayed.Findings.Comparisons.Summaries
+                .FirstOrDefault(s => s is { Arm: ArmNames.Pooled, Scope: ScopeNames.Pooled })?.Mean,
+            OverOwn = reported.Findings.Comparisons.Comparisons
                 .FirstOrDefault(c => c is { Against: StudyComparisons.OwnModel, Scope: ScopeNames.MeanOfSites }),
             Network = totals.Length == 0 || !Directory.Exists(network) ? null
                 : TestPredictions.Read(network, GetFederatedRuns(ReadOutcome(network))).SelectLeading(external).ComputeAcrossFolds()?.Value,

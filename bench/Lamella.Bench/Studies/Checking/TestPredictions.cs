@@ -18,16 +18,11 @@ internal sealed class TestPredictions(IReadOnlyList<IReadOnlyList<PredictionRow>
         external.Count == 0 ? this : new([.. models.Select(rows => rows.Where(row => external.Contains(row.Site)).ToList())]);
 
     /// <summary>Computes the metric on the test patients of all hospitals together, and averages it over the models.</summary>
-    public Figure? ComputeOverAll() => ToFigure(models.Average(PairMetric.Compute), _ => true);
+    public Figure? ComputeOverAll() => ToFigure(models.Average(PairMetric.Compute));
 
     /// <summary>Computes the metric on the test patients of all hospitals and folds together, as a tally does.</summary>
-    public Figure? ComputeAcrossFolds() => ToFigure(PairMetric.Compute([.. models.SelectMany(rows => rows)]), _ => true);
+    public Figure? ComputeAcrossFolds() => ToFigure(PairMetric.Compute([.. models.SelectMany(rows => rows)]));
 
-    /// <summary>Computes the metric at each of some hospitals, and averages it over them and the models.</summary>
-    public Figure? ComputeMeanOver(IReadOnlyCollection<string> hospitals) => ToFigure(
-        hospitals.Average(hospital => models.Average(rows => PairMetric.Compute([.. rows.Where(row => row.Site.Value == hospital)]))),
-        row => hospitals.Contains(row.Site.Value));
-
-    private Figure? ToFigure(double? value, Func<PredictionRow, bool> isIncluded) =>
-        value is null ? null : new Figure(value.Value, GroupSize.Of([.. models.SelectMany(rows => rows).Where(isIncluded)]));
+    private Figure? ToFigure(double? value) =>
+        value is null ? null : new Figure(value.Value, GroupSize.Of([.. models.SelectMany(rows => rows)]));
 }

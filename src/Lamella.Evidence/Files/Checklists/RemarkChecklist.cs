@@ -33,7 +33,7 @@ internal static class RemarkChecklist
         yield return new("8", "candidate variables", $"{Supplement} (predictors); protocol.yaml (dictionary)",
             "variables that were considered and dropped");
         yield return new ChecklistItem("9", "sample size", "", "how the size was decided")
-            .Cite(report.HasDetectable, "comparisons.csv (detectable)");
+            .Cite(report.HasDetectable, "findings.json (detectable)");
         yield return new("10", "statistical methods, missing data", $"{Methods} (statistical analysis); {Supplement}");
         yield return new("11", "handling of the marker, cut points", $"{Methods} (statistical analysis)");
     }

@@ -72,7 +72,7 @@ internal static class TripodChecklist
         yield return new ChecklistItem("6b", "eligibility", "", "criteria of inclusion")
             .Cite(report.HasFigure("flow"), $"{People} (exclusions)", "exclusions at each hospital");
         yield return new ChecklistItem("10", "sample size", People, "how the size was decided")
-            .Cite(report.HasDetectable, "comparisons.csv (detectable: the difference that it shows)");
+            .Cite(report.HasDetectable, "findings.json (detectable: the difference that it shows)");
         yield return new ChecklistItem("11", "missing data", $"{Methods} (how values were replaced)", "why values are missing")
             .Cite(report.HasPatientTable, PatientTable.FileName)
             .LeaveOpen(report.FindTableGap());

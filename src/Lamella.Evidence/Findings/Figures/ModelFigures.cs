@@ -2,7 +2,7 @@ namespace Lamella.Evidence;
 
 /// <summary>
 /// All figures about one model of a study and its rivals. Totals, signed scores and a simulation's predictions each add theirs. The
-/// findings and every page read them here, and <see cref="ComparisonsExport"/> writes the older files from them.
+/// findings and every page read them here, and <see cref="ComparisonsExport"/> writes their rows.
 /// </summary>
 /// <param name="Metric">The task's first metric; higher is better.</param>
 internal sealed record ModelFigures(string Study, string ProtocolSha256, string Metric)
