@@ -17,7 +17,7 @@ internal static class StartFiles
         var folder = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(studyFile))!, protocol.Study);
         var model = Require(Path.Combine(folder, StartSpec.ModelName), start.Model);
         using (var file = File.OpenRead(model))
-            Safetensors.Read(file, UpdateLayout.ShapeOf(protocol).Finished.Shared(), $"'{model}'");
+            Safetensors.Read(file, UpdateLayout.ShapeOf(protocol).Finished, $"'{model}'");
         return start.Scaling is null ? [model] : [model, Require(Path.Combine(folder, StartSpec.ScalingName), start.Scaling)];
     }
 

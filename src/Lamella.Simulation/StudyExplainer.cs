@@ -19,7 +19,7 @@ internal static class StudyExplainer
                 "Choose a study of slides.");
         var (protocol, drawn, hospital) = (study.Protocol, seed ?? SeedOf(study.Protocol, results), Locate(site, study.Sites[site]));
         var totals = study.ReadScaling() ?? ResultsModels.ReadTotals(results, protocol);
-        var isComputed = protocol.Inputs.IsHarmonised || (protocol.Inputs.UsesSums && totals is null);
+        var isComputed = protocol.Inputs.UsesSums && totals is null;
         var root = OutputFolder.FindResults(results) ?? results;
         return new ArmsJob
         {
@@ -51,7 +51,7 @@ internal static class StudyExplainer
 
         var main = arms.FirstOrDefault(k => k.Arm == ArmNames.Federated);
         return [.. arms.Where(k => k == main || (ArmNames.SiteOf(k.Arm) is not null
-            && (!study.Protocol.Plan.HasTotals || File.Exists(Path.Combine(results, ArmRunner.ModelFile(k))))))
+            && File.Exists(Path.Combine(results, ArmRunner.ModelFile(k)))))
             .OrderBy(k => ArmNames.OrderOf(k.Arm)).Select(k =>
         {
             var file = Path.Combine(results, ArmRunner.ModelFile(k));

@@ -46,7 +46,7 @@ internal sealed class RunSession : IDisposable
         return handler.Handle(spec.Order, inputs, progress, cancellation).Update;
     }
 
-    /// <summary>Tests the final federated model, and the site's own and fine-tuned ones, on the site's test patients.</summary>
+    /// <summary>Tests the final federated model, and the site's own one, on the site's test patients.</summary>
     /// <exception cref="LamellaException">The test failed.</exception>
     public ImmutableArray<SiteScore> Score(ScoreJob spec, Action<StepProgress> progress, CancellationToken cancellation)
     {
@@ -55,10 +55,9 @@ internal sealed class RunSession : IDisposable
         if (totals is not null)
             DurableFile.Replace(Path.Combine(folder.LocalOf(study, Run), StartSpec.ScalingName), totals.Write);
         using var file = Open(spec, JobFolder.Model)!;
-        var published = Safetensors.Read(file, shape.Finished.Shared(), "The final model");
+        var published = Safetensors.Read(file, shape.Finished, "The final model");
         using var fits = Open(spec, JobFolder.Control);
-        var weights = fits is not null ? FoldModels.Read(protocol, Run, fits)
-            : shape.Members > 1 ? published : handler.WithLocalWeights(published, shape.Manifest.InitialWeights(Run.Seed));
+        var weights = fits is not null ? FoldModels.Read(protocol, Run, fits) : published;
         return scoring.Score(weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, spec.Tally, progress,
             cancellation);
     }

@@ -17,7 +17,7 @@ public class OneRoundTests
         Assert.Equal(result.Model, round.ModelSha256);
 
         // What crossed the line is weights: the model out, and the masked delta back, at 4 and 8 bytes a parameter.
-        var weights = 4L * federation.Shape.Manifest.SharedCount;
+        var weights = 4L * federation.Shape.Manifest.TotalCount;
         Assert.All(round.Sites, s => Assert.InRange(s.BytesIn, weights, weights + 2048));
         Assert.All(round.Sites, s => Assert.InRange(s.BytesOut, 2 * weights, (2 * weights) + 2048));
 

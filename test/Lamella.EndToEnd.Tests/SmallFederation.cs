@@ -33,7 +33,7 @@ internal sealed class SmallFederation : IDisposable
 
     public InputSpec Inputs { get; } = new() { Bags = new BagInput { Dimension = Dimension } };
 
-    public ModelShape Shape => ModelShape.Create(Head, Inputs, Task, 0, Training.KeepLocal);
+    public ModelShape Shape => ModelShape.Create(Head, Inputs, Task, 0);
 
     public IReadOnlyList<(string Site, List<Example> Patients)> Hospitals { get; init; } = [("alpha", Patients("alpha", 7)),
         ("beta", Patients("beta", 10)), ("gamma", Patients("gamma", 5))];
@@ -81,7 +81,7 @@ internal sealed class SmallFederation : IDisposable
     public async Task<(FinishedRun Result, float[] Model)> RunAsync(Action<RoundOutcome>? finished = null,
         CancellationToken cancellation = default)
     {
-        var shared = Shape.Manifest.Shared();
+        var shared = Shape.Manifest;
         using var handlers = new Handlers(this);
         var samples = Hospitals.ToDictionary(h => new SiteId(h.Site), h => (1L, (long)h.Patients.Count));
         await using var federation = new InProcessFederation(folder.FullName, Protocol, samples, handlers, TimeProvider.System);

@@ -24,27 +24,6 @@ public sealed class MaskedGradientTests
             pair => Assert.Equal(pair.First * repeated.Count, pair.Second, 1e-4));
     }
 
-    [Theory]
-    [InlineData(0, "linear")]
-    [InlineData(1, "linear")]
-    [InlineData(2, "linear")]
-    [InlineData(3, "linear")]
-    [InlineData(0, "mlp")]
-    public void One_more_patient_moves_a_clipped_sum_by_the_clip_at_most(int task, string head)
-    {
-        var (shape, patients) = (ShapeOf(task, head), Draw(12));
-        ImmutableArray<double>? cuts = Tasks[task] is SurvivalTask ? [1, 3] : null;
-        float[] weights = [.. shape.Manifest.InitialWeights(3), .. new float[cuts?.Length + 1 ?? 0]];
-        using var trainer = new LocalTrainer(shape, Tasks[task], SampleStudy.Of("any", []).Training);
-        double[] Sum(int count) => head == "linear" ? trainer.RegressionOf(patients[..count]).SumClipped(weights, 1, cuts)
-            : trainer.SumClipped(weights, patients[..count], "site", 1, 1, CancellationToken.None);
-
-        var moves = Enumerable.Range(1, patients.Count - 1).Select(n =>
-            Math.Sqrt(Sum(n + 1).Zip(Sum(n), (a, b) => (a - b) * (a - b)).Sum()));
-
-        Assert.Equal(PrivacySpec.Clip, moves.Max(), 1e-5);
-    }
-
     private static ModelShape ShapeOf(int task, string head) =>
         ModelShape.Create(HeadPresets.Create(head), new InputSpec { Clinical = ["x"] }, Tasks[task], Width);
 

@@ -10,8 +10,6 @@ public sealed class CrossCheckTests
     [InlineData("clinical: all", "clinical: [age, age]", "inputs.clinical[1]", "given twice")]
     [InlineData("clinical: all", "clinical: []", "inputs", "nothing to predict from")]
     [InlineData("clinical: all", "clinical: all, bags: {dimension: 8}", "inputs.fusion", "not how they meet")]
-    [InlineData("clinical: all", "clinical: all, fusion: early, bags: {dimension: 8, standardise: harmonised}", "inputs.bags.standardise",
-        "one harmonised, the other federated")]
     [InlineData("clinical: all", "clinical: all, fusion: late", "inputs.fusion", "nothing to fuse")]
     [InlineData("{kind: binary, outcome: relapse, positive: yes}", "{kind: binary, outcome: relapse, positive: maybe}", "task.positive",
         "not a code")]
@@ -27,20 +25,7 @@ public sealed class CrossCheckTests
     [InlineData("quorum: {sites: 2}", "quorum: {required: [north, nowhere]}", "quorum.required[1]", "not a training site")]
     [InlineData("quorum: {sites: 2}", "quorum: {required: [away]}", "quorum.required[0]", "not a training site")]
     [InlineData("quorum: {sites: 2}", "quorum: {required: [north, north]}", "quorum.required[1]", "given twice")]
-    [InlineData("quorum: {sites: 2}", "normFactor: 1", "normFactor", "does not fit")]
-    [InlineData("quorum: {sites: 2}", "late: {weight: 0}", "late.weight", "does not fit")]
-    [InlineData("quorum: {sites: 2}", "late: {weight: 1.5}", "late.weight", "does not fit")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: medain}", "aggregation.kind", "Did you mean")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: median, trim: .1}", "aggregation.trim", "")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: trimmed-mean, trim: .5}", "aggregation.trim", "does not fit")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: trimmed-mean, trim: .2}", "aggregation.trim", "none would be left")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: krum, hostile: 1}", "aggregation.hostile",
-        "needs 5 training sites, this study has 2")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: krum}", "aggregation.hostile", "missing")]
-    [InlineData("quorum: {sites: 2}", "aggregation: {kind: norm-clip, norm: 0}", "aggregation.norm", "does not fit")]
-    [InlineData("batch: 8", "batch: 8\n  keepLocal: [head.bias]", "training.keepLocal", "external site")]
     [InlineData("batch: 8", "batch: 8\n  classWeights: [1, 2, 3]", "training.classWeights", "3 weights are given for 2 classes")]
-    [InlineData("batch: 8", "batch: 8\n  updatePrecision: int8", "training.updatePrecision", "int8")]
     [InlineData("batch: 8", "batch: 8\n  tilesPerStep: 5", "training.tilesPerStep", "not the tiles")]
     [InlineData("batch: 8", "batch: 8\n  roundEpochs: 1", "training", "Both roundSteps and roundEpochs")]
     [InlineData("batch: 8", "batch: 8\n  earlyStopping: {share: .5, patience: 2}", "training.earlyStopping.share", "does not fit")]
@@ -72,15 +57,15 @@ public sealed class CrossCheckTests
         Assert.True(fault.Line > 0);
     }
 
-    [Theory]
-    [InlineData("keepLocal: [head.bias]", "- {kind: fedavg}", "cannot be returned to")]
-    [InlineData("accumulate: 1", "- {kind: cyclic}", "judged by another site's patients")]
-    public void Early_stopping_is_refused_where_rounds_cannot_be_compared_or_returned_to(string training, string strategy, string words)
+    [Fact]
+    public void The_quorum_is_read_with_its_sites_in_order()
     {
-        var text = StudyTexts.With("batch: 8", $"batch: 8\n  earlyStopping: {{share: .2, patience: 2}}\n  {training}")
-            .Replace("- {kind: fedavg}", strategy);
+        var text = StudyTexts.With("quorum: {sites: 2}", "quorum: {sites: 2, sampleShare: .6, required: [south, north]}");
 
-        Assert.Contains(ProtocolReader.Read(text).Faults, f => f.Path == "training.earlyStopping" && f.Wrong.Contains(words));
+        var quorum = ProtocolReader.ParseOrThrow(text, "the test").Quorum;
+
+        Assert.Equal((2, .6), (quorum.Sites, quorum.SampleShare));
+        Assert.Equal([new SiteId("north"), new SiteId("south")], quorum.Required!.Value);
     }
 
     [Fact]

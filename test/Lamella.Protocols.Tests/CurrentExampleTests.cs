@@ -7,30 +7,17 @@ public sealed partial class CurrentExampleTests
 {
     private static readonly string[] Hospitals = ["alder", "birch", "cedar"];
 
-    /// <summary>The samples that earlier releases had. Scripts and result folders rely on their hashes.</summary>
-    private static readonly Dictionary<string, string> Released = new()
-    {
-        ["camelyon16.yaml"] = "d09bacc63e51ed73",
-        ["camelyon16-small.yaml"] = "bb7845453a522676",
-        ["idc.yaml"] = "c1162279850d1012",
-        ["idc-regression.yaml"] = "de067a6b57e655d6",
-        ["musk1.yaml"] = "bdc45d231146a0cf",
-        ["musk1-regression.yaml"] = "b4456d7ca2be9284",
-        ["pcam-slides.yaml"] = "0e6f482e96154e35",
-        ["tcga-brca.yaml"] = "ab8da00f8a16edd4",
-        ["tcga-brca-regression.yaml"] = "daa9e09747d50851",
-    };
-
+    /// <summary>The hashes are those of 0.6.0. Results and approvals of its drafts rely on them.</summary>
     [Theory]
-    [MemberData(nameof(SampleTests.Names), MemberType = typeof(SampleTests))]
-    public void A_sample_is_a_current_draft_or_keeps_its_released_hash(string file)
+    [InlineData("response.yaml", "1d62fdc3cfebdd83")]
+    [InlineData("response-private.yaml", "c0a3957898748617")]
+    [InlineData("slides.yaml", "fc36999f65c0c7dd")]
+    public void A_sample_for_hospitals_is_a_current_draft_and_keeps_its_hash(string file, string hash)
     {
         var sample = ProtocolReader.ReadOrThrow(Locate($"samples/{file}"));
 
-        if (Released.TryGetValue(file, out var hash))
-            Assert.StartsWith(hash, ProtocolEncoding.Hash(sample));
-        else
-            AssertIsDraft(sample);
+        AssertIsDraft(sample);
+        Assert.StartsWith(hash, ProtocolEncoding.Hash(sample));
     }
 
     [Theory]
@@ -46,7 +33,7 @@ public sealed partial class CurrentExampleTests
     [Fact]
     public void The_starting_policy_accepts_the_composed_head_of_the_sample_with_slides()
     {
-        var sample = ProtocolReader.ReadOrThrow(Locate("samples/pcam-slides.yaml"), ["reporting.minimumCell=5", "training.batch=16"]);
+        var sample = ProtocolReader.ReadOrThrow(Locate("samples/pcam-slides.yaml"), ["training.batch=16"]);
 
         Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, sample));
     }

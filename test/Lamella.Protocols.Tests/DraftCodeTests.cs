@@ -48,16 +48,6 @@ public sealed class DraftCodeTests
         Assert.Equal(["age", "response"], Read(Draft([Death, Response])).Dictionary.Select(variable => variable.Name));
 
     [Theory]
-    [InlineData("dictionary.cause_of_death.knownAt=diagnosis")]
-    [InlineData("include=[{variable: cause_of_death, codes: [tumour]}]")]
-    public void A_setting_can_use_an_unused_column(string setting) =>
-        Assert.Contains("tumour", Find(Read(Draft([Death, Response]), setting), "cause_of_death").Codes);
-
-    [Fact]
-    public void An_index_counts_the_unused_columns() =>
-        Assert.Equal("Remission", Find(Read(Draft([Death, Response]), "dictionary.2.meaning=Remission"), "response").Meaning);
-
-    [Theory]
     [InlineData(4, false)]
     [InlineData(5, true)]
     public void A_code_of_five_patients_without_an_outcome_stays(int patients, bool stays)

@@ -94,8 +94,6 @@ public sealed class DraftRecipeTests
 
     [Theory]
     [InlineData("analyses.version=3", "analyses.version")]
-    [InlineData("secureAggregation=~", "split")]
-    [InlineData("analyses.version=~", "split.testSet")]
     [InlineData("split.testSet=false", "split.outsideTestSet")]
     [InlineData("split.outsideTestSet=[h0]", "split.outsideTestSet")]
     [InlineData("split.outsideTestSet=[h3, h3]", "split.outsideTestSet")]

@@ -26,9 +26,8 @@ public sealed class SampleTests : FolderTests
 
         Assert.Equal(39, CovariateLayout.Columns(protocol).Length);
         Assert.Equal((5, 100, 8), (protocol.Training.Rounds, protocol.Training.RoundSteps, protocol.Training.Batch));
-        Assert.Equal(["FedAvg", "FedProx", "Scaffold", "FedAdagrad", "FedAdam", "FedYogi", "Cyclic"],
-            protocol.Strategies.Select(s => s.Name));
-        Assert.Equal([.1, .1, .01, .01, .01, .01, .01],
+        Assert.Equal(["FedAvg", "FedProx", "Scaffold", "FedAdagrad", "FedAdam", "FedYogi"], protocol.Strategies.Select(s => s.Name));
+        Assert.Equal([.1, .1, .01, .01, .01, .01],
             protocol.Strategies.Select(s => (s.Optimiser ?? protocol.Training.Optimiser).LearningRate));
         Assert.All(protocol.Strategies, s => Assert.Equal(OptimiserKind.Sgd, (s.Optimiser ?? protocol.Training.Optimiser).Kind));
         Assert.Equal([1.0, .1, .1], protocol.Strategies.OfType<FedOptSpec>().Select(s => s.ServerLearningRate));

@@ -15,13 +15,13 @@ public sealed class StartTests
         .Replace("quorum: {sites: 2}", "baselines: {local: false, ensemble: false, pooled: false}");
 
     [Fact]
-    public void A_study_without_rounds_asks_hospitals_for_test_results_alone()
+    public void A_study_without_rounds_asks_hospitals_for_test_results_and_totals_alone()
     {
         var protocol = ProtocolReader.Read(Evaluation).Protocol!;
         Assert.True(protocol.IsEvaluation);
-        Assert.Equal([SiteMetrics.TestMetrics], SiteMetrics.AskedBy(protocol));
-        Assert.Equal((0, 0, 0), (RunLength.BytesOfSite(protocol), RunLength.Rounds(protocol, protocol.Strategies[0]),
-            StudyTraffic.Of(protocol).UpdateCount));
+        Assert.Equal([SiteMetrics.Analyses, SiteMetrics.ExactTotals, SiteMetrics.TestMetrics], SiteMetrics.AskedBy(protocol));
+        Assert.Equal(0, RunLength.Rounds(protocol, protocol.Strategies[0]));
+        Assert.DoesNotContain(protocol.Plan.Methods[0].Releases, release => release.Kind != RoundKind.Tally && release.Count > 0);
         Assert.Equal(["away", "north", "south"], protocol.MainSites.Select(s => s.Value));
     }
 
@@ -31,11 +31,7 @@ public sealed class StartTests
     [InlineData("{id: south, role: external}", "{id: south}", "sites")]
     [InlineData("- {kind: fedavg}", "- {kind: fedavg, rounds: 3}", "strategies")]
     [InlineData("pooled: false", "pooled: true", "baselines.pooled")]
-    [InlineData("pooled: false", "pooled: false, fineTuned: true", "baselines.fineTuned")]
     [InlineData("batch: 8", "batch: 8\n  earlyStopping: {share: .2, patience: 2}", "training.earlyStopping")]
-    [InlineData("standardise: federated", "standardise: harmonised", "start")]
-    [InlineData("{kind: seeded, testShare: 0.3}", "{kind: folds, folds: 3}", "split")]
-    [InlineData("baselines:", "tune: {folds: 2, settings: [training.batch=4]}\nbaselines:", "tune")]
     [InlineData("baselines:", "reporting: {verdict: {}}\nbaselines:", "reporting.verdict")]
     [InlineData("model: 0123", "model: 012", "start.model")]
     public void What_a_test_of_a_finished_model_cannot_have_is_one_fault(string part, string replacement, string path)

@@ -46,7 +46,7 @@ internal sealed class DeepMilSites : IDisposable
         }).Weights;
         var delta = new float[model.Length];
         System.Numerics.Tensors.TensorPrimitives.Subtract(trained, model, delta);
-        return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], [], null),
+        return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], null),
             update => Safetensors.Write(update, shape.Manifest, [(UpdateLayout.Delta, delta)]),
             new("", 0, NetworkRounds.Samples, 0, RealSizeStudy.Steps, null, null, 0, file.Length)).Update;
     }

@@ -144,7 +144,7 @@ internal sealed class NetworkRounds : IAsyncDisposable
         };
         coordinator = await RunningCoordinator.StartAsync(
             CoordinatorFolder.Create(Path.Combine(folder, "hub"), settings, TimeProvider.System), hear: Hear);
-        var manifest = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, 0, protocol.Training.KeepLocal).Manifest.Shared();
+        var manifest = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, 0).Manifest;
         for (var i = 0; i < protocol.Sites.Length; i++)
             await StartSiteAsync(protocol.Sites[i].Id, i, manifest, train);
         await coordinator.AskAsync(c =>

@@ -22,7 +22,7 @@ internal sealed class NoTraining(ParameterManifest manifest, int number)
         var (order, received) = (round.Order, Read(job.GetInputFile(JobFolder.Model)));
         piece.AsSpan().Fill((number + 1) * 1e-6f);
         piece[0] = order.Round * 1e-9f;
-        return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], [], null), Write,
+        return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], null), Write,
             new UpdateMade("", 0, NetworkRounds.Samples, order.Round - 1, 1, null, null, 0, received)).Update;
     }
 

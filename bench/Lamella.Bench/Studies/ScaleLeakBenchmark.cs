@@ -35,7 +35,7 @@ internal sealed class ScaleLeakBenchmark : IBenchmark
             var files = names.Select(name => Path.Combine(source, "pt_files", Path.ChangeExtension(name, "pt")));
             var options = new BagReadOptions { Declared = PooledBaseline.Contract };
             var tiles = files.SelectMany(file => BagFile.Read(file, options).Features.ToArray()).ToArray();
-            return new PooledBag(new MemoryBag(tiles, PooledBaseline.Contract.Dimension), ReusableSums.Pool).GetRow();
+            return new PooledBag(new MemoryBag(tiles, PooledBaseline.Contract.Dimension), NoisySums.Pool).GetRow();
         }
     }
 

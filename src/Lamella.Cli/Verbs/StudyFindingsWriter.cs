@@ -76,12 +76,8 @@ internal static class StudyFindingsWriter
         DescribeModels(protocol, isLocal, output);
         var seeds = $"; {(protocol.Seeds.Length == 1 ? "seed" : "seeds")} {string.Join(", ", protocol.Seeds)}";
         var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
-        output.WriteLine($"  trainings   {trainings:N0} {protocol.Setting.Federated}".TrimEnd() + (protocol.Tune is { } tune
-            ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : "")
-            + (protocol.Split is CrossValidation { Folds: > 1 } folds
-                ? FoldFits.AveragesFolds(protocol) ? $", each with the models of {folds.Folds} folds at once"
-                    : $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model"
-                : "") + seeds);
+        var federated = $"{trainings:N0} {protocol.Setting.Federated}".TrimEnd();
+        output.WriteLine($"  trainings   {federated}{DescribeFolds(protocol)}{seeds}");
         if (isLocal)
             output.WriteLine($"  figures     exact on this computer; before you propose it, check with --policy {DefaultPolicy.Name}");
         else if (!protocol.IsEvaluation)
@@ -90,6 +86,15 @@ internal static class StudyFindingsWriter
             output.WriteLine($"  held out    {Disclosure.DescribeHeldOut(protocol, group)}");
 
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
+    }
+
+    private static string DescribeFolds(StudyProtocol protocol)
+    {
+        if (protocol.Split is not CrossValidation { Folds: > 1 } folds)
+            return "";
+        return FoldFits.AveragesFolds(protocol)
+            ? $", each with the models of {folds.Folds} folds at once"
+            : $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model";
     }
 
     private static string DescribeNoise(StudyProtocol protocol) => protocol.Texts.NameNoise() is { } noise ? $"; {noise}" : "";

@@ -28,7 +28,7 @@ internal sealed record RunPlan
             Protocol = method.Model,
             Strategy = method.Strategy,
             Model = method.Shape.Manifest,
-            Manifest = method.Shape.Manifest.Shared(),
+            Manifest = method.Shape.Manifest,
             TotalRounds = RunLength.Rounds(protocol, method.Spec),
         };
     }

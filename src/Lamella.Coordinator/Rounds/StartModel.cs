@@ -10,7 +10,7 @@ internal static class StartModel
         if (protocol.Start is not { } start)
             return;
         using (var model = blobs.OpenRead(start.Model))
-            Safetensors.Read(model, UpdateLayout.ShapeOf(protocol).Finished.Shared(), "The model that the study starts from");
+            Safetensors.Read(model, UpdateLayout.ShapeOf(protocol).Finished, "The model that the study starts from");
         if (start.Scaling is null)
             return;
         using var sums = blobs.OpenRead(start.Scaling);

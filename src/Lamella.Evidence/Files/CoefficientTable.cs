@@ -43,7 +43,7 @@ internal static class CoefficientTable
         var p = model.Protocol;
         if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || FoldFits.CountMembers(p) > 1)
             return [];
-        var manifest = UpdateLayout.ShapeOf(p).Manifest.Shared();
+        var manifest = UpdateLayout.ShapeOf(p).Manifest;
         var columns = new List<(ulong Seed, float[] Weights)>();
         foreach (var seed in p.Seeds)
         {

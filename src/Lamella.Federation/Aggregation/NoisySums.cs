@@ -29,7 +29,13 @@ internal static class NoisySums
     /// <summary>A column counts as sparse below this interquartile range, in deviations. A normal one has 1.35.</summary>
     private const double SparseRange = 0.5;
 
-    /// <param name="rows">Each patient's statistics of <see cref="ReusableSums.Pool"/> [patients][width].</param>
+    /// <summary>
+    /// The statistics that are summed. The scales of pooled rows and of single tiles both follow from them, so that no model needs sums of
+    /// its own.
+    /// </summary>
+    public static readonly ImmutableArray<TileStatistic> Pool = [TileStatistic.Mean, TileStatistic.Spread, TileStatistic.Quartiles];
+
+    /// <param name="rows">Each patient's statistics of <see cref="Pool"/> [patients][width].</param>
     public static ColumnSums Create(IReadOnlyList<ReadOnlyMemory<float>> rows, int width, DrawSource draws)
     {
         long patients = rows.Count < MinPatients ? 0 : rows.Count;
@@ -52,6 +58,23 @@ internal static class NoisySums
         return new ColumnSums([.. Enumerable.Repeat(patients, width + 1)], [.. sums], [.. squares]);
     }
 
+    /// <summary>Gets the sums of the columns that a model receives.</summary>
+    public static ColumnSums Select(ColumnSums totals, BagInput input)
+    {
+        if (input.SummedPool is { } pool)
+            return pool.Select(Of).Aggregate((first, next) => first.Append(next));
+
+        // The mean square of a patient's tiles is their squared mean plus their squared spread.
+        var (mean, spread) = (Of(TileStatistic.Mean), Of(TileStatistic.Spread));
+        return mean with { SumOfSquares = [.. mean.SumOfSquares.Zip(spread.SumOfSquares, (m, s) => m + s)] };
+
+        ColumnSums Of(TileStatistic statistic)
+        {
+            var first = input.Dimension * Pool.TakeWhile(s => s != statistic).Sum(BagInput.RowsOf);
+            return totals.Slice(first..(first + (input.Dimension * BagInput.RowsOf(statistic))));
+        }
+    }
+
     /// <summary>Gets the variance of the noise in a total, over that at one hospital: the sum of the hospitals' squared shares.</summary>
     public static double GetNoiseShare(ColumnSums totals) => totals.Sum[^1] / Math.Pow(Math.Max(1, totals.Count[^1]), 2);
 
@@ -61,7 +84,7 @@ internal static class NoisySums
     /// </summary>
     private static Column[] DescribeColumns(IReadOnlyList<ReadOnlyMemory<float>> rows, int width)
     {
-        var features = width / ReusableSums.Pool.Sum(BagInput.RowsOf);
+        var features = width / Pool.Sum(BagInput.RowsOf);
         Column[] columns = [.. Enumerable.Range(0, width).Select(c => DescribeBounded([.. rows.Select(row => (double)row.Span[c])]))];
         var varying = columns.Take(features).Select(column => column.Deviation).Where(deviation => deviation > 0).Order().ToList();
         var median = varying.ElementAtOrDefault(varying.Count / 2);

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Follows a chain of blocks from its input to the task's outputs and collects parameters and faults.</summary>
-internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates, ImmutableArray<string> keepLocal)
+internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates)
 {
     /// <summary>Number of tiles for the memory estimate when the protocol sets no limit.</summary>
     private const int UncappedTiles = 10_000;
@@ -57,7 +57,7 @@ internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpe
             UsesBags = usesBags,
             Fusion = fusion,
             Outputs = task.Outputs,
-            Manifest = new ParameterManifest(KeepLocal(parameters)),
+            Manifest = new ParameterManifest(parameters),
         };
     }
 
@@ -146,37 +146,5 @@ internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpe
             Faults.Add($"Training on a bag of {tiles:N0} tiles needs about {megabytes:N0} MB; the limit is {model.MaxBagMegabytes:N0} MB.");
             IsTooLarge = true;
         }
-    }
-
-    private IEnumerable<ParameterSpec> KeepLocal(List<ParameterSpec> parameters)
-    {
-        var local = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var pattern in keepLocal)
-        {
-            var hits = parameters.Where(p => Matches(p.Name, pattern)).Select(p => p.Name).ToList();
-            if (hits.Count == 0)
-                Faults.Add($"keepLocal: unknown parameter '{pattern}'. Parameters: {string.Join(", ", parameters.Select(p => p.Name))}.");
-            local.UnionWith(hits);
-        }
-
-        if (local.Count == parameters.Count)
-            Faults.Add("keepLocal contains every parameter, so that nothing would be trained together.");
-        return parameters.Select(p => p with { IsLocal = local.Contains(p.Name) });
-    }
-
-    private bool Matches(string name, string pattern) => pattern switch
-    {
-        "normalisation" => IsNormalisation(name),
-        [.. var prefix, '*'] => name.StartsWith(prefix, StringComparison.Ordinal),
-        _ => name == pattern,
-    };
-
-    private bool IsNormalisation(string name)
-    {
-        if (name.EndsWith(".norm.weight", StringComparison.Ordinal) || name.EndsWith(".norm.bias", StringComparison.Ordinal))
-            return true;
-        var block = name[..name.LastIndexOf('.')];
-        return model.Blocks.Select((b, i) => (b, name: b.Name is { Length: > 0 } n ? n : $"b{i + 1}"))
-            .Any(x => x.b is LayerNormBlock && x.name == block);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class ModelExposure
 
     public double MaxDropout => shape.Blocks.Max(block => block.Exposure.Dropout);
 
-    /// <summary>Gets whether the trial attack can read every input: each must enter a shared linear layer unchanged.</summary>
+    /// <summary>Gets whether the trial attack can read every input: each must enter a linear layer unchanged.</summary>
     public bool CanBeAttacked
     {
         get
@@ -37,8 +37,7 @@ internal sealed class ModelExposure
             if (shape.Fusion == Fusion.Late && PatientLayer.FindLateFusion(shape) is null)
                 return false;
             var entries = shape.Blocks.Index().Where(block => block.Index == 0 || block.Item.TakesCovariates);
-            var areUnchanged = entries.All(entry => ReceivesUnchanged(entry.Index));
-            return areUnchanged && PatientLayer.Of(shape).All(IsShared);
+            return entries.All(entry => ReceivesUnchanged(entry.Index));
         }
     }
 
@@ -54,7 +53,4 @@ internal sealed class ModelExposure
         var receiver = shape.Blocks.Skip(firstBlock).FirstOrDefault(block => block.Exposure is not { PassesInput: true, Dropout: 0 });
         return receiver is { Exposure.DirectLayers.IsEmpty: false };
     }
-
-    private bool IsShared(PatientLayer layer) =>
-        !shape.Manifest.Parameters.Any(parameter => parameter.IsLocal && (parameter.Name == layer.Weight || parameter.Name == layer.Bias));
 }

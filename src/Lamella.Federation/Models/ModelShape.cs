@@ -57,14 +57,12 @@ internal sealed record ModelShape
     /// <summary>Creates the shape of a head.</summary>
     /// <param name="model">The head.</param>
     /// <param name="covariates">Number of covariate columns after encoding; 0 without a table.</param>
-    /// <param name="keepLocal">Parameters kept at the site: names, prefixes ending in <c>*</c>, or the word <c>normalisation</c>.</param>
     /// <exception cref="LamellaException">
     /// The head is too large (<see cref="ErrorCodes.ModelTooLarge"/>) or invalid (<see cref="ErrorCodes.ProtocolInvalid"/>).
     /// </exception>
-    public static ModelShape Create(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates,
-        ImmutableArray<string> keepLocal = default)
+    public static ModelShape Create(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates)
     {
-        var builder = new ManifestBuilder(model, inputs, task, covariates, keepLocal.IsDefault ? [] : keepLocal);
+        var builder = new ManifestBuilder(model, inputs, task, covariates);
         var shape = builder.Build();
         if (builder.Faults.Count > 0)
         {
@@ -77,10 +75,9 @@ internal sealed record ModelShape
     }
 
     /// <summary>Validates a head: gets all faults, one sentence each. Arguments as in <see cref="Create"/>.</summary>
-    public static ImmutableArray<string> Check(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates,
-        ImmutableArray<string> keepLocal = default)
+    public static ImmutableArray<string> Check(ModelSpec model, InputSpec inputs, TaskSpec task, int covariates)
     {
-        var builder = new ManifestBuilder(model, inputs, task, covariates, keepLocal.IsDefault ? [] : keepLocal);
+        var builder = new ManifestBuilder(model, inputs, task, covariates);
         builder.Build();
         return [.. builder.Faults];
     }

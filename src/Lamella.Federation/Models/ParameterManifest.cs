@@ -22,8 +22,7 @@ internal enum InitLaw
 /// <param name="Shape">Row-major shape; every dimension at least 1.</param>
 /// <param name="Law">Distribution of its initial values.</param>
 /// <param name="Scale">Scale of that distribution; 0 for constants.</param>
-/// <param name="IsLocal">Whether it stays at the site: it is never in a published model or an update.</param>
-internal sealed record ParameterSpec(string Name, ImmutableArray<int> Shape, InitLaw Law, double Scale, bool IsLocal = false)
+internal sealed record ParameterSpec(string Name, ImmutableArray<int> Shape, InitLaw Law, double Scale)
 {
     /// <summary>Gets the number of values.</summary>
     public int Count => Shape.Aggregate(1, (product, extent) => checked(product * extent));
@@ -31,36 +30,31 @@ internal sealed record ParameterSpec(string Name, ImmutableArray<int> Shape, Ini
 
 /// <summary>
 /// The names, shapes and initial distributions of a model's parameters. Weights are one flat float32 array in this order, row-major within
-/// each tensor: shared parameters first, then local ones.
+/// each tensor.
 /// </summary>
 internal sealed class ParameterManifest
 {
     /// <summary>Creates the manifest from parameters in model order.</summary>
     public ParameterManifest(IEnumerable<ParameterSpec> parameters)
     {
-        Parameters = [.. parameters.OrderBy(p => p.IsLocal)];
+        Parameters = [.. parameters];
         var duplicate = Parameters.GroupBy(p => p.Name, StringComparer.Ordinal).FirstOrDefault(g => g.Count() > 1);
         if (duplicate is not null)
             throw new ArgumentException($"Two parameters are named '{duplicate.Key}'.", nameof(parameters));
-        SharedCount = Parameters.Where(p => !p.IsLocal).Sum(p => p.Count);
-        TotalCount = SharedCount + Parameters.Where(p => p.IsLocal).Sum(p => p.Count);
+        TotalCount = Parameters.Sum(p => p.Count);
         Offsets = [.. Parameters.Select((_, i) => Parameters.Take(i).Sum(p => p.Count))];
     }
 
-    /// <summary>Gets the parameters: shared ones first, then local ones.</summary>
+    /// <summary>Gets the parameters.</summary>
     public ImmutableArray<ParameterSpec> Parameters { get; }
 
     /// <summary>Gets the start of each parameter in the flat array.</summary>
     public ImmutableArray<int> Offsets { get; }
 
-    /// <summary>Gets the number of shared values.</summary>
-    public int SharedCount { get; }
+    public int SharedCount => TotalCount;
 
     /// <summary>Gets the number of all values.</summary>
     public int TotalCount { get; }
-
-    /// <summary>Gets the manifest without the local parameters.</summary>
-    public ParameterManifest Shared() => SharedCount == TotalCount ? this : new(Parameters.Where(p => !p.IsLocal));
 
     /// <summary>
     /// Gets the SHA-256 of names, shapes and distributions, lower-case hex: weights of models with the same digest are interchangeable.
@@ -69,8 +63,7 @@ internal sealed class ParameterManifest
     {
         var text = new StringBuilder("lamella-manifest=1\n");
         foreach (var p in Parameters)
-            text.Append(CultureInfo.InvariantCulture,
-                $"{p.Name} [{string.Join(',', p.Shape)}] {p.Law} {p.Scale:R} {(p.IsLocal ? "local" : "shared")}\n");
+            text.Append(CultureInfo.InvariantCulture, $"{p.Name} [{string.Join(',', p.Shape)}] {p.Law} {p.Scale:R} shared\n");
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())));
     }
 

@@ -16,7 +16,7 @@ internal static class UpdateLayout
     public static IReadOnlyList<string> Parts(IFederatedStrategy strategy) => strategy.HasControl ? [Delta, Control] : [Delta];
 
     /// <summary>Gets the number of shared parameters of all models together.</summary>
-    public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
+    public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
     public static long Length(StudyProtocol protocol, string strategy) => protocol.Plan[strategy].UpdateBytes;
@@ -29,14 +29,15 @@ internal static class UpdateLayout
     /// </summary>
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
         HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
-            protocol.EachModel().Sum(m => (long)ShapeOf(m).Finished.SharedCount) * sizeof(float))
+            protocol.EachModel().Sum(m => (long)ShapeOf(m).Finished.TotalCount) * sizeof(float))
         + protocol.Plan.Methods.Max(m => m.Layout.Fits is not { } fits ? m.Layout.Tally?.Format.Count * sizeof(long) ?? 0
             : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, m.Name));
 
     /// <summary>Gets the model that a study trains.</summary>
     public static ModelShape ShapeOf(StudyProtocol protocol) => protocol.Models is not null
         ? throw new ArgumentException($"The study has several models; choose one with {nameof(StudyModels.ForModel)}.", nameof(protocol))
-        : ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length,
-            protocol.Training.KeepLocal) with
-        { Members = FoldFits.CountMembers(protocol) };
+        : ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length) with
+        {
+            Members = FoldFits.CountMembers(protocol),
+        };
 }

@@ -2,12 +2,12 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// Divides the noise of perturbation among the training hospitals. Variances add up, so each of K hospitals adds 1 / √K of the standard
-/// deviation. But one of two hospitals can subtract its own part from a sum, so in version 2 of the analyses each adds all of it.
+/// deviation. But one of two hospitals can subtract its own part from a sum, so each adds all of it.
 /// </summary>
 internal static class NoiseShares
 {
     /// <summary>Gets whether each training hospital's own noise is all that a sum needs.</summary>
-    public static bool EachAddsAll(StudyProtocol study) => study.Plan.Recipe.AddsFullNoise(study.MainSites.Length);
+    public static bool EachAddsAll(StudyProtocol study) => study.MainSites.Length < SecureAggregationSpec.UsualMinSites;
 
     /// <summary>Counts the hospitals whose noise makes up the declared noise together.</summary>
     /// <param name="sites">The training hospitals of the attempt.</param>

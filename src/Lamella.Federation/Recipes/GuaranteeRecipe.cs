@@ -20,7 +20,6 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
     [
         .. MaskRequirements.OfMasks(Study),
         .. MaskRequirements.OfMaskedTraining(Study),
-        .. MaskRequirements.OfVersion(Study),
         .. MaskRequirements.OfTestSet(Study),
         .. GuaranteeRequirements.Of(Study, models),
     ];
@@ -41,8 +40,6 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
         Plan.AddCountNoise(patients, draws.Open((ulong)patients, Purposes.PatientCountNoise));
 
     public override bool WithholdsScores(bool trains) => true;
-
-    public override bool NeedsOwnScores(bool trains) => false;
 
     public override string DescribeReaders() => Plan.Sum.MinSites switch
     {

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// The recipe that drafts have by default: secure aggregation without differential privacy. Regressions and networks are
 /// cross-validated, and the report follows from masked totals of each group of patients.
 /// </summary>
-internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
+internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
 {
     public override Protection Protection =>
         Study is { SecureAggregation.Blur: true, IsEvaluation: false } ? Protection.Perturbation : Protection.None;
@@ -16,16 +16,14 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
     public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
 
-    public override bool CanRunLocally =>
-        Study is { Sites.Length: 1, Analyses.Version: AnalysesSpec.NewestVersion, Inputs.SmallestGroup: null }
-        && (Study.IsEvaluation || TrainsOwnModel);
+    public override bool CanRunLocally => Study.Sites.Length == 1 && (Study.IsEvaluation || TrainsOwnModel);
 
     /// <summary>Gets whether one hospital's own model would be the study's model: no baseline may set them apart.</summary>
     private bool TrainsOwnModel => Study is
     {
         Sites: [{ Role: SiteRole.Train }],
         Split: CrossValidation,
-        Baselines: { Epochs: 0, Batch: 0, Optimiser: null, FineTuned: not true },
+        Baselines: { Epochs: 0, Batch: 0, Optimiser: null },
     };
 
     public override List<(bool Applies, MaskConflict Conflict)> ListRequirements(int models)
@@ -39,7 +37,6 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
             rows.AddRange(MaskRequirements.OfFolds(Study));
         }
 
-        rows.AddRange(MaskRequirements.OfVersion(Study));
         rows.AddRange(MaskRequirements.OfTestSet(Study));
         rows.AddRange(MaskRequirements.OfAnalyses(Study));
         return rows;
@@ -47,14 +44,14 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
 
     public override TrainingMethod CreateMethod(StrategySpec spec)
     {
-        if (Study.IsEvaluation && Plan.Sum.IsMasked)
+        if (Study.IsEvaluation)
             return new FinishedModel(Plan, spec);
         if (spec is not LbfgsSpec)
             return new LocalSteps(Plan, spec);
         return Protection == Protection.Perturbation ? new PerturbedGradient(Plan, spec) : new ExactGradient(Plan, spec);
     }
 
-    public override TallyPlan? CreateTally(StudyProtocol model) => new MaskedTallyPlan(model);
+    public override TallyPlan CreateTally(StudyProtocol model) => new MaskedTallyPlan(model);
 
     public override bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds) =>
         Convergence.IsReached(strategy, rounds);
@@ -65,9 +62,6 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     public override long ReportPatients(long patients, DrawSource draws) => patients;
 
     public override bool WithholdsScores(bool trains) => false;
-
-    /// <summary>A training hospital's patients count in the totals, however few they are.</summary>
-    public override bool NeedsOwnScores(bool trains) => !trains;
 
     public override string DescribeGuarantee() => "Nothing bounds what can be learned about a single patient.";
 }

@@ -82,6 +82,22 @@ internal static class RetiredKeys
         ];
         return rows.Where(row => row.IsUsed).Select(row => row.Key);
     }
+
+    /// <summary>Refuses to read a stored study's patients again if a retired key decided how they were split or encoded.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
+    public static void RequireReadableInputs(StudyProtocol study)
+    {
+        List<RetiredKey> deciding = [Folds, Harmonised, SmallestGroup, KeepLocal];
+
+        // Without totals, a cross-validation dealt its folds in another order.
+        if (study is { Split: CrossValidation, Analyses: null })
+            deciding.Add(OlderTotals);
+        if (Find(study).Intersect(deciding).FirstOrDefault() is not { } key)
+            return;
+        throw new LamellaException(ErrorCodes.ProtocolInvalid,
+            $"The study {study.Study} has '{key.Name}', which is retired, so its own patients cannot be read as it read them.",
+            $"Its report and its passport still open. To study its patients, run it again. {key.Remedy}");
+    }
 }
 
 /// <param name="Name">The key, with its value if other values still run.</param>

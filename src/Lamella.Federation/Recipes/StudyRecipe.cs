@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// A kind of study: how it trains, what it tallies, what it needs of a protocol, and what it spends of its patients (ADR 44).
-/// A member with a body is what both current recipes do. Validation and the number of hospitals are parameters of every recipe.
+/// Validation and the number of hospitals are parameters of every recipe.
 /// </summary>
 internal abstract class StudyRecipe(TrainingPlan plan)
 {
@@ -19,7 +19,7 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     public abstract ImmutableArray<SiteId> ChargedSites { get; }
 
     /// <summary>Gets the hospitals that take part in rounds: those that train, and those that only add to the totals.</summary>
-    public virtual ImmutableArray<SiteId> SummingSites => [.. Study.Sites.Select(site => site.Id)];
+    public ImmutableArray<SiteId> SummingSites => [.. Study.Sites.Select(site => site.Id)];
 
     /// <summary>Gets how many times the usual number of patients the report's figures need, to stand out from the noise.</summary>
     public virtual int PatientFactor => 1;
@@ -43,14 +43,14 @@ internal abstract class StudyRecipe(TrainingPlan plan)
 
     public abstract TrainingMethod CreateMethod(StrategySpec spec);
 
-    /// <summary>Creates the totals that follow a model's training; null for none.</summary>
-    public abstract TallyPlan? CreateTally(StudyProtocol model);
+    /// <summary>Creates the totals that follow a model's training.</summary>
+    public abstract TallyPlan CreateTally(StudyProtocol model);
 
     /// <summary>Gets whether a run has come to its end; null if nobody can tell.</summary>
     public abstract bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds);
 
     /// <summary>Finds the group of a hospital's held-out patients; null if it has none in a masked sum.</summary>
-    public virtual PatientGroup? FindHeldOut(SiteSpec site)
+    public PatientGroup? FindHeldOut(SiteSpec site)
     {
         if (Study.Split is CrossValidation split && split.HasTestSetAt(site.Id))
             return PatientGroup.TestSet;
@@ -62,33 +62,14 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     /// <param name="eligible">Those who train or are tested, without a held-out test set.</param>
     public abstract ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut);
 
-    /// <summary>Draws the fold of a hospital's first patient, so that small hospitals do not all fill the same folds.</summary>
-    public virtual int DrawFirstFold(int folds, RandomStream draws) => draws.NextInt(folds);
-
-    /// <summary>Gets whether a hospital trains a model of its own.</summary>
-    /// <param name="outcomes">The outcomes of its training patients.</param>
-    public virtual bool HasOwnModel(IReadOnlyCollection<float> outcomes) => TallyRules.HasOwnModel(Study, outcomes);
-
     /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
     /// <param name="draws">The hospital's secret draws for the study.</param>
     public abstract long ReportPatients(long patients, DrawSource draws);
 
-    /// <summary>Gets whether each of so many hospitals adds all the noise. One of two can subtract its own part from a sum.</summary>
-    public virtual bool AddsFullNoise(int hospitals) => hospitals < SecureAggregationSpec.UsualMinSites;
-
     /// <summary>Gets whether a hospital may not sign exact figures of its own.</summary>
     public abstract bool WithholdsScores(bool trains);
 
-    /// <summary>Gets whether a hospital with too few patients for figures of its own may be missing from the report.</summary>
-    public abstract bool NeedsOwnScores(bool trains);
-
-    /// <summary>Gets whether pathologists may count the tissue of a model.</summary>
-    public virtual bool CanReviewTiles(string strategy) => Study.ChoosesPrimary() || IsNamedPrimary(strategy);
-
-    /// <summary>Limits the counts of tissue that the protocol asks for to what all the study's sites can read.</summary>
-    public virtual TileCounts LimitTileCounts(TileCounts counts) => counts;
-
-    /// <summary>Says who can read the updates of a study with masks.</summary>
+    /// <summary>Says who can read the updates of the study.</summary>
     public virtual string DescribeReaders() => plan.Sum.MinSites switch
     {
         1 => "only one hospital trains, so the coordinator sees its model updates and sums",
@@ -98,6 +79,4 @@ internal abstract class StudyRecipe(TrainingPlan plan)
 
     /// <inheritdoc cref="Disclosure.DescribeGuarantee"/>
     public abstract string DescribeGuarantee();
-
-    protected bool IsNamedPrimary(string strategy) => strategy == (Study.Primary ?? Study.Strategies[0].Name);
 }

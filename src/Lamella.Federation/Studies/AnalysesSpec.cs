@@ -11,12 +11,12 @@ public sealed record AnalysesSpec
     internal const int NewestVersion = 2;
 
     /// <summary>
-    /// Gets which totals the hospitals send; null: those of Lamella 0.3.0. In version 2, held-out patients get the same masked totals as
-    /// those who train, and the score of the slides is adjusted for all clinical data.
+    /// Gets which totals the hospitals send. A new protocol has version 2, in which held-out patients get the same masked totals as those
+    /// who train. A stored one without a version is retired.
     /// </summary>
     public int? Version { get; init; }
 
-    /// <summary>Gets whether counts are exact wherever all hospitals agree to that; null: all totals carry noise.</summary>
+    /// <summary>Gets whether counts are exact wherever all hospitals agree to that; null: in a new protocol, yes.</summary>
     public bool? Exact { get; init; }
 
     /// <summary>Gets the probabilities from which a patient of a binary task is called positive; null: none.</summary>
@@ -42,9 +42,6 @@ public sealed record AnalysesSpec
 
     /// <summary>Gets the model of the updated study with which the new ones are compared on the new patients; null: none.</summary>
     public string? EarlierModel { get; init; }
-
-    /// <summary>Gets whether the tally is that of version 2 or later.</summary>
-    internal bool IsFull => Version >= 2;
 
     /// <summary>Gets the variables that the analyses read besides the outcome.</summary>
     internal ImmutableArray<string> ListVariables() => [.. (AdjustFor ?? []).Union((Subgroups ?? []).Select(group => group.Variable))];

@@ -10,18 +10,12 @@ internal sealed record Capability(string Key, string What, string? Remedy)
 {
     private static readonly (Func<StudyProtocol, bool> IsUsed, Capability Capability)[] SimulatedOnly =
     [
-        (p => p.Tune is not null, new("tune", "settings to choose from",
-            "Choose in a simulation, for example on public data: ./lamella simulate STUDY --data FOLDER --out RESULTS. Write the chosen "
-            + "settings into the protocol, and remove 'tune'.")),
-        (p => p.Inputs.IsHarmonised, new("standardise: harmonised", "inputs that are harmonised by sums of each outcome's patients",
-            "Scale inputs with 'standardise: site' instead.")),
         (HasSeveralSums, new("standardise: federated", "models that need different sums over the same patients",
             "Scale bags with 'standardise: noisy', and clinical variables with 'standardise: declared'.")),
         (p => p.Plan.Methods.Any(m => m.Custom is not null), new("kind: custom", "a strategy whose code a program brings",
             "Choose one of the strategies of docs/reference/study-protocol.md: no code travels to hospitals.")),
         (p => p.Baselines.Ensemble, new("baselines.ensemble", "an ensemble of the hospitals' own models", null)),
         (p => p.Baselines.Pooled, new("baselines.pooled", "a model trained on pooled data", null)),
-        (p => p.Baselines.LeftOut is true, new("baselines.leftOut", "models trained without each hospital", null)),
     ];
 
     /// <summary>Gets the reason why hospitals cannot run a study with this setting.</summary>
@@ -34,8 +28,7 @@ internal sealed record Capability(string Key, string What, string? Remedy)
     public static IEnumerable<Capability> Skipped(StudyProtocol protocol) => UsedBy(protocol).Where(c => c.Remedy is null);
 
     /// <summary>Gets the baselines that hospitals train: those that are not <see cref="Skipped"/>.</summary>
-    public static BaselineSpec WithoutSkipped(BaselineSpec baselines) =>
-        baselines with { Ensemble = false, Pooled = false, LeftOut = null };
+    public static BaselineSpec WithoutSkipped(BaselineSpec baselines) => baselines with { Ensemble = false, Pooled = false };
 
     private static IEnumerable<Capability> UsedBy(StudyProtocol protocol) =>
         SimulatedOnly.Where(row => row.IsUsed(protocol)).Select(row => row.Capability);

@@ -18,21 +18,15 @@ public enum Standardisation
     /// <summary>With the typical value and spread that the dictionary declares; no patient data are used.</summary>
     Declared,
 
-    /// <summary>
-    /// So that all sites have a common mean and spread after the outcome's effect was set aside; possible only in simulations, because it
-    /// needs sums by outcome.
-    /// </summary>
+    /// <summary>Retired: only stored protocols have it.</summary>
     Harmonised,
 
-    /// <summary>
-    /// Only for bags: like <see cref="Federated"/>, from one set of sums that scales every model and every later study on the same slides
-    /// (<see cref="ReusableSums"/>).
-    /// </summary>
+    /// <summary>Retired: only stored protocols have it. Their models apply it like <see cref="Noisy"/>.</summary>
     Reusable,
 
     /// <summary>
-    /// Only for bags: like <see cref="Reusable"/>, with bounded values and noise (<see cref="NoisySums"/>). A site releases one set for
-    /// each extraction contract.
+    /// Only for bags: like <see cref="Federated"/>, from one set of bounded sums with noise. It scales every model and every later study
+    /// on the same slides, and a site releases one set for each extraction contract.
     /// </summary>
     Noisy,
 }
@@ -134,10 +128,10 @@ public sealed record BagInput
     private bool HasOneSet => Standardise is Standardisation.Reusable or Standardisation.Noisy;
 
     /// <summary>Gets the bags as they are summed.</summary>
-    public BagInput AsSummed() => HasOneSet ? this with { Pool = ReusableSums.Pool } : this;
+    public BagInput AsSummed() => HasOneSet ? this with { Pool = NoisySums.Pool } : this;
 
     /// <summary>Gets the scale of the model's columns from the bags' sums over all sites.</summary>
-    internal Standardiser GetScale(ColumnSums totals) => Standardiser.FromSums([HasOneSet ? ReusableSums.Select(totals, this) : totals]);
+    internal Standardiser GetScale(ColumnSums totals) => Standardiser.FromSums([HasOneSet ? NoisySums.Select(totals, this) : totals]);
 
     /// <summary>Gets the value of each feature above which tiles are counted for shares: its mean over training patients.</summary>
     /// <param name="scale">The scale from sums.</param>
@@ -179,15 +173,8 @@ public sealed record BagInput
 }
 
 /// <summary>The inputs of the prediction: clinical variables, bags, or both.</summary>
-/// <remarks>
-/// The smallest group exists because an exact gradient's entry for a rare code describes the few who have it. It is a margin and no
-/// proof: combinations of three columns are not checked. Rounding the gradients instead would hide little.
-/// </remarks>
 public sealed record InputSpec
 {
-    /// <summary>The <see cref="SmallestGroup"/> of drafts.</summary>
-    public const int UsualSmallestGroup = 10;
-
     private readonly Standardisation? statedScale;
 
     /// <summary>Gets the names of dictionary variables, in column order; each known at diagnosis.</summary>
@@ -206,10 +193,7 @@ public sealed record InputSpec
     /// <summary>Gets whether <see cref="Standardise"/> was set. Otherwise a new protocol gets the default.</summary>
     internal bool StatesScale => statedScale is not null;
 
-    /// <summary>
-    /// Gets how many training patients of a hospital must have a code, or a 0 or 1, for it to be a predictor there; null: one. What a model
-    /// learns of a smaller group describes single patients.
-    /// </summary>
+    /// <inheritdoc cref="StudyProtocol.Tune"/>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal int? SmallestGroup { get; init; }
@@ -228,10 +212,6 @@ public sealed record InputSpec
 
     /// <summary>Gets whether any of the sums are exact.</summary>
     internal bool HasExactSums => Standardise == Standardisation.Federated || (UsesSums && !HasNoisySums);
-
-    /// <summary>Gets whether inputs are harmonised between sites.</summary>
-    [JsonIgnore]
-    public bool IsHarmonised => Standardise == Standardisation.Harmonised || Bags?.Standardise == Standardisation.Harmonised;
 
     /// <summary>Gets how bags and clinical variables are combined; <see cref="Fusion.None"/> unless there are both.</summary>
     public Fusion Fusion { get; init; } = Fusion.None;

@@ -10,14 +10,14 @@ public sealed record SecureAggregationSpec
     public bool Blur { get; init; } = true;
 
     /// <summary>
-    /// Gets how many patients of a single hospital keep a column in the model; null: no number does. The column's sums can then describe
+    /// Gets how many patients of a single hospital keep a column in the model; null: 30 in a new protocol. The column's sums can then describe
     /// that hospital alone.
     /// </summary>
     public int? CommonCode { get; init; }
 
     /// <summary>
-    /// Gets whether a rare code is merged with its neighbour on a scale, or else counts as unknown. Null: it shares its weight with the
-    /// variable's last code.
+    /// Gets whether a rare code is merged with its neighbour on a scale, or else counts as unknown. Otherwise it shares its weight with
+    /// the variable's last code. Null: in a new protocol, yes.
     /// </summary>
     public bool? MergeRareCodes { get; init; }
 
@@ -27,6 +27,6 @@ public sealed record SecureAggregationSpec
     /// <summary>Gets the number of attempts that one approval covers.</summary>
     public int Attempts { get; init; } = 3;
 
-    /// <summary>Gets the fewest hospitals that a study's sums can include; 1 without masks.</summary>
+    /// <summary>Gets the fewest hospitals that a study's sums can include.</summary>
     public static int GetMinSites(StudyProtocol protocol) => protocol.Plan.Sum.MinSites;
 }

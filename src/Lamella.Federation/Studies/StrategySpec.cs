@@ -118,13 +118,8 @@ public sealed record FedAvgMSpec : StrategySpec
     internal override string Describe() => $"server momentum {Momentum} (Hsu et al. 2019), server learning rate {ServerLearningRate}";
 }
 
-/// <summary>
-/// Cyclic weight transfer, Chang et al. 2018: in each round the sites train one after the other on the same model, in site-id order.
-/// </summary>
-internal sealed record CyclicSpec : StrategySpec
-{
-    internal override string Describe() => "the hospitals train one after the other on the same model (Chang et al. 2018)";
-}
+/// <summary>A retired strategy, which only stored protocols have.</summary>
+internal sealed record CyclicSpec : StrategySpec;
 
 /// <summary>A program's own strategy. Only a simulation can run it, because no code travels to hospitals.</summary>
 public sealed record CustomStrategySpec : StrategySpec
@@ -165,7 +160,7 @@ public sealed record LbfgsSpec : StrategySpec
     /// </summary>
     public bool? ChooseRidge { get; init; }
 
-    /// <summary>Gets whether <see cref="ChooseRidge"/> averages the penalties by their losses. Null: it takes the best one.</summary>
+    /// <summary>Gets whether <see cref="ChooseRidge"/> averages the penalties by their losses. A new protocol always does.</summary>
     public bool? BlendRidge { get; init; }
 
     /// <summary>Gets by how much the penalised loss may still fall when a fit ends, as a multiple of the usual limit. Null: 1.</summary>

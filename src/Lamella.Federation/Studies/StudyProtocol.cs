@@ -39,7 +39,7 @@ public sealed record StudyProtocol
     /// <summary>Gets whether patients without a bag are excluded; null: such a patient is an error.</summary>
     public bool? RequireSlides { get; init; }
 
-    /// <summary>Gets the stain of the slides that the study uses; null or <c>any</c>: every stain.</summary>
+    /// <summary>Gets the stain of the slides that the study uses; <c>any</c>: every stain; null: H&amp;E.</summary>
     public string? Stain { get; init; }
 
     /// <summary>Gets what is predicted.</summary>
@@ -72,38 +72,19 @@ public sealed record StudyProtocol
     /// <summary>Gets the models to compare the federated ones with; null fields fall back to <see cref="Training"/>.</summary>
     public required BaselineSpec Baselines { get; init; }
 
-    /// <summary>Gets the settings to choose from on training patients; null: the protocol's own.</summary>
-    [JsonInclude]
-    internal TuneSpec? Tune { get; init; }
-
     /// <summary>Gets which sites must contribute to close a round.</summary>
     public QuorumSpec Quorum { get; init; } = new();
 
-    /// <summary>Gets the rule that combines the sites' deltas; null: the strategy's weighted mean.</summary>
-    [JsonInclude]
-    internal AggregationSpec? Aggregation { get; init; }
-
-    /// <summary>Gets how updates are masked; null: the coordinator sees each hospital's update.</summary>
+    /// <summary>Gets how updates are masked; null: as in a draft.</summary>
     public SecureAggregationSpec? SecureAggregation { get; init; }
 
     /// <summary>Gets the guarantee of differential privacy; null for none.</summary>
     public PrivacySpec? Privacy { get; init; }
 
-    /// <summary>Gets the use of late updates; null: they are set aside.</summary>
-    [JsonInclude]
-    internal LateSpec? Late { get; init; }
-
-    /// <summary>
-    /// Gets the maximum norm of an update, as a multiple of its round's median, above 1; null: 10. Applies to rounds with at least three
-    /// updates.
-    /// </summary>
-    [JsonInclude]
-    internal double? NormFactor { get; init; }
-
     /// <summary>Gets the metrics, intervals and suppression.</summary>
     public ReportingSpec Reporting { get; init; } = new();
 
-    /// <summary>Gets the figures over all hospitals; null: a report rests on the figures of single hospitals.</summary>
+    /// <summary>Gets the figures over all hospitals; null: as in a draft.</summary>
     public AnalysesSpec? Analyses { get; init; }
 
     /// <summary>Gets the model that runs start from; null: its weights are drawn.</summary>
@@ -114,6 +95,22 @@ public sealed record StudyProtocol
     /// the patients who were not in that study.
     /// </summary>
     public string? Updates { get; init; }
+
+    /// <summary>Gets one of the <see cref="RetiredKeys"/>. Only a stored protocol has it, and it is kept for the hash.</summary>
+    [JsonInclude]
+    internal JsonElement? Tune { get; init; }
+
+    /// <inheritdoc cref="Tune"/>
+    [JsonInclude]
+    internal JsonElement? Aggregation { get; init; }
+
+    /// <inheritdoc cref="Tune"/>
+    [JsonInclude]
+    internal JsonElement? Late { get; init; }
+
+    /// <inheritdoc cref="Tune"/>
+    [JsonInclude]
+    internal double? NormFactor { get; init; }
 
     /// <summary>Gets the cohorts that have tested the finished models on the same computer. Only a report's copy has any.</summary>
     internal ImmutableArray<SiteId> AddedCohorts { get; init; } = [];

@@ -127,9 +127,9 @@ public sealed record TrainingSpec
     /// <summary>Gets the maximum number of a patient's tiles in a training step, drawn again at each; null: all.</summary>
     public int? TilesPerStep { get; init; }
 
-    /// <summary>Gets the numbers in which sites send their updates; null: float32.</summary>
+    /// <inheritdoc cref="StudyProtocol.Tune"/>
     [JsonInclude]
-    internal UpdatePrecision? UpdatePrecision { get; init; }
+    internal string? UpdatePrecision { get; init; }
 
     /// <summary>Gets the number of mini-batches whose gradients are averaged before a step; 1: no averaging.</summary>
     public int Accumulate { get; init; } = 1;
@@ -146,9 +146,7 @@ public sealed record TrainingSpec
     /// <summary>Gets the early-stopping settings; null: none.</summary>
     public EarlyStopping? EarlyStopping { get; init; }
 
-    /// <summary>
-    /// Gets the parameters that stay at the site: names, name prefixes ending in <c>*</c>, or the word <c>normalisation</c>.
-    /// </summary>
+    /// <inheritdoc cref="StudyProtocol.Tune"/>
     [JsonInclude]
     internal ImmutableArray<string> KeepLocal { get; init; } = [];
 
@@ -171,24 +169,13 @@ public sealed record BaselineSpec
     /// <summary>Gets whether a model is trained on all sites' rows together; possible only in simulations.</summary>
     public bool Pooled { get; init; } = true;
 
-    /// <summary>
-    /// Gets whether federated models are also trained without each hospital and tested there; possible only in simulations. Null: no.
-    /// </summary>
+    /// <inheritdoc cref="StudyProtocol.Tune"/>
     [JsonInclude]
     internal bool? LeftOut { get; init; }
 
-    /// <summary>
-    /// Gets whether each site also trains the federated model further on its own patients, and tests that model on its own test patients.
-    /// Null: no.
-    /// </summary>
+    /// <inheritdoc cref="StudyProtocol.Tune"/>
     [JsonInclude]
     internal bool? FineTuned { get; init; }
-
-    /// <summary>Number of passes over a site's training patients in which a network is fine-tuned.</summary>
-    public const int FineTuningPasses = 5;
-
-    /// <summary>Learning rate of fine-tuning, as a share of the strategy's.</summary>
-    public const double FineTuningRate = 0.1;
 
     /// <summary>
     /// Gets the number of passes over the training patients for local and pooled models; 0: rounds x steps as in the federated runs.
@@ -211,12 +198,10 @@ public sealed record ReportingSpec
     /// <summary>Gets the number of bootstrap replicates of each interval.</summary>
     public int Bootstrap { get; init; } = 1000;
 
-    /// <summary>Gets the rule that decides whether the federated model is better; null: deployed sites sign no comparison.</summary>
+    /// <summary>Gets the rule that decides whether the federated model is better; null: a margin of .05.</summary>
     public VerdictSpec? Verdict { get; init; }
 
-    /// <summary>
-    /// Gets in how many ranges of predicted probability deployed sites count their test patients; null: they sign no calibration.
-    /// </summary>
+    /// <inheritdoc cref="StudyProtocol.Tune"/>
     [JsonInclude]
     internal int? ProbabilityBins { get; init; }
 
@@ -231,10 +216,7 @@ public sealed record ReportingSpec
     public bool PermuteOutcome { get; init; }
 }
 
-/// <summary>
-/// Asks every site to sign by how much the federated model is better than its own, and decides by the mean over sites
-/// (docs/explanations/verdicts.md).
-/// </summary>
+/// <summary>How the federated model is compared with the hospitals' own (docs/explanations/verdicts.md).</summary>
 public sealed record VerdictSpec
 {
     /// <summary>Gets the difference in the first metric that does not matter; null: the study does not ask for "not inferior".</summary>

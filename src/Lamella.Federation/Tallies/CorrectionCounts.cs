@@ -5,7 +5,7 @@ internal static class CorrectionCounts
 {
     private const string Name = "corrections";
 
-    public static bool IsDeclared(StudyProtocol model) => model.Analyses is { CountCorrections: true, IsFull: true };
+    public static bool IsDeclared(StudyProtocol model) => model.Analyses is { CountCorrections: true };
 
     public static Tally Declare()
     {

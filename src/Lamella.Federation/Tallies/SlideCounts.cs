@@ -10,7 +10,7 @@ internal static class SlideCounts
 
     private static readonly ImmutableArray<SlideUse> Uses = [SlideUse.Used, SlideUse.NotSelected, SlideUse.OtherStain, SlideUse.Copy];
 
-    public static bool IsDeclared(StudyProtocol model) => model is { Stain: not null, Analyses.IsFull: true };
+    public static bool IsDeclared(StudyProtocol model) => model.Stain is not null;
 
     public static Tally Declare()
     {

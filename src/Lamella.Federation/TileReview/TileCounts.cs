@@ -63,7 +63,7 @@ internal sealed record TileCounts(long Patients, int Readers, double? Kappa, Imm
     {
         if (protocol.Reporting.TileCategories is null || run.Seed != protocol.Seeds[0])
             return false;
-        return protocol.Plan.Recipe.CanReviewTiles(run.Strategy);
+        return protocol.ChoosesPrimary() || run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name);
     }
 
     /// <summary>Gets whether the numbers are possible, and no more than a study asks for.</summary>

@@ -36,7 +36,7 @@ internal sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, lo
     /// <summary>A site keeps a run's files for as long as the run needs them, so it downloads each at most once.</summary>
     private static double SumDownloads(TrainingMethod method)
     {
-        double model = new VectorFormat(method.Shape.Finished.Shared(), [""]).Length;
+        double model = new VectorFormat(method.Shape.Finished, [""]).Length;
         var control = method.Layout.Fits?.WeightsBytes ?? (method.Strategy.HasControl ? model : 0);
         var published = model + control + RunLength.SumsBytes(method.Model);
 

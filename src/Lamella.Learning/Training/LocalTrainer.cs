@@ -172,33 +172,6 @@ internal sealed class LocalTrainer : IDisposable
         return regression.Value.Gradient;
     }
 
-    /// <summary>
-    /// Computes the sum of the patients' gradients, each clipped to <see cref="PrivacySpec.Clip"/>. One that is not finite counts as zero.
-    /// </summary>
-    /// <param name="step">The step, for dropout and the draw of tiles.</param>
-    public double[] SumClipped(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, DrawSource draws, ulong seed, long step,
-        CancellationToken cancellation)
-    {
-        Load(weights);
-        var masks = new DropoutMasks(draws.KeyOf(seed, Purposes.Dropout));
-        var tiles = training.TilesPerStep is { } most ? new TileDraws(draws.KeyOf(seed, Purposes.StepTiles), most) : null;
-        using var inputs = new ExampleTensors(examples, [.. Enumerable.Range(0, examples.Count)], 1, shape, bags, options.ReadAhead, tiles);
-        using var gradient = CreateGradient(inputs, masks, largestBatch: 1);
-        masks.Begin(step);
-        tiles?.Begin(step);
-        var sum = new double[weights.Length];
-        for (var patient = 0; patient < examples.Count; patient++)
-        {
-            parameters.ClearGradients();
-            gradient.Add([patient], 1, cancellation);
-            parameters.CollectGradients();
-            if (Math.Sqrt(SquaredDistance.Of(parameters.Gradients)) is var norm && double.IsFinite(norm))
-                WeightedSum.Add(sum, parameters.Gradients, Math.Min(1, PrivacySpec.Clip / norm));
-        }
-
-        return sum;
-    }
-
     /// <summary>Computes the gradient of each raw output of each patient, without dropout [patients x outputs][places].</summary>
     /// <param name="places">The weights whose slopes are wanted.</param>
     internal double[][] GetOutputGradients(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, int[] places, DrawSource draws)
@@ -274,12 +247,12 @@ internal sealed class LocalTrainer : IDisposable
     private void Check(TrainingJob job)
     {
         var correction = job.Correction;
-        var shared = shape.Manifest.SharedCount;
-        if (correction.ProximalWeight != 0 && correction.Reference.Length != shared)
-            throw new ArgumentException($"The proximal reference has {correction.Reference.Length} values instead of {shared}.",
+        var count = shape.Manifest.TotalCount;
+        if (correction.ProximalWeight != 0 && correction.Reference.Length != count)
+            throw new ArgumentException($"The proximal reference has {correction.Reference.Length} values instead of {count}.",
                 nameof(job));
-        if (!correction.AdditiveGradient.IsEmpty && correction.AdditiveGradient.Length != shared)
-            throw new ArgumentException($"The additive gradient has {correction.AdditiveGradient.Length} values instead of {shared}.",
+        if (!correction.AdditiveGradient.IsEmpty && correction.AdditiveGradient.Length != count)
+            throw new ArgumentException($"The additive gradient has {correction.AdditiveGradient.Length} values instead of {count}.",
                 nameof(job));
     }
 

@@ -70,40 +70,6 @@ internal sealed class RegressionGradient
         ? [.. GetSlopesAt(scores).Select((slope, i) => slope * patientWeights[i / outputs])]
         : SurvivalSlopes.OfWeightedCox(scores, outcomes, patientWeights));
 
-    /// <summary>
-    /// Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>. One
-    /// that is not finite counts as zero: a model that overflows for a single patient must not make the round fail.
-    /// </summary>
-    /// <param name="weights">The model's parameters; in a survival study, followed by the baseline of each interval.</param>
-    /// <param name="cuts">The times between the intervals of a survival study; null for other tasks.</param>
-    public double[] SumClipped(ReadOnlySpan<float> weights, double unit, ImmutableArray<double>? cuts)
-    {
-        var size = outputs * (width + 1);
-        var slopes = cuts is null ? Array.ConvertAll(GetSlopes(weights), slope => slope / unit) : new double[outcomes.Length];
-        var (scores, baselines) = (cuts is null ? [] : Score(weights), new double[weights.Length - size]);
-        for (var patient = 0; patient < outcomes.Length; patient++)
-        {
-            var own = slopes.AsSpan(patient * outputs, outputs);
-            var intervals = cuts is null ? [] : SurvivalSlopes.OfIntervals(scores[patient], outcomes[patient], cuts.Value, weights[size..]);
-            own[0] += intervals.Sum();
-            var squares = (own.ToArray().Sum(s => s * s) * (1 + SquaredDistance.Of(rows.AsSpan(patient * width, width))))
-                + intervals.Sum(s => s * s);
-            if (!double.IsFinite(squares))
-            {
-                own.Clear();
-                continue;
-            }
-
-            var factor = Math.Min(1, PrivacySpec.Clip / Math.Sqrt(squares));
-            foreach (ref var slope in own)
-                slope *= factor;
-            for (var interval = 0; interval < intervals.Length; interval++)
-                baselines[interval] += factor * intervals[interval];
-        }
-
-        return [.. Sum(slopes), .. baselines];
-    }
-
     /// <summary>Computes the sum of some patients' weighted losses; Cox's loss counts each of them once.</summary>
     /// <param name="scores">The raw outputs of all patients.</param>
     /// <param name="patientWeights">The weight of each patient; 0 leaves the patient out.</param>

@@ -45,7 +45,6 @@ internal static class CohortReader
         ImmutableArray<string> gaps = [.. PatientValues.DescribeGaps(protocol, consenting)];
         notes.AddRange(gaps);
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
-        var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
         var withOutcome = patients.Count;
         ImmutableArray<CohortPatient> heldOut = [];
         if (protocol.Split is CrossValidation crossValidation && crossValidation.HasTestSetAt(site))
@@ -56,10 +55,10 @@ internal static class CohortReader
             heldOut = external ? [] : marked.Test;
         }
 
-        var (train, test) = Split(outer, protocol, draws, map, external, patients, joined, problems, notes); // (3)
+        var (train, test) = Split(protocol, seed, draws, map, external, patients, joined, problems, notes); // (3)
         var validation = PatientSplit.DrawValidation(protocol, site, draws, patients, train);
-        if (!validation.IsEmpty && outer.Split is not ColumnSplit)
-            (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, outer, protocol.Task, draws));
+        if (!validation.IsEmpty && protocol.Split is SeededSplit seeded)
+            (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, seeded, protocol.Task, draws, seed));
         problems.ThrowIfAny();
         if (withOutcome == 0 && !selected.Doubts.IsEmpty)
             throw DataDoubt.ToException(selected.Doubts);
@@ -76,18 +75,16 @@ internal static class CohortReader
         var placed = train.Union(test).ToList();
         var split = placed.Count;
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
-        var trainedUnderAnySeed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
+        var trainedUnderAnySeed = protocol.Split.IsSameForAllSeeds ? train : [.. patients];
         var summed = protocol.Plan.Recipe.SelectBooked(trainedUnderAnySeed, [.. patients], heldOut);
-        train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
+        train = Limit(train, map.Limit, site, draws, seed, notes);                                                  // (4)
         var unplaced = ListUnplaced(selected.Patients.Except(heldOut), placed, kept: train.Union(test));
         (string Reason, int Patients)[] excluded = [
             .. selected.Excluded,
             (ExclusionReasons.NoSet, withOutcome - split - heldOut.Length),
             (ExclusionReasons.Limit, split - train.Union(test).Count())];
         if (protocol.Reporting.PermuteOutcome)
-            train = Permute(train, draws, outer.Seed);
-        if (protocol.Split is FoldSplit { Within: not null } inner)
-            (train, test) = Divide(train, PatientSplit.Fold(train, inner, protocol.Task, draws, seed));
+            train = Permute(train, draws, seed);
         var drawn = new Cohort(site, train, test, Notes: [])
         {
             Drawn = [.. train.Select(p => p.Id)],
@@ -96,7 +93,7 @@ internal static class CohortReader
             Summed = summed,
             TestShare = folds > 0 ? 1.0 / folds : (double)test.Length / Math.Max(1, split),
             DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
-                first: protocol.Plan.Recipe.DrawFirstFold(folds, draws.Open(deal, Purposes.FirstFold))) : null,
+                first: draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
             HeldOut = heldOut,
             DrawnHeldOut = [.. heldOut.Select(p => p.Id)],
             Gaps = gaps,
@@ -116,15 +113,6 @@ internal static class CohortReader
         var mayBeEmpty = external && withOutcome > 0 && protocol.Split is CrossValidation { TestSet: true };
         if (!mayBeEmpty && !testsNewPatients)
             RequirePatients(site, external, cohort.Train, [.. cohort.Test, .. heldOut], notes);
-
-        // Where the report rests on totals, a small hospital counts like any other.
-        if (protocol.Plan.Recipe.NeedsOwnScores(trains: true))
-        {
-            NoteClasses(protocol.Task, "training", cohort.Train, notes);
-            NoteClasses(protocol.Task, "test", cohort.Test, notes);
-            if (WithheldNote.Of(protocol, external ? null : outer.Split, cohort.Test, consenting) is { } withheld)
-                notes.Add(withheld);
-        }
 
         return cohort with { Notes = [.. notes.Distinct()] };
     }
@@ -215,20 +203,25 @@ internal static class CohortReader
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Split(
-        OuterSplit split, StudyProtocol protocol, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients,
+        StudyProtocol protocol, ulong seed, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients,
         JoinedTables joined, CohortProblems problems, List<string> notes)
     {
-        if (external && (split.Split is not ColumnSplit || map.Split is null))
+        if (external && (protocol.Split is not ColumnSplit || map.Split is null))
             return ([], [.. patients]);
-        if (split.Split is ColumnSplit)
+        if (protocol.Split is ColumnSplit)
         {
             var marked = SplitByMarks(map, patients, joined, problems, notes);
             return external ? ([], [.. patients.Intersect(marked.Train.Concat(marked.Test))]) : marked;
         }
 
-        return split.Split is CrossValidation ? ([.. patients], [.. patients])
-            : Divide(patients, protocol.Plan.Guarantee is null ? PatientSplit.DrawBeside([], patients, split, protocol.Task, draws)
-                : PatientSplit.DrawEach(patients, (SeededSplit)split.Split, draws, split.Seed));
+        // In a cross-validation, every patient trains and is tested.
+        if (protocol.Split is not SeededSplit seeded)
+            return ([.. patients], [.. patients]);
+
+        var test = protocol.Plan.Guarantee is null
+            ? PatientSplit.Draw(patients, seeded, protocol.Task, draws, seed)
+            : PatientSplit.DrawEach(patients, seeded, draws, seed);
+        return Divide(patients, test);
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) SplitByMarks(
@@ -284,13 +277,5 @@ internal static class CohortReader
                 + $"{string.Join(" ", notes)}".TrimEnd(), "In the site's map, check the filter, the values for train and test, and "
                 + "the codes of the outcome." + (external || test.IsEmpty ? ""
                     : $" A hospital with too few patients for this split can only test: set sites.{site}.role=external"));
-    }
-
-    private static void NoteClasses(TaskSpec task, string part, ImmutableArray<CohortPatient> patients, List<string> notes)
-    {
-        if (patients.IsEmpty && part == "test")
-            notes.Add("This site has no test patients, so its metrics are undefined.");
-        else if (task is not RegressionTask && patients.Length > 0 && patients.Select(p => p.OutcomeValue).Distinct().Count() == 1)
-            notes.Add($"All {patients.Length} {part} patients have the same {(task is SurvivalTask ? "event status" : "class")}.");
     }
 }

@@ -14,13 +14,12 @@ internal static class PatientSplit
     }
 
     /// <summary>Draws a test set from the patients who do not validate.</summary>
-    public static HashSet<string> DrawBeside(ImmutableHashSet<string> validation, IReadOnlyList<CohortPatient> patients, OuterSplit split,
-        TaskSpec task, DrawSource draws)
+    public static HashSet<string> DrawBeside(ImmutableHashSet<string> validation, IReadOnlyList<CohortPatient> patients, SeededSplit split,
+        TaskSpec task, DrawSource draws, ulong seed)
     {
         var others = patients.Where(p => !validation.Contains(p.Id)).ToList();
-        return split.Split is SeededSplit seeded
-            ? Draw(others, seeded with { TestShare = seeded.TestShare * ((double)patients.Count / others.Count) }, task, draws, split.Seed)
-            : Fold(others, (FoldSplit)split.Split, task, draws, split.Seed);
+        var shareOfOthers = split.TestShare * ((double)patients.Count / others.Count);
+        return Draw(others, split with { TestShare = shareOfOthers }, task, draws, seed);
     }
 
     /// <summary>Draws a test set, stratified by class or event.</summary>
@@ -38,14 +37,6 @@ internal static class PatientSplit
         }
 
         return test;
-    }
-
-    /// <summary>Gets the test fold of a run. Folds are stratified and differ in size by at most one patient.</summary>
-    public static HashSet<string> Fold(IReadOnlyList<CohortPatient> patients, FoldSplit split, TaskSpec task, DrawSource draws, ulong seed)
-    {
-        var fold = (int)(seed % (ulong)split.Folds);
-        return [.. Deal(patients, split.Folds, task, draws, split.Seed ?? split.RepetitionOf(seed)).Where(p => p.Value == fold)
-            .Select(p => p.Key)];
     }
 
     /// <summary>Gets the fold of each patient.</summary>

@@ -26,7 +26,6 @@ internal static class DraftWords
 
     public static string DescribeMasks(StudyProtocol study) => study.MainSites.Length switch
     {
-        _ when !study.Plan.Sum.IsMasked => "There is no secure aggregation, so the coordinator sees each hospital's updates.",
         1 => "Only one hospital trains, so secure aggregation cannot hide its updates from the coordinator.",
         2 => "Two hospitals train. Secure aggregation hides each one's updates from the coordinator, but not from the other hospital.",
         _ => "Secure aggregation hides each hospital's updates, so that only their sum can be read.",
@@ -38,7 +37,6 @@ internal static class DraftWords
         CrossValidation { Folds: 1 } => "At the training hospitals, every patient trains, and is tested without her own outcome.",
         CrossValidation { TestSet: true } marked => $"Cross-validation in {marked.Folds} folds, and a test set that the tables mark.",
         CrossValidation all => $"Cross-validation in {all.Folds} folds: at the training hospitals, every patient trains and is tested.",
-        FoldSplit runs => $"Cross-validation in {runs.Folds} folds, with a run for each.",
         SeededSplit drawn => $"Each hospital sets {100 * drawn.TestShare:0.#} % of its patients aside for testing.",
         _ => "The hospitals' tables mark each patient for training or testing.",
     };

@@ -33,7 +33,7 @@ internal static class ModelChecks
         try
         {
             var columns = CovariateLayout.Columns(dictionary, inputs.Clinical).Length;
-            ModelShape.Create(model, inputs, task, columns, []);
+            ModelShape.Create(model, inputs, task, columns);
         }
         catch (LamellaException e)
         {
@@ -47,7 +47,8 @@ internal static class ModelChecks
         var composed = model["blocks"] is not null;
         if (!composed && !HeadPresets.Names.Contains(head))
             return;
-        foreach (var entry in model.Entries.Where(e => Array.Exists(ModelSchemas.Options, o => o.Name == e.Key) && !has.Contains(e.Key)))
+        var given = model.Entries.Where(entry => !entry.Value.IsNull);
+        foreach (var entry in given.Where(e => Array.Exists(ModelSchemas.Options, o => o.Name == e.Key) && !has.Contains(e.Key)))
         {
             var wrong = composed ? $"'{entry.Key}' is an option of presets." : $"Head '{head}' has no option '{entry.Key}'.";
             faults.Add(entry.Line, $"model.{entry.Key}", wrong, composed ? "Allowed: options on the blocks themselves." : has.Count > 0

@@ -22,7 +22,7 @@ internal static class TrainingSchemas
             "Loss weight per class (binary: negative, positive)."),
         new("clipGradient", new NumberSchema(0, 1e9), "Norm to which a batch's gradient is clipped; 0: not clipped."),
         new("earlyStopping", StoppingSchema(), "Stop when the loss of held-out training patients no longer falls."),
-        RetiredSchema.Key("updatePrecision", ChoiceSchema.Of<UpdatePrecision>(), RetiredKeys.UpdatePrecision.Remedy),
+        RetiredSchema.Key("updatePrecision", Text, RetiredKeys.UpdatePrecision.Remedy),
         RetiredSchema.Key("keepLocal", Texts, RetiredKeys.KeepLocal.Remedy));
 
     /// <summary>The section <c>baselines</c>.</summary>

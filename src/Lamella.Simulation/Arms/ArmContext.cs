@@ -8,16 +8,12 @@ namespace Lamella.Simulation;
 /// <param name="Bags">Cached bags, shared by all trainers.</param>
 /// <param name="Federation">Null in a <see cref="LocalStudy"/>.</param>
 /// <param name="Handlers">The work of its sites.</param>
-/// <param name="Selection">Which arms to train.</param>
 internal sealed record ArmContext(
     Study Study, ModelShape Shape, StudyData Data, OutputFolder Folder, SemaphoreSlim Gate, BagCache Bags, SimulationOptions Options,
-    InProcessFederation? Federation, StudyHandlers Handlers, ArmSelection Selection)
+    InProcessFederation? Federation, StudyHandlers Handlers)
 {
     /// <summary>Gets the receiver of progress reports.</summary>
     public ISimulationProgress Progress => Options.Progress;
-
-    /// <summary>Gets the initial model of a seed, the same for every arm.</summary>
-    public float[] Initial(ulong seed) => Shape.Manifest.InitialWeights(seed);
 
     /// <summary>Creates a trainer for the study's head.</summary>
     public LocalTrainer CreateTrainer(OptimiserSpec optimiser, int batch) =>
@@ -25,16 +21,16 @@ internal sealed record ArmContext(
 
     /// <summary>Gets the patients of all sites with their scores [n, outputs].</summary>
     /// <param name="withTraining">Whether to include training patients; survival reports need them for risk groups.</param>
-    public ImmutableArray<PredictionRow> Rows(ArmKey arm, Func<SiteId, IReadOnlyList<Example>, float[]> scores, bool withTraining)
+    public ImmutableArray<PredictionRow> Rows(ArmKey arm, Func<IReadOnlyList<Example>, float[]> scores, bool withTraining)
     {
         var rows = ImmutableArray.CreateBuilder<PredictionRow>();
         foreach (var site in Data.Sites)
         {
             if (withTraining)
-                Add(site.Site.Id, PredictionTable.Train, site.PatientsOf(arm).Train);
+                Add(site.Site.Id, PredictionTable.Train, site.Patients.Train);
             var hasBoth = site.Site.Role == SiteRole.Train && Study.Protocol.Split is CrossValidation { TestSet: true };
-            Add(site.Site.Id, hasBoth ? PredictionTable.OutOfFold : PredictionTable.Test, site.PatientsOf(arm).Test);
-            Add(site.Site.Id, PredictionTable.Test, site.PatientsOf(arm).HeldOut);
+            Add(site.Site.Id, hasBoth ? PredictionTable.OutOfFold : PredictionTable.Test, site.Patients.Test);
+            Add(site.Site.Id, PredictionTable.Test, site.Patients.HeldOut);
         }
 
         return rows.ToImmutable();
@@ -43,9 +39,9 @@ internal sealed record ArmContext(
         {
             if (examples.Count == 0)
                 return;
-            var all = scores(site, examples);
-            var hasSlideScores = arm.Arm == ArmNames.Federated && Study.Protocol.Plan.Methods[0].Tally?.WritesSlideScores is true;
-            var ofSlides = hasSlideScores ? scores(site, TestScores.WithoutClinicalValues(examples)) : null;
+            var all = scores(examples);
+            var hasSlideScores = arm.Arm == ArmNames.Federated && Study.Protocol.Plan.Methods[0].Tally!.NeedsSlideScores;
+            var ofSlides = hasSlideScores ? scores(TestScores.WithoutClinicalValues(examples)) : null;
             var width = Study.Protocol.Task.Outputs;
             for (var i = 0; i < examples.Count; i++)
             {

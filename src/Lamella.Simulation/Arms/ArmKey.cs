@@ -10,14 +10,4 @@ internal sealed record ArmKey(string Arm, string? Strategy, ulong Seed)
 
     /// <summary>Gets the name of the arm's files, without extension.</summary>
     public string FileName => Path.GetFileNameWithoutExtension(PredictionsCsv.FileName(Arm, Strategy, Seed));
-
-    /// <summary>Gets the arm, and the fine-tuned models that are made of it if the protocol asks for them.</summary>
-    public ImmutableArray<ArmKey> WithFineTuned(StudyProtocol protocol) =>
-        Arm == ArmNames.Federated && protocol.Baselines.FineTuned is true ? [this, this with { Arm = ArmNames.FineTuned }] : [this];
-
-    /// <summary>
-    /// Gets the arm that ends in the same model and needs no rounds: a federated regression ends where the pooled one does.
-    /// </summary>
-    public static ArmKey OfSameModel(ArmKey arm, StudyProtocol protocol) =>
-        protocol.Plan.Regressions.Any(m => m.Name == arm.Strategy) ? new ArmKey(ArmNames.Pooled, null, arm.Seed) : arm;
 }

@@ -10,13 +10,11 @@ namespace Lamella.Simulation;
 /// <param name="Status">How a federated run ended; completed for other arms.</param>
 /// <param name="Outcomes">Every round of a federated run; empty for other arms.</param>
 /// <param name="TileMetrics">How well tile scores match the tiles' truth, if bags contain it.</param>
-/// <param name="Setting">The chosen setting; null if there was no choice.</param>
 internal sealed record ArmRecord(
     ArmKey Key, int Rounds, double Seconds, string? ModelSha256, IReadOnlyList<CurvePoint> Curve, RunStatus Status,
-    ImmutableArray<RoundOutcome> Outcomes,
-    IReadOnlyList<MetricResult> TileMetrics, string? Setting = null)
+    ImmutableArray<RoundOutcome> Outcomes, IReadOnlyList<MetricResult> TileMetrics)
 {
-    /// <summary>From version 2 on, a hospital's own model sees the values of small groups.</summary>
+    /// <summary>The version that is written. Version 1 has the same keys.</summary>
     public const int CurrentVersion = 2;
 
     /// <summary>Gets the version of a record that was read; a file without one has version 1.</summary>

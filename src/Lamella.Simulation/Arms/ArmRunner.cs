@@ -6,7 +6,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     private readonly StudyProtocol protocol = context.Study.Protocol;
 
     private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Asked =>
-        TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key) && context.Data.Trains(a.Key));
+        TrainedArms(protocol, seed).Where(a => context.Data.Trains(a.Key));
 
     /// <summary>Gets the arms to train. A local study trains each strategy in one place, and no baseline.</summary>
     private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected => context.Folder.IsLocal
@@ -49,8 +49,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     public async Task RunAsync(CancellationToken cancellation)
     {
         // A tally compares with the hospitals' own models, so these come first.
-        foreach (var stage in Selected.Where(a => !Finished(a.Key))
-            .GroupBy(a => !protocol.Plan.HasTotals || ArmNames.SiteOf(a.Key.Arm) is not null))
+        foreach (var stage in Selected.Where(a => !Finished(a.Key)).GroupBy(a => ArmNames.SiteOf(a.Key.Arm) is not null))
         {
             await Parallel.ForEachAsync(stage,
                 new ParallelOptions { MaxDegreeOfParallelism = context.Options.Parallel, CancellationToken = cancellation },
@@ -67,11 +66,6 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         {
             await TrainAsync(key, strategy, cancellation);
         }
-        catch (LamellaException fault) when (context.Selection.IsTrial
-            && fault.Code is ErrorCodes.TrainingDiverged or ErrorCodes.QuorumMissed)
-        {
-            // Settings with which a model cannot be trained are not chosen.
-        }
         catch (LamellaException fault) when (!fault.Fault.StartsWith(key.Label, StringComparison.Ordinal))
         {
             throw new LamellaException(fault.Code, $"{key.Label}: {fault.Fault}", fault.Remedy, fault);
@@ -87,8 +81,8 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         ArmModel model;
         if (strategy is null && protocol.IsEvaluation)
         {
-            var weights = Worker.ModelFile.Read(context.Shape, context.Study.ModelFiles[0], isShared: true, seed);
-            model = new ArmModel(Units: 0, _ => weights, Curve: []);
+            var weights = Worker.ModelFile.Read(context.Shape, context.Study.ModelFiles[0]);
+            model = new ArmModel(Units: 0, weights, Curve: []);
         }
         else if (strategy is null)
         {
@@ -105,15 +99,13 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         }
 
         using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);
-        SavePredictions(key, (site, examples) => FoldModels.Score(protocol, trainer, model.Weights(site), examples, cancellation));
-        var sha256 = SaveModel(key, strategy is null ? context.Shape.Finished : context.Shape.Finished.Shared(), model.Weights(default));
-        if (strategy is not null && protocol.Baselines.FineTuned is true)
-            FineTune(key with { Arm = ArmNames.FineTuned }, strategy, model, trainer, cancellation);
+        SavePredictions(key, examples => FoldModels.Score(protocol, trainer, model.Weights, examples, cancellation));
+        var sha256 = SaveModel(key, model.Weights);
         if (context.Folder.IsLocal && key.Strategy == protocol.Strategies[0].Name)
             SaveBaselines(key, model);
         var seconds = context.Options.Time.GetElapsedTime(started).TotalSeconds;
         Save(new ArmRecord(key, model.Units, seconds, sha256, model.Curve, status, outcomes,
-            TileMetrics.Of(Evidence(trainer, model), seed, protocol.Reporting.Bootstrap), context.Selection.Setting));
+            TileMetrics.Of(Evidence(trainer, model), seed, protocol.Reporting.Bootstrap)));
     }
 
     /// <summary>One hospital's own model and its pooled one are the study's model, so their files get copies of it.</summary>
@@ -124,29 +116,9 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         {
             var predictions = new PredictionTable(key.Arm, Strategy: null, seed, rows);
             PredictionsCsv.Write(context.Folder.PathOf(PredictionsCsv.FolderName), predictions, protocol.Task);
-            var sha256 = SaveModel(key, context.Shape.Finished, model.Weights(default));
+            var sha256 = SaveModel(key, model.Weights);
             Save(new ArmRecord(key, model.Units, Seconds: 0, sha256, Curve: [], RunStatus.Completed, Outcomes: [], TileMetrics: []));
         }
-    }
-
-    /// <summary>Trains the federated model further at each site, and tests it there.</summary>
-    private void FineTune(ArmKey key, StrategySpec strategy, ArmModel federated, LocalTrainer trainer, CancellationToken cancellation)
-    {
-        var tuning = new FineTuning(protocol, strategy, context.Shape, context.Bags);
-        var rows = context.Data.Training.SelectMany((s, place) =>
-        {
-            var weights = tuning.Run(federated.Weights(s.Site.Id), s.Train, s.Site.Id, s.Data.Draws, seed, cancellation);
-            var scores = FoldModels.Score(protocol, trainer, weights, s.Test, cancellation).Chunk(protocol.Task.Outputs);
-            return s.Test.Zip(scores, (patient, own) =>
-                ArmContext.Row(protocol, s.Site.Id, PredictionTable.Test, patient, own) with
-                {
-                    Group = context.Data.GroupOf(place, patient.Fold),
-                });
-        });
-        PredictionsCsv.Write(Path.Combine(context.Folder.FullName, PredictionsCsv.FolderName),
-            new PredictionTable(key.Arm, key.Strategy, seed, [.. rows]), protocol.Task);
-        context.Folder.Write(RecordFile(key),
-            new ArmRecord(key, 0, 0, null, [], RunStatus.Completed, [], [], context.Selection.Setting).Write);
     }
 
     /// <summary>
@@ -160,7 +132,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         {
             foreach (var patient in site.Test)
             {
-                var weights = FoldModels.Select(protocol, model.Weights(site.Site.Id), patient.Fold);
+                var weights = FoldModels.Select(protocol, model.Weights, patient.Fold);
                 if ((patient.Bag as PatientBag)?.TileLabels() is not { } truth || trainer.TileScores(weights, patient) is not { } scores)
                     return [];
                 evidence.Add(new TileEvidence(site.Site.Id, [.. scores.Select(s => isAttention ? s * scores.Length : s)],
@@ -177,16 +149,17 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var sites = context.Data.Training.Where(s => !isAtOneSite || key.Arm == ArmNames.Local(s.Site.Id)).ToList();
         var draws = isAtOneSite ? sites[0].Data.Draws.Named(key.Arm) : ArmNames.Pooled;
         var trained = key.Strategy is null ? protocol : protocol.ForOneComputer(protocol.Plan[key.Strategy].Spec);
-        return new CentralArm(context, trained, key, draws, [.. sites.Select(s => s.PatientsOf(key))]);
+        return new CentralArm(context, trained, key, draws, [.. sites.Select(s => s.Patients)]);
     }
 
-    private void SavePredictions(ArmKey key, Func<SiteId, IReadOnlyList<Example>, float[]> scores) => PredictionsCsv.Write(
+    private void SavePredictions(ArmKey key, Func<IReadOnlyList<Example>, float[]> scores) => PredictionsCsv.Write(
         Path.Combine(context.Folder.FullName, PredictionsCsv.FolderName), new PredictionTable(key.Arm, key.Strategy, key.Seed,
             // Training patients set the risk groups of survival reports, and the scale of an ensemble's members.
             context.Rows(key, scores, withTraining: protocol.Task is SurvivalTask)), protocol.Task);
 
-    private string SaveModel(ArmKey key, ParameterManifest manifest, float[] weights)
+    private string SaveModel(ArmKey key, float[] weights)
     {
+        var manifest = context.Shape.Finished;
         using var bytes = new MemoryStream();
         Safetensors.Write(bytes, manifest, weights.AsMemory(0, manifest.TotalCount));
         context.Folder.Write(ModelFile(key), stream => bytes.WriteTo(stream));

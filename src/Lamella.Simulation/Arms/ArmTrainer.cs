@@ -1,6 +1,6 @@
 namespace Lamella.Simulation;
 
-/// <summary>Trains arms of a protocol in a folder of their own. A study that chooses settings consists of several such parts.</summary>
+/// <summary>Trains arms of a protocol in a folder of their own.</summary>
 /// <param name="gate">Limits how many trainings run at once.</param>
 /// <param name="bags">Cached bags, shared by all trainers.</param>
 internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, BagCache bags)
@@ -18,29 +18,23 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     /// <param name="data">The patients for each seed.</param>
     /// <returns>False if an arm waits for the <see cref="Choice"/>.</returns>
     public async Task<bool> TrainAsync(Study study, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder,
-        ArmSelection selection, CancellationToken cancellation)
+        CancellationToken cancellation)
     {
         var protocol = study.Protocol;
         var shape = UpdateLayout.ShapeOf(protocol);
-        using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options)
-        {
-            ScoresModels = selection == ArmSelection.All,
-            ReadClinical = ReadClinical,
-        };
+        using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options) { ReadClinical = ReadClinical };
         if (folder.IsLocal)
         {
             await RunArmsAsync(among: null);
             return true;
         }
 
-        var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, protocol, data.Values));
+        var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
-            options.Time, options.Policy, handlers.ScoresModels ? Choice : null);
+            options.Time, options.Policy, Choice);
         foreach (var file in study.ModelFiles)
             federation.Import(file);
         await RunArmsAsync(federation);
-        if (!handlers.ScoresModels)
-            return true;
         if (federation.AwaitsChoice)
             return false;
 
@@ -55,21 +49,18 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         Task RunArmsAsync(InProcessFederation? among)
         {
             List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
-                new ArmContext(study, shape, seed.Value, folder, gate, bags, options, among, handlers, selection), seed.Key))];
+                new ArmContext(study, shape, seed.Value, folder, gate, bags, options, among, handlers), seed.Key))];
             seeds.ForEach(seed => seed.ReportPlan());
             return RunSeedsAsync(seeds, cancellation);
         }
     }
 
     /// <summary>Counts the rounds and passes of a protocol's arms under one seed, for the progress bar.</summary>
-    /// <param name="isPart">Whether pooled regressions stand for federated ones.</param>
-    public static int Units(StudyProtocol protocol, bool isPart = false)
+    public static int Units(StudyProtocol protocol)
     {
         var sites = protocol.Sites.Count(s => s.Role == SiteRole.Train);
         var arms = (protocol.Baselines.Local || protocol.Baselines.Ensemble ? sites : 0) + (protocol.Baselines.Pooled ? 1 : 0);
-        return (arms * ArmPlanner.CountCentralUnits(protocol))
-            + protocol.Plan.Methods.Where(m => !isPart || !m.IsRegression)
-                .Sum(m => RunLength.Rounds(protocol, m.Spec));
+        return (arms * ArmPlanner.CountCentralUnits(protocol)) + protocol.Strategies.Sum(strategy => RunLength.Rounds(protocol, strategy));
     }
 
     /// <summary>Overlaps seeds, so that no core waits for a seed's last arm. Throws the error of the first seed that has one.</summary>
@@ -97,12 +88,11 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     }
 
     /// <summary>Gets the minimum and maximum number of patients of a site's update.</summary>
-    private static (long Least, long Most) SamplesOf(SiteId site, StudyProtocol protocol, IEnumerable<StudyData> seeds)
+    private static (long Least, long Most) SamplesOf(SiteId site, IEnumerable<StudyData> seeds)
     {
-        var counts = seeds.Select(d => d.Sites.First(s => s.Site.Id == site))
-            .Select(s => (long)Math.Max(s.Train.Count + s.Validation.Count, s.Data.ReportedCounts.Train)).ToList();
-        return (!protocol.Plan.HasTotals ? 1
-            : Math.Max(1, seeds.Min(d => d.Sites.First(s => s.Site.Id == site).Data.ReportedCounts.Train)),
-            Math.Max(1, counts.Max()));
+        var underSeeds = seeds.Select(data => data.Sites.First(s => s.Site.Id == site)).ToList();
+        var least = underSeeds.Min(s => s.Data.ReportedCounts.Train);
+        var most = underSeeds.Max(s => Math.Max(s.Train.Count + s.Validation.Count, s.Data.ReportedCounts.Train));
+        return (Math.Max(1, least), Math.Max(1, most));
     }
 }

@@ -10,7 +10,7 @@ internal sealed class CentralArm(ArmContext context, StudyProtocol protocol, Arm
         var training = new CentralTraining(protocol, context.Shape, draws, key.Seed, hospitals, context.Bags);
         var (weights, units, curve) = training.Run(context.Folder.PathOf("state", "arms", key.FileName + ".checkpoint"), this,
             cancellation);
-        return new ArmModel(units, _ => weights, curve);
+        return new ArmModel(units, weights, curve);
     }
 
     public void OnStep(StepProgress step, int before, int total) =>

@@ -4,7 +4,6 @@ namespace Lamella.Simulation;
 internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec spec)
 {
     private readonly StudyProtocol protocol = context.Study.Protocol;
-    private readonly ParameterManifest shared = context.Shape.Finished.Shared();
     private readonly InProcessFederation federation = context.Federation!;
     private readonly RunId run = new(context.Study.ProtocolSha256, spec.Name, key.Seed);
 
@@ -32,33 +31,12 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
     private ArmModel ReadModel(FinishedRun result)
     {
         var points = result.Rounds.Select(r => new CurvePoint(r.Round, r.Loss ?? double.NaN, r.HoldoutLoss)).ToList();
-        if (result.Fits is { } fits)
-        {
-            using var file = federation.Blobs.OpenRead(fits);
-            var models = FoldModels.Read(protocol, run, file);
-            return new ArmModel(result.Rounds.Count, _ => models, points);
-        }
-
-        var final = ModelOf(result.Model);
-        if (context.Shape.Members > 1)
-            return new ArmModel(result.Rounds.Count, _ => final, points);
-        var initial = context.Initial(key.Seed);
-        var sites = context.Data.Training.Select(s => s.Site.Id).ToList();
-        var perSite = sites.ToImmutableDictionary(s => s, s => AtSite(final, initial, sites, s));
-        var elsewhere = AtSite(final, initial, sites, default);
-        return new ArmModel(result.Rounds.Count, site => perSite.GetValueOrDefault(site, elsewhere), points);
+        using var file = federation.Blobs.OpenRead(result.Fits ?? result.Model);
+        var weights = result.Fits is null
+            ? Safetensors.Read(file, context.Shape.Finished, result.Model)
+            : FoldModels.Read(protocol, run, file);
+        return new ArmModel(result.Rounds.Count, weights, points);
     }
-
-    private float[] ModelOf(string blob)
-    {
-        using var file = federation.Blobs.OpenRead(blob);
-        return Safetensors.Read(file, shared, blob);
-    }
-
-    /// <summary>Gets a site's complete model, with its own local parameters if it has some.</summary>
-    private float[] AtSite(float[] weights, float[] initial, List<SiteId> sites, SiteId site) =>
-        sites.Contains(site) ? context.Handlers.HandlerOf(run, site).WithLocalWeights(weights, initial)
-            : [.. weights, .. initial[weights.Length..]];
 
     private LamellaException Failed(string reason) => new(
         ErrorCodes.QuorumMissed, $"{key.Label}: {reason}",

@@ -10,19 +10,16 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
     private readonly TaskCompletionSource tested = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentDictionary<(RunId Run, SiteId Site), (SiteRoundHandler Handler, LocalTrainer Trainer)> handlers = [];
 
-    public bool ScoresModels { get; init; }
+    public bool ScoresModels => true;
 
     /// <summary>Gets the function that reads the predictions of the study's model on clinical variables; null without one.</summary>
     public Func<ulong, PredictionTable>? ReadClinical { get; init; }
-
-    /// <summary>Gets the handler of a run at a site.</summary>
-    public SiteRoundHandler HandlerOf(RunId run, SiteId site) => Of(run, site).Handler;
 
     public async Task<(UpdateMade Update, string Path)> TrainAsync(SiteId site, RoundOrder order, RoundInputs inputs,
         CancellationToken cancellation)
     {
         var label = KeyOf(order.Run).Label;
-        return await gate.RunAsync(() => HandlerOf(order.Run, site).Handle(order, inputs,
+        return await gate.RunAsync(() => Of(order.Run, site).Handler.Handle(order, inputs,
             step => options.Progress.OnStepFinished(label, site.Value, step.Done, step.Steps), cancellation), cancellation);
     }
 
@@ -85,12 +82,12 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
             cancellation);
     }
 
-    /// <summary>Reads what an arm predicted for a site. A fine-tuned model has no file, and is named by the model it came from.</summary>
+    /// <summary>Reads what an arm predicted for a site.</summary>
     private TestedModel ReadTested(SiteId site, RunId run, string arm)
     {
         var trained = arm == ArmNames.OwnModels ? new ArmKey(ArmNames.Local(site), null, run.Seed) : KeyOf(run);
         var record = ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(trained)))!;
-        var predictions = folder.ReadPredictions(arm == ArmNames.FineTuned ? trained with { Arm = arm } : trained);
+        var predictions = folder.ReadPredictions(trained);
         var folds = SiteOf(run, site).Test.ToDictionary(p => p.PatientId, p => p.Fold);
         var rows = predictions.TestRows(ScopeNames.Site(site)).Select(row => row with { Group = folds[row.Id] }).ToList();
         return new TestedModel(record.ModelSha256!, new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows)),

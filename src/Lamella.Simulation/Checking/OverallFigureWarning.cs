@@ -6,7 +6,7 @@ internal static class OverallFigureWarning
     /// <returns>Null if there are enough patients, or if the study has no totals, so that each hospital has a note of its own.</returns>
     public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, bool consent)
     {
-        if (protocol.Plan.Recipe.NeedsOwnScores(trains: true) || protocol.IsEvaluation)
+        if (protocol.IsEvaluation)
             return null;
         if (sites.Count == 0 || sites.Any(site => site.Cohort is null))
             return null;

@@ -29,10 +29,6 @@ internal sealed class TestOnlyRemedy
         var settings = tooSmall.ConvertAll(GetSetting);
         if (QuorumSetting is not null)
             settings.Add(QuorumSetting);
-        // Only this version lets fewer than three hospitals train with perturbation.
-        var areFew = TrainingCount < SecureAggregationSpec.UsualMinSites;
-        if (protocol.Plan.PerturbsGradients && areFew && !protocol.Plan.Recipe.AddsFullNoise(TrainingCount))
-            settings.Add($"analyses.version={AnalysesSpec.NewestVersion}");
         return settings.Count == 1 ? null : $"To let the hospitals that are too small only test, add: --set {string.Join(' ', settings)}";
     }
 

@@ -18,10 +18,6 @@ internal sealed record StudyData(ImmutableArray<StudySite> Sites, Standardiser? 
     public Inventory TakeInventory(Study study) =>
         new StudyInventory(study.Protocol, Sites.Select(site => (study.Sites[site.Site.Id], site.Cohort))).Take(readsBags: true);
 
-    /// <summary>Gets the group of a hospital's fold, whose patients one model has scored.</summary>
-    /// <param name="place">The hospital's place among those that train.</param>
-    public int GroupOf(int place, int? fold) => place + ((fold ?? 0) * Sites.Length);
-
     /// <summary>Fits and tests a model once for each fold of a cross-validation; just once for other splits.</summary>
     public PredictionTable PredictByFold(Func<StudyData, PredictionTable> predict)
     {

@@ -28,18 +28,10 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
 
         var sites = LoadEach($"Loading data, seed {seed}", cohorts,
             c => RepeatedSums.Apply(c.Loader.Load(c.Cohort, seed), c.Loader, protocol));
-        List<ColumnSums>? harmonised = protocol.Inputs.IsHarmonised ? [.. Harmoniser.TotalsOf(protocol, sites)] : null;
-        if (harmonised is not null)
-            sites = [.. sites.Zip(harmonised, (site, own) =>
-            {
-                var patients = site.WithTotals(own);
-                return site with { WithTotals = _ => patients };
-            })];
         var sums = sites.Select(s => s.Sums).OfType<ColumnSums>().ToList();
         var totals = study.ReadScaling() ?? (sums.Count == 0 ? null : ColumnSums.Add(sums, sums[0].Count.Length));
         var scaled = AllCores.Select(sites, s => s.WithTotals(totals));
-        return new StudyData([.. sites.Select((s, i) =>
-                new StudySite(cohorts[i].Cohort, s, scaled[i]) { Totals = harmonised?[i] ?? totals })],
+        return new StudyData([.. sites.Select((s, i) => new StudySite(cohorts[i].Cohort, s, scaled[i]) { Totals = totals })],
             protocol.Inputs.Standardise != Standardisation.Federated ? null
                 : Standardiser.FromSums([totals!.Slice(..CovariateLayout.Numbers(protocol).Length)]), loaders[0].Contract)
         {

@@ -20,7 +20,4 @@ internal sealed record StudySite(Cohort Cohort, SiteData Data, SiteExamples Pati
 
     /// <summary>Gets the test patients.</summary>
     public IReadOnlyList<Example> Test => Patients.Test;
-
-    /// <summary>Gets the patients as an arm's model sees them.</summary>
-    public SiteExamples PatientsOf(ArmKey arm) => ArmNames.SiteOf(arm.Arm) is null ? Patients : Patients.AtHome();
 }

@@ -16,7 +16,7 @@ internal static class LocalStudy
     public static string? FindObstacle(Study study, SimulationOptions options)
     {
         var protocol = study.Protocol;
-        if (protocol.Sites is not [{ Role: SiteRole.Train }] || !protocol.Plan.Sum.IsMasked || IsPossible(protocol))
+        if (protocol.Sites is not [{ Role: SiteRole.Train }] || IsPossible(protocol))
             return null;
         if (options.Policy is not null || protocol.Plan.Guarantee is not null)
             return null;

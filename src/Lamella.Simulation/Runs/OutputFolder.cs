@@ -119,28 +119,13 @@ internal sealed class OutputFolder : IDisposable
     public PredictionTable ReadPredictions(ArmKey key) =>
         PredictionsCsv.Read(PathOf(PredictionsCsv.FolderName, key.FileName + ".csv"), key.Strategy);
 
-    /// <summary>Copies a finished arm to another folder; its record comes last.</summary>
-    public void CopyArm(ArmKey key, OutputFolder other)
-    {
-        foreach (var file in new[]
-                 {
-                     Path.Combine(PredictionsCsv.FolderName, key.FileName + ".csv"), ArmRunner.ModelFile(key), ArmRunner.RecordFile(key),
-                 }.Where(f => File.Exists(PathOf(f))))
-            other.Write(file, stream =>
-            {
-                using var source = File.OpenRead(PathOf(file));
-                source.CopyTo(stream);
-            });
-    }
-
     /// <summary>Replaces models, predictions, passport and maps with those of one model's folder. The user's own files stay.</summary>
     public void CopyModel(string from, string study)
     {
         (string Folder, string Pattern)[] written =
         [
             ("models", "*-seed*.safetensors"), ("models", StartSpec.ScalingName), (PredictionsCsv.FolderName, "*-seed*.csv"),
-            (Path.Combine(PredictionsCsv.FolderName, "out-of-fold"), "*-seed*.csv"), (study, "*.map.yaml"),
-                ("", ResultsPassport.ReasonName),
+            (study, "*.map.yaml"), ("", ResultsPassport.ReasonName),
             .. PassportFolder.FileNames.Select(name => (ResultsPassport.FolderName, name)),
         ];
         foreach (var (folder, pattern) in written)

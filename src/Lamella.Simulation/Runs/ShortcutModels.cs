@@ -27,7 +27,7 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
                 tables.Add(Fit(ShortcutNames.Clinical, seed, sites, (_, e) => e.Covariates.ToArray()));
         }
 
-        var summaries = new ArmComparer(protocol, PredictionTable.JoinFolds(protocol.Split, tables)).MeasureOverall();
+        var summaries = new ArmComparer(protocol, [.. tables]).MeasureOverall();
 
         // Every fold needs some patients of a hospital to know it by.
         if (protocol.Split is CrossValidation)
@@ -36,8 +36,8 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
         if (hospitals.Count < 2)
             return summaries;
         var task = new MulticlassTask("hospital", [.. hospitals.Select(h => h.Value)]);
-        return [.. summaries, .. new ArmComparer(protocol with { Task = task }, PredictionTable.JoinFolds(protocol.Split,
-            data.Select(d => d.Value.PredictByFold(fold => HospitalSignature.Predict(d.Key, fold, hospitals))))).MeasureOverall()];
+        var signatures = data.Select(d => d.Value.PredictByFold(fold => HospitalSignature.Predict(d.Key, fold, hospitals)));
+        return [.. summaries, .. new ArmComparer(protocol with { Task = task }, [.. signatures]).MeasureOverall()];
     }
 
     /// <summary>Fits a regression on a few columns, scaled over all training patients, and scores the test patients.</summary>

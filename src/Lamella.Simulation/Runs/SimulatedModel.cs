@@ -49,43 +49,18 @@ internal sealed class SimulatedModel
     /// <returns>False if the model waits for the choice of the primary one.</returns>
     public async Task<bool> TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
     {
-        var earlier = EarlierReports.Keep(folder.FullName);
-        if (Protocol.Inputs.SmallestGroup is not null)
-            DeleteOutdatedArms(folder, earlier);
+        EarlierReports.Keep(folder.FullName);
         loader.PrepareBags(data.Values, cancellation);
-        if (Protocol.Tune is { } choice)
-            options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
-                + $"{(choice.Settings.Length + 1) * choice.Folds * data.Count:N0} trainings of each before the {data.Count:N0} that "
-                + "count.");
         options.Progress.OnPlanned(data.Keys.Sum(seed => CountUnits(seed, folder.IsLocal)));
-        if (Protocol.Tune is null && !await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation))
+        if (!await trainer.TrainAsync(study, data, folder, cancellation))
             return false;
-        foreach (var (seed, seedData) in data)
+        if (Protocol.Baselines.Ensemble)
         {
-            if (Protocol.Tune is { } tune)
-                await new SettingTuner(study, tune, folder, trainer).TrainAsync(seed, cancellation);
-            if (Protocol.Baselines.Ensemble)
+            foreach (var (seed, seedData) in data)
                 EnsembleArm.Score(Protocol, seed, seedData, folder);
-            await new LeftOutArm(study, folder, trainer).TrainAsync(seed, seedData, cancellation);
         }
 
         return true;
-    }
-
-    /// <summary>Lets own models that were trained on hidden values train again, since they would overstate the federation's gain.</summary>
-    /// <param name="earlier">The earlier report's folder, which gets a copy of these models; null without a report.</param>
-    private static void DeleteOutdatedArms(OutputFolder folder, string? earlier)
-    {
-        var state = Directory.CreateDirectory(folder.PathOf("state"));
-        foreach (var file in state.GetFiles("*-seed*.json", SearchOption.AllDirectories).Where(f => f.Directory!.Name == "arms"))
-        {
-            if (ArmRecord.Read(file.FullName) is not { Version: < ArmRecord.CurrentVersion, Key: var key }
-                || (key.Arm != ArmNames.Ensemble && ArmNames.SiteOf(key.Arm) is null))
-                continue;
-            if (earlier is not null && file.FullName == folder.PathOf(ArmRunner.RecordFile(key)))
-                folder.CopyArm(key, folder.Enter(earlier));
-            file.Delete();
-        }
     }
 
     private int CountUnits(ulong seed, bool isLocal)
@@ -95,10 +70,6 @@ internal sealed class SimulatedModel
             return Protocol.Strategies.Sum(strategy => ArmPlanner.CountCentralUnits(Protocol.ForOneComputer(strategy)));
 
         var untrained = ArmRunner.TrainedArms(Protocol, seed).Count(arm => !data[seed].Trains(arm.Key));
-        return UnitsOfSeed(Protocol) - (ofArm * untrained);
+        return ArmTrainer.Units(Protocol) - (ofArm * untrained);
     }
-
-    /// <summary>Counts the rounds and passes of a seed, for the progress bar.</summary>
-    private static int UnitsOfSeed(StudyProtocol protocol) => ArmTrainer.Units(protocol) + LeftOutArm.Units(protocol)
-        + (SettingTuner.SettingsOf(protocol).Sum(s => ArmTrainer.Units(s.ApplyTo(protocol), isPart: true)) * protocol.Tune?.Folds ?? 0);
 }

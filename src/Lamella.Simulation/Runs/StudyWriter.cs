@@ -16,7 +16,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             // This throws if the findings are damaged.
             _ = ReportFindings.Read(folder.FullName, study.Protocol);
             var written = finished.Results.Runs.Select(run => new ArmKey(run.Arm, run.Strategy, run.Seed)).ToHashSet();
-            var planned = data.Keys.SelectMany(seed => Keys(study.Protocol, seed)).Select(InResults);
+            var planned = data.Keys.SelectMany(seed => Keys(study.Protocol, seed));
             return written.SetEquals(planned) ? finished : null;
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ResultsUnreadable)
@@ -32,12 +32,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         var protocol = study.Protocol with { Seeds = [.. data.Keys] };
         var keys = data.Keys.SelectMany(seed => Keys(protocol, seed)).ToList();
         var records = keys.ConvertAll(key => ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(key)))!);
-        var predictions = PredictionTable.JoinFolds(protocol.Split, keys.Select(folder.ReadPredictions));
-        if (protocol.Split is FoldSplit)
-        {
-            foreach (var table in predictions)
-                PredictionsCsv.Write(Path.Combine(folder.FullName, PredictionsCsv.FolderName, "out-of-fold"), table, protocol.Task);
-        }
+        var predictions = keys.Select(folder.ReadPredictions).ToImmutableArray();
 
         // A local study withholds nothing, and takes its folds together in every figure.
         if (folder.IsLocal)
@@ -49,14 +44,11 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         var counted = RunScorer.CountedSites(protocol, predictions);
         var runs = new RunResult[predictions.Length];
         Parallel.For(0, runs.Length, new ParallelOptions { MaxDegreeOfParallelism = options.Parallel }, i =>
-        {
-            var key = new ArmKey(predictions[i].Arm, predictions[i].Strategy, predictions[i].Seed);
-            runs[i] = Run(protocol, [.. records.Where(r => InResults(r.Key) == key)], predictions[i], counted);
-        });
+            runs[i] = Run(protocol, records[i], predictions[i], counted));
 
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol, s))];
-        var unfinished = records.Where(r => !folder.IsLocal && !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
+        var unfinished = records.Where(r => !folder.IsLocal && !IsFinished(r) && !protocol.Plan.HasNetwork)
             .Select(r => RowNames.ReadArm(r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var tally = ReadTally(protocol, readClinical);
         var figures = new ArmComparer(protocol, predictions).Measure(unfinished) with
@@ -127,27 +119,20 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)
-        : study.Protocol.Plan.Recipe.HasConverged(SettingTuner.SettingsOf(study.Protocol)
-                .First(s => arm.Setting is null || s.Name == arm.Setting).Strategies.First(s => s.Name == arm.Key.Strategy),
-                arm.Outcomes) is not false;
+        : study.Protocol.Plan.Recipe.HasConverged(study.Protocol.Plan[arm.Key.Strategy!].Spec, arm.Outcomes) is not false;
 
     private IEnumerable<ArmKey> Keys(StudyProtocol protocol, ulong seed)
     {
-        var keys = ArmRunner.TrainedArms(protocol, seed).SelectMany(a => a.Key.WithFineTuned(protocol));
+        var keys = ArmRunner.TrainedArms(protocol, seed).Select(a => a.Key);
         if (!protocol.Baselines.Local)
             keys = keys.Where(k => ArmNames.SiteOf(k.Arm) is null);
         if (protocol.Baselines.Ensemble)
             keys = keys.Append(new ArmKey(ArmNames.Ensemble, null, seed));
-        return keys.Where(data[seed].Trains).Concat(LeftOutArm.Keys(protocol, seed));
+        return keys.Where(data[seed].Trains);
     }
 
-    /// <summary>Gets the arm as the results name it: all folds of a cross-validation are one.</summary>
-    private ArmKey InResults(ArmKey key) => key with { Seed = study.Protocol.Split.RepetitionOf(key.Seed) };
-
     /// <summary>Summarises an arm under a seed.</summary>
-    /// <param name="records">Its record; in a cross-validation, one for each fold.</param>
-    private RunResult Run(StudyProtocol protocol, ArmRecord[] records, PredictionTable predictions,
-        ImmutableArray<SiteId> counted)
+    private RunResult Run(StudyProtocol protocol, ArmRecord record, PredictionTable predictions, ImmutableArray<SiteId> counted)
     {
         var draws = data.Values.First().Sites.ToDictionary(s => ScopeNames.Site(s.Site.Id), s => s.Data.Draws);
         return new RunResult
@@ -155,13 +140,11 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Arm = predictions.Arm,
             Strategy = predictions.Strategy,
             Seed = predictions.Seed,
-            Rounds = records.Max(r => r.Rounds),
-            Seconds = records.Sum(r => r.Seconds),
-            ModelSha256 = records.Length == 1 ? records[0].ModelSha256 : null,
-            Status = records.Max(r => r.Status) is var status and not RunStatus.Completed ? StatusText.ToCode(status) : null,
-            Setting = records.Select(r => r.Setting).Distinct().ToArray() is [{ } setting] ? setting : null,
-            Metrics = [.. RunScorer.Evaluate(protocol, predictions, counted, draws),
-                .. records.Length == 1 ? records[0].TileMetrics : []],
+            Rounds = record.Rounds,
+            Seconds = record.Seconds,
+            ModelSha256 = record.ModelSha256,
+            Status = record.Status == RunStatus.Completed ? null : StatusText.ToCode(record.Status),
+            Metrics = [.. RunScorer.Evaluate(protocol, predictions, counted, draws), .. record.TileMetrics],
         };
     }
 

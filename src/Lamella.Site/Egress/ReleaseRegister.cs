@@ -213,11 +213,9 @@ internal sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         // A scale need not be that of exactly these patients, and repeating an answer reveals nothing new.
         if (protocol.Updates is not null && FindForUpdate(before, numbers) is { } repeated)
             return (asked, numbers, repeated);
-        var serving = protocol.Inputs.Bags?.Standardise == Standardisation.Reusable ? before
-            : before is [var same] && asked.IsSubsetOf(same.Patients) && same.Patients.Except(asked).IsSubsetOf(withdrawn) ? before
-            : [];
-        if (serving.Where(r => numbers.TrueForAll(r.Columns.ContainsKey)).MaxBy(r => r.Patients.Count) is { } answer)
-            return (asked, numbers, Join(numbers.ConvertAll(n => answer.Columns[n])));
+        var hasSamePatients = before is [var same] && asked.IsSubsetOf(same.Patients) && same.Patients.Except(asked).IsSubsetOf(withdrawn);
+        if (hasSamePatients && numbers.TrueForAll(before[0].Columns.ContainsKey))
+            return (asked, numbers, Join(numbers.ConvertAll(n => before[0].Columns[n])));
         throw new LamellaException(
             ErrorCodes.SumsReleased,
             "This hospital has already released sums over some of these patients, for another set of patients or "

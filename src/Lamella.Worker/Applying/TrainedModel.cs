@@ -128,7 +128,7 @@ public sealed record TrainedModel
 
         Example Prepare(CohortPatient patient, ImmutableArray<string> warnings)
         {
-            var covariates = encoder.Encode(patient, clinical, isTested: true);
+            var covariates = encoder.Encode(patient, clinical);
             var outcome = new Outcome(patient.OutcomeValue, patient.OutcomeTime);
             return new Example(patient.Id, covariates, bags?.Of(patient.Id, tiles), outcome) { InputWarnings = warnings };
         }

@@ -8,11 +8,9 @@ internal static class MembershipAttack
 {
     public static MembershipRisk Measure(AuditedRegression regression)
     {
-        // Without masks the coordinator has the sums of each hospital.
-        var (sums, outcomes) = (new MemberScores(), new OutcomeGuesses());
-        foreach (var summed in regression.Method.Plan.Sum.IsMasked ? [regression]
-            : regression.Hospitals.Select(patients => regression with { Hospitals = [patients] }))
-            SumsAttack.Create(summed).AddScores(sums, outcomes);
+        var sums = new MemberScores();
+        var outcomes = new OutcomeGuesses();
+        SumsAttack.Create(regression).AddScores(sums, outcomes);
         var risk = new MembershipRisk(regression.PatientCount, null, null)
         {
             Outcomes = outcomes.ToRiskAboveChance(regression.Method.Model.Task.Outputs),

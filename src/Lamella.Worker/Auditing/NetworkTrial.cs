@@ -14,7 +14,7 @@ internal sealed class NetworkTrial
         // In this order, alternate patients form halves with similar outcomes.
         Patients = [.. Draw(all, MaxPatients).OrderBy(patient => patient.Outcome.Value)];
         var manifest = method.Shape.Manifest;
-        var (index, layer) = manifest.Parameters.Index().OrderBy(p => p.Item.IsLocal).ThenBy(p => p.Item.Shape.Length < 2).First();
+        var (index, layer) = manifest.Parameters.Index().OrderBy(p => p.Item.Shape.Length < 2).First();
         Places = [.. Draw(Enumerable.Range(manifest.Offsets[index], layer.Count), MaxWeights).Order()];
     }
 

@@ -70,7 +70,7 @@ internal static class PrivacyAudit
     {
         var (model, sums) = (method.Model, data.Select(d => d.Sums).OfType<ColumnSums>().ToList());
         var totals = sums.Count == 0 ? null : ColumnSums.Add(sums, sums[0].Count.Length);
-        var patients = data.ConvertAll(d => model.Inputs.IsHarmonised ? d.WithOwnSums() : d.WithTotals(totals));
+        var patients = data.ConvertAll(d => d.WithTotals(totals));
 
         // A hospital alone cannot know which codes the federation drops, so it keeps all.
         if (data.Count == model.MainSites.Length && method.Layout.Codes is { } codes)

@@ -124,7 +124,7 @@ internal static class UpdateAttack
         var schedule = new BatchSchedule(seed, data.Draws, patients.Count, protocol.Training.Batch);
         var steps = Math.Min(maxSteps, protocol.Training.RoundSteps > 0 ? protocol.Training.RoundSteps
             : protocol.Training.StepsOf(protocol.Training.RoundEpochs, schedule));
-        var control = new float[shape.Manifest.SharedCount];
+        var control = new float[shape.Manifest.TotalCount];
         if (method.Regression is { } regression)
         {
             // A gradient over all patients is attacked like an update; so is the change from one to the next.
@@ -176,12 +176,10 @@ internal static class UpdateAttack
         }
     }
 
-    /// <summary>Recovers one row from each unit that has changed; layers kept at the site give none.</summary>
+    /// <summary>Recovers one row from each unit that has changed.</summary>
     private static IEnumerable<float[]> Candidates(ParameterManifest manifest, PatientLayer layer, float[] before, float[] after)
     {
         var (weight, bias) = (IndexOf(layer.Weight), IndexOf(layer.Bias));
-        if (manifest.Parameters[weight].IsLocal || manifest.Parameters[bias].IsLocal)
-            yield break;
         var columns = manifest.Parameters[weight].Shape[1];
         for (var unit = 0; unit < layer.Units; unit++)
         {

@@ -17,10 +17,6 @@ internal sealed record SiteData(SiteSpec Site, DrawSource Draws, PatientCounts R
     /// <summary>Gets whether the site has enough patients to train a model of its own.</summary>
     internal bool HasOwnModel { get; init; } = true;
 
-    /// <summary>Gets the sums of each outcome's patients, by which simulations harmonise inputs; they never leave a site.</summary>
-    public ImmutableArray<ColumnSums> SumsByOutcome { get; init; } = [];
-
     /// <summary>Gets the patients scaled by the site's own sums, for trials without other sites.</summary>
-    internal SiteExamples WithOwnSums() =>
-        WithTotals(SumsByOutcome.IsEmpty ? Sums : ColumnSums.Add(SumsByOutcome, SumsByOutcome[0].Count.Length));
+    internal SiteExamples WithOwnSums() => WithTotals(Sums);
 }

@@ -87,6 +87,8 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
     /// </summary>
     public SiteData Load(Cohort cohort, ulong seed)
     {
+        RetiredKeys.RequireReadableInputs(protocol);
+
         // A finished model is tested as others will use it: nothing is learned from these patients. With noise, no patient's
         // value may fill the gap of another.
         var encoder = protocol.IsEvaluation || protocol.Plan.Guarantee is not null ? CovariateEncoder.ForOthers(protocol)
@@ -94,36 +96,30 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
         var folds = cohort.DealFolds?.Invoke(seed);
         var (validation, validated) = (DrawValidation(cohort, seed), DrawValidatedFolds(folds, seed));
         var (clinical, tiles) = (protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise);
-        var numbers = clinical is Standardisation.Federated or Standardisation.Harmonised ? encoder.Numbers : 0;
+        var numbers = clinical is Standardisation.Federated ? encoder.Numbers : 0;
         SiteExamples Scaled(ColumnSums? totals)
         {
             var scale = encoder.Standardise(clinical, PatientsOf(cohort), totals is null ? [] : [totals.Slice(..numbers)]);
             var tileScale = tiles switch
             {
-                Standardisation.Federated or Standardisation.Reusable or Standardisation.Noisy or Standardisation.Harmonised =>
+                Standardisation.Federated or Standardisation.Reusable or Standardisation.Noisy =>
                     protocol.Inputs.Bags!.GetScale(totals!.Slice(numbers..)),
                 Standardisation.Site => Standardiser.FromSums([bags!.Sum(PatientsOf(cohort).Select(p => p.Id))]),
                 _ => null,
             };
-            Example ToExample(CohortPatient p, bool isTested) =>
-                new(p.Id, encoder.Encode(p, scale, isTested), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime))
+            Example ToExample(CohortPatient p) =>
+                new(p.Id, encoder.Encode(p, scale), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime))
                 {
                     Fold = folds is not null && folds.TryGetValue(p.Id, out var fold) ? fold : null,
                     ValidatedFold = validated.GetValueOrDefault(p.Id),
                 };
 
-            SiteExamples Encode(bool showsTraining, bool showsOthers) => new(
-                [.. cohort.Train.Where(p => !validation.Contains(p.Id)).Select(p => ToExample(p, showsTraining))],
-                [.. cohort.Train.Where(p => validation.Contains(p.Id)).Select(p => ToExample(p, showsOthers))])
+            return new SiteExamples(
+                [.. cohort.Train.Where(p => !validation.Contains(p.Id)).Select(ToExample)],
+                [.. cohort.Train.Where(p => validation.Contains(p.Id)).Select(ToExample)])
             {
-                Test = [.. cohort.Test.Select(p => ToExample(p, showsOthers))],
-                HeldOut = [.. cohort.HeldOut.Select(p => ToExample(p, showsOthers))],
-            };
-
-            // The weight of a column that is hidden in training stays as it starts; one that was drawn must not see the column later.
-            return Encode(showsTraining: false, protocol.IsEvaluation || CovariateLayout.StartsAtZero(protocol)) with
-            {
-                Unhidden = protocol.Inputs.SmallestGroup is null ? null : Encode(showsTraining: true, showsOthers: true),
+                Test = [.. cohort.Test.Select(ToExample)],
+                HeldOut = [.. cohort.HeldOut.Select(ToExample)],
             };
         }
 
@@ -132,7 +128,7 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
         (ColumnSums? Totals, SiteExamples Examples)? last = null;
         SiteExamples WithTotals(ColumnSums? totals)
         {
-            if ((protocol.Inputs.UsesSums || protocol.Inputs.IsHarmonised) && totals is null)
+            if (protocol.Inputs.UsesSums && totals is null)
                 throw NoTotals();
             lock (encoding)
             {
@@ -147,8 +143,7 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
         {
             Cohort = cohort,
             TestShare = cohort.TestShare,
-            HasOwnModel = protocol.Plan.Recipe.HasOwnModel([.. cohort.Train.Select(p => p.OutcomeValue)]),
-            SumsByOutcome = protocol.Inputs.IsHarmonised ? SumsByOutcome(cohort, encoder) : [],
+            HasOwnModel = TallyRules.HasOwnModel(protocol, [.. cohort.Train.Select(p => p.OutcomeValue)]),
         };
     }
 
@@ -164,18 +159,7 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
         tileSums ??= protocol.Inputs.HasNoisySums ? summedBags!.SumWithNoise(patients, draws) : summedBags!.Sum(patients);
 
         // A scale needs no hospital that is smaller than a cell, and the sums of two attempts could differ by its patients alone.
-        return sums.Append(protocol.Plan.Sum.IsMasked ? tileSums.WithoutFewerThan(protocol.Reporting.MinimumCell) : tileSums);
-    }
-
-    /// <summary>Gets the sums of the training patients of each outcome; at a site that only tests, of all patients together.</summary>
-    private ImmutableArray<ColumnSums> SumsByOutcome(Cohort cohort, CovariateEncoder encoder)
-    {
-        var none = new ColumnSums([], [], []);
-        var groups = cohort.Train.IsEmpty ? [cohort.Test] : Enumerable.Range(0, Math.Max(2, protocol.Task.Outputs))
-            .Select(outcome => cohort.Train.Where(p => p.OutcomeValue == outcome).ToImmutableArray());
-        return [.. groups.Select(patients =>
-            (protocol.Inputs.Standardise == Standardisation.Harmonised ? encoder.FilledSums(patients) : none)
-                .Append(protocol.Inputs.Bags?.Standardise == Standardisation.Harmonised ? bags!.Sum(patients.Select(p => p.Id)) : none))];
+        return sums.Append(tileSums.WithoutFewerThan(protocol.Reporting.MinimumCell));
     }
 
     private static ImmutableArray<CohortPatient> PatientsOf(Cohort cohort) => cohort.Train.IsEmpty ? cohort.Test : cohort.Train;

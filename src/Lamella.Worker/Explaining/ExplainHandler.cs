@@ -61,7 +61,7 @@ internal static class ExplainHandler
         var isExact = passport.Passport.TrainedSha256 is null;
         if (source.OwnModel is null || (!isExact && source.OwnScaling is null))
             return null;
-        var weights = ModelFile.Read(UpdateLayout.ShapeOf(model.Protocol), source.OwnModel, isShared: false, model.Seed);
+        var weights = ModelFile.Read(UpdateLayout.ShapeOf(model.Protocol), source.OwnModel);
         using var file = isExact ? null : File.OpenRead(source.OwnScaling!);
         return file is null ? weights
             : PublishedScale.Convert(model.Protocol, weights, ColumnSums.Read(file, model.Protocol, "The own scale"), model.Totals!);
@@ -75,9 +75,9 @@ internal static class ExplainHandler
         var accuracies = StudyAccuracies.Read(protocol, source.Results, seed);
         var models = source.Arms.Select(m => new ExplainedModel(
             ArmNames.SiteOf(m.Arm) is { } site ? $"{CasePage.NameOf(protocol, new SiteId(site))} alone" : protocol.Setting.Label,
-            ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, seed))
+            ModelFile.Read(shape, m.File))
         { InStudy = accuracies.Find(m.Arm) });
-        var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, study.Site, source.ScaledBy);
+        var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, source.ScaledBy);
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, study, protocol, seed, totals, changes);
         var shown = SiblingModels.AddTo([.. models], job, study, seed);

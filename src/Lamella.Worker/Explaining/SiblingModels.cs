@@ -19,7 +19,7 @@ internal static class SiblingModels
         using var file = sibling.Totals is null ? null : File.OpenRead(sibling.Totals);
         var totals = file is null ? null : ColumnSums.Read(file, protocol, "The totals");
         var own = StudyPatients.Read(job, study, protocol, seed, totals, cautions: []).All.ToDictionary(patient => patient.PatientId);
-        var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), sibling.Weights, isShared: true, seed);
+        var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), sibling.Weights);
         return new ExplainedModel(ReportFormat.Capital(sibling.Name), weights) { Protocol = protocol, IsSibling = true, Prepare = Prepare };
 
         Example Prepare(Example patient)

@@ -10,12 +10,12 @@ internal static class TilesHandler
     public static TilesRead Run(TilesJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var (protocol, folder) = (job.Study.ReadModelProtocol(), new TileReviewFolder(job.Output));
-        var totals = job.Totals ?? SimulatedTotals.Compute(protocol, job.Seed, job.Study.Site, job.ScaledBy);
+        var totals = job.Totals ?? SimulatedTotals.Compute(protocol, job.Seed, job.ScaledBy);
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, totals, changes).Test;
         if (job.Map.Placed is { } placed)
             patients = [.. patients.Where(patient => ListSlides(patient).All(placed.ContainsKey))];
-        var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model, isShared: true, job.Seed);
+        var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model);
         var count = job.HasAnswers ? Math.Min(MaxTested, patients.Count) : patients.Count;
         void Report(int done) => progress(new JobProgress(done, count));
         if (job.HasAnswers)

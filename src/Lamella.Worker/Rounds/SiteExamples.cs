@@ -13,12 +13,6 @@ internal sealed record SiteExamples(IReadOnlyList<Example> Train, IReadOnlyList<
     /// <summary>Gets everybody who has a prediction by a model that has not seen them.</summary>
     internal IReadOnlyList<Example> Predicted => [.. Test, .. HeldOut];
 
-    /// <summary>Gets the patients for a model that never leaves the hospital: no value is hidden from it.</summary>
-    public SiteExamples AtHome() => Unhidden ?? this;
-
-    /// <summary>Gets the same patients with the values of small groups; null if the study hides none.</summary>
-    internal SiteExamples? Unhidden { get; init; }
-
     /// <summary>Gets everybody.</summary>
     public IReadOnlyList<Example> All => [.. Train.Concat(Validation).UnionBy(Predicted, p => p.PatientId)];
 }

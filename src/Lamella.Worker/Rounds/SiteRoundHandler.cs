@@ -45,16 +45,6 @@ internal sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, S
         return WithReportedCounts(store.Commit(order, made.State ?? round.Before, made.Write, report));
     }
 
-    /// <summary>Combines the federated model's shared parameters with the site's own ones from its last committed round.</summary>
-    /// <param name="sharedWeights">Shared weights [P].</param>
-    /// <param name="initial">Initial weights of the whole model, used if the site has not trained yet.</param>
-    public float[] WithLocalWeights(ReadOnlySpan<float> sharedWeights, ReadOnlySpan<float> initial)
-    {
-        var local = store.StateBefore(int.MaxValue)?.LocalWeights;
-        float[] weights = [.. sharedWeights, .. local ?? initial[sharedWeights.Length..]];
-        return weights;
-    }
-
     /// <summary>Removes losses that were approved when the update was made, and no longer are.</summary>
     private static UpdateMade Approved(UpdateMade update, RoundOrder order)
     {

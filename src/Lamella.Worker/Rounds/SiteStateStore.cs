@@ -30,7 +30,11 @@ internal sealed class SiteStateStore(string folder)
         if (last is null)
             return null;
         using var reader = new BinaryReader(File.OpenRead(Path.Combine(last, StateFile)));
-        var state = new SiteTrainingState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader), null);
+        var step = reader.ReadInt64();
+
+        // The format has an array here that is always empty.
+        ReadArray(reader);
+        var state = new SiteTrainingState(step, ReadArray(reader), Optimiser: null);
         if (reader.ReadBoolean())
             state = state with { Optimiser = new OptimiserState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader)) };
         return state;
@@ -84,7 +88,9 @@ internal sealed class SiteStateStore(string folder)
     {
         using var writer = new BinaryWriter(stream, Encoding.UTF8, leaveOpen: true);
         writer.Write(state.Step);
-        WriteArray(writer, state.LocalWeights);
+
+        // The format has an array here that is always empty.
+        WriteArray(writer, []);
         WriteArray(writer, state.Control);
         writer.Write(state.Optimiser is not null);
         if (state.Optimiser is { } optimiser)

@@ -8,7 +8,6 @@ internal static class TrainingWork
     public static IRoundWork Choose(LocalStatistics statistics) => statistics.Method switch
     {
         PrivateRegression method => new PrivateRegressionWork(method, statistics),
-        PrivateGradient method => new PrivateGradientWork(method, statistics),
         PerturbedGradient => new PerturbedGradientWork(statistics),
         ExactGradient => new ExactGradientWork(statistics),
         LocalSteps { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
@@ -22,7 +21,6 @@ internal static class TrainingWork
     public static NoiseForecast ForecastNoise(AuditedRegression regression, NoiseForecast unknown) => regression.Method switch
     {
         PrivateRegression method => PrivateTrial.Forecast(regression, method, unknown),
-        PrivateGradient => PrivateStepsTrial.Forecast(regression, unknown),
         _ => unknown,
     };
 }

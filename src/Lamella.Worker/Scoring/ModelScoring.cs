@@ -27,8 +27,7 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
             tested[arm] = arm switch
             {
                 ArmNames.Federated => new TestedModel(sha256, Predict(weights, patients, cancellation)),
-                ArmNames.OwnModels => TestOwn(patients.AtHome(), progress, cancellation),
-                ArmNames.FineTuned => TestFineTuned(weights, patients, cancellation),
+                ArmNames.OwnModels => TestOwn(patients, progress, cancellation),
                 _ => throw new NotSupportedException($"A site cannot test the arm '{arm}'."),
             };
             return tested[arm];
@@ -44,7 +43,7 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     }
 
     public float[] ScoreOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation) =>
-        TestOwn(patients.AtHome(), progress, cancellation).Patients.Scored.Scores;
+        TestOwn(patients, progress, cancellation).Patients.Scored.Scores;
 
     public float[]? ReadClinical(IReadOnlyList<Example> patients) =>
         new ModelComparisons(folder, study, run, data.TestShare).ReadClinical([.. patients.Select(p => p.PatientId)], run.Seed);
@@ -65,13 +64,6 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
         var model = new LocalModel(folder.LocalOf(study, run), progress);
         var own = model.Train(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags, cancellation);
         return new TestedModel(Hash(own), Predict(own, patients, cancellation), model.IsUnfinished);
-    }
-
-    private TestedModel TestFineTuned(float[] weights, SiteExamples patients, CancellationToken cancellation)
-    {
-        var tuned = new FineTuning(protocol, protocol.Strategies.First(s => s.Name == run.Strategy), shape, bags)
-            .Run(weights, patients.Train, data.Site.Id, data.Draws, run.Seed, cancellation);
-        return new TestedModel(Hash(tuned), Predict(tuned, patients, cancellation));
     }
 
     private string Hash(float[] models)

@@ -26,10 +26,10 @@ internal sealed class ServedCases : IDisposable
         (protocol, this.others, this.files) = (job.Study.ReadModelProtocol(), others, files);
         var shape = UpdateLayout.ShapeOf(protocol);
         var accuracies = job.Results is null ? null : StudyAccuracies.Read(protocol, job.Results, job.Seed);
-        var weights = ModelFile.Read(shape, job.Model, isShared: true, job.Seed);
+        var weights = ModelFile.Read(shape, job.Model);
         models = [new(protocol.Setting.Label, weights) { InStudy = accuracies?.Find(ArmNames.Federated) }];
         if (job.OwnModel is { } own)
-            models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own, isShared: false, job.Seed)));
+            models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own)));
         models = SiblingModels.AddTo(models, job, job.Study, job.Seed);
         outcome = new ExplainedOutcome(protocol, job.Class ?? (protocol.Task as MulticlassTask)?.Classes[^1]);
         using var totals = job.Totals is { } file ? File.OpenRead(file) : null;

@@ -11,11 +11,11 @@ public class HostileModelTests
         using var site = new WorkerSite();
         var protocol = site.Study.Protocol;
         var shape = ModelShape.Create(HeadPresets.Create("mlp", new HeadOptions { Hidden = [hidden], Dropout = 0.3 }), protocol.Inputs,
-            protocol.Task, CovariateLayout.Columns(protocol).Length, protocol.Training.KeepLocal);
+            protocol.Task, CovariateLayout.Columns(protocol).Length);
         var path = Path.Combine(site.Home, "published");
         using (var file = File.Create(path))
         {
-            Safetensors.Write(file, shape.Manifest.Shared(), shape.Manifest.InitialWeights(1).AsMemory(0, shape.Manifest.SharedCount));
+            Safetensors.Write(file, shape.Manifest, shape.Manifest.InitialWeights(1).AsMemory(0, shape.Manifest.TotalCount));
             if (hidden == 16)
                 file.Write(new byte[64]);
         }

@@ -15,12 +15,11 @@ internal sealed class WorkerSite : ExecutorMedium
     {
         study = Study.Load(consortium.StudyFile, consortium.Data, ["inputs.standardise=site", $"training.roundSteps={Steps}"]);
         var protocol = study.Protocol;
-        shape = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length,
-            protocol.Training.KeepLocal);
+        shape = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length);
         model = folder.File("model");
         using (var file = File.Create(model))
-            Safetensors.Write(file, shape.Manifest.Shared(),
-                shape.Manifest.InitialWeights(Run.Seed).AsMemory(0, shape.Manifest.SharedCount));
+            Safetensors.Write(file, shape.Manifest,
+                shape.Manifest.InitialWeights(Run.Seed).AsMemory(0, shape.Manifest.TotalCount));
         Order = new RoundOrder(Run, 1, RoundKind.Training, Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(model))), null, null,
             3, [SiteMetrics.TrainingLoss])
         {

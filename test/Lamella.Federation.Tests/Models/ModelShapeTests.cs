@@ -116,27 +116,6 @@ public sealed class ModelShapeTests
     }
 
     [Fact]
-    public void Normalisation_names_and_prefixes_stay_local_behind_the_shared_ones()
-    {
-        var transformer = HeadPresets.Create("transformer", new HeadOptions { Width = 16, Heads = 2, FeedForward = 8 });
-        var local = Shape(transformer, Tiles(8), keepLocal: ["normalisation", "embed.*"]).Manifest;
-        Assert.Equal(
-            ["embed.weight", "embed.bias", "attention1.norm.weight", "attention1.norm.bias", "forward1.norm.weight", "forward1.norm.bias",
-                "attention2.norm.weight", "attention2.norm.bias", "forward2.norm.weight", "forward2.norm.bias", "norm.weight", "norm.bias"],
-            local.Parameters.Where(p => p.IsLocal).Select(p => p.Name));
-        Assert.All(local.Parameters.Take(local.Parameters.Length - 12), p => Assert.False(p.IsLocal));
-        Assert.Equal(local.SharedCount, local.Shared().TotalCount);
-    }
-
-    [Fact]
-    public void Patterns_that_match_nothing_or_everything_are_refused()
-    {
-        Assert.Contains("'normalisation'",
-            Assert.Single(ModelShape.Check(HeadPresets.Create("linear"), Table, Binary, 2, ["normalisation"])));
-        Assert.Single(ModelShape.Check(HeadPresets.Create("linear"), Table, Binary, 2, ["head.*"]));
-    }
-
-    [Fact]
     public void Presets_refuse_foreign_names_and_options()
     {
         Assert.Contains("deepmil", Assert.Throws<LamellaException>(() => HeadPresets.Create("resnet")).Remedy);
@@ -155,6 +134,6 @@ public sealed class ModelShapeTests
 
     private static InputSpec Tiles(int dimension) => new() { Bags = new BagInput { Dimension = dimension } };
 
-    private static ModelShape Shape(ModelSpec model, InputSpec inputs, int covariates = 0, ImmutableArray<string> keepLocal = default) =>
-        ModelShape.Create(model, inputs, Binary, covariates, keepLocal);
+    private static ModelShape Shape(ModelSpec model, InputSpec inputs, int covariates = 0) =>
+        ModelShape.Create(model, inputs, Binary, covariates);
 }

@@ -9,7 +9,7 @@ public sealed class RidgeChoiceTests
     [InlineData(10, 60)]
     public void A_fold_has_no_part_in_its_own_model_or_penalties(int folds, int fits)
     {
-        var choice = new RidgeBlend(folds);
+        var choice = new RidgeChoice(folds);
 
         Assert.Equal(fits, choice.FitCount);
         foreach (var fold in Enumerable.Range(0, folds))
@@ -31,18 +31,8 @@ public sealed class RidgeChoiceTests
     [Fact]
     public void Equally_good_penalties_share_the_model_and_a_far_worse_one_has_no_weight()
     {
-        var parts = new RidgeBlend(5).ListParts(fold: 2, (fit, _) => fit < 10 ? 1e6 : 7);
+        var parts = new RidgeChoice(5).ListParts(fold: 2, (fit, _) => fit < 10 ? 1e6 : 7);
 
         Assert.All(parts, part => Assert.Equal(part.Fit < 10 ? 0 : 0.125, part.Weight, 1e-12));
-    }
-
-    [Fact]
-    public void An_older_protocol_takes_the_two_neighbouring_fits_of_the_best_penalty()
-    {
-        var choice = RidgeChoice.Of(new LbfgsSpec { Name = "fit", ChooseRidge = true }, folds: 5)!;
-
-        var parts = choice.ListParts(fold: 0, (fit, _) => fit / 5 == 2 ? 7 : 7.1);
-
-        Assert.Equal([(10, 0.5), (14, 0.5)], parts.Where(part => part.Weight > 0));
     }
 }

@@ -88,19 +88,6 @@ public class SafetensorsTests
         Assert.Equal(0f, Manifest.InitialWeights(42)[2]);
     }
 
-    [Fact]
-    public void Local_parameters_stand_last_and_stay_out_of_the_shared_manifest()
-    {
-        var manifest = new ParameterManifest(
-        [
-            new ParameterSpec("norm", [2], InitLaw.Ones, 0, IsLocal: true),
-            new ParameterSpec("fc", [3], InitLaw.Zeros, 0),
-        ]);
-        Assert.Equal(["fc", "norm"], manifest.Parameters.Select(p => p.Name));
-        Assert.Equal((3, 5, 3), (manifest.SharedCount, manifest.TotalCount, manifest.Shared().TotalCount));
-        Assert.NotEqual(manifest.Digest(), manifest.Shared().Digest());
-    }
-
     private static byte[] Write()
     {
         using var stream = new MemoryStream();

@@ -1,10 +1,9 @@
 namespace Lamella.Worker.Tests;
 
-/// <summary>What blur and noise cost on the published splits, as means of 30 draws; and what blur hides.</summary>
+/// <summary>What blur costs on the published splits, as means of 30 draws; and what blur hides.</summary>
 public sealed class MaskedAccuracyTests
 {
     private const int Draws = 30;
-    private const string Cuts = "cuts: [365, 730, 1095, 1825, 2920]";
 
     [Theory]
     [InlineData(true, 0.84)]
@@ -21,21 +20,10 @@ public sealed class MaskedAccuracyTests
         Assert.InRange(fits.Max(fit => fit.Rounds), 2, 18);
     }
 
-    [Theory]
-    [InlineData(true, 0.83)]
-    [InlineData(false, 0.985)]
-    [Trait("Tier", "long")]
-    public void Epsilon_five_keeps_most_of_it(bool isTcga, double least)
-    {
-        using var study = isTcga ? Tcga($"privacy={{epsilon: 5, {Cuts}}}") : Camelyon("privacy={epsilon: 5}");
-
-        AssertAtLeast(least, [.. Enumerable.Range(1, Draws).Select(attempt => study.Score(study.Fit(attempt).Weights))], "epsilon 5");
-    }
-
     [Fact]
     public void Without_blur_60_masked_rounds_give_the_pooled_coefficients()
     {
-        using var study = Tcga("secureAggregation.blur=off");
+        using var study = Tcga("secureAggregation.perturbation=off");
 
         var pooled = RegressionFit.Run(study.Protocol, (LbfgsSpec)study.Protocol.Strategies[0], study.Shape, study.Hospitals, 1, default);
 
@@ -49,7 +37,7 @@ public sealed class MaskedAccuracyTests
     [Trait("Tier", "long")]
     public void First_gradients_pick_a_withdrawn_patient_without_blur_and_not_with_it()
     {
-        using SummedStudy exact = Tcga("secureAggregation.blur=off"), blurred = Tcga();
+        using SummedStudy exact = Tcga("secureAggregation.perturbation=off"), blurred = Tcga();
         var (everybody, hospitals) = (exact.FirstGradient(1), exact.Hospitals.ToList());
         var effects = hospitals.SelectMany(patients => patients.Select(p =>
             (p.PatientId, Effect: Minus(SumAtZero(patients), SumAtZero([.. patients.Where(other => other != p)]))))).ToList();

@@ -18,14 +18,7 @@ internal sealed class SummedStudy : IDisposable
     {
         var samples = Path.Combine(SharedData.RepositoryRoot, "samples");
         protocol = ProtocolReader.ReadOrThrow(Path.Combine(samples, sample + ".yaml"),
-            ["strategies=[{kind: lbfgs, name: fit, ridge: 10}]", "training.rounds=40", "secureAggregation={}", "inputs.smallestGroup=~",
-                "inputs.standardise=" + (settings.Any(s => s.StartsWith("privacy", StringComparison.Ordinal)) ? "none" : "federated"),
-                .. settings]);
-        if (protocol.Privacy is not null)
-        {
-            using var exact = new SummedStudy(sample, maps, data, "secureAggregation=~");
-            protocol = WithDraftedScale(protocol, Standardiser.FromSums([exact.totals!]));
-        }
+            ["strategies=[{kind: lbfgs, name: fit, ridge: 10}]", "training.rounds=40", "inputs.standardise=federated", .. settings]);
 
         (layout, run) = (protocol.Plan["fit"].Layout, new RunId("", "fit", protocol.Seeds[0]));
         sites = [.. protocol.Sites.Select(site =>
@@ -73,23 +66,6 @@ internal sealed class SummedStudy : IDisposable
     }
 
     public void Dispose() => sites.ForEach(s => s.Trainer.Dispose());
-
-    /// <summary>Declares each number's scale as roughly as a draft does: the spread to two digits, and the mean to the first.</summary>
-    private static StudyProtocol WithDraftedScale(StudyProtocol study, Standardiser exact) => study with
-    {
-        Inputs = study.Inputs with { Standardise = Standardisation.Declared },
-        Dictionary = [.. study.Dictionary.Select(variable =>
-        {
-            if (CovariateLayout.Numbers(study).IndexOf(variable.Name) is not (>= 0 and var c))
-                return variable;
-            var step = Math.Pow(10, Math.Floor(Math.Log10(exact.Deviation[c])));
-            return variable with
-            {
-                Typical = Math.Round(exact.Mean[c] / step) * step,
-                Spread = Math.Round(exact.Deviation[c] / step, 1) * step,
-            };
-        })],
-    };
 
     private static double[] Add(IEnumerable<float[]> summands) => Array.ConvertAll(summands
         .Select(values => Array.ConvertAll(values, v => FixedPoint.Encode(v))).Aggregate((sum, next) =>

@@ -93,6 +93,6 @@ internal sealed record LeakCandidate(Row Row, string Bag, int Outcome, bool IsMe
     private float[] Pool()
     {
         var tiles = BagFile.Read(Bag, new BagReadOptions { Declared = PooledBaseline.Contract });
-        return new PooledBag(new MemoryBag(tiles.Features.ToArray(), tiles.Dimension), ReusableSums.Pool).GetRow().ToArray();
+        return new PooledBag(new MemoryBag(tiles.Features.ToArray(), tiles.Dimension), NoisySums.Pool).GetRow().ToArray();
     }
 }

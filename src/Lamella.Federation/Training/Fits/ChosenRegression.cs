@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>Fits the regressions of a <see cref="RidgeChoice"/>. The model has one member for each fold.</summary>
 internal sealed class ChosenRegression(TrainingMethod method, double noise)
-    : MaskedRegression(method, noise, RidgeChoice.Losses, method.RidgeChoice!.RememberedSteps)
+    : MaskedRegression(method, noise, RidgeChoice.Losses, RidgeChoice.RememberedSteps)
 {
     /// <summary>What a patient usually adds to the curvature of the loss along a scaled column, and the least.</summary>
     private const double UsualCurvature = 0.1, MinCurvature = 0.01;

@@ -6,9 +6,7 @@ internal static class GuaranteeRequirements
     public static IEnumerable<(bool Applies, MaskConflict Conflict)> Of(StudyProtocol study, int models)
     {
         var privacy = study.Privacy!;
-        yield return (privacy.Epsilon is not (> 0 and <= 1000) || privacy != new PrivacySpec { Epsilon = privacy.Epsilon },
-            new("privacy", "The private regression has no setting but epsilon.", "privacy: {epsilon: 5}"));
-        yield return (study.Tune is not null, new("tune", "Differential privacy covers one model with fixed settings.", "without tune"));
+        yield return (privacy.Epsilon is not (> 0 and <= 1000), new("privacy", "Its epsilon is invalid.", "privacy: {epsilon: 5}"));
         yield return (study.Reporting.PermuteOutcome, new("reporting.permuteOutcome",
             "A shuffle lets one patient change the outcomes of others, which differential privacy does not cover.", "without it"));
         yield return (models > 1 || !IsOneRegression(study) || !ReleasesNothingElse(study),
@@ -29,16 +27,16 @@ internal static class GuaranteeRequirements
         return readsMeans
             && study.Model is { Blocks.IsEmpty: true, Members: null }
             && study.Strategies is [LbfgsSpec { ChooseRidge: null, Rounds: null }]
-            && study.Training is { Rounds: PrivateRegression.Rounds, EarlyStopping: null, KeepLocal.IsEmpty: true }
+            && study.Training is { Rounds: PrivateRegression.Rounds, EarlyStopping: null }
             && study.Split is CrossValidation { Folds: 1, ValidationShare: null }
             && study.Seeds.Length == 1;
     }
 
     /// <summary>Any other scale would be an exact sum, or let one patient change the rows of others.</summary>
     private static bool ReleasesNothingElse(StudyProtocol study) =>
-        study.Inputs is { SmallestGroup: null, Bags: null or { Standardise: null } }
+        study.Inputs is { Bags: null or { Standardise: null } }
         && study.Inputs is { Standardise: Standardisation.Declared } or { Standardise: Standardisation.None, Clinical.IsEmpty: true }
         && study.SecureAggregation is { Blur: false }
         && study.Analyses == new AnalysesSpec { Version = study.Analyses!.Version, CountOutliers = study.Analyses.CountOutliers }
-        && study.Baselines is { Local: false, Pooled: false, FineTuned: not true, LeftOut: not true };
+        && study.Baselines is { Local: false, Pooled: false };
 }

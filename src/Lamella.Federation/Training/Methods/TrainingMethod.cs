@@ -82,7 +82,7 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     public MaskedLayout Layout => field ??= new MaskedLayout(this);
 
     /// <summary>Gets the format of a training update before it is masked.</summary>
-    public VectorFormat Format => field ??= Layout.Fits?.Format ?? new VectorFormat(Shape.Manifest.Shared(), UpdateLayout.Parts(Strategy));
+    public VectorFormat Format => field ??= Layout.Fits?.Format ?? new VectorFormat(Shape.Manifest, UpdateLayout.Parts(Strategy));
 
     /// <summary>Gets the number of runs that have rounds.</summary>
     public int TrainedRuns => SharesFits ? 1 : plan.Study.Seeds.Length;

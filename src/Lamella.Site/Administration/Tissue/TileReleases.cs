@@ -38,9 +38,6 @@ internal sealed class TileReleases(SiteFolder folder, SiteId site)
         // The exact number would show how many patients have withdrawn consent.
         counts = counts with { Patients = counts.Patients - (counts.Patients % Math.Max(1, minimum)) };
 
-        // A later request for tissue is an event that only sites which know all these keys can read.
-        if (study.AskedTissue is null)
-            counts = study.Plan.Recipe.LimitTileCounts(counts);
         return new TileRelease(counts, false);
     }
 

@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>Trains a fixed number of steps from the site's committed state, and sends the change of the shared weights.</summary>
+/// <summary>Trains a fixed number of steps from the site's committed state, and sends the change of the weights.</summary>
 internal sealed class LocalStepsWork : IRoundWork
 {
     public CreatedUpdate Run(SiteRound round)
@@ -8,14 +8,13 @@ internal sealed class LocalStepsWork : IRoundWork
         var plan = round.Plan;
         var before = round.Before;
 
-        // 1. Train from the published weights, and those that the site keeps to itself.
+        // 1. Train from the published weights.
         var published = round.ReadModel();
         var serverControl = round.ReadServerControl();
-        float[] weights = [.. published, .. before.LocalWeights];
         var correction = plan.Strategy.Correct(published, serverControl, before.Control);
-        var result = Train(round, round.Patients.Train, weights, before.Optimiser, correction);
+        var result = Train(round, round.Patients.Train, published, before.Optimiser, correction);
 
-        // 2. The update is the change of the shared weights, followed by that of Scaffold's control variate.
+        // 2. The update is the change of the weights, followed by that of Scaffold's control variate.
         var update = new float[published.Length];
         for (var i = 0; i < update.Length; i++)
             update[i] = result.Weights[i] - published[i];
@@ -29,11 +28,11 @@ internal sealed class LocalStepsWork : IRoundWork
 
         // 3. Keep what the next round needs.
         var optimiser = plan.Optimiser.KeepState ? result.State : null;
-        var state = new SiteTrainingState(before.Step + result.Steps, result.Weights[published.Length..], control, optimiser);
+        var state = new SiteTrainingState(before.Step + result.Steps, control, optimiser);
 
         // 4. Report. Early stopping needs the validation loss of each round; a choice between models needs only the last.
         var isValidated = plan.Training.EarlyStopping?.Judges(round.Order.Round) ?? round.IsLast;
-        var report = round.Report(before.Step, result.Steps, () => result.MeanLoss, isValidated ? weights : null);
+        var report = round.Report(before.Step, result.Steps, () => result.MeanLoss, isValidated ? published : null);
         return new CreatedUpdate(stream => round.WriteUpdate(stream, update), report, state);
     }
 

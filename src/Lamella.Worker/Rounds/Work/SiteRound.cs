@@ -27,17 +27,16 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
     /// <summary>Gets whether this is the last planned round of training.</summary>
     public bool IsLast => order.Round == order.VisitsPerSite;
 
-    private ParameterManifest Shared => field ??= plan.Manifest.Shared();
-
-    /// <summary>Reads the shared weights that the coordinator has published.</summary>
-    public float[] ReadModel() => Safetensors.Read(inputs.Model, Shared, "The published model");
+    /// <summary>Reads the weights that the coordinator has published.</summary>
+    public float[] ReadModel() => Safetensors.Read(inputs.Model, plan.Manifest, "The published model");
 
     /// <summary>Reads the coordinator's control variate; empty if the strategy has none.</summary>
-    public float[] ReadServerControl() => inputs.ServerControl is { } file ? Safetensors.Read(file, Shared, "The server's control") : [];
+    public float[] ReadServerControl() =>
+        inputs.ServerControl is { } file ? Safetensors.Read(file, plan.Manifest, "The server's control") : [];
 
-    /// <summary>Writes an update of the shared weights in the strategy's format.</summary>
+    /// <summary>Writes an update in the strategy's format.</summary>
     public void WriteUpdate(Stream stream, float[] update) =>
-        new VectorFormat(Shared, UpdateLayout.Parts(plan.Strategy)).Write(stream, update);
+        new VectorFormat(plan.Manifest, UpdateLayout.Parts(plan.Strategy)).Write(stream, update);
 
     /// <summary>Describes a training update with the losses that the order asks for; its file is not known yet.</summary>
     /// <param name="validated">The weights whose loss on validation patients is reported; null for none.</param>
@@ -62,9 +61,8 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
 
     private SiteTrainingState CreateFirstState()
     {
-        var localWeights = plan.Manifest.InitialWeights(plan.Run.Seed)[plan.Manifest.SharedCount..];
-        var control = plan.Strategy.HasControl ? new float[plan.Manifest.SharedCount] : [];
-        return new SiteTrainingState(Step: 0, localWeights, control, Optimiser: null);
+        var control = plan.Strategy.HasControl ? new float[plan.Manifest.TotalCount] : [];
+        return new SiteTrainingState(Step: 0, control, Optimiser: null);
     }
 
     private ColumnSums? ReadTotals()

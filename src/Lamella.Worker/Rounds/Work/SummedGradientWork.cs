@@ -15,7 +15,7 @@ internal abstract class SummedGradientWork(LocalStatistics statistics) : IRoundW
         var sums = Array.ConvertAll(sumGradients(state, round.Order.Round), sum => (float)sum);
 
         // A fit may end in any round, so each reports the validation loss.
-        var model = state.Weights[..round.Plan.Manifest.SharedCount];
+        var model = state.Weights[..round.Plan.Manifest.TotalCount];
         var report = round.Report(firstStep: round.Order.Round - 1, steps: 1, GetLoss, validated: model);
         return new CreatedUpdate(stream => Fits.Format.Write(stream, sums), report);
 

@@ -22,7 +22,7 @@ public class BandwidthTests
         Assert.Equal(RunStatus.Completed, (await federation.EndAsync()).Status);
 
         // The model comes and the update goes, each with a header of some hundred bytes.
-        var seconds = 2.0 * study.Shape.Manifest.Shared().TotalCount * sizeof(float) / Rate;
+        var seconds = 2.0 * study.Shape.Manifest.TotalCount * sizeof(float) / Rate;
         Assert.InRange(waited.TotalSeconds, seconds, 1.02 * seconds);
     }
 

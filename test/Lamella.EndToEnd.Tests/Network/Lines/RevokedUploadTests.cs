@@ -42,7 +42,7 @@ public class RevokedUploadTests
         time.Advance(20 * Piece);
 
         var left = Moved(incoming);
-        Assert.InRange(left, 1, (study.Shape.Manifest.Shared().TotalCount * sizeof(float)) - 1);
+        Assert.InRange(left, 1, (study.Shape.Manifest.TotalCount * sizeof(float)) - 1);
         await time.RunUntilAsync(() => federation.Coordinator.State.Studies[name].Answers.Values.Any(a => a is ApprovalRevoked));
         Assert.Equal(left, Moved(incoming));
         var verdict = await host.CheckEgressAsync();

@@ -12,7 +12,7 @@ public class SlowLineTests(ITestOutputHelper output)
     {
         using var study = SmallFederation.OfLargeModel();
         var simulated = await study.RunAsync();
-        var bytes = (long)study.Shape.Manifest.Shared().TotalCount * sizeof(float);
+        var bytes = (long)study.Shape.Manifest.TotalCount * sizeof(float);
         await using var relay = new ShapedRelay(
             new ConnectionShape { BytesPerSecond = 1_000_000, Delay = TimeSpan.FromMilliseconds(10), BytesBetweenCuts = 700_000 });
         await using var federation = new NetworkFederation(study).Behind(relay);
