@@ -25,12 +25,12 @@ public sealed partial class JourneyTests : Journey
           - {name: age, meaning: Age at diagnosis, type: number, unit: years, typical: 60, spread: 12, knownAt: diagnosis}
           - {name: response, meaning: Response to treatment, type: code, codes: ["no", "yes"], knownAt: later}
         task: {kind: binary, outcome: response, positive: "yes"}
-        inputs: {clinical: [age], standardise: declared, bags: {dimension: 64, standardise: reusable, pool: [mean, spread]}, fusion: early}
+        inputs: {clinical: [age], standardise: declared, bags: {dimension: 64, standardise: noisy, pool: [mean, spread]}, fusion: early}
         split: {kind: seeded, testShare: 0.4}
         model: {head: logistic}
         training: {rounds: 12, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
         strategies: [{kind: lbfgs}]
-        secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}
+        secureAggregation: {perturbation: on, deadlineHours: 72, attempts: 3}
         quorum: {sites: 3}
         reporting: {minimumCell: 5, bootstrap: 20, tileCategories: [lesion, lymphocytes, stroma]}
         """;

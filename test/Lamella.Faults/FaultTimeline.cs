@@ -9,7 +9,7 @@ internal static class FaultTimeline
         SitesSelected o =>
             $"round {o.Round} asks {string.Join(", ", o.Invited)}{string.Concat(o.Excluded.Select(x => $"; not {x.Site}: {x.Reason}"))}",
         SiteStarted o => $"round {o.Round}: {o.Site} started",
-        UpdateSubmitted o => $"round {o.Round}: {o.Site} submitted {o.Update[..8]}",
+        UpdateSubmitted o => $"round {o.Round}: {o.Site} submitted",
         UpdateAccepted o => $"round {o.Round}: {o.Site} accepted",
         UpdateRejected o => $"round {o.Round}: {o.Site} rejected: {o.Code} {o.Reason}",
         UpdateLate o => $"round {o.Round}: {o.Site} late, {o.Use} {o.Reason}",

@@ -52,7 +52,8 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
         {
             var run = Run();
             var heads = ledger.State.Sites.Values.Where(s => s.LastSeenHead is not null).Select(s => new SiteHead(s.Site, s.LastSeenHead!));
-            ledger.Append(new RoundOpened(id, next, RunLength.KindOf(plan.Protocol, next), run.Model, run.ServerState, [.. heads]));
+            var kind = ledger.State.StudyOf(id).Plan[id.Strategy].KindOf(next);
+            ledger.Append(new RoundOpened(id, next, kind, run.Model, run.ServerState, [.. heads]));
         }
 
         // R2 select sites

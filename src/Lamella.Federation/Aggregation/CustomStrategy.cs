@@ -13,12 +13,11 @@ internal sealed class CustomStrategy(CustomStrategySpec spec, double scale = 1) 
     /// they would round tiny weights away and refuse huge ones.
     /// </summary>
     /// <param name="patients">The training patients of each hospital.</param>
+    /// <exception cref="LamellaException">A weight is negative, or not finite.</exception>
     public static CustomStrategy ScaleFor(CustomStrategySpec spec, IReadOnlyCollection<long> patients)
     {
-        var scale = patients.Sum() / patients.Sum(spec.Code!.Weigh);
-
-        // Weights without a valid sum fail their first round.
-        return new CustomStrategy(spec, double.IsFinite(scale) && scale > 0 ? scale : 1);
+        var sum = patients.Sum(new CustomStrategy(spec).Weigh);
+        return new CustomStrategy(spec, sum > 0 ? patients.Sum() / sum : 1);
     }
 
     public double Weigh(long patients)
@@ -27,7 +26,7 @@ internal sealed class CustomStrategy(CustomStrategySpec spec, double scale = 1) 
         if (double.IsFinite(weight) && weight >= 0)
             return weight * scale;
         throw new LamellaException(ErrorCodes.TrainingDiverged, $"The strategy gave the weight {weight} for {patients} patients.",
-            "Let Weigh return finite numbers of 0 or more, and not 0 for all hospitals.");
+            "The strategy is your own, so check its code: Weigh must return a finite number of 0 or more.");
     }
 
     public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanDelta, ReadOnlySpan<double> controlChange,

@@ -31,9 +31,6 @@ internal static class RunLength
         || (run.BestModel is { } best
             && protocol.ForModel(run.Run.Strategy).Training.EarlyStopping?.StopsAfter(run.Round, best.Round) is true);
 
-    /// <summary>Gets the work of a model's round.</summary>
-    public static RoundKind KindOf(StudyProtocol model, int round) => model.Plan.Methods[0].KindOf(round);
-
     private static int ValidationRounds(StudyProtocol protocol, StrategySpec spec) =>
         protocol.ForModel(spec.Name).Training.EarlyStopping is null ? 0 : 1;
 

@@ -2,12 +2,12 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
 /// A curious coordinator keeps all that leaves the hospitals in the normal course of studies, and tries to rebuild their tables: 44 seeds,
-/// a second study in folds on the same patients, and a consent that is withdrawn in between.
+/// a second study with other seeds on the same patients, and a consent that is withdrawn in between.
 /// </summary>
 [Trait("Tier", "long")]
 public class RebuiltTablesTests
 {
-    private const int Seeds = 44, Folds = 11;
+    private const int Seeds = 44, LaterSeeds = 11;
 
     private static readonly string[] Variables = ["a", "b", "c"];
 
@@ -22,10 +22,9 @@ public class RebuiltTablesTests
             .Replace("  - {kind: fedyogi, serverLearningRate: 0.05}\n", "")
             .Replace("reporting:", "baselines: {local: false, ensemble: false, pooled: false}\nreporting:");
         File.WriteAllText(studies.File("first.yaml"), text);
-        File.WriteAllText(studies.File("second.yaml"), text.Replace("study: small", "study: folds")
-            .Replace("split: {kind: seeded, testShare: 0.3}", $"split: {{kind: folds, folds: {Folds}, seed: 9}}")
+        File.WriteAllText(studies.File("second.yaml"), text.Replace("study: small", "study: later")
             .Replace($"seeds: [{string.Join(", ", Enumerable.Range(1, Seeds))}]",
-                $"seeds: [{string.Join(", ", Enumerable.Range(1, Folds))}]"));
+                $"seeds: [{string.Join(", ", Enumerable.Range(Seeds + 1, LaterSeeds))}]"));
         await using var consortium = new DeployedConsortium(studies.File("first.yaml"), hospitals.Data) { Processes = [] };
         await consortium.BeginAsync();
         await consortium.FetchAsync();
@@ -36,18 +35,21 @@ public class RebuiltTablesTests
         await DeployedConsortium.DoAsync("study", "propose", studies.File("second.yaml"), "--at", consortium.Coordinator, "--purpose",
             "a test", "--by", "test");
         foreach (var site in DeployedConsortium.Sites)
-            await consortium.ApproveAsync(site, "folds");
-        await DeployedConsortium.DoAsync("study", "watch", "folds", "--at", consortium.Coordinator);
+            await consortium.ApproveAsync(site, "later");
+        await DeployedConsortium.DoAsync("study", "watch", "later", "--at", consortium.Coordinator);
 
         var protocol = ProtocolReader.ReadOrThrow(studies.File("first.yaml"), []);
-        foreach (var site in DeployedConsortium.Sites)
-        {
-            var left = SumsThatLeft(consortium.PlaceOf(site), protocol);
-            Assert.Equal(Seeds + Folds, left.Count);
-            Assert.Single(left.Select(s => string.Join(' ',
-                s.Count.Select(n => n.ToString()).Concat(s.Sum.Concat(s.SumOfSquares).Select(x => x.ToString("R"))))).Distinct());
-            Assert.Equal(0, Rebuilt(studies.File("first.yaml"), hospitals.Data, site, (seed, _) => left[seed - 1]));
-        }
+        var folder = CoordinatorFolder.Open(consortium.Coordinator);
+        using var ledger = new SqliteEventStore(folder.Ledger, readOnly: true);
+        var events = ledger.Read(0).Select(entry => EventEncoding.Decode(entry.Body.AsSpan()));
+        var left = events.OfType<RoundAggregated>().Select(round => round.Aggregates).OfType<string>().ToList();
+        Assert.Equal(Seeds + LaterSeeds, left.Count);
+
+        // The masks leave only the total over all hospitals, and that is the same in every run.
+        using var file = new FileBlobStore(folder.Blobs).OpenRead(Assert.Single(left.Distinct()));
+        var total = ColumnSums.Read(file, protocol, "The total");
+        Assert.All(DeployedConsortium.Sites,
+            site => Assert.Equal(0, Rebuilt(studies.File("first.yaml"), hospitals.Data, site, (_, _) => total)));
     }
 
     /// <summary>What sites did before: sums of each seed's training set, and sets that everybody can draw.</summary>
@@ -89,21 +91,4 @@ public class RebuiltTablesTests
         [.. Variables.Select(_ => (long)patients.Count)],
         [.. Variables.Select((_, v) => patients.Sum(p => p.Values[v]))],
         [.. Variables.Select((_, v) => patients.Sum(p => p.Values[v] * p.Values[v]))]);
-
-    /// <summary>Every file of sums among the updates that a site has sent.</summary>
-    private static List<ColumnSums> SumsThatLeft(string site, StudyProtocol protocol)
-    {
-        var found = new List<ColumnSums>();
-        foreach (var path in Directory.EnumerateFiles(new SiteFolder(site).Jobs, "*", SearchOption.AllDirectories)
-            .Where(f => f.Contains("/updates/")).Order())
-        {
-            using var file = File.OpenRead(path);
-            if (ColumnSums.GetFormatError(file, protocol) is not null)
-                continue;
-            file.Position = 0;
-            found.Add(ColumnSums.Read(file, protocol, path));
-        }
-
-        return found;
-    }
 }

@@ -37,9 +37,9 @@ public sealed class DeployedDraftTests : DraftTests
         File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv")).Where((_, line) => line % 9 != 1));
         var second = Create(name: "second");
         second.Draft("--table", PathOf("patients.csv"), "--site", "hospital", "--bags", PathOf("bags"), "--head", "linear");
-        second.WithoutMasks();
         string[] propose = ["study", "propose", second.File, "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set",
-            "seeds=[1]", "training.rounds=2", "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil",
+            "split={kind: seeded, testShare: 0.3}", "seeds=[1]", "training.rounds=2",
+            "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil",
                 "strategies=[{kind: fedavg}]"];
 
         AssertPasses(second.Run(propose));
@@ -48,7 +48,7 @@ public sealed class DeployedDraftTests : DraftTests
         Assert.Equal(released, File.ReadAllText(register));
 
         // Exact sums leave once. Others are refused at the review, with the drafts' setting as the remedy.
-        AssertPasses(second.Run([.. propose, "study=once", "inputs.bags.standardise=reusable"]));
+        AssertPasses(second.Run([.. propose, "study=once", "inputs.bags.standardise=federated"]));
         await ApproveAsync("once");
         await DeployedConsortium.DoAsync("study", "watch", "once", "--at", consortium.Coordinator);
         AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));

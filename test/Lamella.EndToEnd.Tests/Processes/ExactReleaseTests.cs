@@ -83,13 +83,11 @@ public sealed class ExactReleaseTests : DraftTests
             File.ReadAllText(consortium.PathOf(results, StudyFiles.ByModelName, run.Strategy, "totals.csv"));
     }
 
-    [Theory]
-    [InlineData("noisy")]
-    [InlineData("reusable", Explicit = true)]
-    public async Task A_simulation_repeats_a_later_study_with_the_scale_that_the_first_has_released(string scale)
+    [Fact]
+    public async Task A_simulation_repeats_a_later_study_with_the_scale_that_the_first_has_released()
     {
         var study = Draft(WithSlides(4, 40, 30));
-        string[] settings = [.. ShortNetwork, $"inputs.bags.standardise={scale}"];
+        string[] settings = [.. ShortNetwork, "inputs.bags.standardise=noisy"];
         await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All[..2], Processes = [], Set = settings };
         consortium = running;
         await consortium.ProposeAsync();

@@ -24,8 +24,7 @@ public class HostileModelTests
         await using var executor = site.Open();
         using var work = site.WorkOf(executor);
         var order = site.Order with { ModelSha256 = Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path))) };
-        await Assert.ThrowsCodeAsync(code, () => work.TrainAsync(
-            order, SampleStudy.StateOf(site.Study.Protocol), new RoundFiles(path, null, null), _ => { }, default), "The published model");
+        await Assert.ThrowsCodeAsync(code, () => site.TrainAsync(work, order, path), "The published model");
         Assert.False(Directory.EnumerateFiles(folder.Jobs, "update*", SearchOption.AllDirectories).Any());
     }
 }

@@ -146,7 +146,11 @@ public class HostileWorkerTests
         using var site = new WorkerSite();
         await using var executor = site.Open();
         var update = await site.TrainAsync(site.WorkOf(executor));
-        Assert.Equal(site.Expected(), update);
+
+        var expected = site.Expected();
+        var plain = Directory.GetFiles(new SiteFolder(site.Home).Jobs, JobFolder.Update, SearchOption.AllDirectories);
+        Assert.True(JobFolder.HasHash(Assert.Single(plain), expected.Update));
+        Assert.Equal(expected with { Update = update.Update, Bytes = update.Bytes, Loss = null }, update);
     }
 
     private static void SkipUnconfined()

@@ -23,7 +23,11 @@ internal sealed class WorkerSite : ExecutorMedium
         Order = new RoundOrder(Run, 1, RoundKind.Training, Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(model))), null, null,
             3, [SiteMetrics.TrainingLoss])
         {
-            Attempt = new AttemptOrder(1, protocol.Sites.Length, [], KeepsState: true),
+            Attempt = new AttemptOrder(1, protocol.Sites.Length, [], KeepsState: true)
+            {
+                Context = new Head(1, MaskedFiles.Context),
+                Run = new RunState(Run) { Masks = new MaskedRun(1) },
+            },
         };
         Directory.CreateDirectory(Home);
         File.WriteAllText(Path.Combine(Home, "key"), "secret");
@@ -91,9 +95,20 @@ internal sealed class WorkerSite : ExecutorMedium
         return new SiteWorker(folder, Site, executor, cohorts.Service, TimeProvider.System);
     }
 
-    /// <summary>Trains a round from the published model; null: the first.</summary>
-    public Task<UpdateMade> TrainAsync(SiteWorker work, RoundOrder? order = null) =>
-        work.TrainAsync(order ?? Order, SampleStudy.StateOf(study.Protocol), new RoundFiles(model, null, null), _ => { }, default);
+    /// <summary>
+    /// Trains a round as the only site of an attempt. Each call gets a new key, so that changed patients reach the worker, and equal
+    /// updates give equal files.
+    /// </summary>
+    /// <param name="order">Null for the first round.</param>
+    /// <param name="published">The file of the model; null for the first one.</param>
+    public Task<UpdateMade> TrainAsync(SiteWorker work, RoundOrder? order = null, string? published = null)
+    {
+        var masks = work.Pipeline.Masks;
+        masks.KeepOnly([]);
+        var keys = ImmutableSortedDictionary<SiteId, string>.Empty.Add(Site, masks.CreateKey(Run.ProtocolSha256, 1));
+        var state = SampleStudy.StateOf(study.Protocol) with { Attempt = new AttemptState(1, keys, 0, "") { Keys = keys } };
+        return work.TrainAsync(order ?? Order, state, new RoundFiles(published ?? model, null, null), _ => { }, default);
+    }
 
     /// <summary>The cluster that runs its jobs; null: this process starts workers.</summary>
     public SlurmCluster? Cluster { get; init; }

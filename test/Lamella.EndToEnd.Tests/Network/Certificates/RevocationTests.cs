@@ -57,8 +57,8 @@ public class RevocationTests
         await federation.BeginAsync();
         RunPhase Phase() => federation.Coordinator.State.RunOf(study.RunId).Phase;
 
-        // Stopped sooner, the site might not have sent its approval.
-        await Eventually.HoldsAsync(() => Phase() != RunPhase.Queued);
+        // Stopped sooner, the site might not have sent its approval and its mask key.
+        await Eventually.HoldsAsync(() => federation.Coordinator.State.StudyOf(study.RunId).Attempt is { HasAllKeys: true });
         await federation.StopSiteAsync("beta");
         await Eventually.HoldsAsync(() => Phase() is RunPhase.Collecting or RunPhase.Waiting, otherwise: () => $"{Phase()}");
         using var identity = SiteIdentity.Open(new SiteFolder(federation.PathOf("beta")).Identity);

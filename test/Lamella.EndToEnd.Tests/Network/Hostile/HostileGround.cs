@@ -10,7 +10,6 @@ public sealed class HostileGround : IAsyncLifetime
 {
     private const long MaxGrowth = 24 << 20, MaxPeak = 400L << 20;
 
-    // The model hardly moves. Once it had converged, the coordinator would refuse an update whose size is mere chance.
     private readonly SmallFederation study = new() { Training = SmallFederation.Sgd(100_000, 1, batch: 10, rate: 1e-5) };
     private readonly ConcurrentQueue<LedgerEvent> unwanted = [];
     private int rounds;

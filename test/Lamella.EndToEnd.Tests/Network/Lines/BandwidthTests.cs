@@ -21,8 +21,8 @@ public class BandwidthTests
         await federation.BeginAsync();
         Assert.Equal(RunStatus.Completed, (await federation.EndAsync()).Status);
 
-        // The model comes and the update goes, each with a header of some hundred bytes.
-        var seconds = 2.0 * study.Shape.Manifest.TotalCount * sizeof(float) / Rate;
+        // The model comes and the masked update goes, which has twice its size. Each has some hundred bytes more.
+        var seconds = (double)study.Shape.Manifest.TotalCount * (sizeof(float) + sizeof(ulong)) / Rate;
         Assert.InRange(waited.TotalSeconds, seconds, 1.02 * seconds);
     }
 

@@ -9,7 +9,7 @@ public sealed class StudyLifeTests : FolderTests
     [Trait("Tier", "long")]
     public async Task An_empty_machine_is_warned_trains_on_and_tests_nobody_whom_the_model_may_have_seen()
     {
-        await using var consortium = Create(DeployedConsortium.Sites, "secureAggregation={blur: on}", "training.rounds=4");
+        await using var consortium = Create(DeployedConsortium.Sites, "training.rounds=4");
         var west = consortium.PlaceOf("west");
         consortium.OnEvent = e =>
         {
@@ -77,7 +77,7 @@ public sealed class StudyLifeTests : FolderTests
     [Trait("Tier", "long")]
     public async Task A_hospital_that_approves_after_the_masks_were_agreed_is_told_that_it_does_not_train()
     {
-        await using var consortium = Create(Four, "secureAggregation={blur: on}", "quorum.sites=3");
+        await using var consortium = Create(Four, "quorum.sites=3");
         await consortium.ProposeAsync();
         await consortium.HearOfStudyAsync("east");
         await DeployedConsortium.DoAsync("site", "reject", consortium.PlaceOf("east"), "small", "--by", "Steward", "--reason", "not yet");
@@ -124,13 +124,11 @@ public sealed class StudyLifeTests : FolderTests
         Assert.Matches("site approve FOLDER [0-9a-f]{6,} ", await ProposeAsync(consortium, "--set", "title=Third"));
     }
 
-    [Theory]
-    [InlineData("quorum.sites=3", Explicit = true)]
-    [InlineData("secureAggregation={blur: on}")]
+    [Fact]
     [Trait("Tier", "long")]
-    public async Task Training_that_diverges_everywhere_blames_the_learning_rate(string setting)
+    public async Task Training_that_diverges_everywhere_blames_the_learning_rate()
     {
-        await using var consortium = Create(DeployedConsortium.Sites, setting, "training.rounds=4",
+        await using var consortium = Create(DeployedConsortium.Sites, "training.rounds=4",
             "training.optimiser={kind: sgd, learningRate: 1000, weightDecay: 1}");
 
         await consortium.BeginAsync();
