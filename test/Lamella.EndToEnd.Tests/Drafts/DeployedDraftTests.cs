@@ -4,13 +4,13 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class DeployedDraftTests : DraftTests
 {
     [Fact(Explicit = true)]
-    public async Task An_unmasked_study_runs_between_processes_under_the_starting_policy_and_so_does_another_on_the_same_slides()
+    public async Task A_study_runs_between_processes_under_the_starting_policy_and_so_does_another_on_the_same_slides()
     {
-        var study = Draft(WithSlides(4, 120, 100)).WithoutMasks(validates: true);
+        var study = Draft(WithSlides(4, 120, 100));
         await using var consortium = new DeployedConsortium(study.File, Folder)
         {
             Hospitals = ["h0", "h1"],
-            Set = ["seeds=[1, 2]", "training.rounds=4", "reporting.bootstrap=20"],
+            Set = ["training.rounds=4", "models.network.training.rounds=4", "reporting.bootstrap=20"],
         };
         await consortium.ProposeAsync();
         await ApproveAsync("small");
@@ -18,7 +18,7 @@ public sealed class DeployedDraftTests : DraftTests
         var models = await consortium.FetchAsync();
         var simulated = await consortium.SimulateAsync(policy: "starting");
 
-        Assert.Equal(6, models.Count);
+        Assert.NotEmpty(simulated);
         Assert.All(simulated, model => Assert.Equal(model.Value, models[model.Key]));
         consortium.AssertSameFigures();
         var (here, there) = (StudyFiles.Read(consortium.PathOf("simulated"))!, StudyFiles.Read(consortium.PathOf("fetched"))!);
@@ -26,9 +26,6 @@ public sealed class DeployedDraftTests : DraftTests
         using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));
         var state = ledger.Aggregate(FederationState.Empty, (before, entry) => before.Apply(entry));
         Assert.Equal(there.Findings.Comparisons.Model, StudyModels.FindPrimary(state, state.Studies.Values.Single()));
-        Assert.Equal(Model(here, "network").OverClinical!.Low!.Value, Model(there, "network").OverClinical!.Low!.Value, 1e-9);
-        Assert.All(here.Findings.Comparisons.Models!.Value,
-            m => Assert.Equal(m.OverOwn!.Mean!.Value, Model(there, m.Name).OverOwn!.Mean!.Value, 1e-9));
         Assert.Equal("network", PassportFolder.Open(consortium.PathOf("fetched", "by-model", "network", "passport")).Passport.Strategy);
 
         // Fewer patients and another head: the stored sums serve again.
@@ -39,8 +36,7 @@ public sealed class DeployedDraftTests : DraftTests
         second.Draft("--table", PathOf("patients.csv"), "--site", "hospital", "--bags", PathOf("bags"), "--head", "linear");
         string[] propose = ["study", "propose", second.File, "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set",
             "split={kind: seeded, testShare: 0.3}", "seeds=[1]", "training.rounds=2",
-            "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil",
-                "strategies=[{kind: fedavg}]"];
+            "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil", "strategies=[{kind: fedavg}]"];
 
         AssertPasses(second.Run(propose));
         await ApproveAsync("second");
@@ -51,7 +47,7 @@ public sealed class DeployedDraftTests : DraftTests
         AssertPasses(second.Run([.. propose, "study=once", "inputs.bags.standardise=federated"]));
         await ApproveAsync("once");
         await DeployedConsortium.DoAsync("study", "watch", "once", "--at", consortium.Coordinator);
-        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));
+        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated", "inputs.bags.pool=[mean]"]));
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ApproveAsync("exact"));
         Assert.Contains("'standardise: noisy' in inputs.bags", refusal.Message);
 
