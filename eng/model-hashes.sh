@@ -25,13 +25,16 @@ if [[ -z ${LAMELLA_RELEASE-} && ! -d $checkout ]]; then
   mv -- "$checkout.part" "$checkout"
 fi
 
+# The release does not fill in these keys by itself.
+masks=(--set secureAggregation.attempts=3 analyses.version=2)
+
 run() { "${lamella[@]}" "$@" >>"$out/log" 2>&1 || { tail -n 5 "$out/log" >&2; exit 1; }; }
 
 simulate() {
   local name=$1 study=$2 from=$3
   shift 3
   [[ $study == /* ]] || study=samples/$study
-  run simulate "$study.yaml" --data "$from" --out "$out/$name" "$@"
+  run simulate "$study.yaml" --data "$from" --out "$out/$name" "${masks[@]}" "$@"
   (cd "$out" && find "$name" -name '*.safetensors' -not -path '*/passport/*' -not -path 'guarantee/*L-BFGS*' | LC_ALL=C sort | xargs -r sha256sum) | grep . ||
     { echo "No model was written to $out/$name." >&2; exit 1; }
 }
@@ -39,8 +42,8 @@ simulate() {
 # Secret weights and noise follow from each site's secret for the protocol, so both programs get the same secrets.
 simulate_protected() {
   local name=$1 study=$2 hash map site
-  set -- --set 'baselines={local: false, ensemble: false, pooled: false}' "${@:3}"
-  run study check "samples/$study.yaml" "$@"
+  set -- --set 'baselines={local: false, ensemble: false, pooled: false}' secureAggregation.commonCode=30 "${@:3}"
+  run study check "samples/$study.yaml" "${masks[@]}" "$@"
   hash=$(awk '$1 == "sha256" { hash = $2 } END { print hash }' "$out/log")
   for map in samples/tcga-brca/*.map.yaml; do
     site=$(basename -- "$map" .map.yaml)
@@ -67,13 +70,12 @@ train() {
   simulate camelyon16 camelyon16 "$data/tabular" --seed 42
   simulate camelyon16-small camelyon16-small "$data/tabular" --seed 42
 
-  simulate_protected masked tcga-brca-regression 'secureAggregation={blur: off}' training.rounds=6 \
+  simulate_protected masked tcga-brca-regression secureAggregation.perturbation=off training.rounds=6 \
     'strategies=[{kind: lbfgs, ridge: 10}, {kind: fedavg}]'
-  simulate_protected perturbed tcga-brca-regression 'secureAggregation={blur: on}'
-  simulate_protected private tcga-brca-regression 'privacy={epsilon: 5, cuts: [365, 730, 1460, 2920]}' inputs.standardise=none
+  simulate_protected perturbed tcga-brca-regression
 
   run bags import --table "$data/mil/musk1.csv" --divide-by 100 --out "$out/musk-bags"
-  simulate musk1 musk1 "$out/musk-bags" --seed 0 1 --set training.rounds=2
+  simulate musk1 musk1 "$out/musk-bags" --set training.rounds=2
 
   run bags make --tiles "$data/idc" --index "$data/idc/index.csv" --encoder "$data/backbone/squeezenet1_1_features.onnx" --mpp 4 \
     --label-column label --positive-share 0.25 --carry id_block --out "$out/idc-bags"

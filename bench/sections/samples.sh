@@ -8,11 +8,9 @@ squeezenet=$LAMELLA_DATA/backbone/squeezenet1_1_features.onnx
 ./lamella simulate samples/camelyon16.yaml --data "$LAMELLA_DATA/tabular" --out camelyon
 ./lamella simulate samples/camelyon16-small.yaml --data "$LAMELLA_DATA/tabular" --out camelyon-small --seed {42..61}
 ./lamella simulate samples/camelyon16-small.yaml --data "$LAMELLA_DATA/tabular" --out camelyon-regression --seed {42..61} \
-  --set 'strategies=[{kind: lbfgs}]' 'reporting.verdict={margin: .05}'
+  --set 'strategies=[{kind: lbfgs}]'
 
 ./lamella simulate samples/tcga-brca-regression.yaml --data "$brca" --out brca
-./lamella simulate samples/tcga-brca-regression.yaml --data "$brca" --out brca-5 --set inputs.smallestGroup=5
-./lamella simulate samples/tcga-brca-regression.yaml --data "$brca" --out brca-10 --set inputs.smallestGroup=10
 
 ./lamella bags import --table "$LAMELLA_DATA/mil/musk1.csv" --divide-by 100 --out musk-bags
 ./lamella simulate samples/musk1.yaml --data musk-bags --out musk

@@ -19,4 +19,4 @@ for hospital in north south west; do
 done
 ./lamella study new --table data/*/clinical.csv --bags data/*/store --outcome label --head linear --out data/study.yaml
 ./lamella simulate data/study.yaml --data data --out stain \
-  --set title=Stain 'question=Tumour or hospital?' 'task.positive="1"' baselines.leftOut=true
+  --set title=Stain 'question=Tumour or hospital?' 'task.positive="1"'

@@ -17,11 +17,9 @@ public sealed class ProtocolYamlTests
     [InlineData("title=\"Yes: \\\"no\\\" \\\\ # {1}, \u00E9\\n2\"", "question=null", "study=on", "sites.rumc.name=12")]
     [InlineData("training.optimiser={kind: sgd, learningRate: 1e-9, momentum: 0.5}",
         "strategies=[{kind: scaffold, optimiser: {momentum: 0}}]")]
-    [InlineData("task={kind: multiclass, outcome: label}", "training.classWeights=[1, 2]",
-        "aggregation={kind: norm-clip}", "late={weight: 0.5}")]
-    [InlineData("training.earlyStopping={share: 0.2, patience: 3}", "split={kind: folds, folds: 5, seed: 1}", "reporting.verdict={}")]
-    [InlineData("split={kind: folds, folds: 3}", "baselines.leftOut=true",
-        "tune={folds: 2, settings: [training.rounds=5, [\"model={head: mlp, hidden: [8, 4]}\", training.batch=8]]}")]
+    [InlineData("task={kind: multiclass, outcome: label}", "training.classWeights=[1, 2]", "secureAggregation.perturbation=off")]
+    [InlineData("training.earlyStopping={share: 0.2, patience: 3}", "split={kind: seeded, testShare: 0.3}", "reporting.verdict={}")]
+    [InlineData("inputs.standardise=none", "analyses.exact=false", "secureAggregation.mergeRareCodes=false")]
     public void Overrides_read_back_with_the_same_hash(params string[] overrides) =>
         RequireSame(Path.Combine(Samples, "camelyon16.yaml"), overrides);
 

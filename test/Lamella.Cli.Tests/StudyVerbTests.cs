@@ -146,6 +146,8 @@ public sealed class StudyVerbTests : FolderTests
         WriteTable("id,age,ypT,drug,pcr,hospital", 600, i => $"{i},{40 + (i % 37)},{i % 3},d{i / 300}{i % 7},{i % 2},h{i / 20}");
         var (_, drafted) = Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"), "--site", "hospital");
         WriteTitle();
+        var withColumn = File.ReadAllText(PathOf("mine.yaml")).Replace("# - {name: ypT", "- {name: ypT");
+        File.WriteAllText(PathOf("mine.yaml"), withColumn);
         string[] check = ["check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "dictionary.ypT.knownAt=diagnosis"];
 
         var (_, report) = Run(check);
@@ -155,26 +157,6 @@ public sealed class StudyVerbTests : FolderTests
         Assert.Contains("drug: sites share no code", report);
         Assert.DoesNotMatch(@"d\d\d: d\d\d|median", report);
         Assert.Contains("median", Run([.. check, "--verbose"]).Output);
-    }
-
-    [Theory]
-    [InlineData(4, "All results of this site will be withheld")]
-    [InlineData(19, "A simulation joins the folds")]
-    [InlineData(20, null)]
-    public void Check_says_what_a_cross_validation_withholds(int positives, string? note)
-    {
-        WriteTable("id,age,outcome", 60, i => $"{i},{40 + (i * 7 % 31)},{(i < positives ? 1 : 0)}");
-        Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"));
-        WriteTitle();
-
-        var (_, report) = Run("check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "split={kind: folds, folds: 4}",
-            "analyses=~", "secureAggregation=~");
-
-        var notes = report.Split('\n').Where(line => line.Contains("withh"));
-        if (note is null)
-            Assert.Empty(notes);
-        else
-            Assert.Contains(note, Assert.Single(notes));
     }
 
     [Fact]

@@ -28,7 +28,7 @@ internal static class LargeHospital
     public static string Network => $$$"""
         study: network
         title: An attention network
-        inputs: {clinical: [age], standardise: declared, bags: {dimension: 64, standardise: reusable}, fusion: late}
+        inputs: {clinical: [age], standardise: declared, bags: {dimension: 64, standardise: noisy}, fusion: late}
         model: {head: deepmil}
         {{{Common}}}
         """;

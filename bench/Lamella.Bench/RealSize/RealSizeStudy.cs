@@ -28,7 +28,6 @@ internal sealed record RealSizeStudy(string Name, string Settings)
         inputs:
           clinical: all
           standardise: declared
-          smallestGroup: 10
           bags: {dimension: {{SyntheticConsortium.Dimension}}, standardise: federated, pool: [mean, spread, quartiles]}
           fusion: early
         model: {head: logistic}

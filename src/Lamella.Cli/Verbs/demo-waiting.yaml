@@ -20,5 +20,5 @@ split: {kind: seeded, testShare: 0.3}
 model: {head: logistic}
 training: {rounds: 40, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
 strategies: [{kind: lbfgs}]
-secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}
+secureAggregation: {deadlineHours: 72, attempts: 3}
 reporting: {minimumCell: 5, verdict: {margin: 0.05}}

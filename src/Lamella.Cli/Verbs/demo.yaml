@@ -52,7 +52,7 @@ models:
       optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 3.6, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
 primary: result               # the model on slides with the best figure answers the study
-secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
+secureAggregation: {deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
 analyses:                     # figures and curves over all hospitals, from masked totals
   version: 2
   exact: true

@@ -3,7 +3,7 @@ namespace Lamella.Worker;
 /// <summary>The accuracy that a regression reached with differential privacy, in a cross-validation on training patients.</summary>
 /// <param name="Strategy">The name of the model or strategy.</param>
 /// <param name="Metric">The task's primary metric; see <see cref="MetricNames"/>.</param>
-/// <param name="WithoutNoise">The metric after the same steps with clipping alone; null if the patients do not allow a trial.</param>
+/// <param name="WithoutNoise">The metric of the same fit without noise; null if the patients do not allow a trial.</param>
 /// <param name="WithNoise">The metric for each draw of the noise; empty in the same case.</param>
 internal sealed record NoiseForecast(string Strategy, string Metric, int Patients, double? WithoutNoise, ImmutableArray<double> WithNoise)
 {

@@ -7,6 +7,8 @@ internal static class NoiseTrial
     {
         var metric = MetricSet.For(regression.Model.Task).Primary;
         var unknown = new NoiseForecast(regression.Method.Name, metric.Name, regression.PatientCount, null, []);
-        return regression.PatientCount < MembershipRisk.MinPatients ? unknown : TrainingWork.ForecastNoise(regression, unknown);
+        if (regression.PatientCount < MembershipRisk.MinPatients || regression.Method is not PrivateRegression method)
+            return unknown;
+        return PrivateTrial.Forecast(regression, method, unknown);
     }
 }

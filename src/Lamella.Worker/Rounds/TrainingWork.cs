@@ -15,12 +15,4 @@ internal static class TrainingWork
         var method => throw new NotSupportedException(
             $"The worker has no work for the training method {method.GetType().Name} of '{method.Name}', so it sends nothing."),
     };
-
-    /// <summary>Tries a method with differential privacy on the patients at hand.</summary>
-    /// <param name="unknown">The forecast without figures.</param>
-    public static NoiseForecast ForecastNoise(AuditedRegression regression, NoiseForecast unknown) => regression.Method switch
-    {
-        PrivateRegression method => PrivateTrial.Forecast(regression, method, unknown),
-        _ => unknown,
-    };
 }

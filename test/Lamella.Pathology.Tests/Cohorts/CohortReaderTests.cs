@@ -156,13 +156,10 @@ public sealed class CohortReaderTests : CohortTests
     }
 
     [Fact]
-    public void An_empty_cohort_is_refused_and_one_class_only_is_said()
+    public void An_empty_cohort_is_refused()
     {
         Write("patients.csv", "id,age,grade,relapse\n");
         Assert.ThrowsCode(ErrorCodes.CohortEmpty, () => Read());
-
-        Write("patients.csv", "id,age,grade,relapse\na,50,G1,no\nb,60,G2,no\n");
-        Assert.NotEmpty(Read().Notes);
     }
 
     [Fact]

@@ -79,60 +79,6 @@ public sealed class CovariateEncoderTests : CohortTests
         Assert.InRange(sums.Sum[0], (30 * 10) + 45 + (2 * 30), (30 * 10) + 45 + (2 * 39));
     }
 
-    /// <summary>Who is alone with a code could be read out of its column, or out of what all other columns leave over.</summary>
-    [Fact]
-    public void Small_groups_are_no_predictors()
-    {
-        var protocol = Protocol with { Inputs = Protocol.Inputs with { SmallestGroup = 3 } };
-        float[] Codes(params int[] patients)
-        {
-            var cohort = CohortOf([.. patients.SelectMany((count, code) => Enumerable.Repeat((50.0, (double)code), count))], []);
-            var encoder = CovariateEncoder.Fit(protocol, cohort);
-            return [.. cohort.Train.Select(p => encoder.Encode(p, Standardiser.Identity(1)))
-                .Aggregate(new float[4], (sum, row) => [.. sum.Zip(row, (a, b) => a + b)])[1..]];
-        }
-
-        Assert.Equal([3f, 4, 5], Codes(3, 4, 5));
-        Assert.Equal([0f, 0, 5], Codes(1, 4, 5));
-        Assert.Equal([0f, 0, 5], Codes(2, 2, 5));
-        Assert.Equal([0f, 0, 0], Codes(1, 9, 0));
-
-        // A number of 0 and 1 is a code, and its sum is a count.
-        var few = CohortOf([(1, 0), (1, 0), (0, 0), (0, 0), (0, 0)], []);
-        var numbers = CovariateEncoder.Fit(protocol, few);
-        Assert.All(few.Train, p => Assert.Equal(0, numbers.Encode(p, Standardiser.Identity(1))[0]));
-        Assert.Equal((0, 0), (numbers.KnownSums(few).Count[0], numbers.KnownSums(few).Sum[0]));
-    }
-
-    /// <summary>One column less the other is a sum over the patients in whom they differ.</summary>
-    [Theory]
-    [InlineData(0, true)]
-    [InlineData(1, false)]
-    [InlineData(2, false)]
-    [InlineData(3, true)]
-    public void Columns_that_differ_by_few_patients_are_not_both_shown(int different, bool isShown)
-    {
-        var protocol = Protocol with { Inputs = Protocol.Inputs with { SmallestGroup = 3 } };
-        var cohort = CohortOf([.. Enumerable.Range(0, 20).Select(i => (i < 10 ? 1.0 : 0, i < 10 + different ? 1.0 : 0))], []);
-        var encoder = CovariateEncoder.Fit(protocol, cohort);
-        var rows = cohort.Train.Select(p => encoder.Encode(p, Standardiser.Identity(1))).ToList();
-
-        Assert.Equal(10, rows.Sum(r => r[0]));
-        Assert.Equal(isShown ? 20 : 0, rows.Sum(r => r[1..].Sum()));
-    }
-
-    /// <summary>Count, sum and sum of squares of two patients' values are these values.</summary>
-    [Fact]
-    public void A_number_that_all_but_few_share_is_hidden()
-    {
-        var protocol = Protocol with { Inputs = Protocol.Inputs with { SmallestGroup = 3 } };
-        var cohort = CohortOf([(3, 0), (7, 0), .. Enumerable.Repeat((0.0, 0.0), 9)], []);
-        var encoder = CovariateEncoder.Fit(protocol, cohort);
-
-        Assert.All(cohort.Train, p => Assert.Equal(0, encoder.Encode(p, Standardiser.Identity(1))[0]));
-        Assert.Equal((0, 0), (encoder.KnownSums(cohort).Count[0], encoder.KnownSums(cohort).SumOfSquares[0]));
-    }
-
     [Fact]
     public void A_declared_scale_asks_no_patient()
     {

@@ -28,23 +28,14 @@ public sealed class SplitTests : CohortTests
     [Fact]
     public void Folds_cover_every_patient_once_and_are_stratified()
     {
-        Protocol = Protocol with { Split = new FoldSplit(5, 3) };
-        var folds = Enumerable.Range(10, 5).Select(seed => Read((ulong)seed)).ToList();
+        Protocol = Protocol with { Split = new CrossValidation(5) };
+        var cohort = Read();
 
-        Assert.Equal(40, folds.SelectMany(f => f.Test).Select(p => p.Id).Distinct().Count());
-        Assert.All(folds, f => Assert.Equal((8, 2), (f.Test.Length, f.Test.Count(p => p.OutcomeValue == 1))));
-        Assert.Equal(Ids(folds[0].Test), Ids(Read(0).Test));
-    }
+        var dealt = cohort.DealFolds!(3);
 
-    [Fact]
-    public void Inner_folds_divide_the_training_patients_and_never_touch_the_test_patients()
-    {
-        var outer = Read(7);
-        Protocol = Protocol with { Split = new FoldSplit(3, 7, new OuterSplit(Protocol.Split, 7)) };
-        var folds = Enumerable.Range(0, 3).Select(seed => Read((ulong)seed)).ToList();
-
-        Assert.Equal(Ids(outer.Train), Ids([.. folds.SelectMany(f => f.Test).OrderBy(p => p.Id, StringComparer.Ordinal)]));
-        Assert.All(folds, f => Assert.Empty(f.Train.Concat(f.Test).Select(p => p.Id).Intersect(outer.Test.Select(p => p.Id))));
+        Assert.Equal(40, dealt.Count);
+        var folds = cohort.Test.GroupBy(p => dealt[p.Id]);
+        Assert.All(folds, fold => Assert.Equal((8, 2), (fold.Count(), fold.Count(p => p.OutcomeValue == 1))));
     }
 
     [Fact]

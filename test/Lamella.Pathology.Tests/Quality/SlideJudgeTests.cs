@@ -20,7 +20,7 @@ public sealed class SlideJudgeTests
         Stain = StainVerdict.HaematoxylinEosin,
     };
 
-    internal static TheoryData<string, SlideVerdict, SlideMeasures> Faults => new()
+    public static TheoryData<string, object, object> Faults => new()
     {
         { FindingCodes.NoResolution, SlideVerdict.Refused, Good with { MicronsPerPixel = null } },
         { FindingCodes.AbsurdResolution, SlideVerdict.Refused, Good with { MicronsPerPixel = 25.4 } },

@@ -8,7 +8,7 @@ public sealed class SlideZooTests : ExtractionTests
 
     public SlideZooTests() => (zoo, pixels) = (new SlideZoo(Slides), new PixelZoo(Slides));
 
-    internal static TheoryData<string, SlideVerdict, string?> Zoo => new()
+    public static TheoryData<string, object, string?> Zoo => new()
     {
         { "good", SlideVerdict.Warning, FindingCodes.FewTiles },
         { "one level", SlideVerdict.Warning, FindingCodes.FewTiles },

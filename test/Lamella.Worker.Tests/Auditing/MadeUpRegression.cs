@@ -15,13 +15,8 @@ internal static class MadeUpRegression
     };
 
     /// <summary>Gets the study with differential privacy.</summary>
-    public static StudyProtocol WithNoise(int columns, double epsilon) => Study(columns) with
-    {
-        Seeds = [1],
-        Split = new ColumnSplit(),
-        SecureAggregation = new() { Blur = false },
-        Privacy = new() { Epsilon = epsilon },
-    };
+    public static StudyProtocol WithNoise(int columns, double epsilon) =>
+        Protocols.GuaranteeSettings.Apply(Study(columns) with { Privacy = new() { Epsilon = epsilon } });
 
     public static AuditedRegression Create(StudyProtocol study, int patients, ulong seed = 1)
     {
@@ -36,7 +31,11 @@ internal static class MadeUpRegression
                 RegressionTask => new Outcome((float)(50 + risk)),
                 MulticlassTask => new Outcome(risk < -1 ? 0 : risk < 1 ? 1 : 2),
                 _ => new Outcome(risk > 0 ? 1 : 0),
-            });
+            })
+            {
+                // A private regression trains on the patients of its one fold.
+                Fold = study.Privacy is null ? null : 0,
+            };
         }).ToList();
         return new AuditedRegression(study.Plan.Methods[0], [.. all.Chunk((patients + Sites.Length - 1) / Sites.Length)]);
     }

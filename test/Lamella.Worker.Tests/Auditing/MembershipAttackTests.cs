@@ -31,7 +31,7 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
         StudyProtocol Study(int columns)
         {
             var study = MadeUpRegression.Study(columns);
-            return study with { Dictionary = study.Dictionary.Add(outcome), Task = task };
+            return study with { Dictionary = study.Dictionary.RemoveAll(variable => variable.Name == outcome.Name).Add(outcome), Task = task };
         }
 
         var (narrow, wide) = (Measure(Study(3), 200), Measure(Study(250), 200));
@@ -88,13 +88,12 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
         Assert.Equal(100, Measure(MadeUpRegression.Study(20), patients).Outcomes!.OfMembers);
 
     [Fact]
-    public void Folds_reveal_more_than_one_fit_and_unmasked_sums_more_than_masked_ones()
+    public void Folds_reveal_more_than_one_fit()
     {
         var folds = MadeUpRegression.Study(120);
         var single = folds with { Split = new ColumnSplit() };
         var found = Measure(single, 300).FromSums;
         Assert.True(Measure(folds, 300).FromSums > found + 10);
-        Assert.True(Measure(single with { SecureAggregation = null }, 300).FromSums > found + 10);
     }
 
     [Fact]

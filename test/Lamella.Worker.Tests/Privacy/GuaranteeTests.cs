@@ -6,12 +6,10 @@ namespace Lamella.Worker.Tests;
 /// <summary>What a hospital sends keeps the promises of the dossier, whatever the coordinator orders.</summary>
 public sealed class GuaranteeTests : FolderTests
 {
-    [Theory]
-    [InlineData("private")]
-    [InlineData("private-steps")]
-    public void A_model_that_overflows_for_some_patients_makes_no_round_fail(string way)
+    [Fact]
+    public void A_model_that_overflows_for_some_patients_makes_no_round_fail()
     {
-        var study = TrainingWays.Of(way, "task={kind: regression, outcome: days}");
+        var study = TrainingWays.Of("private", "task={kind: regression, outcome: days}");
 
         // The output overflows for patients who are more than about 11 years from the typical age.
         var sums = Send(study, Load(study, 40), weights => weights[0] = 3e38f);
@@ -31,22 +29,6 @@ public sealed class GuaranteeTests : FolderTests
 
         Assert.Equal(first, Send(study, data, _ => { }));
         Assert.True(first.Zip(next, (a, b) => Math.Abs(a - b)).Max() > 0.01);
-    }
-
-    /// <summary>Epsilon 5 is a mu of 1.121 (Dong, Roth and Su 2022), so 40 steps and a count need noise of 5.71 each.</summary>
-    [Theory]
-    [InlineData(4, 4, 2)]
-    [InlineData(4, 3, 1)]
-    [InlineData(8, 6, 2)]
-    [InlineData(8, 3, 1)]
-    public void The_honest_hospitals_that_remain_add_all_the_noise(int all, int remaining, int honest)
-    {
-        var study = TrainingWays.Of("private", "inputs={bags: {dimension: 800, pool: [mean, spread, quartiles]}}",
-            $"sites=[{{id: north}}, {string.Join(", ", Enumerable.Range(1, all - 1).Select(i => $"{{id: other{i}}}"))}]");
-
-        var sums = Send(study, Load(study, 6, features: 800), _ => { }, remaining);
-
-        Assert.Equal(5.71, Math.Sqrt(honest * sums.Average(sum => sum * sum)), 0.2);
     }
 
     [Fact]
@@ -72,7 +54,7 @@ public sealed class GuaranteeTests : FolderTests
         Assert.Equal((false, Standardisation.Declared, null), (study.NeedsSums, study.Inputs.Standardise, study.Inputs.Bags!.Standardise));
         var unscaled = ProtocolReader.Read(TrainingWays.TextOf("private").Replace("typical: 60, spread: 10, ", ""),
             ["inputs.standardise=federated", "privacy={epsilon: 5}"]);
-        Assert.False(unscaled.Protocol!.NeedsSums);
+        Assert.Contains("needs the size of these numbers: age", Assert.Single(unscaled.Faults).Wrong);
     }
 
     /// <summary>Google's dp_accounting gives 11.5 for a replaced record.</summary>
