@@ -63,7 +63,7 @@ internal static class MapReader
                 "Allowed: its name and version, or the SHA-256 of its file; the same at every hospital.");
         foreach (var (i, table) in (root["tables"]?.Elements ?? []).Index())
         {
-            if (table["encoding"] is { Text: { } name } encoding && TextBytes.FindEncoding(name) is null)
+            if (table["encoding"] is { Text: { } name } encoding && !IsKnownEncoding(name))
                 faults.Add(encoding, $"tables[{i}].encoding", $"The encoding '{name}' is unknown.",
                     "Allowed: a name such as utf-8, windows-1252, windows-1250, shift_jis, gb18030 or euc-kr.");
         }
@@ -72,5 +72,19 @@ internal static class MapReader
             return;
         foreach (var both in (split["train"]?.Texts ?? []).Intersect(split["test"]?.Texts ?? []))
             faults.Add(split["test"]!, "split.test", $"'{both}' stands for train and for test.", "Allowed: one of the two.");
+    }
+
+    private static bool IsKnownEncoding(string name)
+    {
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+        try
+        {
+            _ = Encoding.GetEncoding(name);
+            return true;
+        }
+        catch (Exception fault) when (fault is ArgumentException or NotSupportedException)
+        {
+            return false;
+        }
     }
 }

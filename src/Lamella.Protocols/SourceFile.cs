@@ -3,12 +3,11 @@ namespace Lamella.Protocols;
 /// <summary>Files that people write: reading them, and saying all that is wrong with one.</summary>
 internal static class SourceFile
 {
-    /// <summary>No encoding takes more than four bytes for a character.</summary>
-    private const int MaxBytes = 4 * DocumentReader.MaxCharacters;
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
-    /// <summary>Text of a file, in any usual encoding.</summary>
+    /// <summary>Reads the text of a file: UTF-8, or the Unicode encoding that its byte-order mark names.</summary>
     /// <param name="invalidCode">The error code for an invalid file of this kind.</param>
-    /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>; or the file is too large.</exception>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>; or the file is too large, or not Unicode.</exception>
     public static string ReadText(string path, string what, string invalidCode = ErrorCodes.ProtocolInvalid)
     {
         if (!File.Exists(path))
@@ -17,16 +16,24 @@ internal static class SourceFile
                 "Check the path; relative paths start at the current folder.");
         }
 
-        // A pipe states no length, so the bytes are counted as they come.
-        using var file = File.OpenRead(path);
-        using var content = new MemoryStream();
-        Span<byte> block = stackalloc byte[4096];
-        while (content.Length <= MaxBytes)
+        // A pipe states no length, so the characters are counted as they come.
+        using var reader = new StreamReader(path, StrictUtf8);
+        var text = new StringBuilder();
+        Span<char> block = stackalloc char[4096];
+        try
         {
-            var count = file.Read(block);
-            if (count == 0)
-                return TextBytes.Decode(content.ToArray());
-            content.Write(block[..count]);
+            while (text.Length <= DocumentReader.MaxCharacters)
+            {
+                var count = reader.Read(block);
+                if (count == 0)
+                    return text.ToString();
+                text.Append(block[..count]);
+            }
+        }
+        catch (DecoderFallbackException fault)
+        {
+            throw new LamellaException(invalidCode, $"The {what} '{path}' is saved in another encoding than UTF-8, such as Windows-1252.",
+                "Save it as UTF-8. In Notepad, choose File, Save as, and the encoding UTF-8.", fault);
         }
 
         throw new LamellaException(invalidCode,

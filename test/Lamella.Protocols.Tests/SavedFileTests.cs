@@ -13,13 +13,12 @@ public sealed class SavedFileTests : FolderTests
         .Replace($"\"{DraftBuilder.Title}\"", "Gr\u00f6\u00dfe in 5\u00a0mm").Replace(DraftBuilder.Question, "Why?");
 
     [Theory]
-    [InlineData(1252)]
     [InlineData(1200)]
     [InlineData(65001)]
     public void Encoding_and_no_break_spaces_between_values_change_nothing(int codePage)
     {
         File.WriteAllText(PathOf("s.yaml"), Protocol.Replace("title: ", "title:\u00a0").Replace("  - {id: ", "\u00a0\u00a0- {id:\u00a0"),
-            CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.GetEncoding(codePage));
+            Encoding.GetEncoding(codePage));
 
         var protocol = ProtocolReader.ReadOrThrow(PathOf("s.yaml"), []);
 

@@ -12,4 +12,16 @@ public sealed class SourceFileTests : FolderTests
 
         Assert.Contains("the limit for a question is 4,000,000 characters", fault.Fault);
     }
+
+    [Theory]
+    [InlineData("title: Gr\u00f6\u00dfe\n")]
+    [InlineData("title: caf\u00e9")]
+    public void A_document_in_a_code_page_is_refused_with_the_way_to_save_it(string text)
+    {
+        File.WriteAllText(PathOf("study.yaml"), text, Encoding.Latin1);
+
+        var fault = Assert.ThrowsCode(ErrorCodes.ProtocolInvalid, () => SourceFile.ReadText(PathOf("study.yaml"), "question"), "encoding");
+
+        Assert.StartsWith("Save it as UTF-8", fault.Remedy);
+    }
 }

@@ -20,7 +20,7 @@ internal sealed class CoordinatorMetrics : ILedgerListener, IDisposable
 
     public CoordinatorMetrics()
     {
-        Page = new PrometheusPage(meter);
+        Endpoint = new MetricsEndpoint(meter);
         roundsClosed = meter.CreateCounter<long>("lamella.rounds.closed", "{round}", "Rounds that closed with a result.");
         updatesReceived = meter.CreateCounter<long>("lamella.updates.received", "{update}", "Updates that sites submitted.");
         updatesRejected = meter.CreateCounter<long>("lamella.updates.rejected", "{update}", "Rejected updates, by code.");
@@ -39,8 +39,8 @@ internal sealed class CoordinatorMetrics : ILedgerListener, IDisposable
     /// <summary>Gets the meter, so that a listener can distinguish several coordinators in one process.</summary>
     public Meter Meter => meter;
 
-    /// <summary>Gets the page that Prometheus reads.</summary>
-    public PrometheusPage Page { get; }
+    /// <summary>Gets the endpoint that Prometheus reads.</summary>
+    public MetricsEndpoint Endpoint { get; }
 
     /// <summary>Adds a gauge.</summary>
     /// <param name="name">Name of the gauge.</param>
@@ -88,7 +88,7 @@ internal sealed class CoordinatorMetrics : ILedgerListener, IDisposable
 
     public void Dispose()
     {
-        Page.Dispose();
+        Endpoint.Dispose();
         meter.Dispose();
     }
 

@@ -73,7 +73,7 @@ internal sealed class OperationsPort(
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(point, listen => listen.Protocols = HttpProtocols.Http1));
         var application = builder.Build();
         application.MapGet("/health", () => Results.Text("alive\n"));
-        application.MapGet("/metrics", () => Results.Text(meters.Page.Write(), PrometheusPage.ContentType));
+        meters.Endpoint.Map(application);
         application.MapGet("/ready", async () =>
         {
             var problems = (await health.CheckAsync()).Where(f => f.Verdict == HealthVerdict.Fail)

@@ -98,7 +98,7 @@ internal sealed record TableMap(string File, string Patient)
     /// <summary>Gets the decimal mark: <c>.</c> or <c>,</c>; null: detected.</summary>
     public char? Decimal { get; init; }
 
-    /// <summary>Gets the encoding, such as <c>utf-8</c>, <c>windows-1252</c> or <c>shift_jis</c>; empty: detected.</summary>
+    /// <summary>Gets the encoding, such as <c>shift_jis</c>; empty: UTF-8, else Windows-1252.</summary>
     public string Encoding { get; init; } = "";
 
     /// <summary>Gets the sheet of a workbook; empty: the largest.</summary>

@@ -5,7 +5,9 @@ namespace Lamella.Pathology;
 internal sealed class CohortProblems(SiteId? site)
 {
     private readonly List<(string Code, string Text, string Remedy)> problems = [];
-    private readonly List<string> causes = [];
+
+    /// <summary>Gets or sets whether a table is text whose encoding the map does not state.</summary>
+    public bool MayHaveWrongEncoding { get; set; }
 
     /// <summary>Adds an error. It may contain columns, lines and values, but never a patient.</summary>
     public void Add(string code, string text, string remedy)
@@ -16,9 +18,6 @@ internal sealed class CohortProblems(SiteId? site)
 
     public void Add(LamellaException fault) => Add(fault.Code, fault.Fault, fault.Remedy);
 
-    /// <summary>Adds advice that is no error, but comes first if there is one, because it names the likely cause.</summary>
-    public void Suspect(string cause) => causes.Add(cause);
-
     /// <summary>Throws one exception with all errors and the code of the first.</summary>
     public void ThrowIfAny()
     {
@@ -26,7 +25,11 @@ internal sealed class CohortProblems(SiteId? site)
             return;
         var lines = problems.Count == 1 ? problems[0].Text
             : string.Join("\n", problems.Select(p => $"  {p.Code}: {p.Text}").Prepend($"{problems.Count} problems:"));
-        throw new LamellaException(problems[0].Code, site is null ? lines : $"Site '{site}': {lines}",
-            string.Join(" ", causes.Concat(problems.Select(p => p.Remedy)).Distinct()));
+        var remedies = problems.Select(p => p.Remedy).Distinct().ToList();
+
+        // A wrong encoding changes only the letters outside ASCII.
+        if (MayHaveWrongEncoding && problems.Exists(p => !Ascii.IsValid(p.Text + p.Remedy)))
+            remedies.Add(TableEncoding.Advice);
+        throw new LamellaException(problems[0].Code, site is null ? lines : $"Site '{site}': {lines}", string.Join(" ", remedies));
     }
 }

@@ -201,8 +201,8 @@ internal sealed class JoinedTables
         faults.ForEach(problems.Add);
         if (table?.GetNameFault(entry.Patient) is { } twice)
             problems.Add(twice);
-        if (table?.EncodingDoubt is { } doubt)
-            problems.Suspect(doubt);
+        if (table?.Separator is not null && entry.Encoding.Length == 0)
+            problems.MayHaveWrongEncoding = true;
         if (table is null || table.HasAny(entry.Patient) || table.Has(entry.Patient))
             return table;
         problems.Add(ErrorCodes.ColumnUnknown, $"'{entry.File}' has no column "

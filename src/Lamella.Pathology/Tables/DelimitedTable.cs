@@ -13,7 +13,7 @@ internal sealed class DelimitedTable
     private DelimitedTable(TableMap map, TableLayout layout, TableContent content)
     {
         (Map, Rows, Sheet, this.layout) = (map, layout.Rows, content.Sheet, layout);
-        (Separator, EncodingDoubt, OtherSheets) = (content.Separator, content.EncodingDoubt, content.OtherSheets);
+        (Separator, OtherSheets) = (content.Separator, content.OtherSheets);
         index = layout.Columns.Select((name, i) => (name, i)).DistinctBy(c => c.name).ToDictionary(c => c.name, c => c.i);
         foreach (var (name, i) in index.ToList())
             index.TryAdd(ComposedText.Of(name), i);
@@ -26,7 +26,7 @@ internal sealed class DelimitedTable
         HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
         SheetsNote = OtherSheets.Count == 0 ? null
             : $"Sheet '{Sheet}' of {map.File} is read, not {string.Join(", ", OtherSheets.Select(s => $"'{s}'"))}.";
-        Notes = [.. new[] { EncodingDoubt, SheetsNote }.OfType<string>(), .. content.Notes, .. layout.Notes];
+        Notes = [.. new[] { SheetsNote }.OfType<string>(), .. content.Notes, .. layout.Notes];
     }
 
     /// <summary>Gets the map's entry for the table.</summary>
@@ -55,9 +55,6 @@ internal sealed class DelimitedTable
 
     /// <summary>Gets the one of the <see cref="Notes"/> which names the <see cref="OtherSheets"/>; null without any.</summary>
     public string? SheetsNote { get; }
-
-    /// <summary>Gets the one of the <see cref="Notes"/> which says that letters are probably misread; else null.</summary>
-    internal string? EncodingDoubt { get; }
 
     /// <summary>Gets the names that occur once. <see cref="Columns"/> also has a repeated one, as long as all its cells agree.</summary>
     internal IReadOnlyList<string> UniqueColumns { get; }

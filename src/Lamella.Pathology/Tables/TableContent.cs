@@ -14,8 +14,5 @@ internal sealed record TableContent(List<TableRow> Rows, List<string> Notes)
     /// <summary>Gets the separator of text; null for a workbook.</summary>
     public char? Separator { get; init; }
 
-    /// <summary>Gets the advice for text whose letters are probably misread; else null.</summary>
-    public string? EncodingDoubt { get; init; }
-
     public IEnumerable<TableGuess> Guesses { get; init; } = [];
 }

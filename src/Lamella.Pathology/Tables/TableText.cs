@@ -18,7 +18,7 @@ internal static class TableText
     /// <exception cref="LamellaException"><see cref="ErrorCodes.TableUnreadable"/>.</exception>
     public static TableContent Read(byte[] bytes, TableMap map, List<LamellaException> faults)
     {
-        var text = Decode(bytes, map);
+        var text = TableEncoding.Decode(bytes, map);
         if (map is { IsLiteral: false, Separator: null })
             text = WriteTableFormat.WithTabs(text);
         var separator = FindSeparator(text, map.IsLiteral ? 1 : SampleLines) is { } found ? map.Separator ?? found : (char?)null;
@@ -77,9 +77,6 @@ internal static class TableText
         {
             Separator = used,
             Guesses = guesses,
-            EncodingDoubt = map.IsLiteral || map.Encoding.Length > 0 || !TextBytes.IsLikelyMisread(bytes) ? null
-                : $"The letters of {map.File} are probably misread: it is neither UTF-8 nor like Western text. Save it as CSV UTF-8, "
-                    + "or name its encoding in the table's entry of the map, for example encoding: shift_jis.",
         };
     }
 
@@ -119,7 +116,10 @@ internal static class TableText
         return top.Contains('"') ? top.Replace('"', '\'') + text[top.Length..] : text;
     }
 
-    /// <summary>One invalid byte makes the whole file Windows-1252, which changes the letters of the lines that are UTF-8.</summary>
+    /// <summary>
+    /// One patient's invalid byte makes the whole file Windows-1252, which changes the letters of the lines that are UTF-8. Differential
+    /// privacy forbids that.
+    /// </summary>
     private static bool MixesEncodings(ReadOnlySpan<byte> bytes, TableMap map)
     {
         var hasMark = bytes.StartsWith(Encoding.UTF8.Preamble);
@@ -132,18 +132,5 @@ internal static class TableText
         }
 
         return false;
-    }
-
-    private static string Decode(byte[] bytes, TableMap map)
-    {
-        var stated = TextBytes.FindEncoding(map.Encoding);
-        var text = TextBytes.Decode(bytes, stated);
-        if (text.Contains('\0'))
-            throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is neither a text file nor a workbook.",
-                "Export the table as CSV or .xlsx.");
-        if (stated is UTF8Encoding && bytes is not [0xFF or 0xFE, ..] && !Utf8.IsValid(bytes))
-            throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is not UTF-8, although the map gives this encoding.",
-                "In the site's map, remove 'encoding' or name the file's own, such as windows-1252.");
-        return text;
     }
 }

@@ -5,11 +5,14 @@ internal static class GeoJsonReader
 {
     private const int MaxDepth = 32;
 
-    public static Regions Read(ReadOnlyMemory<byte> geoJson)
+    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+
+    public static Regions Read(byte[] file)
     {
         try
         {
-            using var document = JsonDocument.Parse(geoJson, new JsonDocumentOptions { MaxDepth = MaxDepth });
+            using var text = new StreamReader(new MemoryStream(file), StrictUtf8);
+            using var document = JsonDocument.Parse(text.ReadToEnd(), new JsonDocumentOptions { MaxDepth = MaxDepth });
             return new Reading().All(document.RootElement);
         }
         catch (JsonException fault)
@@ -17,10 +20,10 @@ internal static class GeoJsonReader
             throw RegionErrors.Invalid($"The region file is not valid JSON, or nested deeper than {MaxDepth} "
                 + $"(line {fault.LineNumber + 1}, byte {fault.BytePositionInLine})", inner: fault);
         }
-        catch (InvalidOperationException fault)
+        catch (Exception fault) when (fault is DecoderFallbackException or InvalidOperationException)
         {
-            // Invalid UTF-16 fails only when the string is read.
-            throw RegionErrors.Invalid("The region file contains text that is not Unicode", inner: fault);
+            // An invalid escape fails only when the string is read.
+            throw RegionErrors.Invalid("The region file contains text that is not Unicode", "Save it as UTF-8.", fault);
         }
     }
 

@@ -8,8 +8,8 @@ internal static class RegionFormats
     public static Regions Read(ReadOnlyMemory<byte> file)
     {
         RequireSize(file.Length);
-        var text = ToUtf8(Unpack(file));
-        return text.Span.TrimStart(" \t\r\n"u8).StartsWith("<"u8) ? XmlRegionReader.Read(text.Span) : GeoJsonReader.Read(text);
+        var content = Unpack(file).ToArray();
+        return IsXml(content) ? XmlRegionReader.Read(content) : GeoJsonReader.Read(content);
     }
 
     /// <summary>Reads a stream to its end, up to the size of the largest region file.</summary>
@@ -53,12 +53,11 @@ internal static class RegionFormats
     private static Stream OpenOnlyFile(ZipArchive zip) => zip.Entries.Where(entry => entry.Name is [not '.', ..]).ToList() is [var only]
         ? only.Open() : throw RegionErrors.Invalid("The region file is an archive that does not contain exactly one file", "Unpack it.");
 
-    private static ReadOnlyMemory<byte> ToUtf8(ReadOnlyMemory<byte> text) => text.Span switch
+    private static bool IsXml(byte[] content)
     {
-        [0xEF, 0xBB, 0xBF, ..] => text[3..],
-        [0xFF, 0xFE, ..] => Encoding.UTF8.GetBytes(Encoding.Unicode.GetString(text.Span[2..])),
-        [0xFE, 0xFF, ..] => Encoding.UTF8.GetBytes(Encoding.BigEndianUnicode.GetString(text.Span[2..])),
-        var bytes when !System.Text.Unicode.Utf8.IsValid(bytes) => Encoding.UTF8.GetBytes(Encoding.Latin1.GetString(bytes)),
-        _ => text,
-    };
+        using var text = new StreamReader(new MemoryStream(content));
+        while (text.Peek() is ' ' or '\t' or '\r' or '\n')
+            text.Read();
+        return text.Peek() == '<';
+    }
 }

@@ -16,9 +16,9 @@ internal sealed partial class XmlRegionReader
     private readonly List<(int, string?)> lines = [];
     private int vertices, position;
 
-    public static Regions Read(ReadOnlySpan<byte> utf8)
+    public static Regions Read(byte[] file)
     {
-        var (root, reader) = (Parse(Encoding.UTF8.GetString(utf8).TrimStart()), new XmlRegionReader());
+        var (root, reader) = (Parse(file), new XmlRegionReader());
         var isAsap = root.Name == "ASAP_Annotations";
         if (isAsap)
             reader.ReadAsap(root);
@@ -33,16 +33,19 @@ internal sealed partial class XmlRegionReader
         };
     }
 
-    private static XElement Parse(string text)
+    private static XElement Parse(byte[] file)
     {
+        // XML names its own encoding, which may be a code page of Windows.
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
         try
         {
-            using var xml = XmlReader.Create(new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit });
+            using var xml = XmlReader.Create(new MemoryStream(file), new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit });
             return XElement.Load(xml, LoadOptions.SetLineInfo);
         }
         catch (XmlException fault)
         {
-            throw RegionErrors.Invalid($"The region file is not valid XML (line {fault.LineNumber})", inner: fault);
+            throw RegionErrors.Invalid($"The region file is not valid XML (line {fault.LineNumber}), or not in UTF-8",
+                "Save it as UTF-8, or save it again from ASAP or ImageScope.", fault);
         }
     }
 

@@ -45,7 +45,7 @@ internal static class MapSchema
         new("patient", Text, "Column with the patient's id, kept as text.", true),
         new("separator", new ChoiceSchema(",", ";", "tab"), "The character between cells. Default: detected."),
         new("decimal", new ChoiceSchema(".", ","), "Decimal mark. Default: detected."),
-        new("encoding", Text, "Such as utf-8, windows-1252 or shift_jis. Default: detected."),
+        new("encoding", Text, "Such as utf-8, windows-1252 or shift_jis. Default: UTF-8, else Windows-1252."),
         new("sheet", Text, "Sheet of a workbook. Default: the largest."),
         new("headerRow", Count(1_000_000), "Line with the column names. Default: detected."),
         new("dates", new ChoiceSchema(DateCell.DayFirst, DateCell.MonthFirst), "How 03/04/2020 is read. Default: detected."));

@@ -9,7 +9,7 @@ internal sealed class HospitalService(SiteFolder folder, SitePolicies policies)
     private readonly Lock editing = new();
 
     /// <summary>Gets the policy's text, also if it is invalid.</summary>
-    public string ReadPolicy() => File.Exists(folder.Policy) ? TextBytes.Decode(File.ReadAllBytes(folder.Policy)) : "";
+    public string ReadPolicy() => File.Exists(folder.Policy) ? File.ReadAllText(folder.Policy) : "";
 
     /// <summary>Replaces the policy.</summary>
     /// <exception cref="LamellaException">The text is invalid, the file has changed meanwhile, or the change is forbidden.</exception>

@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using System.Net;
 using Microsoft.Extensions.Logging;
 
@@ -12,4 +13,7 @@ internal sealed record SiteComponents(SiteFolder Folder, SiteIdentity Identity, 
 
     /// <summary>Gets the supported protocol versions; null for this program's.</summary>
     public ProtocolVersion? ProtocolVersions { get; init; }
+
+    /// <summary>Gets the meter that receives the site's health.</summary>
+    public Meter Meter { get; init; } = new(SiteHost.MeterName);
 }

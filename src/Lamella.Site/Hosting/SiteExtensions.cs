@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
@@ -22,7 +23,9 @@ internal static class SiteExtensions
             s.GetRequiredService<TimeProvider>(), s.GetRequiredService<ILogger<SiteHost>>())
         {
             Proxy = SiteSettings.Read(s.GetRequiredService<SiteFolder>().Settings).ToProxy(),
+            Meter = s.GetRequiredService<MetricsEndpoint>().Meter,
         });
+        services.AddSingleton(_ => new MetricsEndpoint(new Meter(SiteHost.MeterName)));
         services.AddSingleton<SiteHost>().AddHostedService(s => s.GetRequiredService<SiteHost>());
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
@@ -51,7 +54,7 @@ internal static class SiteExtensions
         console.OnGet("/status", (SiteHost site) => site.GetStatusAsync());
         routes.OnGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));
         console.OnGet("/egress", (SiteHost site) => site.CheckEgressAsync());
-        routes.OnGet("/metrics", (SiteHost site) => Results.Text(site.Metrics.Write(), PrometheusPage.ContentType));
+        routes.ServiceProvider.GetRequiredService<MetricsEndpoint>().Map(routes);
         routes.MapHealthChecks("/health");
         console.OnGet($"/{ContactService.Route}", (ContactService contacts) => contacts.Show());
         console.OnPost($"/{ContactService.Route}", (HospitalContacts typed, ContactService contacts) => contacts.Replace(typed));

@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Hosting;
 
 namespace Lamella.Site;
@@ -65,8 +64,7 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
         runner.Serve(agent);
         StudyPurger = new StudyPurger(this, identity.Site, folder, components.Worker, time);
         upkeep = new SiteMaintenance(this, identity, gate, components.Policies, StudyPurger, Faults, time, log);
-        var meter = new Meter(MeterName);
-        (Metrics, health) = (new PrometheusPage(meter), new HealthWatch(log, meter));
+        health = new HealthWatch(log, components.Meter);
         gate.UpdateApprovals(agent.View);
     }
 
@@ -84,8 +82,6 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
 
     /// <summary>Gets the site's errors.</summary>
     public SiteFaults Faults { get; }
-
-    public PrometheusPage Metrics { get; }
 
     /// <summary>Purges studies.</summary>
     public StudyPurger StudyPurger { get; }
@@ -217,7 +213,6 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
         StudyPurger.Dispose();
         gate.Dispose();
         stores.Dispose();
-        Metrics.Dispose();
         Dispose();
     }
 

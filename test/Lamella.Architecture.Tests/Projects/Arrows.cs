@@ -23,7 +23,8 @@ internal static class Arrows
             ["Commands"] =
             (
                 ["Federation", "Protocols", "Storage", "Transport", "Evidence"],
-                ["OpenTelemetry", "OpenTelemetry.Exporter.OpenTelemetryProtocol", "Spectre.Console", "System.CommandLine"]
+                ["OpenTelemetry", "OpenTelemetry.Exporter.OpenTelemetryProtocol", "OpenTelemetry.Exporter.Prometheus.AspNetCore",
+                    "Spectre.Console", "System.CommandLine"]
             ),
             ["Coordinator"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands"], ["MailKit", "Npgsql"]),
             ["Site"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands"], []),

@@ -55,6 +55,9 @@ internal sealed class Monitoring(Func<Command> program, string folder, ManualTim
         time.Advance(Beat);
         await Eventually.HoldsAsync(() => log().Any(m => m.Number == Solved && m.Message.Contains(check)));
         await MeasuresAsync(check, 0);
+
+        // A value that stayed under the problem's code would keep an alert firing.
+        Assert.Single((await metrics()).Keys, name => name.StartsWith($"lamella_health{{check=\"{check}\"", StringComparison.Ordinal));
     }
 
     /// <summary>Until the metrics have a value for a check.</summary>

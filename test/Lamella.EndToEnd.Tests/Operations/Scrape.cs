@@ -15,9 +15,9 @@ internal sealed class Scrape(Uri port) : IDisposable
         return Parse(await answer.Content.ReadAsStringAsync());
     }
 
-    /// <summary>The values of a page by name with labels.</summary>
+    /// <summary>The values of a page by name with labels. Empty braces mean no labels.</summary>
     public static Dictionary<string, double> Parse(string page) =>
-        page.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#')
+        page.Replace("{} ", " ").Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#')
             .ToDictionary(line => line[..line.LastIndexOf(' ')], line => double.Parse(line[(line.LastIndexOf(' ') + 1)..]));
 
     public async Task<(HttpStatusCode Status, string Text)> GetAsync(string what)

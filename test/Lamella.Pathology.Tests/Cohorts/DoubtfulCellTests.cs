@@ -59,12 +59,12 @@ public sealed class DoubtfulCellTests : CohortTests
     {
         const string Grade = "\u6d78\u6f64\u6027\u4e73\u7ba1\u764c";
         Map = Map with { Codes = Map.Codes.Add("grade", ImmutableDictionary<string, string>.Empty.Add(Grade, "G3")) };
-        Write("patients.csv", $"id,age,grade,relapse\na,50,{Grade},no\nb,60,G1,yes\n", TextBytes.FindEncoding("shift_jis"));
-        Assert.StartsWith("The letters of patients.csv", Assert.ThrowsCode(ErrorCodes.CodeUnknown, () => Read(), "line 2").Remedy);
+        Write("patients.csv", $"id,age,grade,relapse\na,50,{Grade},no\nb,60,G1,yes\n",
+            CodePagesEncodingProvider.Instance.GetEncoding("shift_jis"));
+        Assert.Contains("encoding: shift_jis", Assert.ThrowsCode(ErrorCodes.CodeUnknown, () => Read(), "line 2").Remedy);
 
         Map = Map with { Tables = [Map.Tables[0] with { Encoding = "shift_jis" }] };
         Assert.Equal(2, ReadAll()["a"].Values[1]);
-        Assert.False(TextBytes.IsLikelyMisread(Encoding.Latin1.GetBytes("Gr\u00f6\u00dfe;avalia\u00e7\u00e3o;d\u00e9c\u00e9d\u00e9e")));
     }
 
     [Fact]

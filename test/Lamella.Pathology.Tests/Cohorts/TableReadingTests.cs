@@ -52,6 +52,23 @@ public sealed class TableReadingTests : CohortTests
         Assert.Equal(["ä1", "ä2"], ReadAll().Keys);
     }
 
+    [Theory]
+    [InlineData(1252, "")]
+    [InlineData(1252, "windows-1252")]
+    [InlineData(1201, "")]
+    [InlineData(12000, "")]
+    [InlineData(65001, "windows-1252")]
+    public void Letters_quotes_and_lines_are_the_same_in_every_encoding(int codePage, string stated)
+    {
+        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.GetEncoding(codePage);
+        Write("t.csv", "\"id\"\tsize\tnote\r\n\r\na\t5 µm\t\"5\"\" – €\r\nmore\"\r\n\t7 µm\tcafé", encoding);
+
+        var table = DelimitedTable.Read(Folder, new TableMap("t.csv", "id") { Encoding = stated });
+
+        Assert.Equal([3, 5], table.Rows.Select(row => row.Line));
+        Assert.Equal(["a", "5 µm", "5\" – €\r\nmore", "", "7 µm", "café"], table.Rows.SelectMany(row => row.Cells));
+    }
+
     [Fact]
     public void A_quoted_cell_may_hold_line_ends_and_lines_are_still_counted_right()
     {
