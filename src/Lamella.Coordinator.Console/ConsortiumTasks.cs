@@ -43,7 +43,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
     /// <summary>A draft keeps its question's title or name, by which its study is recognised.</summary>
     private bool AwaitsDraft(QuestionState asked)
     {
-        if (asked.CountedAt.IsEmpty)
+        if (asked.CountedAt.IsEmpty || asked.Question.Updates is not null)
             return false;
         var lastNews = DateTimeOffset.FromUnixTimeMilliseconds(asked.CountedAt.Values.Append(asked.Time).Max());
         var later = studies.Where(listed => listed.Proposed.ToUnixTimeMilliseconds() >= asked.Time);

@@ -17,9 +17,13 @@ internal static class ExternalValidation
         return await call.GetClient().ProposeAsync(protocol, request.Purpose, call.GetName(), CancellationToken.None);
     }
 
+    /// <summary>Lists the hospitals that can be asked.</summary>
+    public static List<string> ListMembers(FederationView federation) =>
+        [.. federation.Sites.Where(site => site.Removal is null).Select(site => site.Site)];
+
     /// <summary>Drafts the validation, and gives the coordinator its model.</summary>
     /// <exception cref="LamellaException">The study has no such model, or a hospital is unknown.</exception>
-    public static async Task<StudyProtocol> PrepareAsync(HttpContext call, string study, ValidationRequest request)
+    private static async Task<StudyProtocol> PrepareAsync(HttpContext call, string study, ValidationRequest request)
     {
         var client = call.GetClient();
         var results = await call.RequestServices.GetRequiredService<FetchedResults>().RequireAsync(call, study);
@@ -34,10 +38,6 @@ internal static class ExternalValidation
             await client.ImportModelAsync(File.OpenRead(file), CancellationToken.None);
         return protocol;
     }
-
-    /// <summary>Lists the hospitals that can be asked.</summary>
-    public static List<string> ListMembers(FederationView federation) =>
-        [.. federation.Sites.Where(site => site.Removal is null).Select(site => site.Site)];
 
     private static void RequireMembers(IReadOnlyList<string> sites, List<string> members)
     {

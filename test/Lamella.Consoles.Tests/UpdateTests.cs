@@ -74,7 +74,7 @@ public sealed class UpdateTests : ConsoleTests
         hasSlides = task.Contains("encoder");
         await RunDraftAsync(task);
 
-        var researcher = await UpdateAsync(Added);
+        var researcher = await UpdateAndTestAsync();
 
         // Cedar's two are hidden among three hospitals in the test, but wait for a later update to train.
         var page = await researcher.ReadAsync("/studies/first-update");
@@ -101,7 +101,7 @@ public sealed class UpdateTests : ConsoleTests
         await RunAsync("first");
         await Terminal.DoAsync("site", "purge", PathOf("elm"), "first");
 
-        await UpdateAsync(new(Added) { ["elm"] = 0 });
+        await UpdateAndTestAsync();
 
         Assert.Equal([110, 40, 40, 70], CountUsed("first-update"));
         Assert.Equal([70, 0, 2, 0], CountUsed("first-new-patients"));
@@ -112,7 +112,7 @@ public sealed class UpdateTests : ConsoleTests
     {
         await RunDraftAsync(Binary, "--epsilon", "5");
 
-        await UpdateAsync(Added);
+        await UpdateAndTestAsync();
         await Terminal.DoAsync("site", "purge", PathOf("alder"), "first");
 
         // Under the guarantee, Cedar's two new patients need not wait.
@@ -147,23 +147,14 @@ public sealed class UpdateTests : ConsoleTests
         return ReportFindings.Read(PathOf("fetched"), Find("first-update").Protocol).Update!;
     }
 
-    /// <summary>Lets the tables grow, and takes the steps of 0.4.0: a question and two studies.</summary>
-    /// <param name="counted">The patients whom each hospital must count as new.</param>
-    private async Task<ConsoleVisitor> UpdateAsync(Dictionary<string, int> counted)
+    /// <summary>Lets the tables grow, retrains the model, and tests the earlier one in a study of its own.</summary>
+    private async Task<ConsoleVisitor> UpdateAndTestAsync()
     {
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
-        using var client = StudyVerbOptions.CreateClient(CoordinatorFolder);
-        await client.AskForUpdateAsync("first", new UpdateRequest([.. Added.Keys], "a test", "test"), default);
-        foreach (var (site, added) in Added)
-        {
-            await WriteCohortAsync(site, FirstPatients + added);
-            Assert.Matches($"Eligible +{counted[site]} ", await AnswerAsync(site, "first-update"));
-        }
+        await UpdateAtOnceAsync();
 
-        Assert.Contains("You can draft the study", await researcher.ReadAsync("/"));
-        var (_, page) = await researcher.SendAsync("/questions/first-update/draft", "/questions/first-update/update", ("test", "yes"));
-        Assert.Contains("first-update and first-new-patients are proposed", page);
-        await RunAsync("first-update");
+        const string Page = "/studies/first/validation";
+        await researcher.SendAsync(Page, Page, [("new", "yes"), ("purpose", "a test"), .. Added.Keys.Select(site => ("sites", site))]);
         await RunAsync("first-new-patients");
 
         Assert.Equal(ListSums("first"), ListSums("first-update"));

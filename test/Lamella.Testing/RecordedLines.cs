@@ -15,7 +15,8 @@ internal static class RecordedLines
         var added = current.Except(recorded).Select(line => "+ " + line);
         var differences = gone.Concat(added).OrderBy(line => line[2..], StringComparer.Ordinal).ToList();
         Assert.True(differences.Count == 0,
-            $"The program differs from {file}. Restore in the program what is gone; add to the file what is new:\n"
+            $"The program differs from {file}. If that is intended, remove the lines with - and add those with +. "
+                + "Stored data must still open, and a break of what the manual shows needs an upgrade step.\n"
                 + string.Join('\n', differences));
     }
 }

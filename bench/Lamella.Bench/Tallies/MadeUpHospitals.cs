@@ -53,7 +53,7 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
             var values = new double[Columns];
             for (var c = 0; c < values.Length; c++)
                 values[c] = draw.NextGaussian() + (isPositive ? Signal : -Signal) / 2;
-            patients[i] = new Patient(values, isPositive, Blur.MinWeight + draw.NextDouble());
+            patients[i] = new Patient(values, isPositive, PerturbedGradient.MinWeight + draw.NextDouble());
         }
 
         return patients;
@@ -91,7 +91,7 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
 
         // A gradient's sum at zero weights is a quarter of the patients times the difference of the means.
         for (var c = 0; isBlurred && c < Columns; c++)
-            jitter[c] = 4 * Blur.Jitter * draw.NextGaussian() / patients.Length;
+            jitter[c] = 4 * PerturbedGradient.Noise * draw.NextGaussian() / patients.Length;
         return Fit(patients, p => isBlurred ? p.Weight : 1, jitter);
     }
 

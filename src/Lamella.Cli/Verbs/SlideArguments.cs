@@ -25,7 +25,7 @@ internal sealed class SlideArguments(string folderName = "folder")
         new("--truth-class") { Description = "Class of annotations in --regions that labels tiles as positive, for evaluation." };
     private readonly Option<string?> table = new("--table") { Description = "Clinical table that links slides to patients." };
     private readonly Option<string?> patientColumn =
-        new("--patient-column", "--id") { Description = "Column of --table with the patient's id. Default: detected by its name." };
+        new("--id") { Description = "Column of --table with the patient's id. Default: detected by its name." };
     private readonly Option<string?> slideColumn = new("--slide-column")
     {
         Description = "Column of the table with the slide's file name, or its identifier in an archive. Default: the one that fits most "

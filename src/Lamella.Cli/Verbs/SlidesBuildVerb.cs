@@ -14,7 +14,7 @@ internal static class SlidesBuildVerb
         Description = "Table of the tiles with the columns file, label (0 normal, 1 lesion). Default: labels.csv in the folder."
     };
     private static readonly Option<string?> PatientColumn =
-        new("--patient-column") { Description = "Column of --index with the patient, so that --part keeps patients together." };
+        new("--id") { Description = "Column of --index with the patient, so that --part keeps patients together." };
     private static readonly Option<double?> SourceMpp = new("--source-mpp") { Description = "Micrometres per pixel of the tiles." };
     private static readonly Option<string?> Part =
         new("--part") { Description = "K/N: use only part K of N disjoint parts of the tiles, for example one part per hospital." };

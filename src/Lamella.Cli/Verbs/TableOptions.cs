@@ -45,7 +45,7 @@ internal sealed class TableOptions
         Description = "In place of --event: a column with 1 for a censored patient.",
     };
 
-    private readonly Option<string[]> patient = new("--id", "--patient", "--patient-column")
+    private readonly Option<string[]> patient = new("--id")
     {
         Description = "Column with the patient's id: one for all tables, or one for each table in the same order. Default: detected by "
             + "its name.",

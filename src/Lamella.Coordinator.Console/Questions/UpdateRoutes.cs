@@ -2,20 +2,16 @@ using static Lamella.Coordinator.Console.CoordinatorConsole;
 
 namespace Lamella.Coordinator.Console;
 
-/// <summary>Maps the proposal of an update, and the question and the two studies of one that 0.4.0 or a program began.</summary>
+/// <summary>Maps the draft and the proposal of a study's retraining.</summary>
 internal static class UpdateRoutes
 {
-    public const string Update = "/studies/{study}/update", Proposal = "/questions/{question}/update";
-
-    /// <summary>The box that asks for the test of the earlier model.</summary>
-    public const string TestField = "test";
+    public const string Update = "/studies/{study}/update";
 
     public static void MapUpdatePages(this WebApplication app)
     {
         var researchers = app.MapGroup("").Allow(Researcher);
         researchers.MapPage<UpdatePage>(Update);
         researchers.MapAct<UpdatePage>(Update, "Propose the retraining of study {study}", UpdateAsync);
-        researchers.MapAct<DraftPage>(Proposal, "Propose a retraining from question {question}", ProposeAsync);
     }
 
     public static void MapUpdateApi(this RouteGroupBuilder api)
@@ -23,10 +19,6 @@ internal static class UpdateRoutes
         api.MapPost($"{Update}/draft", (string study, UpdateChoices choices, HttpContext call) =>
                 call.GetClient().DraftUpdateAsync(study, choices, call.RequestAborted))
             .Allow(Researcher).WithSummary("Draft the protocol that retrains a study, and compares both models on the new patients.");
-        api.MapPost(Update, (string study, UpdateRequest request, HttpContext call) => ApiActs.ActAsync(call,
-            $"Ask for the new patients since study {Readable.Hash(study)}",
-            client => client.AskForUpdateAsync(study, request with { By = call.GetName() }, CancellationToken.None)))
-            .Allow(Researcher).WithSummary("Ask how many patients are new since a study. The question's draft is the study's retraining.");
     }
 
     private static async Task<Done> UpdateAsync(Act act)
@@ -43,19 +35,5 @@ internal static class UpdateRoutes
 
         var done = await ProposalForm.ProposeAsync(act, update);
         return done with { Message = string.Join(' ', draft.Notes.Prepend(done.Message)) };
-    }
-
-    private static async Task<Done> ProposeAsync(Act act)
-    {
-        var update = await ProposalForm.ReadAsync(act);
-        if (act[TestField] == "" || update.Updates is null)
-            return await ProposalForm.ProposeAsync(act, update);
-
-        // The test is prepared first, so that nothing is proposed if the earlier model cannot be tested.
-        var request = new ValidationRequest([.. update.Sites.Select(site => site.Id.Value)], act["purpose"], OnlyNewPatients: true);
-        var test = await ExternalValidation.PrepareAsync(act.Call, update.Updates, request);
-        var done = await ProposalForm.ProposeAsync(act, update);
-        await ProposalForm.ProposeAsync(act, test);
-        return done with { Message = $"The studies {update.Study} and {test.Study} are proposed. Each hospital now decides on both." };
     }
 }

@@ -20,14 +20,6 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
         return Ask(coordinator, question, request.Purpose, request.By, account);
     });
 
-    /// <summary>Asks how many patients are new since a study.</summary>
-    /// <exception cref="LamellaException">The study has no finished model, or a hospital is no member.</exception>
-    public Task<QuestionState> AskForUpdateAsync(string study, UpdateRequest request, string account) => host.AskAsync(coordinator =>
-    {
-        var question = UpdateQuestions.CreateQuestion(coordinator.State, FederationViews.Find(coordinator.State, study), request.Sites);
-        return Ask(coordinator, question, request.Purpose, request.By, account);
-    });
-
     /// <inheritdoc cref="StudyUpdates.Draft"/>
     public AnsweredDraft DraftUpdate(string study, UpdateChoices choices) =>
         StudyUpdates.Draft(host.State, FederationViews.Find(host.State, study), choices);
@@ -37,10 +29,14 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
     public AnsweredDraft Draft(string name, DraftChoices choices)
     {
         var asked = Find(name);
+        if (asked.Question.Updates is { } earlier)
+        {
+            throw new LamellaException(ErrorCodes.RequestRefused, $"A retraining is drafted from its study, {earlier}, without a question.",
+                new NextStep("Draft it", "study update", $"{earlier} --at COORDINATOR --out update.yaml"));
+        }
+
         var used = host.State.Studies.Values.Select(study => study.Protocol.Study);
         choices = choices with { Study = choices.Study ?? FreeName.Choose(asked.Question.Study, "", used) };
-        if (asked.Question.Updates is { } earlier)
-            return UpdateQuestions.Draft(FederationViews.Find(host.State, earlier).Protocol, asked, choices);
         return AnswerDrafter.Draft(asked, choices);
     }
 

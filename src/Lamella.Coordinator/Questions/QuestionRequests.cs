@@ -11,9 +11,6 @@ internal static class QuestionRequests
         routes.OnGet("/questions", (QuestionAdministration questions) => questions.List());
         routes.OnPost("/questions", (QuestionRequest request, QuestionAdministration questions, HttpContext call) =>
             questions.AskAsync(request, LocalCaller.AccountOf(call)));
-        routes.OnPost("/studies/{study}/update",
-            (string study, UpdateRequest request, QuestionAdministration questions, HttpContext call) =>
-            questions.AskForUpdateAsync(study, request, LocalCaller.AccountOf(call)));
         routes.OnPost("/studies/{study}/update/draft", (string study, UpdateChoices choices, QuestionAdministration questions) =>
             questions.DraftUpdate(study, choices));
         routes.OnGet("/questions/{name}", (string name, QuestionAdministration questions) => questions.Find(name));
@@ -27,10 +24,6 @@ internal static class QuestionRequests
 
     public static Task<QuestionState> AskAsync(this LocalClient client, QuestionRequest request, CancellationToken cancellation) =>
         client.PostAsync<QuestionState>("questions", request, cancellation);
-
-    public static Task<QuestionState> AskForUpdateAsync(this LocalClient client, string study, UpdateRequest request,
-        CancellationToken cancellation) =>
-        client.PostAsync<QuestionState>($"studies/{Uri.EscapeDataString(study)}/update", request, cancellation);
 
     public static Task<AnsweredDraft> DraftUpdateAsync(this LocalClient client, string study, UpdateChoices choices,
         CancellationToken cancellation) =>

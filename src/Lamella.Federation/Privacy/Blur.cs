@@ -8,12 +8,6 @@ namespace Lamella.Federation;
 /// </summary>
 internal sealed class Blur
 {
-    /// <summary>Standard deviation of the noise on each gradient sum, over all hospitals.</summary>
-    public const double Jitter = PerturbedGradient.Noise;
-
-    /// <summary>The lowest weight of a patient; the highest is 1 more.</summary>
-    public const double MinWeight = PerturbedGradient.MinWeight;
-
     private readonly DrawSource draws;
     private readonly Dictionary<string, double> weights;
 
@@ -23,7 +17,7 @@ internal sealed class Blur
         var ids = patients.Distinct().Order(StringComparer.Ordinal).ToList();
         draws = source.Named($"{site}:{attempt}:{Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ids)))}");
         var stream = draws.Open(0, Purposes.SecretWeights);
-        weights = ids.ToDictionary(id => id, _ => MinWeight + stream.NextDouble());
+        weights = ids.ToDictionary(id => id, _ => PerturbedGradient.MinWeight + stream.NextDouble());
     }
 
     /// <summary>Gets a patient's weight, the same in all fits and counts of the attempt.</summary>

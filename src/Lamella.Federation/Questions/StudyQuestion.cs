@@ -38,7 +38,7 @@ internal sealed record StudyQuestion
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StudyExtraction? Extraction { get; init; }
 
-    /// <summary>Gets the study whose patients are not counted, as <see cref="StudyProtocol.Updates"/> names it; null for none.</summary>
+    /// <summary>Gets the study whose patients were not counted. Only stored questions have one, and they get no new counts.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Updates { get; init; }
 

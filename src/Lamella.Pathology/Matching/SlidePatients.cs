@@ -77,7 +77,7 @@ internal sealed class SlidePatients
         if (patient is null)
         {
             throw new LamellaException(ErrorCodes.ColumnUnknown, $"'{name}' has no column with a usual name for the patient's id.",
-                SlideTableAdvice.AskForColumn("the column (--patient-column)", FieldLabels.PatientColumn, table));
+                SlideTableAdvice.AskForColumn("the column (--id)", FieldLabels.PatientColumn, table));
         }
 
         var slides = slideColumn ?? FindUsualColumn(table);

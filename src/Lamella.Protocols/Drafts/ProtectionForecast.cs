@@ -69,10 +69,10 @@ internal sealed class ProtectionForecast
         _ => "patients of the rarest class",
     };
 
-    /// <summary>Gets the forecast for a draft from answers; null for an update, which keeps its protection.</summary>
+    /// <summary>Gets the forecast for a draft from answers; null if differential privacy does not suit it.</summary>
     public static ProtectionForecast? Of(Feasibility found, StudyProtocol drafted)
     {
-        if (found.IsUpdate || !GuaranteeSettings.Suits(drafted))
+        if (!GuaranteeSettings.Suits(drafted))
             return null;
         return new ProtectionForecast(drafted, found.Usable.ToDictionary(h => h.Site.Id, h => h.Counts.Outcomes));
     }

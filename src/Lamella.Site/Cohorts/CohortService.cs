@@ -175,12 +175,11 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <summary>Counts a cohort's patients for a question, exactly.</summary>
     /// <exception cref="LamellaException">The data are invalid, or the worker cannot run.</exception>
-    internal async Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, EarlierPatients? earlier,
-        CancellationToken cancellation)
+    internal async Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, CancellationToken cancellation)
     {
         try
         {
-            return await Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap(), earlier),
+            return await Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap()),
                 result => JobAnswers.Count.Read(result) is { Counts: not null, Doubts.IsDefault: false } found
                     && found.Counts.Fits(question) ? found : null, null, cancellation);
         }
@@ -251,7 +250,7 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
         bindings.FindWithdrawn(study.Study) ?? [.. store.ListExcluded().Order(StringComparer.Ordinal)];
 
     /// <summary>Finds the hospital's patients in a study that is being updated; null if it took no part.</summary>
-    internal EarlierPatients? FindEarlier(UpdatedStudy? updated, SiteId site)
+    private EarlierPatients? FindEarlier(UpdatedStudy? updated, SiteId site)
     {
         if (updated is null)
             return null;

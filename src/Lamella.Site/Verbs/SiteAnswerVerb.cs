@@ -7,15 +7,13 @@ namespace Lamella.Site;
 /// </summary>
 internal static class SiteAnswerVerb
 {
-    public static Command Create(string verb, string words, StudyAnswerKind kind, string? alias = null)
+    public static Command Create(string verb, string words, StudyAnswerKind kind)
     {
         var folder = SiteVerb.Folder();
         var study = SiteVerb.Study();
         var by = new Option<string>("--by") { Description = "Your name; stored in the ledger.", Required = true };
         var reason = new Option<string>("--reason") { Description = "The reason; stored in the ledger.", Required = true };
         var command = new Command(verb, words) { folder, study, by, reason };
-        if (alias is not null)
-            command.Aliases.Add(alias);
         var now = kind switch
         {
             StudyAnswerKind.Refuse => "does not take part",

@@ -28,7 +28,7 @@ internal static class SiteVerb
         SiteReviewVerb.Create(),
         SiteRosterVerb.Create(),
         SiteApproveVerb.Create(),
-        SiteAnswerVerb.Create("reject", "Reject a study.", StudyAnswerKind.Refuse, alias: "refuse"),
+        SiteAnswerVerb.Create("reject", "Reject a study.", StudyAnswerKind.Refuse),
         SiteAnswerVerb.Create("request-change", "Ask for a change to a study, without rejecting it.", StudyAnswerKind.RequestChange),
         SiteAnswerVerb.Create("revoke",
             "Revoke the approval of a study. Its work stops at once, even without a connection.", StudyAnswerKind.Revoke),

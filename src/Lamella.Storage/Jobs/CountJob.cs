@@ -5,8 +5,7 @@ namespace Lamella.Storage;
 /// <summary>Counts a cohort's patients for a question.</summary>
 /// <param name="Question">The question as its canonical text.</param>
 /// <param name="Map">The cohort's map; paths in full.</param>
-/// <param name="Earlier">The patients who are not counted; null for none.</param>
-internal sealed record CountJob(string Question, SiteId Site, SiteMap Map, EarlierPatients? Earlier = null) : JobSpec
+internal sealed record CountJob(string Question, SiteId Site, SiteMap Map) : JobSpec
 {
     [JsonIgnore]
     public override IEnumerable<string> Reads => FilesOf(Map);

@@ -9,7 +9,7 @@ internal static class PatientCounter
         var question = StudyQuestion.Decode(job.Question)!;
         var hasSlides = question.Encoder is not null && job.Map.Bags.Length > 0;
         var protocol = question.ToProtocol() with { RequireSlides = hasSlides };
-        var cohort = CohortReader.ReadEligible(protocol, job.Site, job.Map, "/", isolatesPatients: true, job.Earlier);
+        var cohort = CohortReader.ReadEligible(protocol, job.Site, job.Map, "/", isolatesPatients: true);
         var (slides, encoder) = hasSlides ? DescribeSlides(job.Map, question.Extraction) : default;
         long CountWith(Func<CohortPatient, bool> has) => cohort.Train.Count(has);
         return new(new QuestionCounts(

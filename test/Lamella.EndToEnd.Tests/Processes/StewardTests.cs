@@ -70,7 +70,7 @@ public class StewardTests
         await consortium.HearOfStudyAsync("north");
         await consortium.HearOfStudyAsync("south");
         var home = consortium.PlaceOf("north");
-        await DeployedConsortium.DoAsync("site", "refuse", home, "small", "--by", "Dr North", "--reason", "not now");
+        await DeployedConsortium.DoAsync("site", "reject", home, "small", "--by", "Dr North", "--reason", "not now");
         await DeployedConsortium.DoAsync("site", "purge", home, "small");
 
         var (exit, _, told) = await LamellaCommand.RunAsync("site", "run", home);

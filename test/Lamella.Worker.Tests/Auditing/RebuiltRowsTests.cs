@@ -7,7 +7,7 @@ public sealed class RebuiltRowsTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData(0, 0.9, 1)]
-    [InlineData(Blur.Jitter, 0, 0.05)]
+    [InlineData(PerturbedGradient.Noise, 0, 0.05)]
     [Trait("Tier", "long")]
     public void Ten_carriers_of_a_code_are_solved_from_26_fits_only_without_jitter(double jitter, double least, double most)
     {

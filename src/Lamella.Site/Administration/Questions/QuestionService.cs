@@ -25,12 +25,11 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
         var all = await ReadAsync();
         var asked = QuestionState.Find(all, name);
         var stored = await FindStoredAsync(all, asked);
-        var updated = await FindUpdatedAsync(asked);
         return Describe(asked) with
         {
             Stored = stored is { IsCurrent: true } ? stored.Counts : null,
             StoredAt = stored?.Date,
-            EarlierCohort = (stored?.Cohort ?? FindBinding(updated?.Study))?.Cohort,
+            EarlierCohort = stored?.Cohort?.Cohort,
             Counted = counted.GetValueOrDefault(asked.Hash),
             FirstSigner = approvals.FindFirst(asked.Hash)?.By,
         };
@@ -42,11 +41,14 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
     {
         var asked = QuestionState.Find(await ReadAsync(), name);
         counted.TryRemove(asked.Hash, out _);
-        var earlier = cohorts.FindEarlier(await FindUpdatedAsync(asked), identity.Site);
+        if (asked.Question.Updates is not null)
+        {
+            throw new LamellaException(ErrorCodes.RequestRefused, "This question about new patients comes from an earlier release.",
+                "Decline it. The researcher can propose the retraining without it.");
+        }
+
         var (counts, doubts, warning) =
-            await cohorts.CountAsync(asked.Question, identity.Site, new CohortStore(folder).Require(cohort), earlier, cancellation);
-        if (earlier is { Recorded: null })
-            warning = EarlierPatients.Unknown;
+            await cohorts.CountAsync(asked.Question, identity.Site, new CohortStore(folder).Require(cohort), cancellation);
         var found = counted[asked.Hash] = new CountedCohort(cohort, counts, doubts, warning);
         return doubts.IsEmpty ? found : throw DataDoubt.ToException(doubts);
     }
@@ -136,10 +138,7 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
         }
     }
 
-    private CohortBinding? FindBinding(string? hash) => hash is null ? null : new StudyCohorts(folder).Find(hash);
-
-    private Task<UpdatedStudy?> FindUpdatedAsync(QuestionState asked) =>
-        site.RunAsync(agent => UpdatedStudy.Find(agent.View, asked.Question.Updates));
+    private CohortBinding? FindBinding(string hash) => new StudyCohorts(folder).Find(hash);
 
     /// <param name="Cohort">What was counted; null if the site's folder does not know it.</param>
     /// <param name="IsCurrent">False if the cohort's files have changed since.</param>
