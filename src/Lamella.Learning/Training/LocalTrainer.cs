@@ -39,7 +39,7 @@ internal sealed class LocalTrainer : IDisposable
         var device = this.options.Card ?? TorchEngine.Card;
         parameters = new ParameterTensors(shape.Manifest, device);
         network = new HeadNetwork(shape, parameters.Leaves, device);
-        direct = device is null ? DirectNetwork.TryCreate(shape, parameters) : null;
+        direct = device is null && this.options.UsesDirectNetwork ? DirectNetwork.TryCreate(shape, parameters) : null;
         ownsBags = bags is null;
         this.bags = bags ?? new BagCache(this.options.CacheMegabytes);
     }
