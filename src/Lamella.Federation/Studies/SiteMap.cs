@@ -90,6 +90,8 @@ internal sealed record SiteMap
 /// <summary>A table in delimited text or a workbook. What is not given is detected.</summary>
 /// <param name="File">Path relative to the site's data folder.</param>
 /// <param name="Patient">Column with the patient's id, kept as text.</param>
+/// <remarks>Stored jobs have a further key, <c>isLiteral</c>, which is skipped.</remarks>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record TableMap(string File, string Patient)
 {
     /// <summary>Gets the separator: <c>,</c>, <c>;</c> or tab; null: detected.</summary>
@@ -109,12 +111,6 @@ internal sealed record TableMap(string File, string Patient)
 
     /// <summary>Gets how <c>03/04/2020</c> is read: <c>dmy</c> or <c>mdy</c>; empty: detected.</summary>
     public string Dates { get; init; } = "";
-
-    /// <summary>
-    /// Gets whether every line below the first is a row, ids and filters match letter by letter, and a point is decimal. The site's cohort
-    /// sets it, not the map's file, so that an approved cohort keeps its patients and values.
-    /// </summary>
-    public bool IsLiteral { get; init; }
 }
 
 /// <summary>The columns from which a time is calculated.</summary>

@@ -6,9 +6,6 @@ internal sealed record BagReadOptions
     /// <summary>Gets the contract of files without one (CLAM, TRIDENT, STAMP); null to refuse such files.</summary>
     public FeatureContract? Declared { get; init; }
 
-    /// <summary>Gets whether the declared encoder may have another name than the one in the files.</summary>
-    internal bool AllowsOwnEncoderName { get; init; }
-
     /// <summary>Gets the unit of coordinates in files of other programs.</summary>
     public CoordinateUnit Unit { get; init; } = CoordinateUnit.FromFile;
 
@@ -21,13 +18,10 @@ internal sealed record BagReadOptions
     /// <summary>Gets the patient of a file that does not state one; null to use the file's name.</summary>
     public string? PatientId { get; init; }
 
-    /// <summary>
-    /// Gets the options of a site's map. A cohort of 0.1.0 keeps its own name for the encoder, because another would end its approvals.
-    /// </summary>
+    /// <summary>Gets the options of a site's map.</summary>
     public static BagReadOptions Of(SiteMap map) => new()
     {
         Declared = map.DeclaredContract,
-        AllowsOwnEncoderName = map.Tables.Any(table => table.IsLiteral),
         Placed = map.Placed,
     };
 

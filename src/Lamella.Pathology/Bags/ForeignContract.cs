@@ -80,18 +80,18 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
         if (declared.Dimension != Dimension)
             throw BagErrors.Differs(path, "dimension", Dimension, declared.Dimension);
         var binding = HasLaterName && declared.Preprocessing != AsStated ? WithoutLaterStatements() : this;
-        if (binding.FindContradiction(declared, options) is { } found)
+        if (binding.FindContradiction(declared) is { } found)
             throw BagErrors.Differs(path, found.Field, found.Stated, found.Declared);
         return declared with { Declared = true };
     }
 
     /// <summary>Gets the <see cref="BagHeader.Objection"/> to a declaration that <see cref="Resolve"/> has accepted.</summary>
     public string? FindObjection(BagReadOptions options) =>
-        options.Declared is { NamesEncoder: true } declared && FindContradiction(declared, options) is { } found
+        options.Declared is { NamesEncoder: true } declared && FindContradiction(declared) is { } found
             ? $"the {found.Field} {found.Stated}, but {PrintableText.Of($"{found.Declared}")} is declared"
             : null;
 
-    private (string Field, object Stated, object Declared)? FindContradiction(FeatureContract declared, BagReadOptions options)
+    private (string Field, object Stated, object Declared)? FindContradiction(FeatureContract declared)
     {
         if (Tile is { } side && declared.TileSize > 0 && (int)side != declared.TileSize)
             return ("tile size", side, declared.TileSize);
@@ -99,7 +99,7 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
             return ("um/px", Math.Round(found, 3), declared.MicronsPerPixel);
 
         // A hash of the weights cannot be compared with a name.
-        if (!options.AllowsOwnEncoderName && Encoder.Length > 0 && Sha256().IsMatch(Encoder) == Sha256().IsMatch(declared.EncoderSha256)
+        if (Encoder.Length > 0 && Sha256().IsMatch(Encoder) == Sha256().IsMatch(declared.EncoderSha256)
             && !IsSameEncoder(Encoder, declared.EncoderSha256))
             return ("encoder", Encoder, declared.EncoderSha256);
         return null;

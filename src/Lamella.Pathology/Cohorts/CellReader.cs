@@ -35,12 +35,10 @@ internal sealed class CellReader
             codes.TryAdd(cell, code);
         codesByKey = codes.GroupBy(c => CodeNormaliser.KeyOf(c.Key), c => c.Value).Where(g => g.Distinct().Count() == 1)
             .ToDictionary(g => g.Key, g => g.First());
-        mark = new(() => table.Map.Decimal ?? (table.Map.IsLiteral && !cells.Any(c => c.Contains(',')) ? '.'
-            : FindMark(GetMarkOfScale())));
+        mark = new(() => table.Map.Decimal ?? FindMark(GetMarkOfScale()));
 
         // Programs that separate with semicolons usually write decimal commas.
-        isMarkDoubtful = new(() => table is { Separator: ';', Map.IsLiteral: false } && GetMarkOfScale() is null
-            && FindMark('.') != FindMark(','));
+        isMarkDoubtful = new(() => table.Separator == ';' && GetMarkOfScale() is null && FindMark('.') != FindMark(','));
         fractions = NumberCell.FindFractions(cells);
         order = new(() => table.Map.Dates.Length > 0 || isolatesPatients ? table.Map.Dates
             : DateCell.FindOrder(table.Columns.SelectMany(table.DistinctCells).Where(DateCell.IsWritten)));
@@ -78,7 +76,7 @@ internal sealed class CellReader
         var doubtful = Array.FindAll(cells, NumberCell.IsAmbiguous);
         bool Fits(char candidate) =>
             2 * doubtful.Count(cell => Math.Abs(NumberCell.Parse(cell, candidate)) / scale is > 0.1 and < 10) > doubtful.Length;
-        return Table.Separator == ',' || Table.Map.IsLiteral ? null : Fits('.') ? '.' : Fits(',') ? ',' : null;
+        return Table.Separator == ',' ? null : Fits('.') ? '.' : Fits(',') ? ',' : null;
     }
 
     private (CellKind, double) Judge(string cell)

@@ -13,7 +13,7 @@ internal static class IsolationChecks
         {
             foreach (var guess in table.ListGuesses())
                 problems.Add(ErrorCodes.TableUnreadable, $"In {table.Map.File}, {guess.Subject}. {Reason}", guess.Remedy);
-            if (table != tables[0] && !table.Map.IsLiteral)
+            if (table != tables[0])
                 CheckIds(tables[0], table, problems);
         }
     }

@@ -46,9 +46,6 @@ internal sealed class JoinedTables
 
         foreach (var column in map.Where.Keys.Order(StringComparer.Ordinal))
             Require(column, "the map's filter");
-        if (tables[0].Map.IsLiteral)
-            notes.Add("An earlier version added this cohort. Its filters and ids match letter by letter, and a point is "
-                + "always decimal. To change that, add it again under a new name.");
         foreach (var table in tables)
         {
             var grouped = Group(table, table == extraTable ? [] : notes);
@@ -214,13 +211,13 @@ internal sealed class JoinedTables
     private Dictionary<string, List<TableRow>> Group(DelimitedTable table, List<string> notes)
     {
         notes.AddRange(table.Notes);
-        var ids = table.Map.IsLiteral ? StringComparer.Ordinal : ComposedText.Comparer;
+        var ids = ComposedText.Comparer;
         var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient), ids)
             .ToDictionary(g => g.Select(row => table.Cell(row, table.Map.Patient)).Min(StringComparer.Ordinal)!, g => g.ToList(), ids);
         if (grouped.Remove("", out var nameless))
             notes.Add(Readable.Counted(nameless.Count, $"row of {table.Map.File} has no patient id and is excluded.",
                 $"rows of {table.Map.File} have no patient id and are excluded."));
-        if (rowsOf.Count > 0 && !table.Map.IsLiteral && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
+        if (rowsOf.Count > 0 && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
             notes.Add(Readable.Counted(matched, $"id of {table.Map.File} is", $"ids of {table.Map.File} are")
                 + " matched without leading zeros and letter case.");
         return grouped;
@@ -238,7 +235,7 @@ internal sealed class JoinedTables
         foreach (var (patient, rows) in selected.ToList())
         {
             var stated = rows.FindAll(row => filter.Table.Cell(row, column).Length > 0);
-            if (filter.Table.Map.IsLiteral || stated.Count == 0 || stated.Exists(row => filter.Judge(row) is false))
+            if (stated.Count == 0 || stated.Exists(row => filter.Judge(row) is false))
                 selected[patient] = rows.FindAll(row => filter.Judge(row) is true);
         }
     }

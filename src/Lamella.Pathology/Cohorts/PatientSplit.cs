@@ -82,8 +82,8 @@ internal static class PatientSplit
                 + ").");
         return (train, test);
 
-        bool IsIn(ImmutableArray<string> set, string cell) =>
-            set.Any(value => table.Map.IsLiteral ? value == cell : CodeNormaliser.KeyOf(value) == CodeNormaliser.KeyOf(cell));
+        static bool IsIn(ImmutableArray<string> set, string cell) =>
+            set.Any(value => CodeNormaliser.KeyOf(value) == CodeNormaliser.KeyOf(cell));
     }
 
     /// <summary>Groups ids by stratum and shuffles each group; regression has one stratum.</summary>

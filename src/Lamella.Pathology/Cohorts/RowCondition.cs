@@ -22,8 +22,7 @@ internal sealed record RowCondition(DelimitedTable Table, string Column, string 
     {
         var keys = values.Select(CodeNormaliser.KeyOf).ToHashSet();
         var passing = values.ToHashSet();
-        if (!table.Map.IsLiteral)
-            passing.UnionWith(table.DistinctCells(column).Where(cell => keys.Contains(CodeNormaliser.KeyOf(cell))));
+        passing.UnionWith(table.DistinctCells(column).Where(cell => keys.Contains(CodeNormaliser.KeyOf(cell))));
         return new RowCondition(table, column, $"not selected by the map's filter on '{column}'", row =>
         {
             var cell = table.Cell(row, column);

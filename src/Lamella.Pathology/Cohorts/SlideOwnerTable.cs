@@ -37,7 +37,7 @@ internal static class SlideOwnerTable
     {
         var sheets = map.Tables.Where(table => table.File == slides.File).ToList();
         if (sheets.Count == 0)
-            return new TableMap(slides.File, slides.Patient) { IsLiteral = map.Tables.Any(table => table.IsLiteral) };
+            return new TableMap(slides.File, slides.Patient);
         var withSlides = sheets.Count > 1 ? sheets.Find(sheet => DelimitedTable.Read(folder, sheet, [])?.Has(slides.Slide) is true) : null;
         return (withSlides ?? sheets[0]) with { Patient = slides.Patient };
     }

@@ -13,7 +13,7 @@ internal sealed record TableHeader(string[] Names, int First, int Last, int Line
     public static TableHeader Find(List<TableRow> all, TableMap map)
     {
         var rows = all.GetRange(0, Math.Min(all.Count, SampleRows));
-        var at = map.IsLiteral ? 0 : map.HeaderRow is { } line ? all.FindIndex(r => r.Line >= line) : FindRow(rows, map.Patient);
+        var at = map.HeaderRow is { } line ? all.FindIndex(r => r.Line >= line) : FindRow(rows, map.Patient);
         if (at < 0)
             throw TableLayout.Unreadable(map, map.HeaderRow!.Value, "the map's headerRow is below the last row");
         rows = all.GetRange(0, Math.Min(all.Count, at + SampleRows));
@@ -22,7 +22,7 @@ internal sealed record TableHeader(string[] Names, int First, int Last, int Line
             .ToList();
         bool Fills(int row) => gaps.TrueForAll(i => At(rows[row], i).Length > 0);
         var repeats = names.Where(n => n.Length > 0).CountBy(n => n).Any(n => n.Value > 1);
-        var (first, last) = map.IsLiteral || (gaps.Count == 0 && !repeats) ? (at, at)
+        var (first, last) = gaps.Count == 0 && !repeats ? (at, at)
             : at + 1 < rows.Count && Fills(at + 1) && AreNames(rows, at + 1) ? (at, at + 1)
             : at > 0 && Fills(at - 1) && Filled(rows[at - 1]) > 1 ? (at - 1, at)
             : (at, at);

@@ -10,7 +10,7 @@ internal sealed class TableLayout
     private readonly TableMap map;
 
     /// <summary>The rows that are kept or skipped by comparison with others.</summary>
-    private readonly List<TableRow> compared = [];
+    private readonly List<TableRow> compared;
 
     /// <param name="all">The rows of the file; at least one.</param>
     /// <param name="faults">Receives rows of another length, and a missing header.</param>
@@ -20,18 +20,16 @@ internal sealed class TableLayout
         Header = TableHeader.Find(all, map);
         Rows = all[(Header.Last + 1)..];
         Columns = Header.Names;
-        if (!map.IsLiteral)
-        {
-            Note(all[..Header.First], "above the column names");
-            if (Header.First < Header.Last)
-                Notes.Add($"The column names of {map.File} are joined from lines {LinesOf([all[Header.First], all[Header.Last]])}.");
-            Skip(Rows.FindAll(IsComment), "comments");
-            Skip(Rows.FindAll(r => r.Cells.SequenceEqual(all[Header.Last].Cells)), "repeated column names");
-            compared = [.. all[(Header.First + 1)..(Header.Last + 1)], .. Rows];
-            Skip([.. Rows.Take(2).TakeWhile(IsDescription)], "labels or units of the columns");
-            Skip(ClosingRows.Find(Rows, Columns.Length), "totals or footnotes");
-            NameBlankColumns();
-        }
+
+        Note(all[..Header.First], "above the column names");
+        if (Header.First < Header.Last)
+            Notes.Add($"The column names of {map.File} are joined from lines {LinesOf([all[Header.First], all[Header.Last]])}.");
+        Skip(Rows.FindAll(IsComment), "comments");
+        Skip(Rows.FindAll(r => r.Cells.SequenceEqual(all[Header.Last].Cells)), "repeated column names");
+        compared = [.. all[(Header.First + 1)..(Header.Last + 1)], .. Rows];
+        Skip([.. Rows.Take(2).TakeWhile(IsDescription)], "labels or units of the columns");
+        Skip(ClosingRows.Find(Rows, Columns.Length), "totals or footnotes");
+        NameBlankColumns();
 
         Repeated = [.. Columns.Index().GroupBy(c => c.Item, c => c.Index)
             .Where(same => same.Key.Length > 0 && same.Skip(1).Any(i => Rows.Exists(r => At(r, i) != At(r, same.First()))))

@@ -16,7 +16,7 @@ internal static class TableLimits
     /// <exception cref="LamellaException">The table is too large.</exception>
     public static void RequireSize(TableMap map, long bytes)
     {
-        if (bytes > MaxBytes && !map.IsLiteral)
+        if (bytes > MaxBytes)
             throw TooLarge(map, $"it has {Readable.Bytes(bytes)}, and with this much memory at most {Readable.Bytes(MaxBytes)} are read");
     }
 
@@ -31,12 +31,17 @@ internal static class TableLimits
     }
 
     /// <exception cref="LamellaException">The row is past a limit.</exception>
-    public static TableRow Require(TableMap map, int line, string[] cells) => map.IsLiteral ? new TableRow(line, cells)
-        : line > MaxRows ? throw TooLarge(map, $"it has more than {MaxRows:N0} lines")
-        : cells.Length > MaxColumns ? throw TooLarge(map, $"line {line} has more than {MaxColumns:N0} cells")
-        : Array.FindIndex(cells, c => c.Length > MaxCellLength) is >= 0 and var at
-            ? throw TooLarge(map, $"cell {at + 1} in line {line} has more than {MaxCellLength:N0} characters")
-        : new TableRow(line, cells);
+    public static TableRow Require(TableMap map, int line, string[] cells)
+    {
+        if (line > MaxRows)
+            throw TooLarge(map, $"it has more than {MaxRows:N0} lines");
+        if (cells.Length > MaxColumns)
+            throw TooLarge(map, $"line {line} has more than {MaxColumns:N0} cells");
+        var longCell = Array.FindIndex(cells, cell => cell.Length > MaxCellLength);
+        if (longCell >= 0)
+            throw TooLarge(map, $"cell {longCell + 1} in line {line} has more than {MaxCellLength:N0} characters");
+        return new TableRow(line, cells);
+    }
 
     private static LamellaException TooLarge(TableMap map, string reason) => new(ErrorCodes.TableUnreadable,
         $"The table '{map.File}' is too large: {reason}.", "Export only the columns and patients that the study needs.");

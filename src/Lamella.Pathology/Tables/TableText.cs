@@ -19,14 +19,13 @@ internal static class TableText
     public static TableContent Read(byte[] bytes, TableMap map, List<LamellaException> faults)
     {
         var text = TableEncoding.Decode(bytes, map);
-        if (map is { IsLiteral: false, Separator: null })
+        if (map.Separator is null)
             text = WriteTableFormat.WithTabs(text);
-        var separator = FindSeparator(text, map.IsLiteral ? 1 : SampleLines) is { } found ? map.Separator ?? found : (char?)null;
+        var separator = FindSeparator(text, SampleLines) is { } found ? map.Separator ?? found : (char?)null;
         var (rows, same) = (new List<TableRow>(), new SameCells());
         var strays = new List<(int First, int Last)>();
         var used = separator ?? text.ElementAtOrDefault("sep=".Length);
-        if (!map.IsLiteral)
-            text = StrayQuotes.Replace(separator is null ? text : WithoutTitleQuotes(text, used), used, strays);
+        text = StrayQuotes.Replace(separator is null ? text : WithoutTitleQuotes(text, used), used, strays);
         try
         {
             using var reader = CsvReader.FromText(text,
@@ -42,7 +41,7 @@ internal static class TableText
                 });
             while (reader.Read())
             {
-                var cells = Array.ConvertAll(reader.Current.ToArray(), c => same.Of(CsvCell.Read(map.IsLiteral ? c : c.Trim())));
+                var cells = Array.ConvertAll(reader.Current.ToArray(), c => same.Of(CsvCell.Read(c.Trim())));
                 if (Array.Exists(cells, c => c.Length > 0))
                     rows.Add(TableLimits.Require(map, (int)reader.LineNumber, cells));
             }
@@ -64,7 +63,7 @@ internal static class TableText
                 + $"{(strays.Count > MaxShown ? $" and {strays.Count - MaxShown} more places" : "")}.");
         }
 
-        if (!map.IsLiteral && WriteTableFormat.HasRowNames(rows, map, used, isQuoted: text.StartsWith('"')))
+        if (WriteTableFormat.HasRowNames(rows, map, used, isQuoted: text.StartsWith('"')))
         {
             // If all rows ended in an empty cell, that would be taken for a further separator.
             if (rows.Exists(row => row.Cells[^1].Length == 0))

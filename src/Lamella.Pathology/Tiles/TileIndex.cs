@@ -3,9 +3,6 @@ namespace Lamella.Pathology;
 /// <summary>A table of tiles with their patients and positions.</summary>
 internal sealed class TileIndex
 {
-    /// <summary>A larger index was written by a program. It is read literally, and may exceed the limits of other tables.</summary>
-    private const int MaxEditedBytes = 10_000_000;
-
     private TileIndex(IReadOnlyList<PatientTiles> patients, TileIndexOptions options, int leftOut, IReadOnlyList<string> notes) =>
         (Patients, Options, RowsLeftOut, Notes) = (patients, options, leftOut, notes);
 
@@ -57,7 +54,7 @@ internal sealed class TileIndex
     }
 
     private static DelimitedTable ReadTable(string path, TileIndexOptions options) => File.Exists(path)
-        ? DelimitedTable.Read("", new TableMap(path, options.PatientColumn) { IsLiteral = new FileInfo(path).Length > MaxEditedBytes })
+        ? DelimitedTable.Read("", new TableMap(path, options.PatientColumn))
         : throw new LamellaException(ErrorCodes.FileMissing, $"The table '{path}' does not exist.", "Check the path.");
 
     /// <summary>The columns that the options name.</summary>
@@ -86,8 +83,7 @@ internal sealed class TileIndex
                     $"'{table.Map.File}' has no column '{absent}'.", $"Use one of: {string.Join(", ", table.Columns)}.");
 
             // Positions are whole numbers, unless a cell shows otherwise or the comma separates the cells.
-            string[] places = hasPlaces && !table.Map.IsLiteral
-                ? [.. table.DistinctCells(options.XColumn).Union(table.DistinctCells(options.YColumn))] : [];
+            string[] places = hasPlaces ? [.. table.DistinctCells(options.XColumn).Union(table.DistinctCells(options.YColumn))] : [];
             mark = NumberCell.FindMark(places, [], table.Separator != ',' && places.Any(cell => cell.Contains('.')) ? ',' : '.');
             Notes = Array.Find(places, NumberCell.IsAmbiguous) is { } doubtful && NumberCell.Parse(doubtful, mark) is >= 1000 and var read
                 ? [$"In {table.Map.File}, a position such as {doubtful} is read as {read}."] : [];

@@ -36,7 +36,6 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
             CoversBags = true,
 
             // The same name keeps its fingerprint, and so its approvals.
-            JudgesCells = before?.JudgesCells ?? true,
             CoversSlideKinds = before?.CoversSlideKinds ?? true,
             Exclusions = before?.Exclusions ?? [],
         };

@@ -6,10 +6,6 @@ namespace Lamella.Site;
 /// Describes a hospital's table and bags under a name; studies are checked and approved with a cohort. It never leaves the hospital; the
 /// ledger contains only a fingerprint.
 /// </summary>
-/// <remarks>
-/// A cohort keeps its way of reading tables, because a better reader would change a running study without consent. A version in the
-/// map would not do, since maps written by hand would lack it.
-/// </remarks>
 internal sealed record SiteCohort
 {
     // Every round reads its cohort from the disk, and needs the same map several times.
@@ -44,10 +40,8 @@ internal sealed record SiteCohort
     /// <summary>Gets whether the fingerprint covers how a store describes its slides; false for cohorts of earlier versions.</summary>
     public bool CoversSlideKinds { get; init; }
 
-    /// <summary>
-    /// Gets whether its tables are read as docs/reference/tables.md says; false for cohorts of earlier versions (<see
-    /// cref="TableMap.IsLiteral"/>).
-    /// </summary>
+    /// <summary>Gets a key of stored cohorts that has no effect. It is declared because unknown keys are refused.</summary>
+    [JsonIgnore]
     public bool JudgesCells { get; init; }
 
     public required DateTimeOffset Added { get; init; }
@@ -71,8 +65,6 @@ internal sealed record SiteCohort
         var map = parsed.Map;
         if (Table is not null)
             map = map with { Tables = map.Tables.SetItem(0, map.Tables[0] with { File = Table }) };
-        if (!JudgesCells)
-            map = map with { Tables = [.. map.Tables.Select(t => t with { IsLiteral = true })] };
         if (Store is not null)
             map = SlideStoreFolder.IsStore(Store) ? SlideStoreFolder.In(map, Store) : map with { Bags = Store };
         return MapReader.WithFullPaths(map, Folder) with { Without = [.. Exclusions.Select(e => e.Patient)] };

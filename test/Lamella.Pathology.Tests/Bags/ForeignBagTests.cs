@@ -130,22 +130,6 @@ public sealed class ForeignBagTests : FolderTests
         Assert.All(bags, bag => Assert.Empty(BagNotes.Of([bag, bag])));
     }
 
-    [Fact]
-    public void A_cohort_of_the_first_release_keeps_its_own_name_for_the_encoder_but_not_mixed_bags()
-    {
-        Stamp("a", "uni2");
-        Stamp("b", "gigapath");
-        var map = new SiteMap
-        {
-            Tables = [new TableMap("patients.csv", "id") { IsLiteral = true }],
-            DeclaredContract = BagExamples.Contract(3) with { EncoderSha256 = "UNI, second version" },
-        };
-        var store = BagStore.Open(Folder, new BagStoreOptions { Reading = BagReadOptions.Of(map) });
-
-        Assert.Equal("UNI, second version", store.RequireOneContract(["a"]).EncoderSha256);
-        Assert.ThrowsCode(ErrorCodes.ContractMismatch, () => store.RequireOneContract(["a", "b"]), "gigapath");
-    }
-
     [Theory]
     [InlineData("007", "7")]
     [InlineData("P-7", "P-007")]

@@ -24,23 +24,20 @@ public sealed class SavedCellTests : CohortTests
         Assert.Equal(double.NaN, ReadAll()["a"].Values[0]);
     }
 
-    [Theory]
-    [InlineData(false, new[] { "007", "008", "009" }, 1040)]
-    [InlineData(true, new[] { "009" }, 1.04)]
-    public void Only_a_cohort_of_an_earlier_version_is_read_letter_by_letter(bool isLiteral, string[] patients, double age)
+    [Fact]
+    public void Filters_ids_and_numbers_are_read_as_a_spreadsheet_spells_them()
     {
         Map = new SiteMap
         {
-            Tables = [new("patients.csv", "id") { IsLiteral = isLiteral }, new("ages.csv", "id") { IsLiteral = isLiteral }],
+            Tables = [new("patients.csv", "id"), new("ages.csv", "id")],
             Where = Map.Where.Add("centre", ["North"]),
         };
         Write("patients.csv", "id,centre,grade,relapse\n007,north,G1,no\n008,North,G1,\n008,,,yes\n009,North,G2,no\n010,South,G1,no\n");
         Write("ages.csv", "id;age\n7;340\n8;560\n009;1.040\n");
 
-        Assert.Equal(patients, ReadAll().Keys);
-        Assert.Equal(age, ReadAll()["009"].Values[0]);
+        Assert.Equal(["007", "008", "009"], ReadAll().Keys);
+        Assert.Equal(1040, ReadAll()["009"].Values[0]);
         Assert.Empty(Read().Gaps);
-        Assert.Equal(isLiteral, Read().Notes.Any(n => n.Contains("earlier version")));
     }
 
     [Fact]
