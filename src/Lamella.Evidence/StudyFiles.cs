@@ -82,8 +82,6 @@ internal static class StudyFiles
         FigureFiles.Write(figures, page);
         foreach (var (name, figure) in view.Setting.ListFurtherFigures(view))
             FigureFiles.WriteAs(figures, name, figure);
-        if (LearningSection.BuildAbsentValidation(view.Protocol) is { } notice)
-            FigureFiles.Write(figures, notice);
     }
 
     /// <summary>Gives members what the public report withholds. A figure that only they get keeps its public file, with a notice.</summary>

@@ -7,11 +7,9 @@ internal static class LearningSection
     private const int MaxTitle = 32;
     private const int MaxTitleLength = 34;
 
-    private const string ValidationId = "learning-validation", ValidationTitle = "Validation loss";
-
     public static XElement Build(ReportView view)
     {
-        var validation = Panels(view, ValidationId, ValidationTitle, p => p.ValidationLoss);
+        var validation = Panels(view, "learning-validation", "Validation loss", p => p.ValidationLoss);
         var loss = Panels(view, "learning-loss", "Training loss", p => p.Loss);
         var section = Section("learning", "How the models learned");
         if (validation is null && loss is null)
@@ -29,16 +27,6 @@ internal static class LearningSection
         if (loss is not null)
             section.Add(Figure(loss, El("b", "Training loss of each round."), Lines + view.Basis.Words.TrainingLoss));
         return section;
-    }
-
-    /// <summary>Scripts expect a drafted network's figure of the validation loss. Without early stopping, its file says so.</summary>
-    /// <returns>Null for other models.</returns>
-    public static XElement? BuildAbsentValidation(StudyProtocol model)
-    {
-        if (!model.Plan.HasNetwork || !FoldFits.AveragesFolds(model) || model.Training.EarlyStopping is not null)
-            return null;
-        const string Reason = "There is no validation loss, because training did not stop early.";
-        return El("div", Figure(Svg.Plot(ValidationId, 2 * Width, Top, ValidationTitle, Reason, Svg.Text(0, 14, Reason))));
     }
 
     private static string ExplainNoCurves(StudyProtocol protocol)
