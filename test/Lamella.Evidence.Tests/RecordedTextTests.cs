@@ -28,11 +28,15 @@ public sealed class RecordedTextTests
     [Fact]
     public void A_dossier_discloses_that_a_common_code_can_describe_one_hospital()
     {
-        static string Describe(params string[] settings) => JsonSerializer.Serialize(
-            DossierBuilder.Make(DossierExample.AtNorth with { Protocol = TrainingWays.Of("perturbed", settings) }));
+        static string Describe(int? commonCode)
+        {
+            var protocol = TrainingWays.Of("perturbed");
+            protocol = protocol with { SecureAggregation = protocol.SecureAggregation! with { CommonCode = commonCode } };
+            return JsonSerializer.Serialize(DossierBuilder.Make(DossierExample.AtNorth with { Protocol = protocol }));
+        }
 
-        Assert.Contains("about 40 patients of one hospital", Describe("secureAggregation.commonCode=40"));
-        Assert.DoesNotContain("patients of one hospital have it", Describe());
+        Assert.Contains("about 40 patients of one hospital", Describe(40));
+        Assert.DoesNotContain("patients of one hospital have it", Describe(null));
     }
 
     [Fact]

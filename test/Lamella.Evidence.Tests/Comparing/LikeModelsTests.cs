@@ -4,7 +4,8 @@ public sealed class LikeModelsTests
 {
     private const int Draws = 1000;
 
-    private static readonly StudyProtocol Protocol = ExampleStudies.Protocol(new BinaryTask("y", "yes"));
+    private static readonly StudyProtocol Protocol =
+        ExampleStudies.Protocol(new BinaryTask("y", "yes")) with { Split = new CrossValidation(5) };
 
     [Fact]
     public void Each_model_meets_its_like_whichever_is_primary()

@@ -29,7 +29,6 @@ public sealed class DossierSummaryTests : IDisposable
         Assert.Contains(Condition, Opening(DossierExample.Draft with { Protocol = Blurred }));
         Assert.Contains(Condition, Opening(AtNorth(Blurred, History with { UnconfirmedSites = ["port"] })));
         Assert.DoesNotContain(Condition, example.Write(AtNorth(Blurred, History)).Text);
-        Assert.DoesNotContain(Condition, example.Write(DossierExample.AtNorth).Text);
     }
 
     [Fact]

@@ -8,6 +8,10 @@ namespace Lamella.Evidence.Tests;
 /// <summary>The paper says all that can leave a hospital and nothing else, and names no patient.</summary>
 public sealed class DossierTests : IDisposable
 {
+    /// <summary>Only the ledgers of retired studies have these fields; a ledger rejects them in any other.</summary>
+    private static readonly string[] RetiredFields =
+        ["model-scored.calibration", "model-scored.difference", "model-scored.overClinical", "model-scored.tally"];
+
     private readonly DossierExample example = new();
 
     public static TheoryData<bool> Papers => [false, true];
@@ -33,7 +37,7 @@ public sealed class DossierTests : IDisposable
         var kinds = typeof(LedgerEvent).GetCustomAttributes<JsonDerivedTypeAttribute>()
             .Where(k => k.DerivedType.IsSubclassOf(typeof(SiteStatement))).ToList();
         var fields = kinds.SelectMany(k => k.DerivedType.GetProperties()
-            .Select(p => $"{k.TypeDiscriminator}.{JsonNamingPolicy.CamelCase.ConvertName(p.Name)}")).Order().ToList();
+            .Select(p => $"{k.TypeDiscriminator}.{JsonNamingPolicy.CamelCase.ConvertName(p.Name)}")).Except(RetiredFields).Order().ToList();
         Assert.True(kinds.Count >= 8);
         Assert.Equal(fields, FieldsIn(document, "statements"));
 
@@ -76,31 +80,32 @@ public sealed class DossierTests : IDisposable
     [Fact]
     public void What_is_not_asked_or_not_let_out_is_said_so()
     {
-        Assert.Equal("asked for", Use(DossierExample.Draft, "loss"));
-        Assert.Equal("not asked for", Use(DossierExample.Draft, "holdoutLoss"));
-        Assert.Equal("withheld by this hospital's policy", Use(DossierExample.AtNorth, "loss"));
+        Assert.Equal("only in the masked sum", Use(DossierExample.Draft, "update-submitted", "loss"));
+        Assert.Equal("not asked for", Use(DossierExample.Draft, "update-submitted", "holdoutLoss"));
+        Assert.Equal("asked for", Use(DossierExample.Draft, "model-scored", "metrics"));
+        var silent = DossierExample.AtNorth.Hospital! with { Policy = DossierExample.Policy with { Metrics = [] } };
+        var subject = DossierExample.AtNorth with { Hospital = silent };
+        Assert.Equal("withheld by this hospital's policy", Use(subject, "model-scored", "metrics"));
     }
 
     [Fact]
     public void Bounds_are_those_of_the_study()
     {
         var (document, _, _) = example.Write(DossierExample.Draft);
-        var (plain, scaffold) = (UpdateLayout.Length(DossierExample.Protocol, "fedavg"),
-            UpdateLayout.Length(DossierExample.Protocol, "scaffold"));
+        var traffic = StudyTraffic.Of(DossierExample.Protocol);
         var volume = document.GetProperty("volume");
-        Assert.Equal(scaffold, volume.GetProperty("longestUpdate").GetInt64());
+        var releases = document.GetProperty("releases").EnumerateArray().ToList();
 
-        // Three rounds and two seeds of each of two strategies; each run's final model is fetched, too.
-        Assert.Equal(12, volume.GetProperty("updates").GetInt64());
-        Assert.Equal(6 * (plain + scaffold), volume.GetProperty("bytesUp").GetInt64());
+        Assert.Equal(traffic.MaxUpdateBytes, volume.GetProperty("longestUpdate").GetInt64());
+        Assert.All(releases, release => Assert.InRange(release.GetProperty("mostBytes").GetInt64(), 1, traffic.MaxUpdateBytes));
+        // Three rounds and two seeds of each of two strategies, and the rounds of the totals.
+        var tallyRounds = DossierExample.Protocol.Plan.Methods[0].Tally!.Rounds;
+        Assert.Equal(12 + (2 * tallyRounds), volume.GetProperty("updates").GetInt64());
+        Assert.Equal(traffic.BytesUp, volume.GetProperty("bytesUp").GetInt64());
+        Assert.Equal(traffic.BytesDown, volume.GetProperty("bytesDown").GetInt64());
 
-        // FedAvg publishes a model, and SCAFFOLD a model and a control of the same size.
-        var shape = UpdateLayout.ShapeOf(DossierExample.Protocol);
-        using var model = new MemoryStream();
-        Safetensors.Write(model, shape.Manifest, new float[shape.Manifest.TotalCount]);
-        Assert.Equal(8 * 3 * model.Length, volume.GetProperty("bytesDown").GetInt64());
-        Assert.Equal(scaffold, document.GetProperty("messages").EnumerateArray().Single(m => m.GetProperty("name").GetString() == "update")
-            .GetProperty("mostBytes").GetInt64());
+        var update = document.GetProperty("messages").EnumerateArray().Single(m => m.GetProperty("name").GetString() == "update");
+        Assert.Equal(traffic.MaxUpdateBytes, update.GetProperty("mostBytes").GetInt64());
     }
 
     [Theory]
@@ -152,9 +157,9 @@ public sealed class DossierTests : IDisposable
         var (document, page, _) = example.Write(DossierExample.Draft);
         Assert.Contains(document.GetProperty("coordinatorSees").GetString()!, Part(page, "coordinator"));
         Assert.Contains(document.GetProperty("notice").GetString()!, page.Root!.Value);
-        Assert.All(["Secure aggregation", "Differential privacy", "Encryption at rest"], name =>
-            Assert.Equal(name == "Encryption at rest" ? "none" : "off", document.GetProperty("protections").EnumerateArray()
-                .Single(p => p.GetProperty("name").GetString() == name).GetProperty("state").GetString()));
+        var states = document.GetProperty("protections").EnumerateArray()
+            .ToDictionary(p => p.GetProperty("name").GetString()!, p => p.GetProperty("state").GetString());
+        Assert.Equal(("on", "off", "none"), (states["Secure aggregation"], states["Differential privacy"], states["Encryption at rest"]));
         Assert.All(["30(1)(a)", "30(1)(f)", "35(7)(a)", "35(7)(d)"], article => Assert.Contains(article, Part(page, "articles")));
     }
 
@@ -178,10 +183,10 @@ public sealed class DossierTests : IDisposable
             .ToDictionary(p => p.GetProperty("name").GetString()!, p => p.GetProperty("words").GetString()!);
     }
 
-    private string Use(DossierSubject subject, string field)
+    private string Use(DossierSubject subject, string statement, string field)
     {
         var (document, _, _) = example.Write(subject);
-        return document.GetProperty("statements").EnumerateArray().Single(m => m.GetProperty("name").GetString() == "update-submitted")
+        return document.GetProperty("statements").EnumerateArray().Single(m => m.GetProperty("name").GetString() == statement)
             .GetProperty("fields").EnumerateArray().Single(f => f.GetProperty("name").GetString() == field).GetProperty("inThisStudy")
             .GetString()!;
     }

@@ -23,9 +23,8 @@ public sealed class MethodsTests
     [InlineData(null, "ridge penalty 0.3 ")]
     public void A_regression_has_a_penalty_and_no_learning_rate_or_batches(double? ridge, string penalty)
     {
-        var text = Methods(Slides with
+        var text = Methods(ExampleStudies.Protocol(new SurvivalTask("days", "death")) with
         {
-            Task = new SurvivalTask("days", "death"),
             Inputs = new InputSpec { Clinical = ["age", "grade"] },
             Model = HeadPresets.Create("cox"),
             Strategies = [new LbfgsSpec { Name = "L-BFGS", Ridge = ridge }],

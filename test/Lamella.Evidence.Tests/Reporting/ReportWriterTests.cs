@@ -86,7 +86,7 @@ public sealed class ReportWriterTests : FolderTests
     public void A_model_at_chance_is_called_that_in_the_answer_and_its_calibration_is_no_topic()
     {
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 5), federatedGain: -1.3));
-        var headline = page.Descendants("p").Last(p => p.Attribute("class")?.Value == "headline").Value;
+        var headline = FindAnswer(page).Element("p")!.Value;
         var answer = VerdictText.GetHeadline(VerdictKind.Worse);
         Assert.Equal($"{answer[..^1]}, and its AUC may be 0.5 or lower.", headline);
         Assert.DoesNotContain("calibration slope", Section(page, "answers").Value);
@@ -203,9 +203,10 @@ public sealed class ReportWriterTests : FolderTests
         return XDocument.Parse(File.ReadAllText(path)["<!DOCTYPE html>\n".Length..]);
     }
 
-    private static string Answer(XDocument page) =>
-        page.Descendants("p").Last(p => p.Attribute("class")?.Value == "headline").Parent!
-            .Attribute("class")!.Value["key-result ".Length..];
+    private static string Answer(XDocument page) => FindAnswer(page).Attribute("class")!.Value["key-result ".Length..];
+
+    private static XElement FindAnswer(XDocument page) =>
+        Section(page, "summary").Descendants("div").Single(answer => answer.Element("h3")?.Value == VerdictText.Question);
 
     private static XElement Section(XDocument page, string id) => page.Descendants("section").Single(s => s.Attribute("id")!.Value == id);
 }
