@@ -21,9 +21,7 @@ internal static class SimulatedApprovals
                 $"The hospitals' policy forbids the approval: {string.Join("; ", found.Refusals.Select(o => o.Reason).Distinct())}.",
                 string.Join('\n', found.Refusals.Select(o => o.Remedy).Distinct()));
         return found.ForbiddenMetrics.Select(metric =>
-            $"The policy does not allow {metric}. " + (metric == SiteMetrics.Analyses
-                ? "The report will lack the totals, and the answers that need them."
-                : "This simulation shows these figures, but hospitals would not send them."));
+            $"The policy does not allow {metric}. This simulation shows these figures, but hospitals would not send them.");
     }
 
     /// <summary>Counts a site's patients and attacks its updates; as in a hospital's review, the attack draws publicly.</summary>

@@ -58,8 +58,7 @@ internal sealed class RunSession : IDisposable
         var published = Safetensors.Read(file, shape.Finished, "The final model");
         using var fits = Open(spec, JobFolder.Control);
         var weights = fits is not null ? FoldModels.Read(protocol, Run, fits) : published;
-        return scoring.Score(weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, spec.Tally, progress,
-            cancellation);
+        return scoring.Score(weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, progress, cancellation);
     }
 
     private FileStream? Open(JobSpec spec, string name) =>

@@ -71,7 +71,7 @@ internal sealed class MadeUpPrivateStudy
             totals = totals.AddRange(plan.Read(round, sums));
         }
 
-        return Protocol.Plan.Methods[0].Tally!.ReadFigures(new StudyTally(totals, sites.Length, [new(sites[0], 0, [])], []), group);
+        return Protocol.Plan.Methods[0].Tally!.ReadFigures(new StudyTally(totals, sites.Length, [new(sites[0], 0)]), group);
     }
 
     private FitPatient DrawPatient()

@@ -35,8 +35,8 @@ internal static class TallyTrial
             totals = totals.AddRange(plan.Read(round, [.. files[0].Select((_, cell) => files.Sum(file => (double)file[cell]))]));
         }
 
-        return new StudyTally(totals, sites.Count, [.. hospitals.Zip(sites, (h, site) => new TalliedHospital(site, h.Scored.Count, []))],
-            []).GetFigures(model);
+        var members = hospitals.Zip(sites, (hospital, site) => new TalliedHospital(site, hospital.Scored.Count));
+        return new StudyTally(totals, sites.Count, [.. members]).GetFigures(model);
     }
 
     /// <summary>Takes the rounds of some tallies without noise.</summary>

@@ -26,8 +26,7 @@ internal static class PolicyFindingsWriter
         if (found.SimulatedOnly.Count > 0)
             output.WriteLine($"  Only a simulation trains: {string.Join(", ", found.SimulatedOnly)}.");
         foreach (var metric in found.ForbiddenMetrics)
-            output.WriteLine($"  A hospital sends {metric} only if it adds this to its policy; otherwise it approves --without {metric}."
-                + (metric == SiteMetrics.Analyses ? " " + WithheldAnalyses.DescribeLoss(protocol, protocol.MainSites.Take(1)) : ""));
+            output.WriteLine($"  A hospital sends {metric} only if it adds this to its policy; otherwise it approves --without {metric}.");
     }
 
     private static string DescribeWaysToTrain(StudyProtocol protocol) => protocol.Plan.PerturbsGradients

@@ -57,14 +57,6 @@ internal sealed record PredictionTable(string Arm, string? Strategy, ulong Seed,
         };
     }
 
-    /// <summary>Joins the runs that test one fold each to complete cross-validations; other splits stay as they are.</summary>
-    public static ImmutableArray<PredictionTable> JoinFolds(SplitSpec split, IEnumerable<PredictionTable> runs) => split is not FoldSplit
-        ? [.. runs]
-        : [.. runs.GroupBy(r => (r.Arm, r.Strategy, Seed: split.RepetitionOf(r.Seed))).Select(r => new PredictionTable(
-            r.Key.Arm, r.Key.Strategy, r.Key.Seed,
-            [.. r.OrderBy(run => run.Seed).SelectMany((run, fold) =>
-                run.Rows.Select(row => row with { Group = ((row.Group ?? 0) * ((FoldSplit)split).Folds) + fold }))]))];
-
     /// <summary>Gets the table in which a metric compares patients across folds.</summary>
     internal PredictionTable WithoutFolds() => this with { Rows = [.. Rows.Select(row => row with { Group = null })] };
 

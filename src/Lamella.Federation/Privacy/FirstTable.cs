@@ -1,8 +1,8 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Describes the patients of all hospitals together, as the first table of a paper does. Its sums travel with the counts of codes, under
-/// the same secret weights and noise, so its figures are approximate and two tables do not differ by one patient alone.
+/// Describes the patients of all hospitals together, as the first table of a paper does. Its sums are a tally with noise, so its figures
+/// are approximate.
 /// </summary>
 internal sealed class FirstTable(StudyProtocol model)
 {

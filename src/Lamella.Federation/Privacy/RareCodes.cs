@@ -29,7 +29,6 @@ internal sealed class RareCodes
     private readonly (int First, int Second)[] pairs;
     private readonly int? common;
     private readonly double cap;
-    private readonly bool hasTable;
 
     /// <summary>The variables whose dropped codes get substitutes (<see cref="MergedCodes"/>).</summary>
     private readonly List<Variable> merged;
@@ -44,20 +43,16 @@ internal sealed class RareCodes
                     from first in paired
                     where first < second && columns[first].Variable.Name != columns[second].Variable.Name
                     select (first, second)];
-        (Table, common, hasTable) = (new FirstTable(model), model.Plan.CommonCode, model.Analyses is null);
+        common = model.Plan.CommonCode;
         merged = model.Plan.MergesRareCodes ? [.. MergedCodes.ListMergeable(model.Dictionary, model.Inputs.Clinical)] : [];
 
         // The cap leaves some patients in a count when a hospital subtracts its own. A single hospital must reach the minimum alone.
         cap = model.MainSites.Length == 1 && NoiseShares.EachAddsAll(model) ? SureCount : Cap;
         ParameterSpec counts = new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0);
-        Format = new VectorFormat(new ParameterManifest(hasTable ? [counts, new("table", [Table.Length], InitLaw.Zeros, 0)] : [counts]),
-            [""]);
+        Format = new VectorFormat(new ParameterManifest([counts]), [""]);
     }
 
-    /// <summary>Gets the table whose sums follow the counts, unless the tally of the study's analyses has it.</summary>
-    public FirstTable Table { get; }
-
-    /// <summary>Gets the format of a hospital's counts and the table's sums.</summary>
+    /// <summary>Gets the format of a hospital's counts.</summary>
     public VectorFormat Format { get; }
 
     /// <summary>Gets whether a model's runs count codes.</summary>
@@ -114,6 +109,5 @@ internal sealed class RareCodes
     }
 
     /// <summary>Gets what the sum of all hospitals' files tells.</summary>
-    internal MaskedTotals Read(double[] sums) =>
-        new() { Dropped = Choose(sums), Patients = hasTable ? Table.Describe(sums.AsSpan(^Table.Length..)) : null };
+    internal MaskedTotals Read(double[] sums) => new() { Dropped = Choose(sums) };
 }

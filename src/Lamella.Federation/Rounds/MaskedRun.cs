@@ -10,9 +10,6 @@ internal sealed record MaskedRun(int Attempt)
     /// <summary>Gets the clinical columns that the attempt has dropped.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
-    /// <summary>Gets the table of the patients from the last count; empty without one.</summary>
-    public ImmutableArray<TableRowSummary> Patients { get; init; } = [];
-
     /// <summary>Gets the totals of the attempt's rounds of the tally.</summary>
     internal ImmutableArray<TallyTotal> Tally { get; init; } = [];
 

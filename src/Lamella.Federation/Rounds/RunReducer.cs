@@ -177,7 +177,6 @@ internal static class RunReducer
             Masks = masks with
             {
                 Dropped = e.Totals!.Dropped ?? masks.Dropped,
-                Patients = e.Totals.Patients ?? masks.Patients,
                 Tally = masks.Tally.AddRange(e.Totals.Tally ?? []),
                 IsConverged = round.Kind == RoundKind.Tally ? masks.IsConverged : e.Totals.IsConverged is true,
             },

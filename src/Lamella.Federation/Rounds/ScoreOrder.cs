@@ -10,7 +10,4 @@ internal sealed record ScoreOrder(RunId Run, string ModelSha256, string? Aggrega
 {
     /// <summary>Gets the blob with the fits of a cross-validation; null without one.</summary>
     public string? FitsSha256 { get; init; }
-
-    /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
-    public ImmutableArray<TallyTotal>? Tally { get; init; }
 }

@@ -18,26 +18,13 @@ internal static class ScoreRules
             return "the site has already scored it";
         if (e.Arm != ArmNames.Federated && !study.TrainingSites.Contains(e.Site))
             return "the site trains no model of its own";
-        if (e.Arm == ArmNames.FineTuned && study.Protocol.Baselines.FineTuned is not true)
+        if (e.Arm == ArmNames.FineTuned || e is not { Difference: null, OverClinical: null, Calibration: null, Tally: null })
             return "the study does not ask for it";
         if (e.Arm == ArmNames.Federated && e.Model != run.Model)
             return "it is not the run's model";
         if (study.Plan.Recipe.WithholdsScores(study.TrainingSites.Contains(e.Site)) && (e.Patients > 0 || e.Withheld.Length == 0))
             return "the study's guarantee allows no exact figures";
-        if (e.OverClinical is { } gain && (e.Arm != ArmNames.Federated || e.Withheld.Length > 0 || !gain.Fits(study.Protocol)
-            || study.Protocol.ClinicalBaselineOf(e.Run.Strategy) is null))
-            return "its difference from the clinical model does not fit the study";
-        if (e.Tally is { } totals && (e.Arm != ArmNames.Federated || !TallyRules.IsAskedAlone(study, run, e.Site, time)
-            || !TallyPlan.Fits(study.Plan[e.Run.Strategy].Tally!.ListAlone(study.TrainingSites.Contains(e.Site)), totals)))
-            return "its totals do not fit the study";
-        return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e)
-            ?? (e.Difference is not { } difference
-                || (e.Arm == ArmNames.Federated && e.Withheld.Length == 0 && difference.Fits(study.Protocol))
-                ? null : "its difference does not fit the study")
-            ?? (e.Calibration is not { } calibration ? null
-                : !study.ApprovalOf(e.Site, time)!.Metrics.Contains(SiteMetrics.TestCalibration) ? "its calibration is not approved"
-                : e.Arm == ArmNames.Federated && e.Withheld.Length == 0 && calibration.Fits(study.Protocol, e.Run.Seed) ? null
-                : "its calibration does not fit the study");
+        return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e);
     }
 
     /// <summary>Rejects counts of patients below the smallest cell.</summary>

@@ -26,11 +26,7 @@ internal static class SiteRules
            where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
            let arms = ArmsToScore(view, study, run, me)
            where !arms.IsEmpty
-           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms)
-           {
-               FitsSha256 = run.Masks?.Fits,
-               Tally = TallyRules.IsAskedAlone(study, run, me, time) ? run.Masks?.Tally ?? [] : null,
-           },
+           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms) { FitsSha256 = run.Masks?.Fits },
     ];
 
     /// <summary>Gets the running studies whose current attempt includes a site that may take part.</summary>

@@ -15,13 +15,13 @@ internal static class SiteMetrics
     /// <summary>Metrics of models on the site's own test patients; requested after a run, never needed for training.</summary>
     public const string TestMetrics = "test-metrics";
 
-    /// <summary>Calibration of models on the site's own test patients (<see cref="SiteCalibration"/>).</summary>
+    /// <summary>Calibration of models on the site's own test patients. No study asks for it, but stored policies name it.</summary>
     public const string TestCalibration = "test-calibration";
 
     /// <summary>What tissue pathologists saw in the tiles that decide a model's results (<see cref="Federation.TileCounts"/>).</summary>
     public const string TileCounts = "tile-counts";
 
-    /// <summary>The site's part in the masked totals of <see cref="AnalysesSpec"/>; without it, the site adds only noise.</summary>
+    /// <summary>The site's part in the masked totals of <see cref="AnalysesSpec"/>, from which every report is written.</summary>
     public const string Analyses = "analyses";
 
     /// <summary>Consent to counts without noise in these totals. Unless all sites give it, all add noise.</summary>
@@ -45,7 +45,6 @@ internal static class SiteMetrics
     /// <summary>Gets the figures that a study requests: those of its rounds, and the metrics of its models.</summary>
     public static ImmutableArray<string> AskedBy(StudyProtocol protocol) =>
         [.. AskedInRounds(protocol).Append(TestMetrics)
-            .Concat(protocol.Seeds.Any(seed => SiteCalibration.IsAsked(protocol, seed)) ? [TestCalibration] : [])
             .Concat(protocol.Reporting.TileCategories is null ? [] : [TileCounts])
             .Concat(protocol.Plan.Recipe.PermitsExactTotals ? [ExactTotals] : [])
             .Order(StringComparer.Ordinal)];
@@ -54,8 +53,7 @@ internal static class SiteMetrics
     public static ImmutableArray<string> AskedInRounds(StudyProtocol protocol)
     {
         var asked = ImmutableArray.CreateBuilder<string>();
-        if (protocol.Analyses is not null)
-            asked.Add(Analyses);
+        asked.Add(Analyses);
         if (protocol.IsEvaluation)
             return asked.ToImmutable();
         if (protocol.NeedsSums)
@@ -67,13 +65,13 @@ internal static class SiteMetrics
         return asked.ToImmutable();
     }
 
-    /// <summary>Gets the figures without which a site cannot take part.</summary>
+    /// <summary>Gets the figures without which the ledger's rules keep a site out. A new approval also needs the analyses.</summary>
     public static ImmutableArray<string> NeededBy(StudyProtocol protocol) =>
         protocol.IsEvaluation ? [TestMetrics] : [.. AskedInRounds(protocol).Where(m => m is not (TrainingLoss or Analyses))];
 
     /// <summary>Lists the figures that an approval can withhold. Without consent to exact totals, they still leave, with noise.</summary>
     internal static IEnumerable<string> ListOptional(StudyProtocol protocol) =>
-        AskedBy(protocol).Remove(ExactTotals).Except(NeededBy(protocol));
+        AskedBy(protocol).Except([Analyses, ExactTotals, .. NeededBy(protocol)]);
 
     /// <summary>Gets whether the metrics of a policy or an approval let a hospital agree to exact totals.</summary>
     internal static bool AllowExactTotals(ImmutableArray<string> metrics) => metrics.Contains(Analyses) && metrics.Contains(ExactTotals);

@@ -21,9 +21,9 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         var round = bins.TableRound + 1;
         yield return Tally.OfSums(ResidualsName, round, cells: bins.Tables,
             "the share of pairs with all patients that the score orders rightly, less their mean", SumResiduals)
-            .WithExactNoise(Tally.FineNoise).WithExternalHospitals();
+            .WithExactNoise(Tally.FineNoise);
         yield return Tally.OfSums(SquaresName, round, cells: 1, "the square of that share", SumSquaredResiduals)
-            .WithExactNoise(Tally.SlightNoise).WithExternalHospitals();
+            .WithExactNoise(Tally.SlightNoise);
     }
 
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell) =>

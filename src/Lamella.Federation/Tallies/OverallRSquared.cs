@@ -12,9 +12,9 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
     public IEnumerable<Tally> Declare()
     {
         yield return Tally.OfSums(SumsName, round: 1, cells: 3, "the outcome, its square and the squared error, scaled and clipped",
-            SumOutcomesAndErrors).WithExactNoise(Tally.SlightNoise).WithExternalHospitals();
+            SumOutcomesAndErrors).WithExactNoise(Tally.SlightNoise);
         yield return Tally.OfSums(SquaresName, round: 2, cells: 1, "the square of what the patient changes in R\u00B2",
-            SumSquaredInfluences).WithExternalHospitals();
+            SumSquaredInfluences);
     }
 
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell)

@@ -93,7 +93,7 @@ internal class ScoreBins(StudyProtocol model)
     protected virtual IEnumerable<Tally> DeclareScales()
     {
         yield return Tally.OfCounts(Patients, round: 0, cells: 1, "1, if the patient is tested", (patients, _) => [patients.Scored.Count])
-            .WithExactNoise(0).WithExternalHospitals();
+            .WithExactNoise(0);
         yield return DeclareScores();
         if (IsSurvival)
             yield return Tally.OfSums(Times, round: 0, cells: 2, "the root of the follow-up time and its square, clipped", SumTimes);
@@ -108,7 +108,7 @@ internal class ScoreBins(StudyProtocol model)
         var rows = IsSurvival ? "interval of time, the outcome" : "outcome";
         var counts = Tally.OfCounts(Counts, TableRound, Tables * TableCells,
             $"1 at the {rows} and the range of the score", CountCells);
-        yield return task is RegressionTask ? counts : counts.WithExternalHospitals();
+        yield return counts;
         if (IsSurvival)
             yield break;
 

@@ -3,12 +3,9 @@ using System.Text.Json.Serialization;
 namespace Lamella.Federation;
 
 /// <summary>All that a ledger has about the tally of a model. Reports read nothing else for their figures over all hospitals.</summary>
-/// <param name="Summed">The number of main hospitals that added noise to masked totals; 0 without masks.</param>
-/// <param name="Hospitals">Those whose patients are in the totals, each with the training patients that it signed; without masks, with its
-/// test patients and its own totals.</param>
-/// <param name="External">The totals that each hospital which only tests has signed alone, with its test patients.</param>
-internal record StudyTally(
-    ImmutableArray<TallyTotal> Totals, int Summed, ImmutableArray<TalliedHospital> Hospitals, ImmutableArray<TalliedHospital> External)
+/// <param name="Summed">The number of main hospitals that added noise to masked totals; 0 on one computer.</param>
+/// <param name="Hospitals">Those whose patients are in the totals, each with the training patients that it signed.</param>
+internal record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed, ImmutableArray<TalliedHospital> Hospitals)
 {
     /// <summary>Gets the held-out groups beside the main one, whose sums are among the <see cref="Totals"/>.</summary>
     public ImmutableArray<GroupMembers> Further { get; init; } = [];
@@ -32,27 +29,19 @@ internal record StudyTally(
     [JsonIgnore]
     public bool IsChosen { get; init; }
 
-    /// <summary>Gets whether all patients are in one sum. Otherwise each hospital has scaled and binned its own scores.</summary>
-    [JsonIgnore]
-    public virtual bool IsJoint => Summed > 0;
-
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {
         if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsAnalysed(run.Run))
             return null;
-        return study.Plan[run.Run.Strategy].Tally!.ReadLedger(study, run);
+        return TallyRules.HasEnded(study, run) ? ReadSoFar(study, run) : null;
     }
-
-    /// <summary>Reads the masked totals of a run; null until their last round.</summary>
-    public static StudyTally? ReadMasked(StudyState study, RunState run) => TallyRules.HasEnded(study, run) ? ReadSoFar(study, run) : null;
 
     /// <summary>Reads the masked totals of the rounds that a run has finished.</summary>
     public static StudyTally ReadSoFar(StudyState study, RunState run)
     {
-        var external = ReadSignedTotals(study, run, SiteRole.External);
         var main = ReadMembers(study, run, study.Plan.Groups.Main);
-        return new StudyTally(run.Masks!.Tally, main.Summed, main.Hospitals, external)
+        return new StudyTally(run.Masks!.Tally, main.Summed, main.Hospitals)
         {
             Further = [.. study.Plan.Groups.Further.Select(group => ReadMembers(study, run, group))],
             IsChosen = run.Masks.Primary == run.Run.Strategy,
@@ -69,14 +58,6 @@ internal record StudyTally(
             yield return (this with { Summed = summed, Hospitals = hospitals, Further = [] }).ReadFigures(model, group);
     }
 
-    /// <summary>Leaves out the training hospitals that have signed only noise.</summary>
-    public StudyTally WithoutSilentHospitals()
-    {
-        if (IsJoint)
-            return this;
-        return this with { Hospitals = Hospitals.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients)) };
-    }
-
     private TalliedFigures ReadFigures(StudyProtocol model, PatientGroup group)
     {
         if (AtHand.ContainsKey(group))
@@ -88,26 +69,12 @@ internal record StudyTally(
     {
         var sites = study.Plan.Groups.ListSites(group);
         var tallied = run.Masks!.Tallied.Where(sites.Contains);
-        var hospitals = tallied.Select(site => new TalliedHospital(site, run.Samples.GetValueOrDefault(site), Totals: []));
+        var hospitals = tallied.Select(site => new TalliedHospital(site, run.Samples.GetValueOrDefault(site)));
         return new GroupMembers(group, run.Masks.Summed.Count(sites.Contains), [.. hospitals]);
-    }
-
-    public static ImmutableArray<TalliedHospital> ReadSignedTotals(StudyState study, RunState run, SiteRole role)
-    {
-        var hospitals = new List<TalliedHospital>();
-        foreach (var site in study.Protocol.Sites.Where(site => site.Role == role))
-        {
-            var score = run.ScoreOf(site.Id, ArmNames.Federated);
-            if (score?.Tally is { } totals)
-                hospitals.Add(new TalliedHospital(score.Site, score.Patients, totals));
-        }
-
-        return [.. hospitals];
     }
 }
 
-/// <param name="Totals">Its own totals; empty if they were masked.</param>
-internal sealed record TalliedHospital(SiteId Site, long Patients, ImmutableArray<TallyTotal> Totals);
+internal sealed record TalliedHospital(SiteId Site, long Patients);
 
 /// <param name="Summed">The number of hospitals that added noise to the group's totals.</param>
 /// <param name="Hospitals">Those that also allowed their patients in them.</param>

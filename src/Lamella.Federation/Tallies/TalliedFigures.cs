@@ -15,12 +15,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     /// <summary>Gets whether the group is too small for any other totals.</summary>
     public virtual bool HasOnlySize => IsHeldOut && IsCountExact && Patients < Federation.Tally.MinGroup;
 
-    public StudyTally Tally { get; } = tally.WithoutSilentHospitals();
+    public StudyTally Tally { get; } = tally;
 
     public TallyTotals Totals => field ??= ReadTotals();
-
-    /// <inheritdoc cref="StudyTally.IsJoint"/>
-    public bool IsJoint => Tally.IsJoint;
 
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
     public double VarianceFactor => GetVarianceFactor(model, Group);
@@ -60,11 +57,6 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public PartEstimate? OverOwn { get; protected set; }
 
     public PartEstimate? OverClinical { get; protected set; }
-
-    /// <summary>Gets the figure over all patients of the hospitals that only test.</summary>
-    public PartEstimate? External { get; protected set; }
-
-    public int ExternalPatients => (int)Tally.External.Sum(hospital => hospital.Patients);
 
     /// <summary>Gets whether the totals describe the patients: their flow, their outcomes and their table.</summary>
     public virtual bool HasCharacteristics => !HasOnlySize;

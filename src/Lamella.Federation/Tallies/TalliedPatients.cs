@@ -46,7 +46,7 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets, for each included patient with outlines, the number of used slides that have them.</summary>
     public IReadOnlyList<int> OutlinedSlides { get; init; } = [];
 
-    /// <summary>Gets whether their totals leave without masks, so that small groups must stay out of them.</summary>
+    /// <summary>Gets whether no other hospital is in their held-out group, so that small groups must stay out of them.</summary>
     public bool IsAlone { get; init; }
 
     public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);

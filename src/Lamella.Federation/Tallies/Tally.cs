@@ -40,9 +40,6 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     /// <summary>Gets whether it depends on the model. Other tallies are the same for all models of a study.</summary>
     public bool IsAboutModel { get; init; } = true;
 
-    /// <summary>Gets whether hospitals that only test send it too, on the scales of the training hospitals.</summary>
-    public bool IsExternal { get; private init; }
-
     /// <summary>Declares a tally with <see cref="CountNoise"/>.</summary>
     public static Tally OfCounts(string name, int round, int cells, string words, PatientSum sum) =>
         new(name, round, cells, CountNoise, words, sum);
@@ -85,6 +82,4 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     }
 
     public Tally WithExactNoise(double? noise) => this with { ExactNoise = noise };
-
-    public Tally WithExternalHospitals() => this with { IsExternal = true };
 }

@@ -109,17 +109,8 @@ internal abstract class TallyPlan
     public virtual int CountNeededAtHospital(int hospitals) =>
         hospitals < SecureAggregationSpec.UsualMinSites ? Model.Reporting.MinimumCell : 0;
 
-    /// <summary>Reads the totals of a run that can be scored; null if they are incomplete.</summary>
-    public virtual StudyTally? ReadLedger(StudyState study, RunState run) => StudyTally.ReadMasked(study, run);
-
     /// <summary>Reads the figures of a group from its totals.</summary>
     public abstract TalliedFigures ReadFigures(StudyTally tally, PatientGroup group);
-
-    /// <summary>Gets whether a hospital is outside the masked sum, and is asked for totals of its own about a finished run.</summary>
-    public virtual bool AsksAlone(StudyState study, RunState run, SiteId site) => false;
-
-    /// <summary>Lists the tallies that a hospital outside a masked sum signs with its score, each with the full noise.</summary>
-    public virtual IEnumerable<Tally> ListAlone(bool trains) => [];
 
     /// <summary>Gets the factor on <see cref="Tally.Noise"/> with which each hospital of a masked sum adds its part.</summary>
     public virtual double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
@@ -177,29 +168,6 @@ internal abstract class TallyPlan
         }
 
         return totals.RemoveAll(total => unsent.Contains(total.Name));
-    }
-
-    /// <summary>Takes all rounds at a hospital outside a masked sum; null if it has too few patients to send any totals alone.</summary>
-    /// <param name="summed">The masked totals of the training hospitals, with which its patients are compared; empty without any.</param>
-    public ImmutableArray<TallyTotal>? SumAlone(TalliedPatients patients, bool trains, ImmutableArray<TallyTotal> summed, Blur draws,
-        string subject)
-    {
-        if (patients.Scored.Count < Math.Max(1, Model.Reporting.MinimumCell))
-            return null;
-
-        var noise = new NoiseSource(draws, Factor: 1, subject);
-        var own = ImmutableArray<TallyTotal>.Empty;
-        foreach (var tally in ListAlone(trains))
-        {
-            var isComparedWithTraining = tally.IsExternal && !summed.IsEmpty;
-            var earlier = isComparedWithTraining ? summed : own;
-            var sendsOnlyNoise = !isComparedWithTraining && TallyRules.IsSilentAlone(patients.Scored.Count);
-            var included = sendsOnlyNoise ? null : patients with { IsAlone = true };
-            var cells = SumWithNoise(tally, included, earlier, noise);
-            own = own.Add(ToTotal(tally, cells.Select(cell => (double)cell)));
-        }
-
-        return own;
     }
 
     /// <summary>Reads the sum of all hospitals' files of a round.</summary>

@@ -17,22 +17,11 @@ internal static class TallyRules
     /// <summary>Gets the fewest hospitals whose patients can hide each other in masked totals.</summary>
     public static int GetMinContributors(StudyProtocol study) => Math.Min(study.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites);
 
-    /// <summary>Gets whether a hospital outside a masked sum is so small that the totals on its own scales are only noise.</summary>
-    public static bool IsSilentAlone(long testPatients) => testPatients < Tally.MinGroup;
-
     /// <summary>Gets whether a run has all rounds of a tally.</summary>
     public static bool HasEnded(StudyState study, RunState run)
     {
         var rounds = run.Masks?.TallyRounds ?? 0;
         return rounds > 0 && rounds == study.Plan[run.Run.Strategy].Tally!.Rounds;
-    }
-
-    /// <summary>Gets whether a hospital that is part of no masked sum is asked for totals of its own about a finished run.</summary>
-    public static bool IsAskedAlone(StudyState study, RunState run, SiteId site, long time)
-    {
-        if (!HasApproved(study, site, time))
-            return false;
-        return study.Plan[run.Run.Strategy].Tally?.AsksAlone(study, run, site) is true;
     }
 
     /// <summary>Gets whether a run's tally waits for the model on clinical variables, with which it compares.</summary>

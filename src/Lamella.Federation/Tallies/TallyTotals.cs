@@ -33,28 +33,7 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
     /// <summary>Gets whether they have also counted outcomes by the model's score, as for the primary model.</summary>
     public bool HasExactOutcomes => Contains(ExactTallies.PrimaryName) && this[ExactTallies.PrimaryName][0] > 0;
 
-    /// <summary>Gets the totals of each hospital if they answered alone, each with scales and steps of its own; else these.</summary>
-    public IReadOnlyList<TallyTotals> Parts { get => field ?? [this]; private init; }
-
     public ImmutableArray<double> this[string name] => totals.First(total => total.Name == name).Cells;
-
-    /// <summary>Adds the totals that some hospitals have signed alone, each with the full noise.</summary>
-    public static TallyTotals Add(IReadOnlyList<TalliedHospital> hospitals)
-    {
-        var sums = new List<TallyTotal>();
-        foreach (var (tally, first) in hospitals[0].Totals.Index())
-        {
-            var cells = new double[first.Cells.Length];
-            for (var cell = 0; cell < cells.Length; cell++)
-                cells[cell] = hospitals.Sum(hospital => hospital.Totals[tally].Cells[cell]);
-            sums.Add(new TallyTotal(first.Name, [.. cells]));
-        }
-
-        return new TallyTotals([.. sums], noiseFactor: Math.Sqrt(hospitals.Count))
-        {
-            Parts = [.. hospitals.Select(hospital => new TallyTotals(hospital.Totals))],
-        };
-    }
 
     /// <summary>Gets the totals whose names have a prefix, without it.</summary>
     public TallyTotals Below(string prefix)

@@ -14,9 +14,15 @@ internal static class PolicyObjections
 
     private const string Smaller = "Choose a smaller head, or lower its width.";
 
+    /// <summary>Gets the objection of a policy that does not allow the totals.</summary>
+    public static Objection NoTotals { get; } = new($"metrics: the study requires {SiteMetrics.Analyses}",
+        $"Every report is written from these totals. Ask the hospital to add {SiteMetrics.Analyses} to the metrics of its policy.");
+
     /// <summary>Gets the objections that follow from the protocol alone.</summary>
     public static IEnumerable<Objection> OfProtocol(SitePolicy policy, StudyProtocol protocol)
     {
+        if (!policy.Metrics.Contains(SiteMetrics.Analyses))
+            yield return NoTotals;
         foreach (var metric in SiteMetrics.NeededBy(protocol).Where(m => !policy.Metrics.Contains(m)))
             yield return new($"metrics: the study requires {metric}", metric switch
             {

@@ -37,12 +37,8 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
     {
         var run = order.Run;
         await tested.Task.WaitAsync(cancellation);
-        var jobs = new JobFolder(folder.PathOf("state", "sites", site.Value));
-        return await gate.RunAsync(() => new SiteScoring(jobs, study.Protocol, run, SiteOf(run, site).Data)
-        {
-            Totals = order.Tally,
-            OfSlides = order.Tally is null ? null : PredictSlides(run, site, cancellation),
-        }.Score(arm => ReadTested(site, run, arm)), cancellation);
+        var scoring = new SiteScoring(study.Protocol, run, SiteOf(run, site).Data);
+        return await gate.RunAsync(() => scoring.Score(arm => ReadTested(site, run, arm)), cancellation);
     }
 
     /// <summary>Lets the sites score: every arm has its predictions.</summary>
@@ -73,15 +69,6 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
 
     private StudySite SiteOf(RunId run, SiteId site) => data[run.Seed].Sites.First(s => s.Site.Id == site);
 
-    private float[]? PredictSlides(RunId run, SiteId site, CancellationToken cancellation)
-    {
-        var protocol = study.Protocol;
-        using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, null, LearningOptions.Default, bags);
-        using var file = File.OpenRead(folder.PathOf(ArmRunner.ModelFile(KeyOf(run))));
-        return TestScores.PredictSlides(protocol, trainer, Safetensors.Read(file, shape.Finished, "The model"), SiteOf(run, site).Test,
-            cancellation);
-    }
-
     /// <summary>Reads what an arm predicted for a site.</summary>
     private TestedModel ReadTested(SiteId site, RunId run, string arm)
     {
@@ -90,8 +77,7 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
         var predictions = folder.ReadPredictions(trained);
         var folds = SiteOf(run, site).Test.ToDictionary(p => p.PatientId, p => p.Fold);
         var rows = predictions.TestRows(ScopeNames.Site(site)).Select(row => row with { Group = folds[row.Id] }).ToList();
-        return new TestedModel(record.ModelSha256!, new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows)),
-            IsUnfinished: arm == ArmNames.OwnModels && !CurvePoint.IsFinished(record.Curve));
+        return new TestedModel(record.ModelSha256!, new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows)));
     }
 
     private (SiteRoundHandler Handler, LocalTrainer Trainer) Of(RunId run, SiteId site) =>

@@ -66,7 +66,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
             return model with { Report = report };
 
         var protocol = Extend(report.Protocol);
-        var members = report.Cohorts.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients, Totals: []));
+        var members = report.Cohorts.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients));
         var tally = LocalTally.AddCohorts(report.Tally, protocol, [.. members], Pool(model.Name));
         report = report with { Protocol = protocol, DeclaredProtocol = Extend(report.DeclaredProtocol!), Tally = tally };
         return model with { Report = report };

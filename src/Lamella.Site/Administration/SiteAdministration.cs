@@ -105,7 +105,7 @@ internal sealed class SiteAdministration(
         var totals = code.Length == 0 ? await ForecastTotalsAsync(study.Study, cohort.Name, counted, cancellation) : null;
         return new StudyCheck(found, against, code, reported)
         {
-            Warning = MissingMetrics.GetWarning(policies.Read(), study.Protocol, id),
+            Warning = MissingMetrics.GetWarning(policies.Read(), study.Protocol),
             Totals = totals?.Describe(study.Protocol.Reporting.MinimumCell),
         };
     }

@@ -9,7 +9,7 @@ internal sealed class LostRecords(SiteFolder folder, SiteId site)
 {
     /// <summary>The figures that must rest on patients whom the model has not seen.</summary>
     public static readonly ImmutableArray<string> TestFigures =
-        [SiteMetrics.TestMetrics, SiteMetrics.TestCalibration, SiteMetrics.Analyses, SiteMetrics.TileCounts];
+        [SiteMetrics.TestMetrics, SiteMetrics.Analyses, SiteMetrics.TileCounts];
 
     private string ConfirmationFile => Path.Combine(folder.FullName, "withdrawals-confirmed.json");
 

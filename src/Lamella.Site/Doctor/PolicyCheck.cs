@@ -38,8 +38,7 @@ internal sealed class PolicyCheck(string path, string? coordinator) : IDoctorChe
         List<string> found = [], remedies = [];
         if (!policy.Metrics.Contains(SiteMetrics.Analyses))
         {
-            found.Add($"The policy's metrics lack '{SiteMetrics.Analyses}', so the totals of drafted studies lack this hospital, and a "
-                + "study of three hospitals has none at all. After a change, approve running studies again.");
+            found.Add($"The policy's metrics lack '{SiteMetrics.Analyses}', so this hospital can approve no study.");
             remedies.Add($"If the data steward allows these totals, replace 'metrics' in {path} by:\n"
                 + MissingMetrics.FormatLine(policy, [SiteMetrics.Analyses]));
         }

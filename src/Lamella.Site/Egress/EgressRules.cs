@@ -41,10 +41,8 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
             TilesReviewed => study.GetTileReviewBlockingReason(site, now),
             _ => null,
         };
-        return reason is not null ? $"this site {reason}"
-            : statement is UpdateSubmitted update ? study.LimitsOf(statement.Site, now)!.GetBlockingReason(update)
-            : statement is ModelScored { Calibration: not null }
-                && !study.ApprovalOf(statement.Site, now)!.Metrics.Contains(SiteMetrics.TestCalibration)
-                ? $"the approval does not allow {SiteMetrics.TestCalibration}" : null;
+        if (reason is not null)
+            return $"this site {reason}";
+        return statement is UpdateSubmitted update ? study.LimitsOf(statement.Site, now)!.GetBlockingReason(update) : null;
     }
 }

@@ -15,19 +15,13 @@ internal static class WorkerResultValidator
             : order.Metrics.Contains(SiteMetrics.HoldoutLoss) && double.IsFinite(update.HoldoutLoss.Value));
 
     /// <summary>Gets whether scores belong to the study's task and contain no free text.</summary>
-    public static bool IsValid(StudyProtocol protocol, ulong seed, ImmutableArray<SiteScore> scores, string model)
+    public static bool IsValid(StudyProtocol protocol, ImmutableArray<SiteScore> scores, string model)
     {
         var metrics = MetricSet.For(protocol.Task).Metrics.Select(m => m.Name).ToList();
         var reason = MinimumCell.GetSuppressionReason(protocol.Task, new ScoredPatients([], [], protocol.Task.Outputs),
             protocol.Reporting.MinimumCell);
         return scores.Length > 0 && scores[0].Model == model
             && scores.Select(s => s.Arm).SequenceEqual(ArmNames.ScoredBySites(protocol, trains: scores.Length > 1))
-            && scores[0].Difference?.Fits(protocol) is not false && scores[0].Calibration?.Fits(protocol, seed) is not false
-            && scores[0].OverClinical?.Fits(protocol) is not false
-            && (scores[0].Tally is not { } totals
-                || protocol.Plan.Methods.Any(m => m.Tally is { } plan
-                && (TallyPlan.Fits(plan.ListAlone(trains: false), totals) || TallyPlan.Fits(plan.ListAlone(trains: true), totals))))
-            && scores.Skip(1).All(s => s is { Difference: null, OverClinical: null, Calibration: null, Tally: null })
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)
                 && (s.Withheld.Length == 0 || ((s.Withheld == reason || s.Withheld == StudyRecipe.WithheldScores)

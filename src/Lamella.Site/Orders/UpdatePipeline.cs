@@ -41,7 +41,7 @@ internal sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore upda
         if (releases.ScoresOf(order.Run, order.ModelSha256) is { } released)
             return released;
         var scores = await work.ScoreAsync(order, cancellation);
-        if (scores.IsDefault || !WorkerResultValidator.IsValid(study.Protocol, order.Run.Seed, scores, order.ModelSha256))
+        if (scores.IsDefault || !WorkerResultValidator.IsValid(study.Protocol, scores, order.ModelSha256))
             throw work.Reject();
         await work.AcceptAsync(scores.Select(s => s.Model), cancellation);
         releases.Record(order.Run, scores);

@@ -1,17 +1,15 @@
 namespace Lamella.Site;
 
-/// <summary>Tells a steward which figures the policy withholds, what that costs, and which line would allow them.</summary>
+/// <summary>Tells a steward which figures the policy withholds, and which line would allow them.</summary>
 internal static class MissingMetrics
 {
     /// <summary>Warns of the figures that a study requests and can run without; null if the policy allows them all.</summary>
-    public static string? GetWarning(SitePolicy policy, StudyProtocol protocol, SiteId site, bool isOnPage = false)
+    public static string? GetWarning(SitePolicy policy, StudyProtocol protocol, bool isOnPage = false)
     {
         var missing = SiteMetrics.ListOptional(protocol).Except(policy.Metrics).ToList();
         if (missing.Count == 0)
             return null;
         var warning = $"The policy's metrics lack {Describe(missing)}, which an approval must therefore leave out.";
-        if (missing.Contains(SiteMetrics.Analyses))
-            warning += " " + WithheldAnalyses.DescribeLoss(protocol, [site]);
         if (isOnPage)
             return $"{warning} To allow these figures, an administrator ticks them on the page “Policy” before you approve.";
         return $"{warning} To allow these figures, change the policy ({SiteFolder.PolicyName}) before you approve. The new line is "

@@ -11,11 +11,15 @@ internal static class PolicyRules
 {
     /// <summary>Gets the reasons why the policy forbids a proposed study.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>
-    public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study) =>
-    [
-        .. OfRequest(policy, coordinator, study.Protocol.Study, study.Study, study.Proposal.Purpose),
-        .. PolicyLimits.OfProtocol(policy, study.Protocol).Select(o => o.Reason).Distinct(),
-    ];
+    public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study)
+    {
+        var objections = PolicyLimits.OfProtocol(policy, study.Protocol).Select(o => o.Reason).Distinct().ToList();
+
+        // A study that has begun may rest on an approval without the totals. The hospital then adds only noise to them.
+        if (study.Attempt is not null)
+            objections.Remove(NoTotals.Reason);
+        return [.. OfRequest(policy, coordinator, study.Protocol.Study, study.Study, study.Proposal.Purpose), .. objections];
+    }
 
     /// <summary>Gets the reasons why the policy forbids answering a question.</summary>
     internal static IEnumerable<string> OfQuestion(SitePolicy policy, string coordinator, QuestionState asked)

@@ -124,10 +124,7 @@ internal sealed class SitePolicies : IWorkPolicy
         UpdateSubmitted or ModelScored or TilesReviewed or DataChecked when HasEnded(study) => "the study's data were purged here",
         UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study)
             ?? CheckTotals(study, u) ?? CheckLimits(study, u),
-        ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study)
-            ?? GetBlockingReason(SiteMetrics.TestMetrics)
-            ?? (m.Calibration is null ? null : GetBlockingReason(SiteMetrics.TestCalibration))
-            ?? (m.Tally is null ? null : GetBlockingReason(SiteMetrics.Analyses)),
+        ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TestMetrics),
         TilesReviewed t => PolicyRules.OfRun(study, t.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TileCounts),
         MaskKeyOffered => GetBlockingReason(study),
         DataChecked { Code.Length: > 0 } check when !KnownCodes.Contains(check.Code) => "its error code is unknown",

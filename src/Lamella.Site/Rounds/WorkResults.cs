@@ -95,18 +95,8 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
             code == ErrorCodes.PolicyRefused ? "To allow it, change policy.yaml in the site's folder."
                 : "Approve the study again with the current data, or restore the approved data.");
 
-    private ModelScored ToStatement(ScoreOrder order, SiteScore score, long number, Head seen)
-    {
-        var all = new ModelScored(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld,
-            score.Metrics, score.Difference, score.Calibration)
-        {
-            OverClinical = score.OverClinical,
-            Tally = order.Tally is null ? null : score.Tally,
-        };
-
-        // A hospital may allow metrics without the calibration and the totals.
-        return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null, Tally = null };
-    }
+    private ModelScored ToStatement(ScoreOrder order, SiteScore score, long number, Head seen) =>
+        new(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld, score.Metrics);
 
     /// <summary>A number with noise is cut to the approved one. Otherwise the noise, or one patient, could stop the study.</summary>
     private long GetReported(RoundOrder order, UpdateMade update) => statements.View.StudyOf(order.Run) is { Plan.RoundsCounts: true } study

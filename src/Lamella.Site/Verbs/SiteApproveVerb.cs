@@ -53,9 +53,6 @@ internal static class SiteApproveVerb
                 Dossier = parsed.GetValue(dossier) ?? review.Hash,
             };
             StudySummary.Write(status.Federation, current, answer, output);
-            if (asked.Metrics.Except(answer.Metrics).Contains(SiteMetrics.Analyses))
-                output.WriteLine($"WARNING: This approval withholds '{SiteMetrics.Analyses}'. "
-                    + WithheldAnalyses.DescribeLoss(asked.ReadProtocol(), [new SiteId(status.Site)]));
             SiteVerb.WarnOfLostRecords(status, output);
             if (!(parsed.GetValue(yes) ? parsed.GetValue(dossier) is not null
                 : SiteVerb.Confirms($"Sign this as {answer.By}, {answer.Role}?", output)))

@@ -104,7 +104,6 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
             Secret = use.Secret,
             Trained = use.Trained,
             Inputs = RoundFiles.InputsOf(asked),
-            Tally = (asked as ScoreOrder)?.Tally,
             CudaRuntime = CudaRuntime,
         };
     }

@@ -38,7 +38,7 @@ internal sealed partial class JobFolder(string folder)
     /// <summary>Name of an unfinished training of that model.</summary>
     public const string LocalCheckpoint = "checkpoint";
 
-    /// <summary>Name of the mark of such a model whose training had not come to its end.</summary>
+    /// <summary>Name of an empty file that earlier releases left beside such a model.</summary>
     public const string LocalUnfinished = "unfinished";
 
     private const string SpecName = "job.json", ResultName = "result.json", SumsName = "sums", StateName = "state", LocalName = "local";

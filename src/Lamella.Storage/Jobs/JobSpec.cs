@@ -133,8 +133,6 @@ internal sealed record RoundJob : RunJob
 /// <summary>Scores the final model of a run on the site's own test patients.</summary>
 internal sealed record ScoreJob : RunJob
 {
-    /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
-    public ImmutableArray<TallyTotal>? Tally { get; init; }
 }
 
 /// <summary>Describes a cohort: fingerprint, names of patients, contract of its bags, and how a study would use it.</summary>

@@ -8,9 +8,6 @@ namespace Lamella.Worker;
 internal sealed record SiteData(SiteSpec Site, DrawSource Draws, PatientCounts ReportedCounts, ImmutableArray<string> Notes,
     ColumnSums? Sums, Func<ColumnSums?, SiteExamples> WithTotals)
 {
-    /// <summary>Gets the share of the site's patients that are tested at a time.</summary>
-    public double TestShare { get; init; }
-
     /// <summary>Gets the patients as they were read; null for data that were made in memory.</summary>
     public Cohort? Cohort { get; init; }
 

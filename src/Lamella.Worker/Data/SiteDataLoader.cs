@@ -142,7 +142,6 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
             protocol.Inputs.UsesSums && site.Role == SiteRole.Train ? SumsOf(cohort, encoder) : null, WithTotals)
         {
             Cohort = cohort,
-            TestShare = cohort.TestShare,
             HasOwnModel = TallyRules.HasOwnModel(protocol, [.. cohort.Train.Select(p => p.OutcomeValue)]),
         };
     }

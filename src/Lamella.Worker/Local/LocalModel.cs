@@ -6,10 +6,7 @@ namespace Lamella.Worker;
 internal sealed class LocalModel(string folder, Action<StepProgress> progress) : ICentralTrainingObserver
 {
     private readonly string model = Path.Combine(folder, JobFolder.LocalModel),
-        checkpoint = Path.Combine(folder, JobFolder.LocalCheckpoint), unfinished = Path.Combine(folder, JobFolder.LocalUnfinished);
-
-    /// <summary>Gets whether the training had not come to its end; known once there is a model.</summary>
-    public bool IsUnfinished => File.Exists(unfinished);
+        checkpoint = Path.Combine(folder, JobFolder.LocalCheckpoint);
 
     /// <summary>Gets the weights, and trains them first if missing. They equal the local arm of a simulation with this seed.</summary>
     public float[] Train(StudyProtocol protocol, ModelShape shape, DrawSource draws, ulong seed, SiteExamples patients, BagCache bags,
@@ -22,9 +19,7 @@ internal sealed class LocalModel(string folder, Action<StepProgress> progress) :
             return Safetensors.Read(file, shape.Finished, model);
         }
 
-        var (weights, _, curve) = new CentralTraining(protocol, shape, draws, seed, [patients], bags).Run(checkpoint, this, cancellation);
-        if (!CurvePoint.IsFinished(curve))
-            DurableFile.Replace(unfinished, _ => { });
+        var (weights, _, _) = new CentralTraining(protocol, shape, draws, seed, [patients], bags).Run(checkpoint, this, cancellation);
         DurableFile.Replace(model, stream => Safetensors.Write(stream, shape.Finished, FoldModels.Select(protocol, weights, null)));
         File.Delete(checkpoint);
         return weights;

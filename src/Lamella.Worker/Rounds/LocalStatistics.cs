@@ -27,9 +27,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         var rows = cohort.Train.Select(patient => Array.ConvertAll(encoder.Encode(patient, unscaled), x => (double)x));
         var counts = Layout.Codes!.Count([.. rows], weights);
 
-        // With analyses, the tally gives the table of patients instead.
-        var table = protocol.Analyses is not null ? [] : Layout.Codes.Table.Sum([.. cohort.Train.Select(RowOf)], weights);
-        return draws.AddToCounts([.. counts, .. table], NoiseShares.Count(protocol, attempt.Sites));
+        return draws.AddToCounts(counts, NoiseShares.Count(protocol, attempt.Sites));
     }
 
     /// <summary>Gets the patients as they train without the columns that the attempt has dropped.</summary>

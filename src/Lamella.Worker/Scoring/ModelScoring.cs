@@ -10,15 +10,12 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     /// <param name="weights">The federated model.</param>
     /// <param name="sha256">Hash of its file.</param>
     /// <param name="patients">The site's patients, scaled.</param>
-    /// <param name="totals">The run's totals if the site is asked for its own; otherwise null.</param>
     /// <exception cref="LamellaException">The test failed.</exception>
-    public ImmutableArray<SiteScore> Score(float[] weights, string sha256, SiteExamples patients,
-        ImmutableArray<TallyTotal>? totals, Action<StepProgress> progress, CancellationToken cancellation)
+    public ImmutableArray<SiteScore> Score(float[] weights, string sha256, SiteExamples patients, Action<StepProgress> progress,
+        CancellationToken cancellation)
     {
-        var ofSlides = totals is null ? null : TestScores.PredictSlides(protocol, trainer, weights, patients.Test, cancellation);
         var tested = new Dictionary<string, TestedModel>();
-        var scoring = new SiteScoring(folder, study, run, data) { Totals = totals, OfSlides = ofSlides };
-        var scores = scoring.Score(Test);
+        var scores = new SiteScoring(study, run, data).Score(Test);
         new OwnFigures(patients.Test.Count, Measure(ArmNames.Federated), Measure(ArmNames.OwnModels)).Write(folder, run);
         return scores;
 
@@ -46,24 +43,21 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
         TestOwn(patients, progress, cancellation).Patients.Scored.Scores;
 
     public float[]? ReadClinical(IReadOnlyList<Example> patients) =>
-        new ModelComparisons(folder, study, run, data.TestShare).ReadClinical([.. patients.Select(p => p.PatientId)], run.Seed);
+        new KeptScores(folder, study, run).ReadClinical([.. patients.Select(p => p.PatientId)]);
 
     public void Keep(IReadOnlyList<SeedScores> groups)
     {
         var tested = new TestedPatients(
             Patients: [.. groups.SelectMany(group => group.Patients)],
-            Outcome: [.. groups.SelectMany(group => group.Scored.Outcome)],
-            Time: [.. groups.SelectMany(group => group.Scored.Time)],
-            Federated: [.. groups.SelectMany(group => group.Scored.Scores)],
-            Own: []);
-        new ModelComparisons(folder, study, run, data.TestShare).Save(tested);
+            Federated: [.. groups.SelectMany(group => group.Scored.Scores)]);
+        new KeptScores(folder, study, run).Save(tested);
     }
 
     private TestedModel TestOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
     {
         var model = new LocalModel(folder.LocalOf(study, run), progress);
         var own = model.Train(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags, cancellation);
-        return new TestedModel(Hash(own), Predict(own, patients, cancellation), model.IsUnfinished);
+        return new TestedModel(Hash(own), Predict(own, patients, cancellation));
     }
 
     private string Hash(float[] models)

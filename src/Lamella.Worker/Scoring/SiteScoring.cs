@@ -2,19 +2,11 @@ namespace Lamella.Worker;
 
 /// <summary>Turns the scores of a site's test patients into the figures that it signs, in hospitals and simulations alike.</summary>
 /// <remarks>
-/// The bootstrap is drawn in secret, because with public draws each interval would be an equation about known patients. Small bins
-/// are merged, because withheld ones would follow from the totals. Sums are rounded, because exact bits can confirm a member.
+/// The bootstrap is drawn in secret, because with public draws each interval would be an equation about known patients.
 /// </remarks>
-/// <param name="folder">Keeps the patients' scores until every seed was tested.</param>
-internal sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run, SiteData data)
+internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
 {
     private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
-
-    /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
-    internal ImmutableArray<TallyTotal>? Totals { get; init; }
-
-    /// <inheritdoc cref="TalliedPatients.OfSlides"/>
-    internal float[]? OfSlides { get; init; }
 
     private bool Trains => data.Site.Role == SiteRole.Train;
 
@@ -25,21 +17,13 @@ internal sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId r
     /// <param name="test">Tests the model of an arm; see <see cref="ArmNames.ScoredBySites"/>.</param>
     public ImmutableArray<SiteScore> Score(Func<string, TestedModel> test)
     {
-        var models = new Dictionary<string, TestedModel>();
         var scores = new List<SiteScore>();
         foreach (var arm in ArmNames.ScoredBySites(protocol, Trains))
         {
             var isMissing = arm == ArmNames.OwnModels && !data.HasOwnModel;
-            models[arm] = isMissing ? NoModel : test(arm);
-            scores.Add(ScoreOf(arm, models[arm]));
+            scores.Add(ScoreOf(arm, isMissing ? NoModel : test(arm)));
         }
 
-        // The federated model comes first. Its score also carries the comparisons, and the hospital's own totals.
-        var federated = models[ArmNames.Federated];
-        if (Trains)
-            scores[0] = AddComparisons(scores[0], federated.Patients, models.GetValueOrDefault(ArmNames.OwnModels));
-        if (Totals is { } summed)
-            scores[0] = scores[0] with { Tally = SumAlone(federated, summed) };
         return [.. scores];
     }
 
@@ -48,28 +32,6 @@ internal sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId r
     {
         double? Short(double? value) => value is { } known ? Math.Round(known, 4) : null;
         return new ScoredMetric(metric.Name, Short(metric.Value), Short(metric.Low), Short(metric.High));
-    }
-
-    private SiteScore AddComparisons(SiteScore score, SeedScores federated, TestedModel? own)
-    {
-        var scored = federated.Scored;
-        var ownScores = own?.Patients.Scored.Scores ?? [];
-        var tested = new TestedPatients(federated.Patients, scored.Outcome, scored.Time, scored.Scores, ownScores)
-        {
-            OwnIsUnfinished = own?.IsUnfinished is true,
-            Folds = scored.Groups,
-        };
-        return new ModelComparisons(folder, study, run, data.TestShare).AddTo(score, tested);
-    }
-
-    /// <summary>Takes the tally at a hospital that is in no masked sum, and so in no attempt.</summary>
-    private ImmutableArray<TallyTotal>? SumAlone(TestedModel federated, ImmutableArray<TallyTotal> summed)
-    {
-        var method = study.Plan[run.Strategy];
-        var tested = federated.Patients;
-        var patients = new LocalStatistics(method, data).Describe(tested) with { OfSlides = OfSlides };
-        var draws = new Blur(data.Draws, data.Site.Id, attempt: 0, tested.Patients);
-        return method.Tally!.SumAlone(patients, Trains, summed, draws, subject: $"{run.Strategy}:{federated.Sha256}");
     }
 
     private SiteScore ScoreOf(string arm, TestedModel model)
@@ -85,15 +47,8 @@ internal sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId r
         if (ScopeScores.JoinsFolds(protocol))
             patients = new ScoredPatients(patients.Outcome, patients.Scores);
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
-        var isFederated = arm == ArmNames.Federated;
-        var hash = isFederated ? model.Sha256 : AddSalt(model.Sha256);
-        var score = new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(Round)]);
-
-        var canCalibrate = isFederated && scores.Withheld is null && patients.AllFinite;
-        if (!canCalibrate || !SiteCalibration.IsAsked(protocol, run.Seed))
-            return score;
-        var asked = protocol.Reporting;
-        return score with { Calibration = SiteCalibration.Of(patients, asked.ProbabilityBins!.Value, asked.MinimumCell) };
+        var hash = arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256);
+        return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(Round)]);
     }
 
     /// <summary>A model that stays at the hospital follows from its table alone, so its plain hash would confirm a guessed table.</summary>

@@ -57,7 +57,7 @@ public sealed class AnalysesAccuracyTests
     {
         var study = new MadeUpAnalyses(5).Run(seed: 1);
         var (plan, hospital, draws) = (study.Tallies, study.Hospitals[0], new Blur("secret", new SiteId("h"), 1, []));
-        Dictionary<string, string> Send(string model) => plan.SumAlone(hospital, trains: true, [], draws, model)!.Value
+        Dictionary<string, string> Send(string model) => SendAll(plan, hospital, draws, model)
             .ToDictionary(total => total.Name, total => string.Join(' ', total.Cells));
 
         var (first, again, other) = (Send("regression"), Send("regression"), Send("network"));
@@ -78,8 +78,7 @@ public sealed class AnalysesAccuracyTests
         var step = plan.All.Single(tally => tally.Name == "alone:term1-step-1");
         double Exact(TalliedPatients some) => step.Sum(some, new TallyTotals([]))[0];
         double Sent(TalliedPatients some) =>
-            plan.SumAlone(some, trains: true, [], new Blur("secret", new SiteId("h"), 1, []), "")!.Value.Single(t => t.Name == step.Name)
-                .Cells[0];
+            SendAll(plan, some, new Blur("secret", new SiteId("h"), 1, []), "").Single(t => t.Name == step.Name).Cells[0];
 
         var errors = Enumerable.Range(0, 30).Select(left => Enumerable.Range(0, all.Scored.Count).Where(row => row != left).ToArray())
             .Select(rows => new TalliedPatients(all.Scored.Take(rows)) { Analysed = [.. rows.Select(row => all.Analysed[row])] })
@@ -88,5 +87,19 @@ public sealed class AnalysesAccuracyTests
         Assert.DoesNotContain(errors, error => Math.Abs(error) < 5e-5);
         Assert.InRange(Math.Sqrt(errors.Average(error => Math.Pow(error - errors.Average(), 2))), 0.7 * Tally.SumNoise,
             1.3 * Tally.SumNoise);
+    }
+
+    /// <summary>Takes all rounds at one hospital, which adds all the noise.</summary>
+    private static ImmutableArray<TallyTotal> SendAll(TallyPlan plan, TalliedPatients patients, Blur draws, string model)
+    {
+        var totals = ImmutableArray<TallyTotal>.Empty;
+        for (var round = 0; round < plan.Rounds; round++)
+        {
+            var attempt = new AttemptOrder(1, 1, [], KeepsState: false) { Tally = totals };
+            var file = plan.Sum(round, patients, attempt, draws, model);
+            totals = totals.AddRange(plan.Read(round, Array.ConvertAll(file, cell => (double)cell)));
+        }
+
+        return totals;
     }
 }

@@ -34,7 +34,7 @@ public sealed class PinnedNamesTests
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
-        "Evidence.StudyDossier", "Evidence.ArmChoice",
+        "Evidence.StudyDossier",
         "Evidence.TileKey", "Evidence.TileAnswers", "Evidence.ModelPassport", "Evidence.PassportSignature",
         "Evidence.TestedTissue", "Simulation.StudyTiles", "Evidence.ReportFindings",
 

@@ -122,8 +122,8 @@ public sealed class DeployedStudyTests : FolderTests
         var example = new DeployedExample().Score(All);
         var page = Write(example);
         Assert.Equal(
-            ["summary", "warnings", "methods", "participation", "answers", "arms", "predictions", "sites", "limits", "supplement", "rounds",
-                "learning", "traffic", "sharing", "glossary", "provenance"],
+            ["summary", "warnings", "methods", "participation", "answers", "arms", "predictions", "external", "sites", "limits",
+                "supplement", "rounds", "learning", "traffic", "sharing", "glossary", "provenance"],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         var origin = page.Descendants("section").Single(s => s.Attribute("id")!.Value == "provenance").Value;
         Assert.Contains("Four rivers", origin);
@@ -140,7 +140,8 @@ public sealed class DeployedStudyTests : FolderTests
         var page = Write(new DeployedExample().Score([DeployedExample.North, DeployedExample.Port], withheld: DeployedExample.Port));
         var text = page.Root!.Value;
         Assert.Equal(1, ReadComparisons().Summaries.Single(s => s is { Strategy: "fedavg", Scope: ScopeNames.MeanOfSites }).Sites);
-        Assert.Contains("Hospital C (", text);
+        var river = page.Descendants("tr").First(row => row.Element("th")?.Value == "Hospital C");
+        Assert.Equal("not tested yet", river.Elements("td").Single(cell => cell.Attribute("class")?.Value == "short").Value);
         Assert.Contains("fewer than 5 patients of a class", text);
     }
 
@@ -153,7 +154,6 @@ public sealed class DeployedStudyTests : FolderTests
 
         var overall = StudyFiles.Read(PathOf("out"))!.Findings.Figures.Find(FigureKind.Overall)!;
         Assert.Contains($"AUC {overall.Value!.Value:0.000}", page.Root!.Value);
-        Assert.Empty(ReadComparisons().Comparisons);
     }
 
     [Fact]

@@ -94,20 +94,6 @@ public sealed class DossierSummaryTests : IDisposable
     }
 
     [Theory]
-    [InlineData("true", true)]
-    [InlineData("false", false)]
-    public void One_of_many_hospitals_that_withholds_its_totals_is_told_that_the_test_set_may_lose_its_figure(string testSet, bool isTold)
-    {
-        var study = TrainingWays.Of("drafted-two", "sites=[{id: north}, {id: south}, {id: east}, {id: west}]",
-            $"split={{kind: cross-validation, folds: 5, testSet: {testSet}}}");
-
-        var loss = WithheldAnalyses.DescribeLoss(study, [new SiteId("west")]);
-
-        Assert.StartsWith("The report's totals then lack these patients.", loss);
-        Assert.Equal(isTold, loss.Contains("no figure of the test set"));
-    }
-
-    [Theory]
     [InlineData("", "", true)]
     [InlineData(", {id: lake, role: external}", ", lake", false)]
     public void An_external_hospital_is_promised_masks_only_if_another_shares_its_totals(string other, string id, bool isAlone)

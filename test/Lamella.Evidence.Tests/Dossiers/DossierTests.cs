@@ -98,9 +98,9 @@ public sealed class DossierTests : IDisposable
 
         Assert.Equal(traffic.MaxUpdateBytes, volume.GetProperty("longestUpdate").GetInt64());
         Assert.All(releases, release => Assert.InRange(release.GetProperty("mostBytes").GetInt64(), 1, traffic.MaxUpdateBytes));
-        // Three rounds and two seeds of each of two strategies, and the rounds of the totals.
+        // Three rounds and two seeds of each of two strategies, and the rounds of the totals of each run.
         var tallyRounds = DossierExample.Protocol.Plan.Methods[0].Tally!.Rounds;
-        Assert.Equal(12 + (2 * tallyRounds), volume.GetProperty("updates").GetInt64());
+        Assert.Equal(4 * (3 + tallyRounds), volume.GetProperty("updates").GetInt64());
         Assert.Equal(traffic.BytesUp, volume.GetProperty("bytesUp").GetInt64());
         Assert.Equal(traffic.BytesDown, volume.GetProperty("bytesDown").GetInt64());
 

@@ -50,9 +50,10 @@ public sealed partial class StudyFilesTests : FolderTests
         StudyFiles.Write(Folder, ExampleReports.Model(protocol, testPerSite: 20), []);
 
         var summary = File.ReadAllLines(PathOf("summary.csv"));
-        // Three hospitals alone, ensemble, pooled and two strategies; all patients, the mean over hospitals, and each hospital. The
-        // hospitals' own models together have the first metric.
-        Assert.Equal(1 + (7 * 5 * MetricSet.For(protocol.Task).Metrics.Length) + 1, summary.Length);
+        // Each of three own models has its hospital. Ensemble, pooled and two strategies have all patients, the mean over hospitals, and
+        // each hospital. The first strategy's figure over all patients would come from the totals, which have too few.
+        var rows = 3 + (4 * 5) - 1;
+        Assert.Equal(1 + (rows * MetricSet.For(protocol.Task).Metrics.Length), summary.Length);
         Assert.All(summary.Skip(1), line => Assert.Contains(",,,,,0,", line));
         Assert.DoesNotMatch(@"\d \(\d", File.ReadAllText(PathOf("patients.csv")));
     }

@@ -12,7 +12,7 @@ internal static class ExampleTallies
             hospitals.AddRange(groups.ListSites(group).Select(site => Describe(protocol, predictions, site, group)));
 
         var main = ListMembers(hospitals, groups.Main);
-        return new StudyTally(Sum(protocol.Plan.Methods[0].Tally!, hospitals), main.Summed, main.Hospitals, External: [])
+        return new StudyTally(Sum(protocol.Plan.Methods[0].Tally!, hospitals), main.Summed, main.Hospitals)
         {
             Further = [.. groups.Further.Select(group => ListMembers(hospitals, group))],
         };
@@ -21,7 +21,7 @@ internal static class ExampleTallies
     private static GroupMembers ListMembers(List<Hospital> hospitals, PatientGroup group)
     {
         var members = hospitals.FindAll(hospital => hospital.Group == group);
-        return new(group, members.Count, [.. members.Select(one => new TalliedHospital(one.Site, one.Patients.Scored.Count, []))]);
+        return new(group, members.Count, [.. members.Select(one => new TalliedHospital(one.Site, one.Patients.Scored.Count))]);
     }
 
     private static ImmutableArray<TallyTotal> Sum(TallyPlan plan, List<Hospital> hospitals)

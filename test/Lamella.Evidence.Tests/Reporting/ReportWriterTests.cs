@@ -83,13 +83,12 @@ public sealed class ReportWriterTests : FolderTests
     }
 
     [Fact]
-    public void A_model_at_chance_is_called_that_in_the_answer_and_its_calibration_is_no_topic()
+    public void A_model_at_chance_is_called_that_in_the_answer()
     {
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 5), federatedGain: -1.3));
         var headline = FindAnswer(page).Element("p")!.Value;
         var answer = VerdictText.GetHeadline(VerdictKind.Worse);
         Assert.Equal($"{answer[..^1]}, and its AUC may be 0.5 or lower.", headline);
-        Assert.DoesNotContain("calibration slope", Section(page, "answers").Value);
     }
 
     [Fact]
@@ -115,14 +114,14 @@ public sealed class ReportWriterTests : FolderTests
     }
 
     [Fact]
-    public void Undefined_results_are_said_to_be_so()
+    public void Patients_with_one_outcome_give_no_answer_and_no_figure()
     {
         var protocol = ExampleStudies.Protocol(Binary, seeds: 1);
         var oneClass = ExampleStudies.Predictions(protocol, testPerSite: 10)
             .Select(t => t with { Rows = [.. t.Rows.Select(r => r with { Outcome = 1 })] }).ToImmutableArray();
         var page = Write(ExampleReports.Model(protocol, oneClass));
         Assert.Equal("unknown", Answer(page));
-        Assert.Contains(page.Descendants("text"), t => t.Value == "undefined");
+        Assert.DoesNotMatch(@"AUC \d", Section(page, "summary").Value);
     }
 
     [Fact]
@@ -140,7 +139,7 @@ public sealed class ReportWriterTests : FolderTests
     public void Small_cells_are_withheld_and_cannot_be_worked_out()
     {
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(Binary, minimumCell: 25, seeds: 1), testPerSite: 40));
-        Assert.Contains(page.Descendants("text"), t => t.Value == "withheld (fewer than 25)");
+        Assert.Contains("3 of 3 have no result of their own", Section(page, "limits").Value);
         var sites = Section(page, "participation").Descendants("table").First().Descendants("tr").Skip(1).ToArray();
         Assert.All(sites.SkipLast(1),
             r => Assert.All(r.Elements("td").TakeLast(2), c => Assert.Matches(@"^\d+ / (\d+|withheld)$", c.Value)));

@@ -131,7 +131,7 @@ public sealed class UpdateVerdictTests
             totals = totals.AddRange(Plan.Read(round.Key, sums).IntersectBy(round, total => total.Name));
         }
 
-        return new StudyTally(totals, sites.Length, [.. sites.Select(site => new TalliedHospital(site, trained / 3, []))], External: []);
+        return new StudyTally(totals, sites.Length, [.. sites.Select(site => new TalliedHospital(site, trained / 3))]);
     }
 
     private sealed record Patient(double[] Values, float Outcome, int Fold, int Hospital)

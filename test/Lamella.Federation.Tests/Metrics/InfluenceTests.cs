@@ -47,12 +47,11 @@ public class InfluenceTests
         var (outcome, time) = (Draw(90, Math.Max(2, task.Outputs)), Draw(90, 12));
         foreach (int[] groups in new[] { [], Enumerable.Range(0, 90).Select(i => i == 0 ? 2 : i % 2).ToArray() })
         {
-            ScoredPatients Score() => new(outcome, Draw(90 * task.Outputs, 9), task.Outputs, time) { Groups = groups };
-            var (one, other, strata) = (Score(), Score(), Bootstrap.Strata(task, Score()));
-            var (first, second) = (metric.Prepare(one), metric.Prepare(other));
+            var scored = new ScoredPatients(outcome, Draw(90 * task.Outputs, 9), task.Outputs, time) { Groups = groups };
+            var strata = Bootstrap.Strata(task, scored);
 
-            Assert.Equal(Influence.Of(counts => first(counts) - second(counts), 90, strata)!,
-                Influence.OfPrimary(task, one, other, strata)!, (a, b) => Math.Abs(a - b) < 1e-8);
+            Assert.Equal(Influence.Of(metric.Prepare(scored), 90, strata)!, Influence.OfPrimary(task, scored, strata)!,
+                (a, b) => Math.Abs(a - b) < 1e-8);
         }
     }
 

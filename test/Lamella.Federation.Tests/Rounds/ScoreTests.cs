@@ -92,6 +92,18 @@ public sealed class ScoreTests
     }
 
     [Fact]
+    public void What_only_retired_studies_asked_for_is_not_said()
+    {
+        var told = Ended();
+        var difference = new SiteDifference([0.1], PatientVariance: 0.01, IsSmall: false);
+        told.Refuses(Joint(told, A) with { Difference = difference });
+        told.Refuses(Joint(told, A) with { OverClinical = difference });
+        told.Refuses(Joint(told, A) with { Calibration = new SiteCalibration(20, null, [new(0, 20, 20)]) });
+        told.Refuses(Joint(told, A) with { Tally = [] });
+        told.Tell(Joint(told, A));
+    }
+
+    [Fact]
     public void Metrics_are_those_of_the_task_in_their_order_and_possible()
     {
         var told = Ended();

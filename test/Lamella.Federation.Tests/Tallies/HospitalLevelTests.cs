@@ -32,18 +32,6 @@ public sealed class HospitalLevelTests
     }
 
     [Fact]
-    public void The_same_holds_for_the_differences_that_two_hospitals_sign()
-    {
-        var tests = new Dictionary<ulong, PairedScores>
-        {
-            [1] = new(["a", "b", "c", "d"], new(Outcomes, WithSlides), new(Outcomes, Shifted)),
-        };
-
-        Assert.Equal(0, SiteDifference.OfDifferentInputs(Protocol, tests, 0.3)!.PerSeed[0], 9);
-        Assert.Equal(0.2, SiteDifference.Of(Protocol, tests, 0.3)!.PerSeed[0], 9);
-    }
-
-    [Fact]
     public void A_gain_over_a_model_that_is_worse_than_the_mean_can_exceed_1()
     {
         var totals = new TallyTotals([new("over-own", [30, 20]), new("over-own-squares", [4])]);

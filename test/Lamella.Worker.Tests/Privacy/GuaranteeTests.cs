@@ -69,7 +69,7 @@ public sealed class GuaranteeTests : FolderTests
         var (study, hash) = (TrainingWays.Of("steps"), new string('a', 64));
         var data = Load(study, 10);
         var tested = new TestedModel(hash, new SeedScores(["a", "b"], new ScoredPatients([0, 1], [0.2f, 0.7f], 1)));
-        List<string> Sign(ulong seed, byte secret) => [.. new SiteScoring(new JobFolder(PathOf($"job{secret}")), study,
+        List<string> Sign(ulong seed, byte secret) => [.. new SiteScoring(study,
             new RunId(hash, study.Strategies[0].Name, seed), data with { Draws = new DrawSource("north", SHA256.HashData([secret])) })
             .Score(_ => tested).Select(score => score.Model)];
 

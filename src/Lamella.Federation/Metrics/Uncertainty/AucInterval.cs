@@ -18,7 +18,7 @@ internal static class AucInterval
         foreach (var (patients, scored) in defined)
         {
             var strata = Bootstrap.Strata(task, scored);
-            var moved = Influence.OfPrimary(task, scored, null, strata);
+            var moved = Influence.OfPrimary(task, scored, strata);
             for (var i = 0; i < patients.Length; i++)
             {
                 groups[patients[i]] = strata[i];

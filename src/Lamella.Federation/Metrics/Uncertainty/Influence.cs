@@ -35,13 +35,10 @@ internal static class Influence
     /// <summary>
     /// Gets the same for a task's first metric from its derivatives, in a time that does not grow with the square of the patients.
     /// </summary>
-    /// <param name="subtracted">Another model's scores of the same patients, for the difference; null for none.</param>
-    public static double[]? OfPrimary(TaskSpec task, ScoredPatients patients, ScoredPatients? subtracted, IReadOnlyList<int>? strata)
+    public static double[]? OfPrimary(TaskSpec task, ScoredPatients patients, IReadOnlyList<int>? strata)
     {
-        var metric = MetricSet.For(task).Primary;
-        return metric.GetSlopes(patients) is { } slopes
-            && (subtracted is null ? new double[slopes.Length] : metric.GetSlopes(subtracted)) is { } others
-            ? Scale([.. slopes.Zip(others, (a, b) => a - b)], strata) : null;
+        var slopes = MetricSet.For(task).Primary.GetSlopes(patients);
+        return slopes is null ? null : Scale(slopes, strata);
     }
 
     private static double[]? Scale(double[] slopes, IReadOnlyList<int>? strata)

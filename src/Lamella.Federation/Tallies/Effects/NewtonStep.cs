@@ -21,25 +21,21 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
     }
 
     /// <summary>
-    /// Combines fits by inverse-variance weighting (fixed effects). A fit at the coefficients b ends at <c>b + inverse(I) U</c>, so their
-    /// weighted mean is <c>inverse(sum(I)) sum(U + I b)</c>. That is a step from 0.
+    /// Gets the step from 0 that ends where this one does. From the coefficients b it ends at <c>b + inverse(I) U</c>, which is
+    /// <c>inverse(I) (U + I b)</c>.
     /// </summary>
-    public static NewtonStep Join(List<(NewtonStep Step, double[] Coefficients)> fits)
+    public NewtonStep StartAtZero(double[] coefficients)
     {
-        var width = fits[0].Coefficients.Length;
-        var sums = new double[CountCells(width)];
-        foreach (var (step, coefficients) in fits)
+        var sums = new double[CountCells(coefficients.Length)];
+        var information = GetInformation();
+        for (var row = 0; row < coefficients.Length; row++)
         {
-            var information = step.GetInformation();
-            for (var row = 0; row < width; row++)
-            {
-                sums[row] += step.Gradient[row] + Dot(coefficients, information[row]);
-                for (var column = 0; column <= row; column++)
-                    sums[CellOf(width, row, column)] += information[row][column];
-            }
+            sums[row] = Gradient[row] + Dot(coefficients, information[row]);
+            for (var column = 0; column <= row; column++)
+                sums[CellOf(coefficients.Length, row, column)] = information[row][column];
         }
 
-        return new NewtonStep([.. sums], width);
+        return new NewtonStep([.. sums], coefficients.Length);
     }
 
     /// <summary>Adds <c>residual x</c> to the gradient in some cells, and <c>weight x x'</c> to their information.</summary>

@@ -97,8 +97,7 @@ internal sealed class RiskGroups
     {
         var table = totals[CountsName].Chunk(2).Select(pair => (Censored: pair[0], Events: pair[1])).ToList();
         var ofGroup = table.Skip(group * Intervals).Take(Intervals);
-        var fitLacksHospital = totals.Parts.Any(Fit.IsSmall);
-        if (fitLacksHospital)
+        if (Fit.IsSmall(totals))
             return [.. ofGroup];
 
         // The fit has counted the same patients in two cells, and so with less noise. All cells are shifted equally to its sums.

@@ -75,19 +75,18 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
             return FitLocally(ReadRows(totals.Patients, totals), varianceFactor);
 
         var estimates = new Estimate?[terms.Length];
-        var parts = totals.Parts.Where(part => !IsSmall(part)).ToList();
-        if (parts.Count == 0 || IsSmall(totals) || !parts.TrueForAll(HasConverged))
+        if (IsSmall(totals) || !HasConverged(totals))
             return [.. estimates];
 
-        var damping = GetDamping(JoinLastSteps(parts, damping: 0), totals.SumNoise);
-        var joined = JoinLastSteps(parts, damping);
+        var damping = GetDamping(ReadWholeStep(totals, damping: 0), totals.SumNoise);
+        var whole = ReadWholeStep(totals, damping);
 
         // V = inverse(I + damping), where the damping is added to the diagonal of the information I.
-        var covariance = joined.Invert();
+        var covariance = whole.Invert();
         if (covariance is null)
             return [.. estimates];
 
-        foreach (var (j, coefficient) in joined.Solve(covariance).Index())
+        foreach (var (j, coefficient) in whole.Solve(covariance).Index())
         {
             // To the first order, inverse(I) = V + damping V^2. So damping hides this much of the variance.
             var diagonalOfSquare = covariance[j].Sum(value => value * value);
@@ -180,18 +179,9 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
             estimate is not null && term.IsFromScore ? estimate with { VarianceFactor = varianceFactor } : estimate;
     }
 
-    /// <summary>Combines the fits of hospitals that answered alone. A masked sum is a single part.</summary>
-    private NewtonStep JoinLastSteps(List<TallyTotals> parts, double damping)
-    {
-        var fits = new List<(NewtonStep, double[])>();
-        foreach (var part in parts)
-        {
-            var step = ReadStep(part, LastStep).Damp(damping / parts.Count);
-            fits.Add((step, GetCoefficients(part, LastStep)));
-        }
-
-        return NewtonStep.Join(fits);
-    }
+    /// <summary>Gets the last step as one from 0, so that its solution is the fit.</summary>
+    private NewtonStep ReadWholeStep(TallyTotals totals, double damping) =>
+        ReadStep(totals, LastStep).Damp(damping).StartAtZero(GetCoefficients(totals, LastStep));
 
     /// <summary>Gets whether the last step changes each coefficient by less than its standard error.</summary>
     private bool HasConverged(TallyTotals totals)

@@ -4,13 +4,11 @@ namespace Lamella.Federation;
 /// The patients of a local study with their predictions, and the plain sums that its small regressions need. Nothing is masked, and no
 /// hospital adds noise.
 /// </summary>
-internal sealed record LocalTally(TalliedHospital Hospital) : StudyTally(Totals: [], Summed: 0, [Hospital], External: [])
+internal sealed record LocalTally(TalliedHospital Hospital) : StudyTally(Totals: [], Summed: 0, [Hospital])
 {
-    public override bool IsJoint => true;
-
     public static StudyTally Take(StudyProtocol model, IReadOnlyDictionary<PatientGroup, TalliedPatients> groups)
     {
-        var hospital = new TalliedHospital(model.Sites[0].Id, groups[model.Plan.Groups.Main].Scored.Count, Totals: []);
+        var hospital = new TalliedHospital(model.Sites[0].Id, groups[model.Plan.Groups.Main].Scored.Count);
         StudyTally tally = new LocalTally(hospital)
         {
             Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 0, [hospital]))],

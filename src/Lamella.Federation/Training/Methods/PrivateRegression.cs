@@ -16,9 +16,6 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
 
     public override bool TakesSteps => false;
 
-    /// <summary>Gets the name that a draft's regression has without <c>privacy</c>, and had with it in release 0.3.0.</summary>
-    public override string FormerName => "L-BFGS";
-
     /// <summary>Gets the cost of the whole study, the square of its mu.</summary>
     public double Cost { get; } = plan.Guarantee!.GetCost();
 

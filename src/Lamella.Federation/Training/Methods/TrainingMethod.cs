@@ -9,9 +9,6 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
 
     public string Name => spec.Name;
 
-    /// <summary>Gets a second name for the files of its model and predictions, which scripts rely on; null for none.</summary>
-    public virtual string? FormerName => null;
-
     /// <summary>Gets the protocol of this model alone.</summary>
     public StudyProtocol Model => field ??= plan.Study.ForModel(spec.Name);
 

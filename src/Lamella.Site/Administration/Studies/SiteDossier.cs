@@ -45,7 +45,7 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
     public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
 
     /// <inheritdoc cref="MissingMetrics.GetWarning"/>
-    internal string? GetWarning(bool isOnPage = false) => MissingMetrics.GetWarning(ReadPolicy(), ReadProtocol(), Site, isOnPage);
+    internal string? GetWarning(bool isOnPage = false) => MissingMetrics.GetWarning(ReadPolicy(), ReadProtocol(), isOnPage);
 
     private IEnumerable<PolicyObjection> ListOwnObjections() =>
         PolicyLimits.OfHospital(ReadPolicy(), ReadProtocol(), Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt)

@@ -91,6 +91,7 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
                 answer = answer with { Metrics = MissingMetrics.LimitConsent(policies.Read(), answer.Metrics) };
                 policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt,
                     review.Membership);
+                RequireTotals(answer);
                 if (review.ReleaseConflict is { } conflict)
                     throw conflict.ToException();
                 if (!HasEnough(answer, account, out var first))
@@ -197,6 +198,15 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
 
     /// <summary>Gets whether a study spends the privacy budget of this hospital's patients.</summary>
     private bool IsCharged(StudyState study) => study.Plan.Recipe.ChargedSites.Contains(site);
+
+    private static void RequireTotals(StudyAnswer answer)
+    {
+        if (answer.Metrics.Contains(SiteMetrics.Analyses))
+            return;
+        throw new LamellaException(ErrorCodes.UsageWrong,
+            $"Nothing was signed: every report is written from {MissingMetrics.Describe([SiteMetrics.Analyses])}.",
+            $"Approve the study with '{SiteMetrics.Analyses}', or reject it.");
+    }
 
     /// <summary>Validates the texts for the ledger.</summary>
     private static void RequireWords(StudyAnswer answer)
