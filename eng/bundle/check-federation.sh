@@ -70,7 +70,7 @@ check_federation() {
   section upkeep alder "Restore"
   eventually 60 "alder is back" is_connected alder
   # The backup is older than the approval.
-  eventually 60 "the run waits for alder" inside hub lamella sh -c 'lamella study status second --at /var/lib/lamella/hub | grep -q "waiting.*alder: LML8010"'
+  eventually 60 "the run waits for alder" inside hub lamella sh -c 'lamella study status second --at /var/lib/lamella/hub | grep -q "waiting.*alder failed.*LML8010"'
   section upkeep alder "Take part in a study" '(review|approve)'
   goes_on "the restore of alder"
   check_egress

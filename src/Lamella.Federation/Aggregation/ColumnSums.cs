@@ -81,30 +81,7 @@ internal sealed record ColumnSums(ImmutableArray<long> Count, ImmutableArray<dou
         return sums;
     }
 
-    /// <summary>Validates a file with a study's sums: returns the fault, or null.</summary>
-    public static string? GetFormatError(Stream file, StudyProtocol protocol)
-    {
-        ColumnSums sums;
-        try
-        {
-            sums = Read(file, protocol, "The file");
-        }
-        catch (LamellaException fault)
-        {
-            return fault.Fault;
-        }
-
-        using var due = new MemoryStream();
-        sums.Write(due);
-        var found = new byte[due.Length];
-        file.Position = 0;
-        return file.Length == due.Length && file.ReadAtLeast(found, found.Length, throwOnEndOfStream: false) == found.Length
-            && found.AsSpan().SequenceEqual(due.ToArray())
-            ? null
-            : "it contains other data than sums";
-    }
-
     private static LamellaException Refused(string what, string reason) =>
         new(ErrorCodes.UpdateRefused, $"{what} was rejected: {reason}.",
-            "The round continues without it if the quorum allows. See the site's own log.");
+            "See the site's own log.");
 }

@@ -8,7 +8,7 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
 {
     public override Protection Protection => Protection.DifferentialPrivacy;
 
-    public override BudgetTariff Tariff => new ShareTariff((PrivateRegression)Plan.Methods[0]);
+    public override ShareTariff Tariff => new((PrivateRegression)Plan.Methods[0]);
 
     public override ImmutableArray<SiteId> ChargedSites => SummingSites;
 

@@ -9,7 +9,7 @@ internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     public override Protection Protection =>
         Study is { SecureAggregation.Blur: true, IsEvaluation: false } ? Protection.Perturbation : Protection.None;
 
-    public override BudgetTariff? Tariff => null;
+    public override ShareTariff? Tariff => null;
 
     public override ImmutableArray<SiteId> ChargedSites => [];
 

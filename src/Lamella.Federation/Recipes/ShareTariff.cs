@@ -7,7 +7,8 @@ internal sealed class ShareTariff(PrivateRegression method) : BudgetTariff
 
     public override long PlannedUnits => 1;
 
-    public override RoundCharge Charge(RoundKind kind, int round) => new(UnitCost, method.GetShares(round));
+    /// <summary>Gets the parts of the unit that a round takes.</summary>
+    public RoundShares GetShares(int round) => method.GetShares(round);
 
     /// <summary>Rounds of unequal cost cannot be counted. No attempt costs more than the whole study.</summary>
     public override int? BoundForgottenUnits(int attempts) => attempts;

@@ -12,7 +12,5 @@ internal sealed class StepTariff(StudyProtocol study) : BudgetTariff
 
     private bool HasShares => study is { Analyses.Version: not null, IsEvaluation: false };
 
-    public override RoundCharge Charge(RoundKind kind, int round) => throw new InvalidOperationException("A retired study has no rounds.");
-
     public override int? BoundForgottenUnits(int attempts) => HasShares ? attempts : null;
 }

@@ -13,7 +13,7 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     public abstract Protection Protection { get; }
 
     /// <summary>Gets how a hospital's privacy budget is charged; null if the study spends none of it.</summary>
-    public abstract BudgetTariff? Tariff { get; }
+    public abstract ShareTariff? Tariff { get; }
 
     /// <summary>Gets the hospitals whose patients' privacy budget pays for the study.</summary>
     public abstract ImmutableArray<SiteId> ChargedSites { get; }

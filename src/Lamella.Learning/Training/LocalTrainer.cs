@@ -86,7 +86,7 @@ internal sealed class LocalTrainer : IDisposable
         }
 
         var weights = parameters.Weights.ToArray();
-        if (!double.IsFinite(SquaredDistance.Of(weights)))
+        if (!Array.TrueForAll(weights, float.IsFinite))
             throw Diverged(job.FirstStep + job.Steps - 1, "weights are not finite");
         return new TrainingResult(weights, optimiser.State(), job.Steps == 0 ? 0 : lossSum / job.Steps, job.Steps);
     }

@@ -68,25 +68,20 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     internal async Task BookAsync(StudyState study, RoundOrder order, Func<Task<SummedPatients>> describe)
     {
         var attempt = order.Attempt;
-        var charge = TariffOf(study).Charge(order.Kind, order.Round);
-        var key = charge.PaidRounds > 0 ? TallyKeyOf(study, order.Run.Strategy) : study.Study;
-        Account Find(ImmutableDictionary<string, Account> accounts) =>
-            accounts.GetValueOrDefault(key) ?? new Account(charge.UnitCost, 0, [], [], 0) { Paid = charge.PaidRounds };
-        var patients = Find(Read()).Attempt == attempt.Number ? [] : (await describe()).Patients;
+        var shares = study.Plan.Recipe.Tariff!.GetShares(order.Round);
+        var patients = AccountOf(Read(), study).Attempt == attempt.Number ? [] : (await describe()).Patients;
         lock (gate)
         {
             var accounts = Read();
-            var own = Find(accounts);
+            var own = AccountOf(accounts, study);
             if (own.Steps.Contains(attempt.Context.Index))
                 return;
             own = own with { Attempt = attempt.Number, Patients = own.Patients.Union(patients) };
-            var booked = own with { Steps = own.Steps.Add(attempt.Context.Index) };
-            if (charge.Shares is { } shares)
-                booked = booked.Add(shares);
+            var booked = own.Add(shares) with { Steps = own.Steps.Add(attempt.Context.Index) };
             var added = booked.CountCharged() - own.CountCharged();
             if (added > 0)
-                Require(study, GetMaxCost(accounts.SetItem(key, own).Values, own.Patients), added * own.StepCost);
-            records.Replace(folder.Budget, accounts.SetItem(key, booked));
+                Require(study, GetMaxCost(accounts.SetItem(study.Study, own).Values, own.Patients), added * own.StepCost);
+            records.Replace(folder.Budget, accounts.SetItem(study.Study, booked));
         }
     }
 
@@ -179,7 +174,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private sealed record Account(double StepCost, int Attempt, ImmutableHashSet<string> Patients, ImmutableHashSet<long> Steps,
         long Forgotten)
     {
-        /// <summary>Gets the steps that another account has paid for.</summary>
+        /// <summary>Gets the steps that another account has paid for; only the tallies of retired studies have them.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int Paid { get; init; }
 

@@ -10,11 +10,8 @@ public sealed class DeclaredReleaseTests : FolderTests
     [InlineData("exact")]
     [InlineData("perturbed")]
     [InlineData("private")]
-    [InlineData("steps-masked", Traits = ["Tier", "long"])]
-    [InlineData("exact-masked", Traits = ["Tier", "long"])]
     [InlineData("perturbed-folds", Traits = ["Tier", "long"])]
     [InlineData("drafted", Traits = ["Tier", "long"])]
-    [InlineData("private-steps", Traits = ["Tier", "long"])]
     public async Task The_egress_log_has_exactly_the_files_that_the_dossier_declares(string way)
     {
         await using var consortium = await ProposeAsync(way);
@@ -40,10 +37,7 @@ public sealed class DeclaredReleaseTests : FolderTests
         {
             var bytes = release.GetProperty("mostBytes").GetInt64();
             Assert.Equal(release.GetProperty("files").GetInt32(), sent[kind].Count());
-
-            // Only sums in JSON have no fixed length.
-            var isJson = kind.Round == "preparation" && !release.GetProperty("masked").GetBoolean();
-            Assert.All(sent[kind], length => Assert.InRange(length, isJson ? 1 : bytes, bytes));
+            Assert.All(sent[kind], length => Assert.Equal(bytes, length));
         }
 
         var received = events.OfType<UpdateSubmitted>().Where(update => update.Site.Value == "north").Sum(update => update.BytesReceived);
@@ -55,7 +49,8 @@ public sealed class DeclaredReleaseTests : FolderTests
             var signed = JsonElement.Parse(EventEncoding.Encode(statement).AsSpan());
             var kept = statements[signed.GetProperty("event").GetString()!].GetProperty("fields").EnumerateArray()
                 .Where(field => field.GetProperty("inThisStudy").GetString() is not ("always" or "asked for")).Select(NameOf);
-            Assert.DoesNotContain(kept, name => signed.TryGetProperty(name, out var value) && value.GetRawText() is not ("null" or "0"));
+            Assert.DoesNotContain(kept,
+                name => signed.TryGetProperty(name, out var value) && value.GetRawText() is not ("null" or "0" or "[]"));
         }
 
         static string NameOf(JsonElement named) => named.GetProperty("name").GetString()!;
