@@ -8,7 +8,7 @@ public sealed class PrivacyAuditTests : IDisposable
     private static readonly string[] Regression =
     [
         "model={head: logistic}", "strategies=[{kind: lbfgs}]", "inputs.standardise=federated", "training.rounds=20", "training.batch=16",
-        "reporting.minimumCell=5", "runs=deployed", "secureAggregation={}",
+        "reporting.minimumCell=5", "runs=deployed",
     ];
 
     private readonly TableConsortium hospitals = new(patients: 80);
@@ -29,7 +29,7 @@ public sealed class PrivacyAuditTests : IDisposable
     public async Task With_noise_it_says_what_the_line_changes_promises_and_costs()
     {
         var output = await CheckAsync([.. Regression, Noise]);
-        AssertHas(output, "differential privacy with epsilon 5", "at most 44 %", "one seed", "no verdict", "Accuracy to expect: AUC 0.");
+        AssertHas(output, "differential privacy with epsilon 5", "at most 44 %", "Accuracy to expect: AUC 0.");
         Assert.DoesNotContain("WARNING", output);
         Assert.DoesNotContain("Who took part", output);
     }
@@ -41,11 +41,8 @@ public sealed class PrivacyAuditTests : IDisposable
         AssertHas(await CheckAsync([.. Regression, "runs=simulated", $"privacy={{epsilon: {epsilon}}}"]), warning);
 
     [Fact]
-    public async Task A_network_gets_no_figure_and_no_promise()
-    {
-        AssertHas(await CheckAsync([]), "sees each hospital's model updates individually", "beyond ordinary prediction");
-        AssertHas(await CheckAsync([Noise]), "No accuracy is promised", "2 models share the epsilon");
-    }
+    public async Task A_network_gets_no_promise_beyond_its_masks() =>
+        AssertHas(await CheckAsync([]), "only sums over at least 3 hospitals", "beyond ordinary prediction");
 
     [Fact]
     public async Task No_figure_depends_on_a_test_patient()

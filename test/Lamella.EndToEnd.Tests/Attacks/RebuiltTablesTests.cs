@@ -39,14 +39,14 @@ public class RebuiltTablesTests
         await DeployedConsortium.DoAsync("study", "watch", "later", "--at", consortium.Coordinator);
 
         var protocol = ProtocolReader.ReadOrThrow(studies.File("first.yaml"), []);
-        var folder = CoordinatorFolder.Open(consortium.Coordinator);
-        using var ledger = new SqliteEventStore(folder.Ledger, readOnly: true);
-        var events = ledger.Read(0).Select(entry => EventEncoding.Decode(entry.Body.AsSpan()));
+        await DeployedConsortium.DoAsync("study", "fetch", "later", "--at", consortium.Coordinator, "--out", consortium.PathOf("later"));
+        using var ledger = LedgerSource.Open(consortium.PathOf("later", StudyDownload.Ledger));
+        var events = ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan()));
         var left = events.OfType<RoundAggregated>().Select(round => round.Aggregates).OfType<string>().ToList();
         Assert.Equal(Seeds + LaterSeeds, left.Count);
 
         // The masks leave only the total over all hospitals, and that is the same in every run.
-        using var file = new FileBlobStore(folder.Blobs).OpenRead(Assert.Single(left.Distinct()));
+        using var file = new FileBlobStore(CoordinatorFolder.Open(consortium.Coordinator).Blobs).OpenRead(Assert.Single(left.Distinct()));
         var total = ColumnSums.Read(file, protocol, "The total");
         Assert.All(DeployedConsortium.Sites,
             site => Assert.Equal(0, Rebuilt(studies.File("first.yaml"), hospitals.Data, site, (_, _) => total)));

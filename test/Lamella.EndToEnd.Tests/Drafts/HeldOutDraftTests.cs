@@ -10,7 +10,7 @@ public sealed class HeldOutDraftTests : TableDraftTests
     public void The_check_counts_the_test_set_and_warns_if_it_is_small(int tested, string words)
     {
         DraftFrom(WriteWithTestSet(tested));
-        var check = Drafted.Check("--set", "analyses.exact=~");
+        var check = Drafted.Check("--set", "analyses.exact=false");
 
         AssertPasses(check);
         Assert.Contains(words, check.Output);

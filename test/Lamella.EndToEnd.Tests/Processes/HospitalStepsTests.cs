@@ -7,12 +7,17 @@ public class HospitalStepsTests
     public async Task A_site_checks_its_data_is_held_by_its_policy_and_approves_with_two_people()
     {
         using var hospitals = new TableConsortium(rounds: 1);
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"], Processes = [] };
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
+        {
+            Hospitals = ["north"],
+            Processes = [],
+            Set = ["reporting.minimumCell=1"],
+        };
         await consortium.ProposeAsync();
         var home = consortium.PlaceOf("north");
         await consortium.HearOfStudyAsync("north");
 
-        // The policy it begins with: 5 patients a cell, and the study says nothing of a least cell.
+        // The policy it begins with: 5 patients a cell, and the study may report on a single one.
         Assert.Contains("smallestCell:",
             await DeployedConsortium.DoAsync("site", "status", home));
         var map = Path.Combine(hospitals.Data, "north", "map.yaml");

@@ -18,7 +18,8 @@ public partial class OwnDataTests
 
         // What rests on a patient, and nothing on one who is only in the test set.
         var touched = await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--touched-by", "050001");
-        Assert.All(["3 updates", "3 models", "1 run"], count => Assert.Contains(count, touched));
+        var files = 3 + ProtocolReader.ReadOrThrow(hospitals.StudyFile).Plan.Methods[0].Tally!.Rounds;
+        Assert.All([$"{files} updates", "3 models", "1 run"], count => Assert.Contains(count, touched));
         Assert.DoesNotContain("updates",
             await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--touched-by", "050003"));
         Assert.DoesNotContain("050001", await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--json"));

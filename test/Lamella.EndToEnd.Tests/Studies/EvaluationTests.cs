@@ -16,7 +16,7 @@ public class EvaluationTests
         await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
         {
             Processes = [],
-            Set = ["sites.west.role=external"],
+            Set = ["sites.west.role=external", "reporting.minimumCell=1"],
         };
         await consortium.BeginAsync();
         await consortium.FetchAsync();
