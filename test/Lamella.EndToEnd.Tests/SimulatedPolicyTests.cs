@@ -52,7 +52,7 @@ public sealed class SimulatedPolicyTests : IDisposable
     [Fact]
     public async Task A_seed_that_hospitals_have_not_approved_is_refused()
     {
-        var fault = await Assert.ThrowsAsync<LamellaException>(() => RunAsync(OpenPolicy(), 77));
+        var fault = await Assert.ThrowsAsync<LamellaException>(() => RunAsync(OpenPolicy(), 1, 77));
         Assert.Contains("and not 77.", fault.Fault);
     }
 

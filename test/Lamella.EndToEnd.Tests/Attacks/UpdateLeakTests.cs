@@ -43,10 +43,9 @@ public sealed class UpdateLeakTests : IDisposable
     /// few.
     /// </summary>
     [Theory]
-    [InlineData("rounds: 40", "", 1, 1)]
-    [InlineData("rounds: 10", "", 0.02, 0.2)]
-    [InlineData("rounds: 10", ", smallestGroup: 5", 0, 0)]
-    public void A_fitted_regression_gives_away_small_hospitals_and_small_groups(string rounds, string group, double least, double most)
+    [InlineData("rounds: 40", 1, 1)]
+    [InlineData("rounds: 10", 0.02, 0.2)]
+    public void A_fitted_regression_gives_away_small_hospitals_and_small_groups(string rounds, double least, double most)
     {
         // Two patients of each hospital have a rare code.
         foreach (var table in Directory.EnumerateFiles(hospitals.Data, "table.csv", SearchOption.AllDirectories))
@@ -54,7 +53,7 @@ public sealed class UpdateLeakTests : IDisposable
         File.WriteAllText(hospitals.StudyFile, File.ReadAllText(hospitals.StudyFile)
             .Replace("outcome, type: code, codes: [0, 1], knownAt: later}", "outcome, type: code, codes: [0, 1], knownAt: later}\n"
                 + "  - {name: d, meaning: a rare code, type: code, codes: [0, 1], knownAt: diagnosis}")
-            .Replace("standardise: federated", "standardise: site" + group)
+            .Replace("standardise: federated", "standardise: site")
             .Replace("testShare: 0.3", "testShare: 0.05"));
         var leaks = Leaks("logistic", batch: 8, steps: 8, "{kind: lbfgs}", rounds: rounds).ToList();
         Assert.All(leaks, l => Assert.InRange((double)l.Rebuilt / l.Patients, least, most));
@@ -82,7 +81,6 @@ public sealed class UpdateLeakTests : IDisposable
     [InlineData("model={blocks: [layerNorm, {linear: 64}, {activation: relu}]}")]
     [InlineData("model={blocks: [{activation: tanh}, {linear: 64}, {activation: relu}]}")]
     [InlineData("model={blocks: [{dropout: 0.2}, {linear: 64}, {activation: relu}]}")]
-    [InlineData("training.keepLocal=[hidden1.bias]")]
     [InlineData("training.optimiser={kind: sgd, learningRate: 10, weightDecay: 100}", "training.roundSteps=50")]
     public void An_attack_that_cannot_read_a_hidden_layer_is_not_tried_and_the_policy_refuses(params string[] settings)
     {
@@ -122,7 +120,9 @@ public sealed class UpdateLeakTests : IDisposable
     private IEnumerable<UpdateLeak> Leaks(string head, int batch, int steps, string strategy = "{kind: fedavg}",
         string optimiser = "kind: sgd", byte[]? secret = null, string rounds = "rounds: 20")
     {
-        File.WriteAllText(hospitals.Output("leak.yaml"), File.ReadAllText(hospitals.StudyFile)
+        // Perturbation would hide what the exact updates give away.
+        const string Exact = "secureAggregation: {perturbation: off}\n";
+        File.WriteAllText(hospitals.Output("leak.yaml"), Exact + File.ReadAllText(hospitals.StudyFile)
             .Replace("mlp, hidden: [16], dropout: 0.3", head)
             .Replace("roundSteps: 5", $"roundSteps: {steps}")
             .Replace("rounds: 3", rounds)

@@ -64,7 +64,6 @@ public sealed class BagStudyTests : FolderTests
     [InlineData("federated", "", 0)]
     [InlineData("federated", "models", 2, Explicit = true)]
     [InlineData("federated", "models passport", 2)]
-    [InlineData("harmonised", "", 2, Explicit = true)]
     [Trait("Tier", "long")]
     public async Task Only_the_worker_reads_patients_and_its_page_has_the_simulations_results(string scaling, string without, int computed)
     {
@@ -170,7 +169,6 @@ public sealed class BagStudyTests : FolderTests
     [Theory]
     [InlineData("site")]
     [InlineData("federated")]
-    [InlineData("harmonised")]
     public async Task The_share_of_tiles_above_the_mean_tells_what_the_mean_does_not(string scaling)
     {
         foreach (var site in new[] { "north", "south" })
@@ -186,7 +184,7 @@ public sealed class BagStudyTests : FolderTests
 
         var study = Study.Load(PathOf("study.yaml"), PathOf("data"),
             [$"inputs.bags={{dimension: 6, pool: [share, mean], standardise: {scaling}}}", "model={head: logistic}",
-                "strategies=[{kind: lbfgs}]"]);
+                "strategies=[{kind: lbfgs}]", "reporting.minimumCell=1"]);
         var results = (await Simulation.Simulation.RunAsync(study, new SimulationOptions { Output = PathOf("out") })).Results;
         Assert.Equal(1, results.Runs.Single(r => r.Arm == ArmNames.Federated).Metrics[0].Value);
     }

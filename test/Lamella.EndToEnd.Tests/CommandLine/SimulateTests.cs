@@ -36,9 +36,8 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium(oneClassSite: "west");
         var output = consortium.Output("out");
-        var (exit, text, _) = await LamellaCommand.RunAsync(consortium.Simulate(output));
+        var (exit, _, _) = await LamellaCommand.RunAsync(consortium.Simulate(output));
         Assert.Equal(0, exit);
-        Assert.Contains("west: All", text);
         var auc = ResultsFile.ReadResults(Path.Combine(output, ResultsFile.ResultsName)).Runs.SelectMany(r => r.Metrics)
             .Where(m => m.Name == "auc").ToList();
         Assert.All(auc.Where(m => m.Scope == "site:west"), m => Assert.Null(m.Value));

@@ -8,10 +8,10 @@ public sealed class PublishedScaleTests : FolderTests
     private static readonly string[] Hospitals = ["north", "south", "west"];
 
     [Theory]
-    [InlineData("reusable, " + Pooled, "early", "logistic")]
+    [InlineData("federated, " + Pooled, "early", "logistic")]
     [InlineData("federated, pool: [mean, max]", "early", "mlp")]
     [InlineData("noisy, " + Pooled, "early", "logistic")]
-    [InlineData("reusable", "late", "attention")]
+    [InlineData("noisy", "late", "attention")]
     [InlineData("federated", "early", "meanpool")]
     public async Task Other_weights_on_another_scale_give_the_predictions_of_the_study(string bags, string fusion, string head)
     {
@@ -31,7 +31,7 @@ public sealed class PublishedScaleTests : FolderTests
     [Fact]
     public async Task A_model_that_needs_its_scale_says_so()
     {
-        var passport = await SimulateAsync(20, 8, Regression, "inputs={bags: {dimension: 8, standardise: reusable, pool: [mean, share]}}");
+        var passport = await SimulateAsync(20, 8, Regression, "inputs={bags: {dimension: 8, standardise: federated, pool: [mean, share]}}");
         Assert.Contains("almost exactly", passport.Passport.Privacy[^1]);
     }
 
@@ -58,8 +58,8 @@ public sealed class PublishedScaleTests : FolderTests
     [Fact]
     public async Task At_epsilon_five_a_passport_recognises_no_more_patients_than_the_dossier_says()
     {
-        var passport = await SimulateAsync(70, 400, Regression, "privacy={epsilon: 5}", "split.testShare=0.01",
-            "inputs={bags: {dimension: 400, standardise: reusable, pool: [mean]}}");
+        var passport = await SimulateAsync(70, 400, Regression, "privacy={epsilon: 5}",
+            "inputs={bags: {dimension: 400, pool: [mean]}}");
         var model = TrainedModel.Open(passport);
 
         Assert.DoesNotContain(StartSpec.ScalingName, passport.Passport.Files.Keys);

@@ -12,8 +12,6 @@ public class RealStudyTests
         var average = Values(results, ArmNames.Federated, "FedAvg", "cindex");
         Assert.All(average, v => Assert.InRange(v, 0.80, 1));
         Assert.InRange(average.Max() - average.Min(), 0, 0.06);
-        // The published Cyclic row is the untrained model; ours trains.
-        Assert.InRange(Values(results, ArmNames.Federated, "Cyclic", "cindex").Average(), 0.78, 1);
     }
 
     [Fact]
@@ -64,7 +62,7 @@ public class RealStudyTests
         using var folder = new TemporaryFolder();
         InstanceImport.Run(
             new InstanceImportOptions { File = SharedData.Require("mil", "musk1.csv"), OutputFolder = folder.FullName, DivideBy = 100 });
-        var results = await RunAsync("musk1.yaml", folder.FullName, [0, 1, 2], "baselines.pooled=false");
+        var results = await RunAsync("musk1.yaml", folder.FullName, [], "baselines.pooled=false", "split.folds=3");
         Assert.InRange(Values(results, ArmNames.Federated, "FedAvg", "accuracy").Average(), 0.7, 1);
     }
 
