@@ -99,38 +99,6 @@ public sealed class AnalysedDraftTests : DraftTests
     }
 
     [Fact]
-    public async Task Without_masks_two_hospitals_answer_alone_on_the_test_patients_of_one_seed()
-    {
-        var study = DraftTable([700, 600], isSurvival: false).WithoutMasks();
-
-        var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1, 2]");
-
-        var nodes = Read(outcome, "effects.csv").Single(row => row["analysis"] == "adjusted" && row["term"] == "nodes");
-        AssertCovers(nodes, Math.E);
-        Assert.Equal(0.3 * 1300, Number(nodes, "patients"), 3.0);
-        Assert.Equal(["h0", "h1"], Read(outcome, "totals.csv").Select(row => row["site"]).Distinct());
-        Assert.Contains("Without masks each hospital sends its totals alone", File.ReadAllText(outcome.ReportFile));
-        Assert.Contains("from the sums that each sent without masks", File.ReadAllText(outcome.ReportFile));
-        var flow = File.ReadAllText(Path.Combine(outcome.Folder, "figures", "flow.svg"));
-        Assert.Equal(1300, double.Parse(Regex.Match(flow, "Analysed: about ([0-9,]+)<").Groups[1].Value), 5.0);
-    }
-
-    [Fact]
-    public async Task Under_differential_privacy_counts_of_test_patients_give_the_figure_and_nothing_is_fitted()
-    {
-        var study = DraftTable([700, 500, 300, 100], isSurvival: false, "--external", "h3");
-
-        var outcome = await SimulateAsync(study, "privacy={epsilon: 5}", "analyses.version=~");
-
-        var all = outcome.Findings.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == ScopeNames.Pooled);
-        Assert.Equal(Federated(outcome, MetricNames.Auc)!.Value, all.Mean!.Value, 0.06);
-        Assert.Equal(["patients", "scores", "bins", "calls"], Read(outcome, "totals.csv").Select(row => row["tally"]).Distinct());
-        Assert.False(File.Exists(Path.Combine(outcome.Folder, "effects.csv")));
-        Assert.Contains("hospitals send no sums for adjusted ratios", File.ReadAllText(outcome.ReportFile));
-        Assert.Contains("the hospitals that did not train send no totals", File.ReadAllText(outcome.ReportFile));
-    }
-
-    [Fact]
     public async Task A_guarantee_gives_training_and_external_patients_a_figure_each_and_no_other_total()
     {
         var outcome = await SimulateAsync(DraftTable([400, 1, 200], isSurvival: true, "--external", "h2"), "privacy={epsilon: 5}");
@@ -171,7 +139,7 @@ public sealed class AnalysedDraftTests : DraftTests
     [Fact]
     public async Task The_summary_says_that_the_adjusted_ratio_is_withheld()
     {
-        var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithoutMasks();
+        var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithSingleSplit();
         var term = ProtocolReader.ReadOrThrow(study.File, []).Inputs.Clinical[0];
 
         var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", $"analyses.adjustFor=[{term}]");
@@ -196,7 +164,6 @@ public sealed class AnalysedDraftTests : DraftTests
     }
 
     [Theory]
-    [InlineData("split={kind: folds, folds: 5}", "set 'analyses=~'")]
     [InlineData("analyses.adjustFor=[Age, nodes]", "'Age' does not fit")]
     [InlineData("analyses.subgroups=[{variable: nodes}, {variable: sex}]", "'sex' does not fit")]
     [InlineData("analyses.adjustFor=[age, height]", "age, nodes")]

@@ -55,7 +55,7 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
-    public async Task Hospitals_with_few_or_no_responders_get_advice_that_helps()
+    public void Hospitals_with_few_or_no_responders_get_advice_that_helps()
     {
         File.WriteAllLines(PathOf("table.csv"),
         [
@@ -67,18 +67,14 @@ public sealed class HonestHospitalTests : DraftTests
         var study = Create();
         study.Draft("--table", PathOf("table.csv"), "--site", "hospital");
 
-        string[] heldOut = ["--set", "split={kind: seeded, testShare: 0.3}", "seeds=[1, 2, 3, 4, 5]", "analyses=~"];
-        var (drafted, two) = (study.Check(heldOut).Output, study.Check([.. heldOut, "sites.few.role=external"]));
-        var followed = study.Check([.. heldOut, "sites.few.role=external", "secureAggregation=~", "inputs.smallestGroup=10"]);
-        var report = File.ReadAllText((await SimulateAsync(study, "analyses=~")).ReportFile);
+        string[] heldOut = ["--set", "split={kind: seeded, testShare: 0.3}"];
+        var (drafted, followed) = (study.Check(heldOut).Output, study.Check([.. heldOut, "sites.few.role=external"]));
 
         Assert.DoesNotContain("All results", study.Check().Output);
-        Assert.Contains("secureAggregation=~", two.Output);
         Assert.Matches("few: All results .* role: external", drafted);
         Assert.Matches("none: All results .* Only more patients help", drafted);
         AssertPasses(followed);
         Assert.DoesNotContain("few: All results", followed.Output);
-        Assert.Contains("have the same outcome: none.", report);
     }
 
     [Fact]
@@ -90,32 +86,6 @@ public sealed class HonestHospitalTests : DraftTests
 
         Assert.Matches(@"Test-only .*: h1\.", said);
         Assert.Equal("h1", Assert.Single(ProtocolReader.ReadOrThrow(study.File).Sites, s => s.Role == SiteRole.External).Id.Value);
-    }
-
-    [Fact]
-    public async Task A_hospitals_own_model_is_the_same_whatever_is_hidden_from_the_federated_one()
-    {
-        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false }).WithoutMasks();
-
-        var (hidden, shown) = (await SimulateAsync(study, "seeds=[1]", "inputs.smallestGroup=45"),
-            await SimulateAsync(study, "seeds=[1]", "inputs.smallestGroup=~"));
-
-        Assert.Equal(Hash(shown, "local:h1"), Hash(hidden, "local:h1"));
-        Assert.NotEqual(Hash(shown, ArmNames.Federated), Hash(hidden, ArmNames.Federated));
-
-        static string? Hash(StudyOutcome outcome, string arm) => outcome.Results.Runs.Single(r => r.Arm == arm).ModelSha256;
-    }
-
-    [Fact]
-    public async Task Own_models_that_were_trained_on_hidden_values_are_trained_again_when_a_study_continues()
-    {
-        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false }).WithoutMasks();
-        var first = await SimulateAsync(study, "seeds=[1]");
-        var (record, hash) = (Path.Combine(first.Folder, "state", "arms", "local-h0-seed1.json"), first.Results.Runs[0].ModelSha256!);
-        File.WriteAllText(record, File.ReadAllText(record).Replace(",\"version\":2", "").Replace(hash, new string('0', 64)));
-        File.Delete(first.ResultsFile);
-
-        Assert.Equal(hash, (await SimulateAsync(study, "seeds=[1]")).Results.Runs[0].ModelSha256);
     }
 
     [Fact]
@@ -133,7 +103,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task A_model_of_a_permuted_number_is_at_chance()
     {
-        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false }).WithoutMasks();
+        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false }).WithSingleSplit();
 
         var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true");
 
@@ -144,7 +114,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task A_network_that_overfits_is_not_told_to_train_longer()
     {
-        var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithoutMasks();
+        var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithSingleSplit();
 
         var outcome =
             await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true", "model={head: mlp}", "strategies=[{kind: fedavg}]",

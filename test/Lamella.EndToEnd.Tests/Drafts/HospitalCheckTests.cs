@@ -8,13 +8,13 @@ public sealed class HospitalCheckTests : DraftTests
     [InlineData("smallestCell", "reporting.minimumCell=2")]
     [InlineData("updates.minBatch", "models.network.training.batch=4")]
     [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early", "analyses.adjustFor=~")]
-    [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}", "analyses=~")]
+    [InlineData("updates.maxSeeds", "seeds=[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]")]
     [InlineData("send 60 gradients", "training.rounds=30")]
     [InlineData("sites.h1.role=external", "split.testShare=0.72")]
     [Trait("Tier", "long")]
     public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)
     {
-        var study = Draft(WithSlides(4, 100, 70)).WithoutMasks();
+        var study = Draft(WithSlides(4, 100, 70)).WithSingleSplit();
 
         var refused = study.Check(["--set", .. settings]);
 
@@ -34,10 +34,6 @@ public sealed class HospitalCheckTests : DraftTests
 
         Assert.Equal((exit, isNamed), (check.Exit, check.Output.Contains("only simulated studies can do")));
     }
-
-    [Fact]
-    public void A_simulation_with_harmonised_inputs_passes_the_check() => AssertPasses(Draft(WithSlides(4, 60, 60)).WithoutMasks()
-        .Check("--set", "inputs.standardise=harmonised", "inputs.bags.standardise=harmonised", "runs=simulated"));
 
     [Fact]
     public void The_starting_policy_can_be_named_and_is_then_binding()

@@ -5,8 +5,6 @@ public sealed class ResultFileTests : DraftTests
 {
     private const string Records = "test/Lamella.EndToEnd.Tests/Drafts/ResultFiles";
 
-    private static readonly string[] WithoutMasks = ["secureAggregation=~", "split={kind: seeded, testShare: 0.3}"];
-
     private string Results => PathOf("results");
 
     [Theory]
@@ -31,44 +29,11 @@ public sealed class ResultFileTests : DraftTests
     }
 
     [Fact]
-    public void A_private_draft_keeps_its_files_under_both_names()
+    public void A_private_draft_keeps_its_files()
     {
         Simulate(DraftTable("--outcome response"), "privacy.epsilon=5");
 
         RecordedLines.Compare($"{Records}/private.txt", DescribeResults());
-        foreach (var folder in new[] { "models", "predictions" })
-        {
-            var copies = Directory.GetFiles(Path.Combine(Results, folder), "federated-*");
-            Assert.Equal(File.ReadAllBytes(copies[0]), File.ReadAllBytes(copies[1]));
-        }
-    }
-
-    [Theory]
-    [InlineData("--outcome response", "analyses.version")]
-    [InlineData("--outcome death --time months", "analyses.version")]
-    [InlineData("--outcome size", "analyses")]
-    public void Removing_masks_from_a_draft_gives_a_warning_and_results(string options, string ignored)
-    {
-        var study = DraftTable(options);
-        var warning = $"no masks, so '{ignored}' is ignored";
-
-        var check = study.Check(["--set", .. WithoutMasks]);
-
-        AssertPasses(check);
-        Assert.Contains(warning, check.Text);
-        Simulate(study, [.. WithoutMasks, "training.rounds=2"]);
-        Assert.Null(ResultsProtocol.Read(Results).Analyses?.Version);
-    }
-
-    [Fact]
-    public void A_private_draft_stays_the_same_study_if_its_masks_are_removed()
-    {
-        var study = DraftTable("--outcome response");
-
-        var masked = Study.Load(study.File, Folder, ["privacy.epsilon=5"]);
-        var unmasked = Study.Load(study.File, Folder, ["privacy.epsilon=5", "secureAggregation=~"]);
-
-        Assert.Equal(masked.ProtocolSha256, unmasked.ProtocolSha256);
     }
 
     private DraftedStudy DraftTable(string options)

@@ -6,7 +6,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Trait("Tier", "long")]
     public async Task The_network_finds_a_small_lesion_and_the_report_says_that_slides_add()
     {
-        var study = Draft(WithSlides(4, 130, 110)).WithoutMasks(validates: true);
+        var study = Draft(WithSlides(4, 130, 110)).WithSingleSplit(validates: true);
 
         var outcome = await SimulateAsync(study, ShortNetwork);
 
@@ -34,7 +34,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Trait("Tier", "long")]
     public async Task With_permuted_outcomes_nothing_is_claimed()
     {
-        var study = Draft(WithSlides(4, 130, 110)).WithoutMasks(validates: true);
+        var study = Draft(WithSlides(4, 130, 110)).WithSingleSplit(validates: true);
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "reporting.permuteOutcome=true"]);
 
@@ -49,7 +49,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Trait("Tier", "long")]
     public async Task The_network_learns_classes_times_and_numbers_in_any_unit(ulong task)
     {
-        var study = Draft(WithSlides(task, 150, 150)).WithoutMasks(validates: true);
+        var study = Draft(WithSlides(task, 150, 150)).WithSingleSplit(validates: true);
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "seeds=[1]"]);
 
@@ -59,7 +59,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Fact]
     public void Validation_patients_are_the_same_for_all_models_and_seeds_and_are_never_tested()
     {
-        var study = Study.Load(Draft(WithSlides(4, 120, 100)).WithoutMasks(validates: true).File, Folder);
+        var study = Study.Load(Draft(WithSlides(4, 120, 100)).WithSingleSplit(validates: true).File, Folder);
         var site = study.Protocol.Sites[0];
 
         var sets = study.Protocol.EachModel().Select(m => new SiteDataLoader(m, site, study.Sites[site.Id]))

@@ -40,18 +40,17 @@ public sealed class HeldOutReportTests : DraftTests
     }
 
     [Fact]
-    public async Task The_test_set_has_no_part_in_the_model_and_hospitals_can_still_be_left_out()
+    public async Task The_test_set_has_no_part_in_the_model()
     {
         Patients[] training = [new("a", 40, "train", 2), new("b", 40, "train", 2), new("c", 40, "train", 2)];
         var study = DraftTable([.. training, new("a", 40, "test", 2)]);
         var before = await SimulateAsync(study, NoBaselines);
         WriteTable([.. training, new("a", 40, "test", -2, Shift: 1)]);
 
-        var after = await SimulateAsync(study, NoBaselines, "baselines.leftOut=true");
+        var after = await SimulateAsync(study, NoBaselines, "reporting.bootstrap=21");
 
         Assert.Equal(before.Results.Runs[0].ModelSha256, after.Results.Runs[0].ModelSha256);
         Assert.InRange(ReadFindings(after).Figures.Find(FigureKind.TestSet)!.Value!.Value, 0, 0.4);
-        Assert.Equal(120, after.Findings.Comparisons.Summaries.Single(s => s is { Arm: ArmNames.LeftOut, Scope: ScopeNames.MeanOfSites }).N);
     }
 
     [Fact]
@@ -74,7 +73,7 @@ public sealed class HeldOutReportTests : DraftTests
     }
 
     [Fact]
-    public void Under_a_policy_without_totals_a_simulation_still_leads_with_the_test_set()
+    public void A_policy_without_totals_refuses_a_simulation()
     {
         var study = DraftTable([new("a", 60, "train", 2), new("b", 60, "train", 2), new("a", 40, "test", 2)]);
         File.WriteAllText(PathOf("policy.yaml"), System.Text.RegularExpressions.Regex.Replace(
@@ -82,8 +81,9 @@ public sealed class HeldOutReportTests : DraftTests
 
         var run = study.Run("simulate", study.File, "--data", Folder, "--out", PathOf("out"), "--policy", PathOf("policy.yaml"));
 
-        Assert.Contains("On the test set of 40 patients of 1 hospital", run.Text);
-        Assert.Contains("This report has no totals", run.Text);
+        Assert.Equal(1, run.Exit);
+        Assert.Contains("metrics: the study requires analyses", run.Text);
+        Assert.Contains("add analyses to the metrics of its policy", run.Text);
     }
 
     [Fact]

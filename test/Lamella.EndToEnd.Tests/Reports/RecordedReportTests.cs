@@ -12,21 +12,18 @@ public sealed class RecordedReportTests : FolderTests
 {
     private const string Records = "test/Lamella.EndToEnd.Tests/Reports";
 
-    /// <summary>The folders with the drafts of the last release, and with those of older recipes.</summary>
-    private const string Latest = "d378ffa2", NoisyTotals = "b0a1f23c", FirstTotals = "first-totals";
+    /// <summary>The folder with the drafts of the last release.</summary>
+    private const string Latest = "d378ffa2";
 
     private static readonly string[] TableStudies =
         ["external", "two-plus-two", "fixed-split", "private", "survival", "classes", "number", "validation"];
 
     private readonly List<(string Study, string Line)> lines = [];
 
-    [Theory]
-    [InlineData(Latest)]
-    [InlineData(NoisyTotals, Traits = ["Tier", "long"])]
-    [InlineData(FirstTotals, Traits = ["Tier", "long"])]
-    public async Task Simulated_reports_say_what_is_recorded(string drafts)
+    [Fact]
+    public async Task Simulated_reports_say_what_is_recorded()
     {
-        Unpack(drafts);
+        Unpack();
         foreach (var study in TableStudies)
         {
             var results = PathOf(study, "simulated");
@@ -34,16 +31,13 @@ public sealed class RecordedReportTests : FolderTests
             Read(study, results);
         }
 
-        CompareWithRecord($"{drafts}/simulated.txt");
+        CompareWithRecord($"{Latest}/simulated.txt");
     }
 
-    [Theory]
-    [InlineData(Latest)]
-    [InlineData(NoisyTotals, Traits = ["Tier", "long"])]
-    [InlineData(FirstTotals, Traits = ["Tier", "long"])]
-    public async Task Deployed_reports_say_what_is_recorded(string drafts)
+    [Fact]
+    public async Task Deployed_reports_say_what_is_recorded()
     {
-        Unpack(drafts);
+        Unpack();
         foreach (var study in TableStudies.Prepend("slides"))
         {
             var results = PathOf(study, "fetched");
@@ -51,13 +45,13 @@ public sealed class RecordedReportTests : FolderTests
             Read(study, results);
         }
 
-        CompareWithRecord($"{drafts}/deployed.txt");
+        CompareWithRecord($"{Latest}/deployed.txt");
     }
 
     [Fact]
     public async Task Damaged_findings_are_written_again()
     {
-        Unpack(Latest);
+        Unpack();
         var results = PathOf("number", "simulated");
         string[] simulate = ["simulate", PathOf("number", "number.yaml"), "--data", PathOf("number"), "--out", results];
         await DeployedConsortium.DoAsync(simulate);
@@ -102,9 +96,9 @@ public sealed class RecordedReportTests : FolderTests
         }
     }
 
-    private void Unpack(string drafts)
+    private void Unpack()
     {
-        using var packed = File.OpenRead(Path.Combine(SharedData.RepositoryRoot, Records, drafts, "studies.tar.gz"));
+        using var packed = File.OpenRead(Path.Combine(SharedData.RepositoryRoot, Records, Latest, "studies.tar.gz"));
         using var plain = new GZipStream(packed, CompressionMode.Decompress);
         TarFile.ExtractToDirectory(plain, PathOf(), overwriteFiles: false);
     }

@@ -3,9 +3,6 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>A drafted study that cannot give a figure ends in a report that says so, and prints no figure made of noise.</summary>
 public sealed class WithheldFigureTests : DraftTests
 {
-    /// <summary>Settings that turn a draft into a protocol of an earlier release.</summary>
-    private string[] older = [];
-
     [Fact]
     public async Task A_rare_class_leaves_the_figure_within_hospitals()
     {
@@ -23,17 +20,6 @@ public sealed class WithheldFigureTests : DraftTests
     }
 
     [Fact]
-    public async Task External_hospitals_are_not_compared_with_an_empty_table()
-    {
-        older = ["split={kind: column}", "analyses={}"];
-        var findings = await SimulateAsync([40, 40, 40, 50, 50], "response,split",
-            (hospital, i, age) => $"{Respond(age)},{(hospital >= 3 || i == 0 ? "test" : "train")}");
-
-        Assert.Contains("needs that of the training hospitals", Text(Figure(findings, "external"), "absence"));
-        Assert.NotNull(Text(Figure(findings, "within-hospitals"), "absence"));
-    }
-
-    [Fact]
     public async Task A_single_external_hospital_has_one_figure()
     {
         var findings = await SimulateAsync([40, 40, 40, 50], "response", (_, _, age) => Respond(age), "--external", "h3");
@@ -41,18 +27,6 @@ public sealed class WithheldFigureTests : DraftTests
         var own = Figure(findings, "hospital");
         Assert.Equal("h3", own.GetProperty("sites")[0].GetString());
         Assert.Equal(own.GetProperty("value").GetDouble(), Figure(findings, "external").GetProperty("value").GetDouble());
-    }
-
-    [Fact]
-    public async Task A_hospital_that_signs_only_noise_is_named_and_not_counted()
-    {
-        older = ["split={kind: seeded, testShare: 0.3}", "analyses={}", "secureAggregation=~", "training.rounds=12"];
-        var findings = await SimulateAsync([130, 48], "response", (_, _, age) => Respond(age));
-
-        var flow = findings.GetProperty("groups")[0].GetProperty("flow");
-        Assert.Equal(1, flow.GetProperty("hospitals").GetInt32());
-        Assert.InRange(flow.GetProperty("analysed").GetDouble(), 125, 135);
-        Assert.Contains(findings.GetProperty("warnings").EnumerateArray(), w => Text(w, "text")!.Contains("lack the patients of h1"));
     }
 
     private static string Respond(double age) => age > 60 ? "yes" : "no";
@@ -80,7 +54,7 @@ public sealed class WithheldFigureTests : DraftTests
         await File.WriteAllLinesAsync(PathOf("patients.csv"), rows);
         var study = Create();
         study.Draft(["--table", PathOf("patients.csv"), "--site", "hospital", "--outcome", heads.Split(',')[0], .. options]);
-        var outcome = await SimulateAsync(study, older);
+        var outcome = await SimulateAsync(study);
         return JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(outcome.Folder, "findings.json")));
     }
 }

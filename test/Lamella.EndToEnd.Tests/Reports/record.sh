@@ -132,5 +132,5 @@ start_federation
 for kind in slides "${tables[@]}" validation; do deploy "$kind"; done
 
 # The stores of slides have keys, so that study is packed only as a part of the ledger.
-tar -c --exclude={fetched,figures,passport,runs,federation,'*.html','*.md',terminal.txt,results.json,comparisons.json} \
+tar -c --exclude={fetched,figures,passport,runs,federation,'*.html','*.md',terminal.txt,results.json} \
   ledger.txt "${tables[@]}" validation | gzip -9n >"$here/studies.tar.gz"

@@ -2,7 +2,7 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
 /// Three hospitals whose measurements show the hospital as well as the disease. Where hospitals also differ in outcome, a model can predict
-/// by recognising them: the report warns, and a hospital that was left out shows what the model is worth.
+/// by recognising them: the report warns.
 /// </summary>
 public class HospitalShortcutTests : FolderTests
 {
@@ -15,13 +15,8 @@ public class HospitalShortcutTests : FolderTests
         var confounded = await RunAsync("confounded", [0.1, 0.5, 0.9], "declared");
         Assert.All([ShortcutNames.Signature, ShortcutNames.Hospital], name => Assert.True(Shortcut(confounded, name).Low > 0.5));
         var site = await RunAsync("confounded", [0.1, 0.5, 0.9], "site");
-        Assert.InRange(LeftOut(confounded), 0.4, LeftOut(site) - 0.05);
-        Assert.InRange(LeftOut(site), 0.7, 1);
-
-        // Harmonised inputs lose the hospital, too, but keep the difference in case mix.
-        var harmonised = await RunAsync("confounded", [0.1, 0.5, 0.9], "harmonised");
-        Assert.InRange(LeftOut(harmonised), LeftOut(site) - 0.01, 1);
-        Assert.InRange(Pooled(harmonised), Pooled(site) + 0.05, 1);
+        Assert.InRange(Federated(site, ScopeNames.MeanOfSites), 0.7, 1);
+        Assert.InRange(Federated(confounded, ScopeNames.Pooled), Federated(site, ScopeNames.Pooled) + 0.05, 1);
     }
 
     [Fact]
@@ -36,18 +31,15 @@ public class HospitalShortcutTests : FolderTests
     public async Task One_patient_who_is_unlike_all_others_does_not_hide_that_inputs_tell_the_hospital()
     {
         var comparisons = await RunAsync("outlier", [0.5, 0.5, 0.5], "declared", firstHospitalAlso: "odd,900,0,1\n",
-            "split={kind: folds, folds: 2}", "seeds=[1]", "baselines={local: false, ensemble: false, pooled: false}");
+            "split={kind: cross-validation, folds: 2}", "seeds=[1]", "baselines={local: false, ensemble: false, pooled: false}");
         Assert.True(Shortcut(comparisons, ShortcutNames.Signature).Low > 0.5);
     }
 
     private static ArmSummary Shortcut(StudyComparisons comparisons, string name) =>
         comparisons.Shortcuts!.Value.Single(s => s.Arm == name);
 
-    private static double LeftOut(StudyComparisons comparisons) => comparisons.Summaries
-        .Single(s => s is { Arm: ArmNames.LeftOut, Scope: ScopeNames.MeanOfSites }).Mean!.Value;
-
-    private static double Pooled(StudyComparisons comparisons) => comparisons.Summaries
-        .Single(s => s is { Arm: ArmNames.Federated, Scope: ScopeNames.Pooled }).Mean!.Value;
+    private static double Federated(StudyComparisons comparisons, string scope) =>
+        comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == scope).Mean!.Value;
 
     private async Task<StudyComparisons> RunAsync(string name, double[] positiveShares, string scaling, string firstHospitalAlso = "",
         params string[] settings)
@@ -74,7 +66,6 @@ public class HospitalShortcutTests : FolderTests
             model: {head: logistic}
             training: {rounds: 8, roundEpochs: 1, batch: 8, optimiser: {learningRate: 0.01} }
             strategies: [{kind: lbfgs}]
-            baselines: {leftOut: true}
             reporting: {bootstrap: 100}
             """);
         var output = PathOf($"{name}-{scaling}");

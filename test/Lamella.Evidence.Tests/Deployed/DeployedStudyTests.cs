@@ -122,8 +122,8 @@ public sealed class DeployedStudyTests : FolderTests
         var example = new DeployedExample().Score(All);
         var page = Write(example);
         Assert.Equal(
-            ["summary", "warnings", "methods", "participation", "answers", "arms", "predictions", "external", "sites", "limits",
-                "supplement", "rounds", "learning", "traffic", "sharing", "glossary", "provenance"],
+            ["summary", "warnings", "methods", "participation", "answers", "arms", "predictions", "external", "sites", "shortcuts",
+                "limits", "supplement", "rounds", "learning", "traffic", "sharing", "glossary", "provenance"],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         var origin = page.Descendants("section").Single(s => s.Attribute("id")!.Value == "provenance").Value;
         Assert.Contains("Four rivers", origin);

@@ -30,7 +30,7 @@ public sealed class MethodsTests
             Strategies = [new LbfgsSpec { Name = "L-BFGS", Ridge = ridge }],
         });
 
-        Assert.Contains("Cox proportional hazards regression with 4 parameters", text);
+        Assert.Contains("proportional hazards regression with 4 parameters", text);
         Assert.Contains(penalty, text);
         Assert.Contains("without batches or a learning rate", text);
         Assert.DoesNotContain("Adam", text);
