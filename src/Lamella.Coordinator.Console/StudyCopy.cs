@@ -36,7 +36,7 @@ internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose, string?
             query.Add(DraftForm.Role + site, RoleOf(site));
         var factors = Protocol.Analyses?.AdjustFor ?? [];
         query.Add("adjust", factors.DefaultIfEmpty(""));
-        if (Protocol.Privacy is { } privacy)
+        if (RetiredStudies.FindPrivacy(Protocol) is { } privacy)
             query.Add("epsilon", $"{privacy.Epsilon}");
         if (Protocol.Inputs.Bags is not null)
             query.Add("head", NetworkRecipe.Heads.FirstOrDefault(HasHead, "linear"));

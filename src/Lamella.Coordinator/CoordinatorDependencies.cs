@@ -32,7 +32,4 @@ internal sealed record CoordinatorDependencies
 
     /// <summary>Gets a function that lists received blobs without a statement yet; they are not deleted.</summary>
     public Func<IReadOnlyCollection<string>>? GetPendingBlobs { get; init; }
-
-    /// <summary>Gets the check of every new event; see <see cref="CoordinatorLedger.RequireReadable"/>.</summary>
-    internal Action<LedgerEvent, FederationState>? RequireReadable { get; init; }
 }

@@ -28,7 +28,6 @@ internal sealed class FederationCoordinator
         ledger = new CoordinatorLedger(setup.Store, setup.Signer, setup.Time, setup.InitialState)
         {
             EventAppended = OnEventAppended,
-            RequireReadable = setup.RequireReadable,
         };
         jobs = new JobTracker(setup.Jobs);
         runner = new RoundRunner(ledger, setup.Rules, setup.Blobs, jobs);
@@ -51,7 +50,7 @@ internal sealed class FederationCoordinator
     /// <summary>Gets when the pause began, milliseconds since 1970 UTC.</summary>
     private long PausedSince { get; set; }
 
-    /// <summary>Gets the runs that are blocked by a file or by an outdated site, with the error. Each tick tries them again.</summary>
+    /// <summary>Gets the runs that are blocked by a file, with the error. Each tick tries them again.</summary>
     public IReadOnlyDictionary<RunId, LamellaException> StuckRuns => stuck;
 
     /// <summary>Gets the work that each site last reported.</summary>
@@ -248,21 +247,8 @@ internal sealed class FederationCoordinator
         }
     }
 
-    /// <summary>Blocks only one run when its next event would stop a site.</summary>
-    private void OrHoldBack(RunId run, Action action)
-    {
-        try
-        {
-            action();
-        }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.SiteOutdated)
-        {
-            stuck[run] = fault;
-        }
-    }
-
     private void Apply(CoordinatorJob job, CoordinatorJobResult result) =>
-        OrHoldBack(job.Run, () => JobResultHandler.Apply(ledger, job, result, setup.Rules, ledger.Now));
+        JobResultHandler.Apply(ledger, job, result, setup.Rules, ledger.Now);
 
     private void OnEventAppended(LedgerEvent e, FederationState state)
     {
@@ -279,10 +265,10 @@ internal sealed class FederationCoordinator
         {
             before = ledger.State.Head.Index;
             foreach (var run in ledger.State.OpenRuns.Where(r => !stuck.ContainsKey(r)))
-                OrHoldBack(run, () => runner.Advance(run, ledger.Now));
+                runner.Advance(run, ledger.Now);
             foreach (var run in ledger.State.Runs.Values.Where(
                 r => r.Phase == RunPhase.Ended && !r.LateUpdates.IsEmpty && !stuck.ContainsKey(r.Run)))
-                OrHoldBack(run.Run, () => runner.SetLateUpdatesAside(run.Run));
+                runner.SetLateUpdatesAside(run.Run);
             foreach (var (job, result) in jobs.RunShortJobs())
                 Apply(job, result);
         }

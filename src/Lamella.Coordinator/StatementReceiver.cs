@@ -77,13 +77,6 @@ internal sealed partial class StatementReceiver
         {
             return RefuseByRule(statement, next, fault.Fault);
         }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.SiteOutdated)
-        {
-            // A request that waited for another hospital's upgrade would hold back all later statements of its site.
-            if (statement is ChangeRequested or TissueReported)
-                return new StatementReply(StatementReplyKind.Rejected, next, fault.Code, "another hospital must upgrade to read it");
-            return new StatementReply(StatementReplyKind.RetryLater, next, fault.Code, fault.Fault);
-        }
         catch (OverflowException)
         {
             return Refuse(site, next, ErrorCodes.StatementInvalid, RuleViolation);

@@ -209,7 +209,7 @@ internal static class ErrorCodes
     /// <summary>The coordinator rejects this certificate.</summary>
     public const string CallerRefused = "LML9003";
 
-    /// <summary>The site and the coordinator support no common protocol version.</summary>
+    /// <summary>The site and the coordinator have different releases.</summary>
     public const string VersionRefused = "LML9004";
 
     /// <summary>The server is not the coordinator: often a proxy that inspects TLS.</summary>
@@ -274,9 +274,6 @@ internal static class ErrorCodes
 
     /// <summary>The mail server has not taken a test message.</summary>
     public const string MailFailed = "LML9054";
-
-    /// <summary>A site's program is too old for a study, or older than the coordinator's.</summary>
-    public const string SiteOutdated = "LML9090";
 
     /// <summary>A connected site accepts no further entries of the ledger.</summary>
     public const string SiteStopped = "LML9091";

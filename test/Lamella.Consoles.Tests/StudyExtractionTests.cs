@@ -89,15 +89,6 @@ public sealed class StudyExtractionTests : FolderTests
     }
 
     [Fact]
-    public void A_draft_is_not_sent_to_a_coordinator_that_would_drop_its_extraction()
-    {
-        var protocol = Draft(Shared).Read();
-
-        StudyProposeVerb.RequireKnownKeys(protocol, LedgerFormat.Current);
-        Assert.Contains("bags.extraction", Assert.Throws<LamellaException>(() => StudyProposeVerb.RequireKnownKeys(protocol, null)).Fault);
-    }
-
-    [Fact]
     public void A_question_with_a_budget_names_its_outlines()
     {
         static StudyExtraction Read(string keys) =>

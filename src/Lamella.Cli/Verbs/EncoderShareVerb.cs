@@ -43,7 +43,9 @@ internal static class EncoderShareVerb
             var request = new EncoderAddVerb.Request(parsed.GetRequiredValue(source), terms, parsed.GetValue(name), choices,
                 parsed.GetValue(unconfined));
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
-            await RequireSupportAsync(client, cancellation);
+
+            // Reach the coordinator first, because converting large weights takes minutes.
+            _ = await client.GetAsync<string>("name", cancellation);
 
             var sharing = new SharingTerms(parsed.GetValue(licence), parsed.GetValue(download), parsed.GetValue(send));
             var files = new SharedFiles(request.Source, choices, sharing);
@@ -55,21 +57,6 @@ internal static class EncoderShareVerb
             Print(shared, parsed.InvocationConfiguration.Output);
         });
         return command;
-    }
-
-    /// <summary>Asks the coordinator first, because converting large weights takes minutes.</summary>
-    private static async Task RequireSupportAsync(LocalClient client, CancellationToken cancellation)
-    {
-        _ = await client.GetAsync<string>("name", cancellation);
-        try
-        {
-            _ = await client.ListEncodersAsync(cancellation);
-        }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.RequestRefused or ErrorCodes.WebRequestRefused)
-        {
-            throw new LamellaException(ErrorCodes.VersionRefused, "The coordinator's version of Lamella takes no encoders.",
-                "Ask its operator to upgrade the coordinator and its console (docs/guides/administrator/upgrade.md).", fault);
-        }
     }
 
     /// <summary>Builds the encoder in an empty registry, as each hospital will, and describes how to extract with it.</summary>

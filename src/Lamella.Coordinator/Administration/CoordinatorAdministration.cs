@@ -8,7 +8,7 @@ namespace Lamella.Coordinator;
 /// <param name="views">Shows studies.</param>
 internal sealed class CoordinatorAdministration(
     CoordinatorHost host, EnrolmentHandler enrolment, FederationViews views, SiteConnections connections, CoordinatorFolder folder,
-    CoordinatorKeys keys, FileBlobStore blobs, KnownPrograms programs, SharedEncoders encoders, ILogger<CoordinatorAdministration> log)
+    CoordinatorKeys keys, FileBlobStore blobs, SharedEncoders encoders, ILogger<CoordinatorAdministration> log)
 {
     /// <summary>Writes one passport at a time: each reads the whole ledger, and all sites may ask at once.</summary>
     private readonly TaskFactory passports = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
@@ -58,20 +58,6 @@ internal sealed class CoordinatorAdministration(
         if (!enrolment.DeleteCode(site) || host.State.Sites.GetValueOrDefault(site) is { IsRemoved: false })
             await DoAsync(c => c.Remove(site, reason));
         log.SiteRevoked(site, account, reason);
-        return true;
-    }
-
-    /// <summary>Records the ledger format of a site that does not report it.</summary>
-    /// <param name="request">The site, and the format.</param>
-    /// <param name="account">The caller's account on this machine.</param>
-    /// <exception cref="LamellaException">The site does not exist or reports its format, or the format is invalid.</exception>
-    public bool AssumeFormat(FormatRequest request, string account)
-    {
-        var site = host.State.Sites.GetValueOrDefault(RequireSite(request.Site))
-            ?? throw new LamellaException(ErrorCodes.RequestRefused, $"Unknown site: {request.Site}.",
-                new NextStep("List the sites", "coordinator status", ShellWord.Quote(folder.Root)));
-        programs.Assume(site, request.Format);
-        log.FormatAssumed(site.Site, request.Format, account);
         return true;
     }
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Lamella.Coordinator;
 
 /// <summary>Describes a federation to its administrators.</summary>
@@ -16,8 +14,4 @@ internal sealed record FederationView(
 {
     /// <summary>Gets why everything is paused, with the error code; null when nothing is.</summary>
     public string? Paused { get; init; }
-
-    /// <summary>Gets the newest ledger format that the coordinator writes; null for release 0.3.0 and older, which do not say.</summary>
-    [JsonInclude]
-    internal int? LedgerFormat { get; init; }
 }

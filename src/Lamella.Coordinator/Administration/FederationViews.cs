@@ -6,7 +6,7 @@ namespace Lamella.Coordinator;
 /// <param name="enrolment">Knows which sites are invited, and which wait for admission.</param>
 /// <param name="health">Checks the coordinator's health.</param>
 internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enrolment, SiteConnections connections,
-    CoordinatorHealth health, KnownPrograms programs, CoordinatorSettings settings, RoundHistory history, TimeProvider time)
+    CoordinatorHealth health, CoordinatorSettings settings, RoundHistory history, TimeProvider time)
 {
     /// <summary>Time between two checks whether a watched study has changed.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
@@ -34,17 +34,12 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
             state.Head.Index + 1,
             await health.CheckAsync(),
             [.. state.Sites.Values.Select(s => new SiteView(s.Site.Value, enrolment.WordsOf(s.PublicKey), connected.Contains(s.Site),
-                s.SuspicionReason, s.RemovalReason, connections.GetRefusal(s.Site))
-            {
-                Program = programs.Of(s.PublicKey).Version,
-                LedgerFormat = programs.Of(s.PublicKey).Format,
-            })],
-            [.. enrolment.Invited().Concat(enrolment.ListTooOld().Select(site => site.Value))],
+                s.SuspicionReason, s.RemovalReason, connections.GetRefusal(s.Site)))],
+            enrolment.Invited(),
             [.. ListUnadmitted().Select(site => site.Value)],
             studies)
         {
             Paused = paused is null ? null : $"{paused.Code}: {paused.Fault}",
-            LedgerFormat = LedgerFormat.Current,
         };
     }
 
@@ -102,7 +97,7 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
         }
     }
 
-    private List<SiteId> ListUnadmitted() => [.. enrolment.Waiting().Select(w => w.Site).Except(enrolment.ListTooOld())];
+    private List<SiteId> ListUnadmitted() => [.. enrolment.Waiting().Select(w => w.Site)];
 
     private List<StudyView> ViewsOf(FederationCoordinator coordinator, IEnumerable<StudyState> studies)
     {

@@ -5,11 +5,4 @@ namespace Lamella.Coordinator;
 /// <param name="Suspicion">Why the site seems to make no progress; null when it does.</param>
 /// <param name="Removal">Why the site was revoked; null when it was not.</param>
 /// <param name="LastRefusal">Why the coordinator last refused the site since it started; null when it did not.</param>
-internal sealed record SiteView(string Site, string Words, bool IsConnected, string? Suspicion, string? Removal, string? LastRefusal)
-{
-    /// <summary>Gets the version of the site's program; null if the site has not reported it.</summary>
-    public string? Program { get; init; }
-
-    /// <summary>Gets the newest ledger format that the site is known to read.</summary>
-    public int LedgerFormat { get; init; }
-}
+internal sealed record SiteView(string Site, string Words, bool IsConnected, string? Suspicion, string? Removal, string? LastRefusal);

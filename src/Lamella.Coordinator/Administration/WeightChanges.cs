@@ -14,7 +14,7 @@ internal sealed class WeightChanges(IBlobStore blobs)
         try
         {
             using var blob = blobs.Contains(sha256) ? blobs.OpenSlices(sha256) : null;
-            if (blob is not { Length: <= ProtocolVersion.MaxSmallFileBytes })
+            if (blob is not { Length: <= SmallFiles.MaxFileBytes })
                 return null;
             var file = new byte[blob.Length];
             blob.Read(file, 0);

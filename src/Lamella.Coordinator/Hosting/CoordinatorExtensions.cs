@@ -18,7 +18,7 @@ internal static class CoordinatorExtensions
         services.AddOptions<CoordinatorOptions>().Configure(configure).Validate(o => CoordinatorFolder.Open(o.Folder) is not null)
             .ValidateOnStart();
         services.TryAddSingleton(TimeProvider.System);
-        services.TryAddSingleton(ProtocolVersion.Current);
+        services.TryAddSingleton(ProgramVersion.Current);
         services.AddStores().AddSites();
         services.AddSingleton(s => new GuestSocket(GuestSocket.Console, s.GetRequiredService<CoordinatorFolder>().Root));
         services.AddSingleton<CoordinatorHealth>().AddHealthChecks().AddCheck<CoordinatorHealthCheck>("coordinator");
@@ -36,8 +36,6 @@ internal static class CoordinatorExtensions
         routes.MapHealthChecks("/health");
         routes.OnGet("/health/findings", async (CoordinatorHealth health, CoordinatorSettings settings) =>
             new HealthReport(settings.Federation, await health.CheckAsync()));
-        routes.OnPost("/formats", (FormatRequest request, CoordinatorAdministration people, HttpContext call) =>
-            people.AssumeFormat(request, LocalCaller.AccountOf(call)));
         routes.MapForGuest(GuestSocket.Console).MapShared();
     }
 
@@ -94,7 +92,7 @@ internal static class CoordinatorExtensions
         services.AddSingleton<SharedEncoders>();
         services.AddSingleton<CoordinatorKeys>().AddSingleton<CoordinatorFaults>().AddSingleton<BackgroundJobRunner>();
         services.AddListener<CoordinatorMetrics>().AddListener<RoundSpans>().AddListener<LedgerLog>().AddListener<SiteConnections>()
-            .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<FormatGuard>().AddListener<RoundHistory>();
+            .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<RoundHistory>();
         return services.AddSingleton(s => new CoordinatorDependencies
         {
             Federation = s.GetRequiredService<CoordinatorSettings>().Federation,
@@ -106,7 +104,6 @@ internal static class CoordinatorExtensions
             Connections = s.GetRequiredService<SiteConnections>(),
             Time = s.GetRequiredService<TimeProvider>(),
             GetPendingBlobs = s.GetRequiredService<ArrivedFiles>().List,
-            RequireReadable = s.GetRequiredService<FormatGuard>().RequireReadable,
         });
     }
 
@@ -116,7 +113,7 @@ internal static class CoordinatorExtensions
             s => new Invitations(s.GetRequiredService<CoordinatorFolder>().Invitations, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(new ConnectionLimits(TimeProvider.System)).AddSingleton<EnrolmentHandler>()
             .AddSingleton<ISiteInbox, SiteInbox>();
-        services.AddSingleton<KnownPrograms>().AddSingleton<StoppedSites>().AddSingleton<VersionHealth>();
+        services.AddSingleton<StoppedSites>();
         services.AddSingleton<ISiteFiles>(s =>
         {
             var (host, blobs) = (s.GetRequiredService<CoordinatorHost>(), s.GetRequiredService<FileBlobStore>());

@@ -23,9 +23,6 @@ internal sealed class CoordinatorFolder
 
     public string Invitations => PathOf("invitations.json");
 
-    /// <summary>Gets the file with what is known about the sites' programs.</summary>
-    internal string KnownPrograms => PathOf("site-programs.json");
-
     /// <summary>Gets the file with the addresses of hospitals and researchers.</summary>
     internal string Contacts => PathOf("contacts.json");
 

@@ -5,7 +5,7 @@ namespace Lamella.Coordinator;
 /// </summary>
 /// <param name="enrolment">Provides the authority.</param>
 internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, SiteConnections connections, CoordinatorFolder folder,
-    EnrolmentHandler enrolment, VersionHealth versions, Mailer mail, TimeProvider time)
+    EnrolmentHandler enrolment, StoppedSites stopped, Mailer mail, TimeProvider time)
 {
     /// <summary>How long the coordinator's thread may take to answer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -25,7 +25,8 @@ internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, Sit
         CheckDisk(),
         CheckMachines(),
         CheckSites(),
-        .. versions.Check(host.State, enrolment.ListTooOld()),
+        CheckCopies(),
+        CheckVersions(),
         CheckAuthority(),
         mail.Health,
     ];
@@ -87,6 +88,25 @@ internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, Sit
             ? new("sites", HealthVerdict.Pass, $"{connections.Connected.Count} of {enrolled.Count} are connected.")
             : new("sites", HealthVerdict.Warn, $"Not connected: {string.Join(", ", missing)}.",
                 "Call these hospitals and ask them to run: ./lamella site health FOLDER");
+    }
+
+    private HealthFinding CheckCopies() => stopped.List() is { Count: > 0 } sites
+        ? new("copies", HealthVerdict.Warn,
+            $"Stopped accepting the ledger: {string.Join(", ", sites.Select(s => $"{s.Site} (after entry {s.Index})"))}.",
+            "Ask these hospitals to run: ./lamella site status FOLDER", ErrorCodes.SiteStopped)
+        : new("copies", HealthVerdict.Pass, "No connected site has stopped.");
+
+    private HealthFinding CheckVersions()
+    {
+        var enrolled = host.State.Sites.Values.Where(s => !s.IsRemoved).Select(s => s.Site);
+        bool HasOtherRelease(SiteId site) =>
+            connections.GetRefusal(site)?.StartsWith(ErrorCodes.VersionRefused, StringComparison.Ordinal) is true;
+
+        var refused = enrolled.Where(HasOtherRelease).ToList();
+        return refused.Count == 0
+            ? new("versions", HealthVerdict.Pass, "No site was refused for its release.")
+            : new("versions", HealthVerdict.Warn, $"Refused, because they run another release: {string.Join(", ", refused)}.",
+                ProgramVersion.Remedy, ErrorCodes.VersionRefused);
     }
 
     /// <summary>Checks that the disk is writable and has space for an update of each site.</summary>

@@ -59,9 +59,6 @@ internal static partial class CoordinatorLog
     [LoggerMessage(2020, LogLevel.Warning, "A statement in the name of {Site} was refused: {Code} {Reason}")]
     public static partial void StatementRefused(this ILogger log, SiteId site, string code, LogText reason);
 
-    [LoggerMessage(2021, LogLevel.Information, "{Site} is assumed to read ledger format {Format} (account {Account}).")]
-    public static partial void FormatAssumed(this ILogger log, SiteId site, int format, LogText account);
-
     [LoggerMessage(2030, LogLevel.Information, "Study {Study} was proposed by {Person} (account {Account}).")]
     public static partial void StudyProposed(this ILogger log, LogText study, LogText person, LogText account);
 

@@ -10,7 +10,7 @@ namespace Lamella.Coordinator;
 /// <param name="invitations">The join codes.</param>
 internal sealed class EnrolmentHandler(
     CoordinatorSettings settings, CoordinatorKeys keys, Invitations invitations, CoordinatorHost host, TimeProvider time,
-    KnownPrograms programs, FormatGuard guard, ILogger<EnrolmentHandler> log) : IEnrolmentHandler
+    ILogger<EnrolmentHandler> log) : IEnrolmentHandler
 {
     private readonly ConcurrentDictionary<SiteId, DateTimeOffset> expiries = [];
     private readonly ConcurrentDictionary<string, bool> issued = new(StringComparer.Ordinal);
@@ -29,10 +29,6 @@ internal sealed class EnrolmentHandler(
 
     /// <summary>Lists the sites that have joined and wait for admission, in site-id order, each with its key.</summary>
     public IReadOnlyList<(SiteId Site, string PublicKey)> Waiting() => [.. invitations.Used().Where(i => !IsInForce(i.Site, i.PublicKey))];
-
-    /// <summary>Lists those of them that cannot be admitted, because their program cannot read the ledger.</summary>
-    public IReadOnlyList<SiteId> ListTooOld() =>
-        [.. Waiting().Where(w => guard.FindUnreadable(w.Site, programs.Of(w.PublicKey), host.State) is not null).Select(w => w.Site)];
 
     /// <summary>Gets the six words of a site's key in this federation.</summary>
     public string WordsOf(string publicKey) => SixWords.Of(Convert.FromBase64String(publicKey), Authority.RawData);
@@ -83,16 +79,10 @@ internal sealed class EnrolmentHandler(
         });
     }
 
-    public Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request) =>
-        JoinAsync(site, secret, request, new ProtocolVersion(1, 1, ""));
-
-    public Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request,
-        ProtocolVersion versions)
+    public Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request)
     {
         var key = Convert.ToBase64String(SigningRequest.KeyOf(request.Span).ExportSubjectPublicKeyInfo());
         invitations.Use(site, secret.Span, key);
-        // A refused site keeps its key, with which it can use the code again after its upgrade.
-        guard.RequireReader(new SiteId(site), programs.Record(key, versions), host.State);
         log.SiteJoined(new SiteId(site));
         return Task.FromResult(Issue(new SiteId(site), request.Span));
     }

@@ -1,13 +1,10 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Passes what sites send to the coordinator.</summary>
-internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connections, KnownPrograms programs, FormatGuard guard,
-    StoppedSites stopped, ContactBook book) : ISiteInbox, IContactInbox
+internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connections, StoppedSites stopped, ContactBook book)
+    : ISiteInbox, IContactInbox
 {
     private readonly Dictionary<SiteId, SiteReport> reported = [];
-
-    public void AcceptVersions(SiteId site, ProtocolVersion versions) =>
-        guard.RequireReader(site, programs.Record(host.State.Sites[site].PublicKey, versions), host.State);
 
     public void OnConnected(ISiteStream stream, Head head)
     {

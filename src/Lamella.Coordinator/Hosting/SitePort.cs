@@ -77,7 +77,7 @@ internal sealed class SitePort(
             .AddSingleton(services.GetRequiredService<TimeProvider>());
         builder.Services.AddSingleton(services.GetRequiredService<ISiteInbox>()).AddSingleton(services.GetRequiredService<ISiteFiles>())
             .AddSingleton<IEnrolmentHandler>(enrolment);
-        builder.Services.AddCoordinatorServices(services.GetRequiredService<ProtocolVersion>(),
+        builder.Services.AddCoordinatorServices(services.GetRequiredService<ProgramVersion>(),
             services.GetRequiredService<CoordinatorFaults>().Report);
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.WebHost.ConfigureKestrel(kestrel =>

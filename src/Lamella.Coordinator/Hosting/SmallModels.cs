@@ -7,7 +7,7 @@ internal sealed class SmallModels(IBlobStore blobs, SiteConnections connections,
 {
     public void OnEvent(LedgerEvent e, FederationState state, bool isNew)
     {
-        if (!isNew || e is not ModelPublished { Bytes: <= ProtocolVersion.MaxSmallFileBytes } published)
+        if (!isNew || e is not ModelPublished { Bytes: <= SmallFiles.MaxFileBytes } published)
             return;
         var run = state.RunOf(published.Run);
 

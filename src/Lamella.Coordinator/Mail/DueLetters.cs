@@ -49,7 +49,7 @@ internal sealed class DueLetters(FederationState state, KnownContacts contacts, 
             // Connections and jobs often recover by themselves.
             WaitKind.Silence or WaitKind.Failure => wait.IsBlocking && hasLasted,
 
-            // A site first says whether it can answer, unless it is away or outdated.
+            // A site first says whether it can answer, unless it is away.
             WaitKind.TissueReview => hasLasted || state.Studies[wait.Study].TissueReports.ContainsKey(new SiteId(wait.Site)),
 
             // A refusal is among the news.

@@ -23,12 +23,6 @@ internal sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimeP
     /// <summary>Gets or sets the action that receives every event after it is stored, including events of earlier starts.</summary>
     public Action<LedgerEvent, FederationState>? EventAppended { get; set; }
 
-    /// <summary>
-    /// Gets the check of every new event, with the state after it. It throws <see cref="ErrorCodes.SiteOutdated"/> to hold back an event
-    /// that would stop a site. Null: all sites run this program.
-    /// </summary>
-    internal Action<LedgerEvent, FederationState>? RequireReadable { get; init; }
-
     /// <summary>Replays the stored entries.</summary>
     /// <exception cref="LamellaException">An entry is invalid.</exception>
     public void Replay()
@@ -113,9 +107,8 @@ internal sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimeP
 
     private void AppendEntry(LedgerEntry entry, LedgerEvent e)
     {
-        var (before, after) = (State, State.Apply(e, entry.Time, entry.ToHead()));
-        RequireReadable?.Invoke(e, after);
-        State = after;
+        var before = State;
+        State = State.Apply(e, entry.Time, entry.ToHead());
         batch.Add((entry, e, State));
         if (!isTogether)
             CommitBatch(before);

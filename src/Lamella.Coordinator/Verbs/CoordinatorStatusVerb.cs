@@ -35,7 +35,7 @@ internal static class CoordinatorStatusVerb
         {
             var state = site.Removal is { } removal ? $"revoked: {removal}"
                 : site.Suspicion ?? (site.IsConnected ? "connected" : "not connected");
-            output.WriteLine($"  {site.Site.PadRight(width)}  {state}{(site.Program is null ? "" : $"; Lamella {site.Program}")}"
+            output.WriteLine($"  {site.Site.PadRight(width)}  {state}"
                 + (site.LastRefusal is { } refusal ? TerminalAlert.In(output, $"; REFUSED {refusal}") : ""));
             output.WriteLine($"  {"".PadRight(width)}  {site.Words}");
         }

@@ -12,7 +12,6 @@ internal static class CoordinatorVerb
         CoordinatorInviteVerb.Create(),
         CoordinatorAdmitVerb.Create(),
         CoordinatorRevokeVerb.Create(),
-        CoordinatorAssumeFormatVerb.Create(),
         CoordinatorMailVerb.Create(),
         CoordinatorStatusVerb.Create(),
         CoordinatorHealthVerb.Create(),

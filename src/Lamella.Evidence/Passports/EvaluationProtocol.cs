@@ -20,7 +20,7 @@ internal static class EvaluationProtocol
     public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)
     {
         var analyses = trained.Analyses ?? new AnalysesSpec();
-        return RemoveRetired(Strip(trained, strategy, name, sites, start)) with
+        return RetiredStudies.RemoveKeys(Strip(trained, strategy, name, sites, start)) with
         {
             SecureAggregation = new SecureAggregationSpec(),
             Analyses = analyses with { EarlierModel = null, Version = AnalysesSpec.NewestVersion, Exact = true },
@@ -61,31 +61,4 @@ internal static class EvaluationProtocol
             Start = start,
             Updates = null,
         };
-
-    /// <summary>Removes the retired keys that only said how the model was trained. Its inputs keep their scale.</summary>
-    private static StudyProtocol RemoveRetired(StudyProtocol test)
-    {
-        var strategy = test.Strategies[0] switch
-        {
-            CyclicSpec cyclic => new FedAvgSpec { Name = cyclic.Name },
-            LbfgsSpec { ChooseRidge: true } choosing => choosing with { BlendRidge = true },
-            var other => other,
-        };
-
-        // Reusable and noisy sums have one layout.
-        var bags = test.Inputs.Bags;
-        if (bags?.Standardise == Standardisation.Reusable)
-            bags = bags with { Standardise = Standardisation.Noisy };
-        return test with
-        {
-            Strategies = [strategy],
-            Inputs = test.Inputs with { Bags = bags, SmallestGroup = null },
-            Training = test.Training with { UpdatePrecision = null },
-            Reporting = test.Reporting with { ProbabilityBins = null },
-            Tune = null,
-            Aggregation = null,
-            Late = null,
-            NormFactor = null,
-        };
-    }
 }

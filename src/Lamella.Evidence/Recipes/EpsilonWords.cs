@@ -67,7 +67,8 @@ internal class EpsilonWords(TrainingPlan plan)
     public virtual string DescribeModel(ReportModel report)
     {
         var promise = $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {plan.Recipe.DescribeGuarantee()}";
-        return string.Join(' ', [promise, Disclosure.DescribeCounts(plan.Study), .. DescribeAttempts(report.Attempts)]);
+        const string Counts = "The numbers of training patients have noise, and are rounded up.";
+        return string.Join(' ', [promise, Counts, .. DescribeAttempts(report.Attempts)]);
     }
 
     private string DescribeReliance(NoiseReliance reliance, int attempts)

@@ -3,11 +3,7 @@ namespace Lamella.Federation;
 /// <summary>Lists every kind of message that leaves a site. The wire contract has no other fields.</summary>
 internal static class EgressKinds
 {
-    private static readonly ImmutableArray<EgressField> Versions =
-    [
-        new("lowest", "lowest supported protocol version"), new("highest", "highest supported protocol version"),
-        new("program", "version of the program"), new("ledger_format", "newest ledger format that the program reads"),
-    ];
+    private static readonly EgressField Program = new("program", "version of the program");
 
     private static readonly ImmutableArray<EgressField> Head = [new("head.index", "last entry of the site's copy of the ledger"),
         new("head.hash", "hash of that entry")];
@@ -16,13 +12,13 @@ internal static class EgressKinds
 
     /// <summary>Exchanges a join code for a certificate.</summary>
     public static EgressKind Join { get; } = new("join",
-        [.. Versions, new("site", "name of the site"), new("secret", "secret of the join code"), CertificateRequest], 4 << 10, false);
+        [Program, new("site", "name of the site"), new("secret", "secret of the join code"), CertificateRequest], 4 << 10, false);
 
     /// <summary>Requests a new certificate.</summary>
     public static EgressKind Renew { get; } = new("renew", [CertificateRequest], 4 << 10, false);
 
     /// <summary>Opens a connection.</summary>
-    public static EgressKind Hello { get; } = new("hello", [.. Versions, .. Head], 512, true);
+    public static EgressKind Hello { get; } = new("hello", [Program, .. Head], 512, true);
 
     /// <summary>Reports the site's status.</summary>
     public static EgressKind Report { get; } = new(

@@ -62,19 +62,6 @@ internal static class EventEncoding
         return Encode(e).AsSpan().SequenceEqual(body) ? e : throw Unreadable("it is not in canonical form.");
     }
 
-    /// <summary>Reads an event of a verified ledger; null if this program cannot read it, as in a study that a site skips.</summary>
-    public static LedgerEvent? DecodeIfKnown(ReadOnlySpan<byte> body)
-    {
-        try
-        {
-            return Decode(body);
-        }
-        catch (LamellaException)
-        {
-            return null;
-        }
-    }
-
     /// <summary>Reads an event. A protocol that has the proposed hash must be readable too; the fold rejects any other.</summary>
     internal static LedgerEvent DecodeWithProtocol(ReadOnlySpan<byte> body)
     {

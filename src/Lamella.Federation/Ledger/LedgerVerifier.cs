@@ -39,8 +39,7 @@ internal sealed class LedgerVerifier
         var content = entry.ContentHash;
         VerifyHash(entry, content);
         VerifyOrder(entry, e);
-        if (e is not (SkippedEvent or SkippedStatement))
-            VerifyCanonicalForm(entry, e);
+        VerifyCanonicalForm(entry, e);
         VerifySignature(entry, content, KeyOf(entry, e));
     }
 

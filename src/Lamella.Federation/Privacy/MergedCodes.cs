@@ -35,8 +35,8 @@ internal sealed class MergedCodes
     /// <summary>Gets the warning for a protocol that does not merge them; null if it does, or if none of its codes is affected.</summary>
     public static string? FindWarning(StudyProtocol study, Func<Variable, bool> mayLoseCode)
     {
-        var countsCodes = study.IsRetired ? study is { SecureAggregation: not null, Privacy: null } : study.Plan.CountsCodes;
-        if (!countsCodes || study.SecureAggregation?.MergeRareCodes is true)
+        var dropsCodes = study.IsRetired ? RetiredStudies.DropsRareCodes(study) : study.Plan.CountsCodes && !study.Plan.MergesRareCodes;
+        if (!dropsCodes)
             return null;
         var affected = ListMergeable(study.Dictionary, study.Inputs.Clinical).Where(mayLoseCode).Select(v => v.Name).ToList();
         if (affected.Count == 0)

@@ -41,9 +41,6 @@ internal sealed record FederationState
     /// <summary>Gets the runs that have not ended, in the order of their requests.</summary>
     public ImmutableArray<RunId> OpenRuns { get; init; } = [];
 
-    /// <summary>Gets the hashes of the studies whose rules this reader does not check; see <see cref="Read"/>.</summary>
-    public ImmutableSortedSet<string> SkippedStudies { get; private init; } = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
-
     /// <summary>Gets the transition table of runs and rounds.</summary>
     public RoundStateMachine StateMachine { get; init; } = RoundStateMachine.Default;
 
@@ -56,13 +53,6 @@ internal sealed record FederationState
     /// <param name="head">The head after it.</param>
     public FederationState Apply(LedgerEvent e, long time, Head head) =>
         StudyTimes.Record(Fold(e, time, head), e, time) with { Head = head, Time = time };
-
-    /// <summary>
-    /// Reads the next entry for a site. If this program cannot read a study that does not name the site, the study's events are replaced:
-    /// chain, signatures, statement numbers and heads are still verified, the study's rules are not.
-    /// </summary>
-    /// <exception cref="LamellaException">The site cannot skip an unreadable entry (<see cref="ErrorCodes.LedgerUnreadable"/>).</exception>
-    public LedgerEvent Read(LedgerEntry entry, SiteId site) => SkippedEntries.Read(this, entry, site);
 
     /// <summary>Gets a run, which must exist.</summary>
     public RunState RunOf(RunId run) => Runs.GetValueOrDefault(run) ?? throw Broken($"Unknown run: {run.ToText()}.");
@@ -117,7 +107,6 @@ internal sealed record FederationState
             SiteSuspected suspected => WithSite(SiteOf(suspected.Site) with { SuspicionReason = suspected.Reason }),
             SiteReturned returned => WithSite(SiteOf(returned.Site) with { SuspicionReason = null }),
             StatementRefused or StorageRecovered => this,
-            SkippedEvent skipped => Skip(skipped.Study),
             StudyProposed proposed => Propose(proposed, time),
             QuestionAsked asked => Ask(asked, time),
             StudyCancelled cancelled => WithStudy(StudyNamed(cancelled.Study) is { Cancellation: null } study
@@ -170,8 +159,6 @@ internal sealed record FederationState
         {
             case HeadSeen:
                 return this;
-            case SkippedStatement skipped:
-                return Skip(skipped.Study);
             case StudyApproved approved:
                 if (StudyNamed(approved.Study).Proposal.Purpose != approved.Purpose)
                     throw Invalid($"{approved.Site} approves a purpose that was not proposed.");
@@ -347,9 +334,6 @@ internal sealed record FederationState
     private ImmutableArray<RunId> FindRuns(StartSpec? start) => start is null ? []
         : [.. Runs.Values.Where(r => r.IsScorable && (r.Model == start.Model || r.Model == start.Origin))
             .SelectMany(r => StudyOf(r.Run).ModelRuns.Prepend(r.Run)).Distinct()];
-
-    private FederationState Skip(string study) =>
-        this with { SkippedStudies = SkippedStudies.Add(study), OpenRuns = OpenRuns.RemoveAll(run => run.ProtocolSha256 == study) };
 
     public FederationState Queue(RunQueued queued)
     {

@@ -49,18 +49,6 @@ internal static class Disclosure
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
     public static string DescribeGuarantee(StudyProtocol protocol) => protocol.Plan.Recipe.DescribeGuarantee();
 
-    /// <summary>Describes what hid the hospitals' numbers of training patients in a study with differential privacy.</summary>
-    internal static string DescribeCounts(StudyProtocol protocol)
-    {
-        // The ledger does not record the sites' versions. But every release that reads this format adds the noise.
-        const int FormatWithNoisyCounts = 4;
-        var names = WrittenNames.OfProtocol(Encoding.UTF8.GetString(ProtocolEncoding.Encode(protocol)));
-        if (names.Any(name => FormatNames.FormatOf(name) >= FormatWithNoisyCounts))
-            return "The numbers of training patients have noise, and are rounded up.";
-        return "The numbers of training patients are rounded up. The guarantee covers the number of a hospital only if it trained with "
-            + "Lamella 0.3.0 or later, which also adds noise to it.";
-    }
-
     /// <summary>Says what a guarantee leaves to learn about a patient who is known to take part.</summary>
     internal static string DescribeOutcomes(double cost)
     {

@@ -24,9 +24,9 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
     public IReadOnlyCollection<string> PurgedStudies => purged;
 
     /// <summary>Gets whether an entry is based on the patient.</summary>
-    public bool IsAffected(LedgerEntry entry) => Rests(EventEncoding.DecodeIfKnown(entry.Body.AsSpan()));
+    public bool IsAffected(LedgerEntry entry) => Rests(EventEncoding.Decode(entry.Body.AsSpan()));
 
-    private bool Rests(LedgerEvent? e)
+    private bool Rests(LedgerEvent e)
     {
         switch (e)
         {

@@ -22,7 +22,7 @@ internal static class EgressAudit
         var (isOwn, others) = (true, 0);
         foreach (var entry in ledger)
         {
-            if (keys is not null && entry.Signer.Site is null && EventEncoding.DecodeIfKnown(entry.Body.AsSpan()) is SiteEnrolled enrolled
+            if (keys is not null && entry.Signer.Site is null && EventEncoding.Decode(entry.Body.AsSpan()) is SiteEnrolled enrolled
                 && enrolled.Site == site)
                 isOwn = keys.Contains(enrolled.PublicKey);
             if (entry.Signer != Signer.Of(site))

@@ -19,15 +19,12 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
     /// <summary>Creates the gate without connecting.</summary>
     /// <param name="log">The egress log; the caller disposes it.</param>
     /// <param name="proxy">The hospital's proxy; null for none.</param>
-    /// <param name="versions">The supported protocol versions; null for this program's.</param>
     public EgressGate(SiteIdentity identity, EgressLog log, SitePolicies policy, TimeProvider time,
-        IWebProxy? proxy, ProtocolVersion? versions = null)
+        IWebProxy? proxy)
     {
         (this.identity, this.log, this.proxy) = (identity, log, proxy);
         rules = new EgressRules(policy, time);
-        line = new SiteConnection(identity, time,
-            proxy)
-        { Versions = versions ?? ProtocolVersion.Current, OnHello = bytes => log.Count(EgressKinds.Hello, "", bytes) };
+        line = new SiteConnection(identity, time, proxy) { OnHello = bytes => log.Count(EgressKinds.Hello, "", bytes) };
         blobs = new BlobTransfer(identity, time, proxy)
         {
             Connection = line,
@@ -42,11 +39,8 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
     /// <summary>Gets how far this machine's clock was ahead of the coordinator's at the last connection; null when unknown.</summary>
     public TimeSpan? ClockAhead => line.ClockAhead;
 
-    /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
-    internal ProtocolVersion? CoordinatorVersions => line.CoordinatorVersions;
-
     /// <summary>Gets whether small files can travel with their statement. Under a bandwidth limit they are uploaded at its pace.</summary>
-    internal bool CanCarryFiles => line.HasBodies && !HasBandwidthLimit;
+    internal bool CanCarryFiles => !HasBandwidthLimit;
 
     /// <summary>Gets whether the policy limits the speed of a transfer.</summary>
     internal bool HasBandwidthLimit => blobs.GetMaxBytesPerSecond() is not null;

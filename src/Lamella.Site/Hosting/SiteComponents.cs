@@ -11,9 +11,6 @@ internal sealed record SiteComponents(SiteFolder Folder, SiteIdentity Identity, 
     /// <summary>Gets the hospital's proxy; null for none.</summary>
     public IWebProxy? Proxy { get; init; }
 
-    /// <summary>Gets the supported protocol versions; null for this program's.</summary>
-    public ProtocolVersion? ProtocolVersions { get; init; }
-
     /// <summary>Gets the meter that receives the site's health.</summary>
     public Meter Meter { get; init; } = new(SiteHost.MeterName);
 }

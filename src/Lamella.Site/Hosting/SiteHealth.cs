@@ -10,7 +10,7 @@ internal static class SiteHealth
         WithFolder(Connection(site, host), site.Folder),
         agent.StopReason is { } stopped ? HealthFinding.Of("ledger", stopped)
             : new("ledger", HealthVerdict.Pass, $"The site's copy is valid up to entry {agent.Head.Index + 1}."),
-        Version(site.ProtocolVersions ?? ProtocolVersion.Current, host.CoordinatorVersions, agent.View.SkippedStudies.Count),
+        new("version", HealthVerdict.Pass, $"This site runs Lamella {ProgramVersion.Current.Text}."),
         Records(site, agent.View),
         Work(agent, site.Worker),
         agent.LastBlockedUpdate is { } held ? HealthFinding.Of("approval", held)
@@ -57,18 +57,6 @@ internal static class SiteHealth
 
     private static HealthFinding WithFolder(HealthFinding finding, SiteFolder folder) =>
         finding with { Remedy = CommandFolder.Fill(finding.Remedy, "site", folder.FullName) };
-
-    private static HealthFinding Version(ProtocolVersion own, ProtocolVersion? coordinator, int skipped)
-    {
-        var found = $"This site runs Lamella {own.Program} and reads ledger format {own.LedgerFormat}."
-            + (skipped == 0 ? "" : $" Studies of other sites that it cannot read and skips: {skipped}.");
-        return coordinator?.LedgerFormat > own.LedgerFormat
-            ? new("version", HealthVerdict.Warn,
-                $"{found} The coordinator writes format {coordinator.LedgerFormat}; this site cannot take part in studies that need it.",
-                $"Upgrade the site to Lamella {new LogText(coordinator.Program)} (docs/guides/administrator/upgrade.md#mixed-versions).",
-                ErrorCodes.SiteOutdated)
-            : new("version", HealthVerdict.Pass, found);
-    }
 
     private static HealthFinding Work(SiteAgent agent, SiteWorker worker) => agent.IsPaused
         ? new HealthFinding("work", HealthVerdict.Warn, "New work is paused.").With(new NextStep("Resume", "site resume"))

@@ -36,7 +36,7 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
         stores = new SiteStores(folder, time);
         mailbox = new Mailbox(fault => Faults.Report(SiteFaults.Program, fault));
         gate = new EgressGate(identity, stores.EgressLog, components.Policies, time,
-            components.Proxy, components.ProtocolVersions);
+            components.Proxy);
         dispatcher = new StatementDispatcher(gate,
             (statement, _) => statement is UpdateSubmitted update ? components.Worker.FileOf(update) : null, Faults);
         agent = new SiteAgent(new SiteAgentDependencies
@@ -73,9 +73,6 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
 
     /// <summary>Gets why the site is not connected; null while it is, or before the first attempt.</summary>
     public LamellaException? Disconnection { get; private set; }
-
-    /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
-    internal ProtocolVersion? CoordinatorVersions => gate.CoordinatorVersions;
 
     /// <summary>Gets whether another machine has just tried to connect as this site. Read it on the agent's thread.</summary>
     internal bool HasDuplicate => components.Time.GetUtcNow() < duplicatedAt + OpenStreams.WarningTime;

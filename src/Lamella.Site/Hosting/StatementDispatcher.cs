@@ -34,7 +34,7 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, S
             var files = StatementFile.ListOf(statement.Statement);
             if (files.All(uploaded.Contains))
                 SendNow(statement, []);
-            else if (files.Sum(file => file.Bytes) <= ProtocolVersion.MaxSmallFileBytes && gate.CanCarryFiles
+            else if (files.Sum(file => file.Bytes) <= SmallFiles.MaxFileBytes && gate.CanCarryFiles
                 && !ReferenceEquals(statement, missingFor))
                 SendNow(statement, files);
             else if (!isUploading)

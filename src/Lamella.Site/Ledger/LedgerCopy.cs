@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Manages a site's full copy of the ledger. Each entry is verified, including signatures and rules, and compared with the heads that other
 /// sites have signed, so a rewritten or forked history is detected. Entries are stored durably before the site signs anything that names
-/// them; the coordinator sends lost ones again. <see cref="FederationState.Read"/> says which studies' rules are skipped.
+/// them; the coordinator sends lost ones again.
 /// </summary>
 internal sealed class LedgerCopy
 {
@@ -23,7 +23,7 @@ internal sealed class LedgerCopy
     {
         (this.store, this.owner, this.site, this.publicKey) = (store, owner, site, publicKey);
         foreach (var entry in store.Read(0))
-            State = Next(State, entry, State.Read(entry, site));
+            State = Next(State, entry, EventEncoding.DecodeEntry(entry));
     }
 
     /// <summary>
@@ -57,7 +57,7 @@ internal sealed class LedgerCopy
 
                 if (entry.Index > state.Head.Index + 1)
                     continue;
-                var e = state.Read(entry, site);
+                var e = EventEncoding.DecodeEntry(entry);
                 // A8 verify the copy
                 state = Next(state, entry, e);
                 kept.Add(entry);

@@ -14,7 +14,7 @@ internal sealed class StudyTraces
     public StudyTraces(IEnumerable<LedgerEntry> ledger, SiteId site)
     {
         foreach (var entry in ledger)
-            Add(EventEncoding.DecodeIfKnown(entry.Body.AsSpan()), site, entry.Time);
+            Add(EventEncoding.Decode(entry.Body.AsSpan()), site, entry.Time);
     }
 
     /// <summary>
@@ -40,7 +40,7 @@ internal sealed class StudyTraces
         return own;
     }
 
-    private void Add(LedgerEvent? e, SiteId site, long time)
+    private void Add(LedgerEvent e, SiteId site, long time)
     {
         switch (e)
         {

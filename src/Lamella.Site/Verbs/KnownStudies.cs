@@ -29,7 +29,7 @@ internal static class KnownStudies
             return [];
         using var ledger = LedgerSource.Open(place.Ledger);
         var me = SiteIdentity.SiteOf(place.Identity);
-        var state = ledger.Aggregate(FederationState.Empty, (s, entry) => s.Apply(s.Read(entry, me), entry.Time, entry.ToHead()));
+        var state = ledger.Aggregate(FederationState.Empty, (s, entry) => s.Apply(entry));
         return isApproved ? [.. GetApproved(state, me, TimeProvider.System.GetUtcNow())]
             : [.. state.Studies.Values.Where(s => s.Protocol.Sites.Any(x => x.Id == me) && state.StatusOf(s).IsOpen())
                 .Select(s => s.Protocol)];

@@ -30,10 +30,7 @@ internal sealed class BlobTransfer : IDisposable
     /// <summary>Gets the current speed limit in bytes per second, for either direction; null: unlimited.</summary>
     public Func<long?> GetMaxBytesPerSecond { get; init; } = () => null;
 
-    /// <summary>
-    /// Gets the site's stream, which negotiates the version of the protocol and brings small files; null: version 1, which every
-    /// coordinator serves.
-    /// </summary>
+    /// <summary>Gets the site's stream, which brings small files; null for none.</summary>
     public SiteConnection? Connection { get; init; }
 
     /// <summary>Downloads a blob into a file, resumes a partial one, and checks the result against its hash.</summary>
@@ -99,20 +96,19 @@ internal sealed class BlobTransfer : IDisposable
     public async Task UploadAsync(string sha256, string path, Action<long> onSending, Action onChunkSent, CancellationToken cancellation)
     {
         using var file = File.OpenHandle(path);
-        var (blob, length, there) = (WireMapping.HashToWire(sha256), RandomAccess.GetLength(file), 0L);
+        var (length, there) = (RandomAccess.GetLength(file), 0L);
         var pace = new BandwidthLimiter(GetMaxBytesPerSecond, time);
         await TryUntilDoneAsync(
             async calls =>
             {
-                var request = new Wire.FindRequest { Blob = blob };
-                OnRequest?.Invoke(request.CalculateSize());
-                var found = await calls.FindAsync(request, cancellation);
-                there = found.Whole ? length : found.Length;
+                OnRequest?.Invoke(BodyRoutes.Uploads.Length + sha256.Length);
+                var found = await calls.FindAsync(sha256, cancellation);
+                there = found.IsWhole ? length : found.Length;
                 if (there < 0 || there > length)
                     throw WireMapping.Malformed("the offset is outside the file");
                 onSending(there);
-                if (!found.Whole)
-                    await calls.UploadAsync(new() { Blob = blob, Offset = there, Length = length }, ReadAsync(), cancellation);
+                if (!found.IsWhole)
+                    await calls.UploadAsync(sha256, there, length, ReadAsync(), cancellation);
             },
             () => there,
             cancellation);
@@ -146,17 +142,16 @@ internal sealed class BlobTransfer : IDisposable
     }
 
     /// <summary>Gets a blob from an offset on: from the site's stream if it came there, otherwise by a request.</summary>
-    private IAsyncEnumerable<ReadOnlyMemory<byte>> Request(IBlobCalls calls, string sha256, long offset, CancellationToken cancellation)
+    private IAsyncEnumerable<ReadOnlyMemory<byte>> Request(BlobRequests calls, string sha256, long offset, CancellationToken cancellation)
     {
         if (offset == 0 && Connection?.SmallFiles.Remove(sha256) is { } content)
             return new[] { content }.ToAsyncEnumerable();
-        var request = new Wire.DownloadRequest { Blob = WireMapping.HashToWire(sha256), Offset = offset };
-        OnRequest?.Invoke(request.CalculateSize());
-        return calls.DownloadAsync(request, cancellation);
+        OnRequest?.Invoke(BodyRoutes.PathOf(BodyRoutes.Blobs, sha256, offset).Length);
+        return calls.DownloadAsync(sha256, offset, cancellation);
     }
 
     /// <summary>Gets a connection with the current certificate; replaces it after a renewal.</summary>
-    private IBlobCalls Connect(bool isHttp2Only)
+    private BlobRequests Connect(bool isHttp2Only)
     {
         lock (gate)
         {
@@ -166,7 +161,8 @@ internal sealed class BlobTransfer : IDisposable
                 (channel, dialledWith) = (CoordinatorChannel.Of(identity, proxy), now);
             }
 
-            return Connection is { HasBodies: true } && !isHttp2Only ? new BodyBlobCalls(channel) : new GrpcBlobCalls(channel);
+            // HTTP/1.1 is faster, because it has no flow control of its own.
+            return new BlobRequests(channel.Http, isHttp2Only ? HttpVersion.Version20 : HttpVersion.Version11);
         }
     }
 
@@ -179,7 +175,7 @@ internal sealed class BlobTransfer : IDisposable
         fault is HttpRequestException or IOException { InnerException: IOException or SocketException or HttpProtocolException };
 
     /// <summary>Retries when the connection is lost; progress makes the next pause short.</summary>
-    private async Task TryUntilDoneAsync(Func<IBlobCalls, Task> attempt, Func<long> got, CancellationToken cancellation)
+    private async Task TryUntilDoneAsync(Func<BlobRequests, Task> attempt, Func<long> got, CancellationToken cancellation)
     {
         var backoff = new RetryBackoff();
         var (wasClosed, isHttp2Only) = (false, false);

@@ -80,7 +80,7 @@ internal sealed class CoordinatorChannel : IDisposable
 
     internal GrpcChannel Channel { get; }
 
-    /// <summary>Gets the client for files as HTTP/1.1 bodies, with the same certificates and proxy.</summary>
+    /// <summary>Gets the client for files as HTTP bodies, with the same certificates and proxy.</summary>
     internal HttpClient Http { get; }
 
     /// <summary>Creates a connection with a site's certificate.</summary>
@@ -100,8 +100,9 @@ internal sealed class CoordinatorChannel : IDisposable
     /// <summary>Describes a failed call: the coordinator's own message, or the network's fault.</summary>
     public LamellaException Translate(RpcException fault)
     {
+        // The remedy of another release may not fit this one.
         if (WireFaults.FromWire(fault) is { } told)
-            return told;
+            return told.Code == ErrorCodes.VersionRefused ? new LamellaException(told.Code, told.Fault, ProgramVersion.Remedy) : told;
         if (behind is { } difference)
             return ClockDifference.Describe(-difference, isLeast: true);
         if (rejection is not null)

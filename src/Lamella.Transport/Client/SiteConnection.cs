@@ -25,12 +25,6 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
     private bool redial;
     private Func<DateTimeOffset>? coordinatorTime;
 
-    /// <summary>Gets the protocol versions that this site supports.</summary>
-    public ProtocolVersion Versions { get; init; } = ProtocolVersion.Current;
-
-    /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
-    public ProtocolVersion? CoordinatorVersions { get; private set; }
-
     /// <summary>Receives the size of each hello before it is sent.</summary>
     public Action<long>? OnHello { get; init; }
 
@@ -38,9 +32,6 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
     public TimeSpan? ClockAhead => coordinatorTime is { } there ? time.GetUtcNow() - there() : null;
 
     public bool IsConnected => outgoing is not null;
-
-    /// <summary>Gets whether the last connection agreed on files as HTTP bodies, and on small files in the stream.</summary>
-    public bool HasBodies => CoordinatorVersions?.Highest >= ProtocolVersion.WithBodies;
 
     /// <summary>Gets the files that came in the stream.</summary>
     internal SmallFiles SmallFiles { get; } = new();
@@ -72,8 +63,8 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
     /// <summary>Sends a statement if connected.</summary>
     public void Send(SignedStatement statement) => Send(statement, []);
 
-    /// <summary>Sends a statement with its files if connected; see <see cref="HasBodies"/>.</summary>
-    /// <param name="files">At most <see cref="ProtocolVersion.MaxSmallFileBytes"/> together.</param>
+    /// <summary>Sends a statement with its files if connected.</summary>
+    /// <param name="files">At most <see cref="SmallFiles.MaxFileBytes"/> together.</param>
     public void Send(SignedStatement statement, IEnumerable<ImmutableArray<byte>> files) =>
         outgoing?.TryWrite(new Wire.SiteFrame { Statement = WireMapping.ToWire(statement, files) });
 
@@ -146,9 +137,8 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
             if (!await call.ResponseStream.MoveNext(end.Token)
                 || call.ResponseStream.Current.Welcome is not { } welcome)
                 return new LamellaException(ErrorCodes.VersionRefused, "The coordinator sent an invalid first answer.",
-                    "Install the same version of Lamella on both sides.");
-            Versions.Require(welcome.Protocol, welcome.Program);
-            CoordinatorVersions = new(welcome.Protocol, welcome.Protocol, welcome.Program) { LedgerFormat = welcome.LedgerFormat };
+                    ProgramVersion.Remedy);
+            ProgramVersion.RequireSameRelease(ProgramVersion.Current, new ProgramVersion(welcome.Program));
             writing = WriteAsync(queue.Reader, call.RequestStream, end);
             coordinatorTime = await CoordinatorTimeAsync(call.ResponseHeadersAsync);
             outgoing = queue.Writer;
@@ -198,10 +188,7 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
     {
         Hello = new Wire.Hello
         {
-            Lowest = Versions.Lowest,
-            Highest = Versions.Highest,
-            Program = Versions.Program,
-            LedgerFormat = Versions.LedgerFormat,
+            Program = ProgramVersion.Current.Text,
             Head = WireMapping.ToWire(await events.GetHeadAsync()),
         },
     };
@@ -238,7 +225,7 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
                 events.OnDuplicate();
                 break;
             default:
-                // An unknown frame comes from a newer version; the agreed protocol does not need it.
+                // An unknown frame comes from a later patch of this release, which works without it.
                 break;
         }
     }

@@ -23,10 +23,7 @@ internal static class SiteEnrolment
         {
             var request = new Wire.JoinRequest
             {
-                Lowest = ProtocolVersion.Current.Lowest,
-                Highest = ProtocolVersion.Current.Highest,
-                Program = ProtocolVersion.Current.Program,
-                LedgerFormat = ProtocolVersion.Current.LedgerFormat,
+                Program = ProgramVersion.Current.Text,
                 Site = code.Site.Value,
                 Secret = ByteString.CopyFrom(code.Secret),
                 Request = ByteString.CopyFrom(SigningRequest.Make(key, code.Site.Value)),

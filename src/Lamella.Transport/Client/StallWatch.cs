@@ -3,7 +3,7 @@ using Grpc.Core;
 namespace Lamella.Transport;
 
 /// <summary>
-/// Ends an HTTP/1.1 request when the network makes no progress, as pings do in HTTP/2. The transfer then resumes on a new connection.
+/// Ends a request when the network makes no progress, because HTTP/1.1 has no pings. The transfer then resumes on a new connection.
 /// </summary>
 internal sealed class StallWatch(CancellationToken cancellation) : IDisposable
 {

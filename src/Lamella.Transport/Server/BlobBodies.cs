@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 
 namespace Lamella.Transport;
 
-/// <summary>Sends and receives blobs as HTTP bodies (version 2); a transfer resumes where the last attempt stopped.</summary>
+/// <summary>Sends and receives blobs as HTTP bodies; a transfer resumes where the last attempt stopped.</summary>
 internal sealed class BlobBodies(ISiteFiles files, CallerAuthentication callers, UnexpectedFaultInterceptor bugs)
 {
     private const string Name = "sha256";

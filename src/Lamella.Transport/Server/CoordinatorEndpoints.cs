@@ -14,19 +14,19 @@ internal static class CoordinatorEndpoints
     /// <summary>
     /// Maximum message sizes. Anyone who reaches the port can call enrolment, and a message is in memory before it is read.
     /// </summary>
-    private const int EnrolmentBytes = 16 << 10, FrameBytes = 256 << 10, PieceBytes = PieceBuffer.Bytes + (4 << 10);
+    private const int EnrolmentBytes = 16 << 10, FrameBytes = 256 << 10;
 
     /// <summary>
     /// Adds the services; the host adds <see cref="ISiteInbox"/>, <see cref="ISiteFiles"/>, <see cref="IEnrolmentHandler"/> and a
     /// <see cref="TimeProvider"/>.
     /// </summary>
     /// <param name="services">The host's services.</param>
-    /// <param name="versions">The supported protocol versions.</param>
+    /// <param name="version">The coordinator's version.</param>
     /// <param name="onFault">Receives unexpected exceptions.</param>
-    public static IServiceCollection AddCoordinatorServices(this IServiceCollection services, ProtocolVersion versions,
+    public static IServiceCollection AddCoordinatorServices(this IServiceCollection services, ProgramVersion version,
         Action<Exception> onFault)
     {
-        services.AddSingleton(versions);
+        services.AddSingleton(version);
         services.AddSingleton<CallerAuthentication>().AddSingleton<BlobBodies>().AddSingleton<OpenStreams>();
         services.AddSingleton<IMemoryPoolFactory<byte>, LargeBlockPool>();
         services.AddSingleton(new UnexpectedFaultInterceptor(onFault));
@@ -37,8 +37,7 @@ internal static class CoordinatorEndpoints
                 options.MaxReceiveMessageSize = EnrolmentBytes;
                 options.EnableDetailedErrors = false;
             })
-            .AddServiceOptions<FederationService>(options => options.MaxReceiveMessageSize = FrameBytes)
-            .AddServiceOptions<BlobService>(options => options.MaxReceiveMessageSize = PieceBytes);
+            .AddServiceOptions<FederationService>(options => options.MaxReceiveMessageSize = FrameBytes);
         return services;
     }
 
@@ -47,9 +46,7 @@ internal static class CoordinatorEndpoints
         endpoints.Use(CodedErrors.AddAsync);
         endpoints.MapGrpcService<EnrolmentService>();
         endpoints.MapGrpcService<FederationService>();
-        endpoints.MapGrpcService<BlobService>();
-        if (endpoints.Services.GetRequiredService<ProtocolVersion>().Highest >= ProtocolVersion.WithBodies)
-            endpoints.Services.GetRequiredService<BlobBodies>().Map(endpoints);
+        endpoints.Services.GetRequiredService<BlobBodies>().Map(endpoints);
     }
 
     /// <summary>Serves HTTP/2 for calls and HTTP/1.1 for files on a port; call it after TLS is added.</summary>

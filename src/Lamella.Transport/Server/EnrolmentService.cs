@@ -4,16 +4,15 @@ using Grpc.Core;
 namespace Lamella.Transport;
 
 /// <summary>Enrols sites: the only service that can be called without a certificate.</summary>
-internal sealed class EnrolmentService(IEnrolmentHandler enrolment, CallerAuthentication callers, ProtocolVersion versions)
+internal sealed class EnrolmentService(IEnrolmentHandler enrolment, CallerAuthentication callers, ProgramVersion version)
     : Wire.Enrolment.EnrolmentBase
 {
     public override async Task<Wire.CertificateReply> Join(Wire.JoinRequest request, ServerCallContext context)
     {
         try
         {
-            versions.Negotiate(request.Lowest, request.Highest, request.Program);
-            var reported = new ProtocolVersion(request.Lowest, request.Highest, request.Program) { LedgerFormat = request.LedgerFormat };
-            var certificate = await enrolment.JoinAsync(request.Site, request.Secret.Memory, request.Request.Memory, reported);
+            ProgramVersion.RequireSameRelease(new ProgramVersion(request.Program), version);
+            var certificate = await enrolment.JoinAsync(request.Site, request.Secret.Memory, request.Request.Memory);
             var reply = Reply(certificate);
             (reply.KnownName, reply.Admitted) = (enrolment.FindSiteName(certificate) is not null, enrolment.Find(certificate) is not null);
             return reply;

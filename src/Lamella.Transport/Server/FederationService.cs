@@ -3,7 +3,7 @@ using Grpc.Core;
 namespace Lamella.Transport;
 
 /// <summary>Serves a site's stream: identifies the site, then exchanges frames until the connection or the certificate ends.</summary>
-internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, CallerAuthentication callers, ProtocolVersion versions,
+internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, CallerAuthentication callers, ProgramVersion version,
     OpenStreams open, TimeProvider time) : Wire.Federation.FederationBase
 {
     /// <summary>How long a stream may stay open before the site identifies itself.</summary>
@@ -21,13 +21,10 @@ internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, Call
         try
         {
             var hello = await HelloAsync(stream, requestStream);
-            var version = versions.Negotiate(hello.Lowest, hello.Highest, hello.Program);
+            ProgramVersion.RequireSameRelease(new ProgramVersion(hello.Program), version);
             var head = WireMapping.FromWire(hello.Head);
             await open.ClaimAsync(key, stream);
-            lines.AcceptVersions(site, new(hello.Lowest, hello.Highest, hello.Program) { LedgerFormat = hello.LedgerFormat });
-            var welcome = new Wire.Welcome { Protocol = version, Program = versions.Program, LedgerFormat = versions.LedgerFormat };
-            stream.Protocol = version;
-            stream.Write(new Wire.HubFrame { Welcome = welcome });
+            stream.Write(new Wire.HubFrame { Welcome = new Wire.Welcome { Program = version.Text } });
             lines.OnConnected(stream, head);
             while (await requestStream.ReadNextAsync(stream.Cancellation))
                 await AcceptAsync(stream, requestStream.Current);
@@ -64,7 +61,7 @@ internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, Call
 
     private async Task StoreFilesAsync(SiteId site, Wire.Statement statement)
     {
-        if (statement.Files.Count > StatementFile.MaxCount || statement.Files.Sum(f => f.Length) > ProtocolVersion.MaxSmallFileBytes)
+        if (statement.Files.Count > StatementFile.MaxCount || statement.Files.Sum(f => f.Length) > SmallFiles.MaxFileBytes)
             throw WireMapping.Malformed("too many bytes or files come with a statement");
         try
         {
@@ -97,7 +94,7 @@ internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, Call
             case Wire.SiteFrame.FrameOneofCase.Hello:
                 throw WireMapping.Malformed("hello was sent twice");
             default:
-                // An unknown frame comes from a newer version; the agreed protocol does not need it.
+                // An unknown frame comes from a later patch of this release, which works without it.
                 break;
         }
     }

@@ -18,11 +18,6 @@ internal interface IEnrolmentHandler
     /// <exception cref="LamellaException">The code is invalid.</exception>
     Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request);
 
-    /// <summary>Exchanges a join code for a certificate, given the versions that the site reports.</summary>
-    /// <exception cref="LamellaException">The code is invalid, or the site's program cannot read the ledger.</exception>
-    Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request, ProtocolVersion versions) =>
-        JoinAsync(site, secret, request);
-
     /// <summary>Issues a new certificate for the site's key.</summary>
     Task<X509Certificate2> RenewAsync(SiteId site, ReadOnlyMemory<byte> request);
 

@@ -3,12 +3,6 @@ namespace Lamella.Transport;
 /// <summary>Handles the streams of connected sites. Thread-safe.</summary>
 internal interface ISiteInbox
 {
-    /// <summary>Accepts the versions that a site reports before its stream is added.</summary>
-    /// <exception cref="LamellaException">The site's program cannot read the ledger.</exception>
-    void AcceptVersions(SiteId site, ProtocolVersion versions)
-    {
-    }
-
     /// <summary>Adds a site's stream; it replaces an older one of the same site.</summary>
     void OnConnected(ISiteStream stream, Head head);
 

@@ -9,7 +9,7 @@ internal interface ISiteStream
     void Send(IReadOnlyList<LedgerEntry> entries);
 
     /// <summary>
-    /// Sends a file of at most <see cref="ProtocolVersion.MaxSmallFileBytes"/> that the site will need. It may be dropped; the site then
+    /// Sends a file of at most <see cref="SmallFiles.MaxFileBytes"/> that the site will need. It may be dropped; the site then
     /// downloads it.
     /// </summary>
     /// <returns>Whether it was queued.</returns>

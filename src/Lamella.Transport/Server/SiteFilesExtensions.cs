@@ -1,6 +1,6 @@
 namespace Lamella.Transport;
 
-/// <summary>Starts transfers at an offset, in the same way for every version of the protocol.</summary>
+/// <summary>Starts transfers at an offset.</summary>
 internal static class SiteFilesExtensions
 {
     /// <summary>Opens a blob for a site, at an offset.</summary>

@@ -36,9 +36,6 @@ internal sealed class SiteStream : ISiteStream, IAsyncDisposable
     /// <summary>Gets the address from which the site connects.</summary>
     public required string Origin { get; init; }
 
-    /// <summary>Gets or sets the agreed version of the protocol.</summary>
-    public uint Protocol { get; set; }
-
     /// <summary>Gets a token that is cancelled when the stream has ended.</summary>
     public CancellationToken Cancellation { get; }
 
@@ -47,8 +44,7 @@ internal sealed class SiteStream : ISiteStream, IAsyncDisposable
 
     public void Send(IReadOnlyList<LedgerEntry> entries) => Write(new Wire.HubFrame { Entries = WireMapping.ToWire(entries) });
 
-    public bool Offer(ImmutableArray<byte> file) =>
-        Protocol >= ProtocolVersion.WithBodies && queue.Writer.TryWrite(new Wire.HubFrame { File = WireMapping.Share(file) });
+    public bool Offer(ImmutableArray<byte> file) => queue.Writer.TryWrite(new Wire.HubFrame { File = WireMapping.Share(file) });
 
     /// <summary>Queues a frame, or drops it when the connection is too slow.</summary>
     public void Write(Wire.HubFrame frame) => queue.Writer.TryWrite(frame);

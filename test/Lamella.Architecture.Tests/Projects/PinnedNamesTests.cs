@@ -22,7 +22,7 @@ public sealed class PinnedNamesTests
         "Site.ReleaseRegister+ReleasedScores", "Site.SiteSettings", "Site.WorkerIncident", "Site.StudyApprovals+FirstApproval",
         "Site.StudyApprovals+AnswerLogEntry", "Coordinator.CoordinatorSettings", "Coordinator.Invitations+Entry",
         "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures", "Site.ClusterWorker+Asked",
-        "Worker.TestedPatients", "Coordinator.KnownProgram", "Site.KeyConfirmation",
+        "Worker.TestedPatients", "Site.KeyConfirmation", "Evidence.RetiredResults",
 
         // Files of a console, and its API.
         "Web.PeopleFile+Content", "Storage.ActivityEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",

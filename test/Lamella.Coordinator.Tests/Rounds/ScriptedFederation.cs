@@ -29,9 +29,6 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
     /// <summary>Called when nothing more happens, before the process ends.</summary>
     public Action<FederationCoordinator> AtEnd { get; set; } = _ => { };
 
-    /// <summary>Throws to hold back an event; null: none is.</summary>
-    public Action<LedgerEvent, FederationState>? RequireReadable { get; set; }
-
     public StudyProtocol Protocol
     {
         get
@@ -80,7 +77,6 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
             Jobs = this,
             Connections = this,
             Time = TimeProvider.System,
-            RequireReadable = RequireReadable,
             OnEventAppended = (e, state) =>
             {
                 if (e is not RoundRecorded told)

@@ -24,11 +24,10 @@ public sealed class RareValueTests : TableDraftTests
     }
 
     [Fact]
-    public void A_draft_that_merges_needs_a_new_site_and_an_older_protocol_gets_a_warning()
+    public void A_protocol_that_does_not_merge_gets_a_warning()
     {
         DraftStages();
 
-        Assert.Equal(6, WrittenNames.OfProtocol(Encoding.UTF8.GetString(ProtocolEncoding.Encode(Protocol))).Max(FormatNames.FormatOf));
         Assert.Contains("scores a rare code of extent like", Drafted.Check("--set", "secureAggregation.mergeRareCodes=~").Output);
     }
 

@@ -46,10 +46,7 @@ internal sealed class NetworkFederation : IAsyncDisposable
     public TimeProvider SiteTime { get; init; } = TimeProvider.System;
 
     /// <summary>The versions of the protocol that the coordinator speaks; null: the program's own.</summary>
-    public ProtocolVersion? CoordinatorVersion { get; set; }
-
-    /// <summary>The versions of the protocol that sites speak; null: the program's own.</summary>
-    public ProtocolVersion? SitesSpeak { get; set; }
+    public ProgramVersion? CoordinatorVersion { get; set; }
 
     /// <summary>The hospitals' proxy; null: none.</summary>
     public IWebProxy? Proxy { get; set; }
@@ -100,7 +97,7 @@ internal sealed class NetworkFederation : IAsyncDisposable
 
     /// <summary>A site that has joined starts, whatever stands at the other end.</summary>
     public void StartSiteAlone(string name) =>
-        sites[new SiteId(name)] = new NetworkSite(Study, new SiteFolder(folder.File(name)), SiteTime, Proxy, SitesSpeak);
+        sites[new SiteId(name)] = new NetworkSite(Study, new SiteFolder(folder.File(name)), SiteTime, Proxy);
 
     /// <summary>A site's identity, which it joins for where it has none; the caller disposes it.</summary>
     public async Task<SiteIdentity> IdentityOfAsync(string name)

@@ -8,7 +8,7 @@ internal sealed class NetworkSite : IAsyncDisposable
     private readonly RunningSite site;
     private readonly LocalTrainer trainer;
 
-    public NetworkSite(SmallFederation study, SiteFolder folder, TimeProvider time, IWebProxy? proxy = null, ProtocolVersion? speaks = null)
+    public NetworkSite(SmallFederation study, SiteFolder folder, TimeProvider time, IWebProxy? proxy = null)
     {
         var id = SiteIdentity.SiteOf(folder.Identity);
         (var handler, _, trainer) = study.HandlerOf(id, folder.JobsOf(ProtocolEncoding.Hash(study.Protocol)));
@@ -26,7 +26,7 @@ internal sealed class NetworkSite : IAsyncDisposable
             Directory.CreateDirectory(Path.GetDirectoryName(job.UpdateOf(round.Order))!);
             File.Copy(path, job.UpdateOf(round.Order), overwrite: true);
             return made;
-        }, time, proxy, speaks);
+        }, time, proxy);
     }
 
     public SiteHost Host => site.Host;

@@ -35,7 +35,7 @@ public sealed partial class EventEncodingTests
     [Fact]
     public void Every_event_there_is_comes_back_as_it_was()
     {
-        Assert.Equal(typeof(LedgerEvent).Assembly.GetTypes().Except([typeof(SkippedEvent), typeof(SkippedStatement)])
+        Assert.Equal(typeof(LedgerEvent).Assembly.GetTypes()
             .Count(t => t.IsSubclassOf(typeof(LedgerEvent)) && !t.IsAbstract), SampleEvents.All.Count);
         foreach (var e in SampleEvents.All)
         {

@@ -38,12 +38,12 @@ internal sealed class RunningCoordinator : IAsyncDisposable
     /// <param name="hear">Hears every event of the ledger, those of earlier starts included; null: nobody.</param>
     /// <param name="metrics">Where health, readiness and metrics are served; null: as the folder's settings say.</param>
     public static async Task<RunningCoordinator> StartAsync(
-        CoordinatorFolder folder, TimeProvider? time = null, ProtocolVersion? speaks = null,
+        CoordinatorFolder folder, TimeProvider? time = null, ProgramVersion? speaks = null,
         Action<LedgerEvent, FederationState>? hear = null, string? metrics = null)
     {
         var (builder, log) = (LocalServer.CreateBuilder(folder.Socket), new TestLog());
         builder.Logging.AddFilter("Microsoft", LogLevel.Warning).AddFilter("Grpc", LogLevel.Warning).AddProvider(log);
-        builder.Services.AddSingleton(time ?? TimeProvider.System).AddSingleton(speaks ?? ProtocolVersion.Current)
+        builder.Services.AddSingleton(time ?? TimeProvider.System).AddSingleton(speaks ?? ProgramVersion.Current)
             .AddCoordinator(options => (options.Folder, options.Metrics) = (folder.Root, metrics));
         if (hear is not null)
             builder.Services.AddSingleton<ILedgerListener>(new Listener(hear));

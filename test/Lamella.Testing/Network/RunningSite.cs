@@ -18,10 +18,9 @@ internal sealed class RunningSite : IExecutor
     /// <summary>Starts the site.</summary>
     /// <param name="train">Does the work of a round, and writes the update where the job folder has it.</param>
     /// <param name="proxy">The hospital's proxy; null: none.</param>
-    /// <param name="speaks">The versions of the protocol it speaks; null: those of this program.</param>
     public RunningSite(
         SiteFolder folder, Func<RoundJob, JobFolder, Action<JobProgress>, CancellationToken, UpdateMade> train, TimeProvider time,
-        IWebProxy? proxy = null, ProtocolVersion? speaks = null)
+        IWebProxy? proxy = null)
     {
         (this.folder, this.train) = (folder, train);
         Identity = SiteIdentity.Open(folder.Identity);
@@ -30,7 +29,7 @@ internal sealed class RunningSite : IExecutor
         worker = new SiteWorker(folder, Identity.Site, this, new CohortService(folder, this), time);
         var policies = new SitePolicies(folder.Policy, Identity.Address, time, new PurgeRecords(folder));
         Host = new SiteHost(
-            new SiteComponents(folder, Identity, policies, worker, time, NullLogger.Instance) { Proxy = proxy, ProtocolVersions = speaks });
+            new SiteComponents(folder, Identity, policies, worker, time, NullLogger.Instance) { Proxy = proxy });
         _ = Host.StartAsync(CancellationToken.None);
     }
 

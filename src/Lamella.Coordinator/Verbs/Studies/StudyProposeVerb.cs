@@ -5,9 +5,6 @@ namespace Lamella.Coordinator;
 /// <summary><c>study propose PROTOCOL --at FOLDER --purpose TEXT --by NAME</c>: proposes a study to the hospitals.</summary>
 internal static class StudyProposeVerb
 {
-    /// <summary>The format of release 0.3.0, the last that does not report its own.</summary>
-    private const int UnreportedFormat = 4;
-
     public static Command Create()
     {
         var file = new Argument<string>("protocol") { Description = "The study protocol (YAML or JSON)." };
@@ -38,7 +35,6 @@ internal static class StudyProposeVerb
             var protocol = ProtocolReader.ReadOrThrow(parsed.GetRequiredValue(file), parsed.GetValue(set) ?? []);
             var start = StartFiles.Find(parsed.GetRequiredValue(file), protocol);
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
-            RequireKnownKeys(protocol, (await client.GetFederationAsync(cancellation)).LedgerFormat);
             foreach (var path in start)
                 await client.ImportModelAsync(File.OpenRead(path), cancellation);
             var request = new ProposalRequest(ProtocolEncoding.EncodeText(protocol), parsed.GetRequiredValue(purpose), person);
@@ -58,19 +54,5 @@ internal static class StudyProposeVerb
             output.WriteLine($"Watch it: ./lamella study watch {name} --at {place}");
         });
         return command;
-    }
-
-    /// <summary>An older coordinator would drop the keys that it does not know, and propose another study.</summary>
-    /// <param name="format">The coordinator's <see cref="FederationView.LedgerFormat"/>.</param>
-    /// <exception cref="LamellaException">The protocol needs a newer coordinator.</exception>
-    public static void RequireKnownKeys(StudyProtocol protocol, int? format)
-    {
-        var unknown = WrittenNames.OfProtocol(ProtocolEncoding.EncodeText(protocol))
-            .Where(name => FormatNames.FormatOf(name) > (format ?? UnreportedFormat)).Order(StringComparer.Ordinal).ToList();
-        if (unknown.Count > 0)
-            throw new LamellaException(ErrorCodes.VersionRefused,
-                $"The coordinator's version of Lamella is too old for these keys of the protocol: {string.Join(", ", unknown)}.",
-                "Nothing was proposed. Ask its operator to upgrade the coordinator (docs/guides/administrator/upgrade.md)."
-                    + OptionalKeys.DescribeRemoval(unknown));
     }
 }

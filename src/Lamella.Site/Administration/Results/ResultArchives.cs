@@ -46,7 +46,7 @@ internal sealed class ResultArchives(SiteHost host, SiteIdentity identity, SiteF
         catch (LamellaException fault) when (fault.Code == ErrorCodes.CallerRefused)
         {
             throw new LamellaException(ErrorCodes.RequestRefused, "The coordinator refuses to send the model's passport.",
-                "It needs an approval of this hospital that is in force, and Lamella 0.3.0 or later at the coordinator.", fault);
+                "It needs an approval of this hospital that is in force.", fault);
         }
     }
 

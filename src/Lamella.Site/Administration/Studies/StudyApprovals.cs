@@ -57,7 +57,7 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
             MinTrained = use.Splits.Min(s => s.Trained),
             ReleaseConflict = await FindReleaseConflictAsync(study, own, cancellation),
             Policy = policies.ReadText(),
-            Program = ProtocolVersion.Current.Program,
+            Program = ProgramVersion.Current.Text,
             LastAnswer = study.Answers.GetValueOrDefault(site)?.Number,
         };
     }

@@ -27,5 +27,5 @@ internal static class StudyHistory
     }
 
     private static IEnumerable<StudyState> ListWithoutNoise(FederationState view) =>
-        view.Studies.Values.Where(study => study.Protocol.Privacy is null);
+        view.Studies.Values.Where(study => RetiredStudies.FindPrivacy(study.Protocol) is null);
 }

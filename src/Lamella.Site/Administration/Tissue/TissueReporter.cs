@@ -46,7 +46,7 @@ internal sealed class TissueReporter(SiteHost host, SiteIdentity identity, SiteF
     private List<StudyState> Report(SiteAgent agent)
     {
         var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-        var canReport = agent.StopReason is null && host.CoordinatorVersions?.LedgerFormat >= FormatNames.FormatOf(TissueReported.Name);
+        var canReport = agent.StopReason is null;
         List<StudyState> unknown = [];
         foreach (var study in agent.View.Studies.Values.Where(study => TileReviewRules.IsDue(agent.View, study, identity.Site, now)))
         {

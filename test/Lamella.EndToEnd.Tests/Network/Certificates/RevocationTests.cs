@@ -1,4 +1,3 @@
-using Google.Protobuf;
 using Grpc.Core;
 
 namespace Lamella.EndToEnd.Tests;
@@ -47,35 +46,6 @@ public class RevocationTests
         await federation.UntilUpAsync("beta");
         Assert.Equal((true, null, null),
             await federation.ViewOfAsync("beta") is var view ? (view.IsConnected, view.Removal, view.LastRefusal) : default);
-    }
-
-    [Fact]
-    public async Task An_upload_that_is_open_ends_with_the_identity_too()
-    {
-        using var study = new SmallFederation { Training = SmallFederation.Sgd(rounds: 1000, steps: 4) };
-        await using var federation = new NetworkFederation(study);
-        await federation.BeginAsync();
-        RunPhase Phase() => federation.Coordinator.State.RunOf(study.RunId).Phase;
-
-        // Stopped sooner, the site might not have sent its approval and its mask key.
-        await Eventually.HoldsAsync(() => federation.Coordinator.State.StudyOf(study.RunId).Attempt is { HasAllKeys: true });
-        await federation.StopSiteAsync("beta");
-        await Eventually.HoldsAsync(() => Phase() is RunPhase.Collecting or RunPhase.Waiting, otherwise: () => $"{Phase()}");
-        using var identity = SiteIdentity.Open(new SiteFolder(federation.PathOf("beta")).Identity);
-        using var channel = CoordinatorChannel.Of(identity);
-        using var upload = new Transport.Wire.Blobs.BlobsClient(channel.Channel).Upload();
-        await upload.RequestStream.WriteAsync(new Transport.Wire.UploadFrame
-        {
-            Start = new Transport.Wire.UploadStart { Blob = WireMapping.HashToWire(new string('a', 64)), Offset = 0, Length = 100 },
-        });
-        await upload.RequestStream.WriteAsync(new Transport.Wire.UploadFrame { Data = ByteString.CopyFrom(new byte[10]) });
-        await Eventually.HoldsAsync(() => Directory.Exists(federation.PathOf("coordinator", "uploads"))
-            && Directory.EnumerateFiles(federation.PathOf("coordinator", "uploads"), "beta.*").Any());
-        await RevokeAsync(federation, "beta");
-        // The stream is idle: only the coordinator can end it.
-        var fault = await Assert.ThrowsAsync<RpcException>(() => upload.ResponseAsync.WaitAsync(Longest));
-        Assert.Equal(ErrorCodes.CallerRefused, WireFaults.FromWire(fault)?.Code);
-        Assert.Contains("the key was lost", WireFaults.FromWire(fault)!.Fault);
     }
 
     private static Task<bool> RevokeAsync(NetworkFederation federation, string site) =>

@@ -1,6 +1,5 @@
-using Google.Protobuf;
+using System.Net;
 using Grpc.Core;
-using Lamella.Transport.Wire;
 
 namespace Lamella.EndToEnd.Tests;
 
@@ -9,28 +8,15 @@ namespace Lamella.EndToEnd.Tests;
 public class BlobNameTests(HostileGround ground)
 {
     public static TheoryData<string> Names =>
-        ["", "..", "../../../../etc/passwd", "../ledger.key.pem", new string('.', 31), new string('/', 33), new string('a', 64), "a\0b"];
+        ["../../../../etc/passwd", "../ledger.key.pem", new string('.', 31), new string('/', 33), new string('A', 64), new string('a', 63)];
 
     [Theory]
     [MemberData(nameof(Names))]
     public async Task A_name_that_is_no_hash_is_refused_at_every_call(string name)
     {
         using var channel = CoordinatorChannel.Of(ground.Mallory);
-        var blobs = new Blobs.BlobsClient(channel.Channel);
-        var blob = ByteString.CopyFromUtf8(name);
-        Func<Task>[] calls =
-        [
-            async () => await blobs.FindAsync(new FindRequest { Blob = blob }),
-            async () => await blobs.Download(new DownloadRequest { Blob = blob }).ResponseStream.MoveNext(CancellationToken.None),
-            async () =>
-            {
-                using var upload = blobs.Upload();
-                await upload.RequestStream.WriteAsync(new UploadFrame { Start = new UploadStart { Blob = blob, Length = 10 } });
-                await upload.ResponseAsync;
-            },
-        ];
-        foreach (var call in calls)
-            Assert.Equal(ErrorCodes.MessageUnreadable, WireFaults.FromWire(await Assert.ThrowsAsync<RpcException>(call))?.Code);
+
+        Assert.All(await RequestAsync(channel, Uri.EscapeDataString(name)), code => Assert.Equal(ErrorCodes.MessageUnreadable, code));
         Assert.Empty(ground.Federation.Broken);
     }
 
@@ -38,15 +24,9 @@ public class BlobNameTests(HostileGround ground)
     public async Task A_site_that_takes_part_in_nothing_gets_no_model_and_leaves_no_file()
     {
         using var channel = CoordinatorChannel.Of(ground.Mallory);
-        var blobs = new Blobs.BlobsClient(channel.Channel);
         var model = ground.Federation.Coordinator.State.Runs.Values.Single().Model!;
-        var hash = WireMapping.HashToWire(model);
-        var download = await Assert.ThrowsAsync<RpcException>(
-            () => blobs.Download(new DownloadRequest { Blob = hash }).ResponseStream.MoveNext(CancellationToken.None));
-        using var upload = blobs.Upload();
-        await upload.RequestStream.WriteAsync(new UploadFrame { Start = new UploadStart { Blob = hash, Length = 10 } });
-        var uploading = await Assert.ThrowsAsync<RpcException>(() => upload.ResponseAsync);
-        Assert.All([download, uploading], f => Assert.Equal(ErrorCodes.CallerRefused, WireFaults.FromWire(f)?.Code));
+
+        Assert.All(await RequestAsync(channel, model), code => Assert.Equal(ErrorCodes.CallerRefused, code));
         var folder = CoordinatorFolder.Open(ground.Federation.PathOf("coordinator"));
         Assert.DoesNotContain(Directory.Exists(folder.Incoming) ? Directory.GetFiles(folder.Incoming) : [],
             f => Path.GetFileName(f).StartsWith("mallory", StringComparison.Ordinal));
@@ -60,5 +40,21 @@ public class BlobNameTests(HostileGround ground)
     {
         using var client = new LocalClient(CoordinatorFolder.Open(ground.Federation.PathOf("coordinator")).Socket, "coordinator run");
         await Assert.ThrowsCodeAsync(ErrorCodes.RequestRefused, () => client.GetAsync<object>(path, CancellationToken.None));
+    }
+
+    /// <summary>Makes each request about a file, and gets the codes of their refusals.</summary>
+    private static async Task<List<string?>> RequestAsync(CoordinatorChannel channel, string hash)
+    {
+        var blobs = new BlobRequests(channel.Http, HttpVersion.Version11);
+        Func<Task>[] calls =
+        [
+            () => blobs.FindAsync(hash, default),
+            async () => await blobs.DownloadAsync(hash, 0, default).ToListAsync(),
+            () => blobs.UploadAsync(hash, 0, 0, AsyncEnumerable.Empty<ReadOnlyMemory<byte>>(), default),
+        ];
+        var codes = new List<string?>();
+        foreach (var call in calls)
+            codes.Add(WireFaults.FromWire(await Assert.ThrowsAsync<RpcException>(call))?.Code);
+        return codes;
     }
 }

@@ -35,8 +35,8 @@ public class ConnectionTests(HostileGround ground, ITestOutputHelper output)
             // An enrolled site comes through beside them, from the same address.
             using (var channel = CoordinatorChannel.Of(ground.Mallory))
             {
-                var answer = await Assert.ThrowsAsync<RpcException>(async () => await new Blobs.BlobsClient(channel.Channel)
-                    .FindAsync(new FindRequest { Blob = WireMapping.HashToWire(new string('a', 64)) }));
+                var answer = await Assert.ThrowsAsync<RpcException>(() =>
+                    new BlobRequests(channel.Http, HttpVersion.Version20).FindAsync(new string('a', 64), default));
                 Assert.Equal(ErrorCodes.CallerRefused, WireFaults.FromWire(answer)?.Code);
             }
 

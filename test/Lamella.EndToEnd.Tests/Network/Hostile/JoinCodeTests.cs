@@ -92,8 +92,7 @@ public class JoinCodeTests(HostileGround ground)
         {
             await new Enrolment.EnrolmentClient(channel).JoinAsync(new JoinRequest
             {
-                Lowest = 1,
-                Highest = 1,
+                Program = ProgramVersion.Current.Text,
                 Site = site,
                 Secret = ByteString.CopyFrom(secret),
                 Request = ByteString.CopyFrom(SigningRequest.Make(key, "x")),

@@ -24,9 +24,7 @@ internal sealed class RawLine : IDisposable
         {
             Hello = new Hello
             {
-                Lowest = ProtocolVersion.Current.Lowest,
-                Highest = ProtocolVersion.Current.Highest,
-                Program = "test",
+                Program = ProgramVersion.Current.Text,
                 Head = WireMapping.ToWire(head)
             },
         });

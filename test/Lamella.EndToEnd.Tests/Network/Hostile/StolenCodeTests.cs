@@ -1,3 +1,4 @@
+using System.Net;
 using Grpc.Core;
 using Lamella.Transport.Wire;
 
@@ -22,14 +23,15 @@ public class StolenCodeTests
         // The thief has a certificate: no line, no ledger, no file, no statement, no other certificate.
         using (var channel = CoordinatorChannel.Of(thief))
         {
-            var blobs = new Blobs.BlobsClient(channel.Channel);
-            var hash = WireMapping.HashToWire(new string('a', 64));
+            var blobs = new BlobRequests(channel.Http, HttpVersion.Version11);
+            var hash = new string('a', 64);
             Func<Task>[] calls =
             [
                 async () => await new Transport.Wire.Federation.FederationClient(channel.Channel)
                     .Connect().ResponseStream.MoveNext(CancellationToken.None),
-                async () => await blobs.Download(new DownloadRequest { Blob = hash }).ResponseStream.MoveNext(CancellationToken.None),
-                async () => await blobs.Upload().ResponseAsync,
+                () => blobs.FindAsync(hash, default),
+                async () => await blobs.DownloadAsync(hash, 0, default).ToListAsync(),
+                () => blobs.UploadAsync(hash, 0, 0, AsyncEnumerable.Empty<ReadOnlyMemory<byte>>(), default),
                 async () => await new Enrolment.EnrolmentClient(channel.Channel).RenewAsync(new RenewRequest()),
             ];
             foreach (var call in calls)

@@ -75,14 +75,15 @@ public class StrangerTests(HostileGround ground)
         using var whole = certificate is null ? null : certificate.HasPrivateKey
             ? X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), null) : certificate.CopyWithPrivateKey(key!);
         using var channel = HostileDialling.Channel(ground.Federation.Settings.PublicAddress, whole);
-        var hash = WireMapping.HashToWire(new string('a', 64));
-        var blobs = new Blobs.BlobsClient(channel);
+        using var http = HostileDialling.Http(ground.Federation.Settings.PublicAddress, whole);
+        var hash = new string('a', 64);
+        var blobs = new BlobRequests(http, HttpVersion.Version20);
         Func<Task>[] calls =
         [
             async () => await new Enrolment.EnrolmentClient(channel).RenewAsync(new RenewRequest()),
-            async () => await blobs.FindAsync(new FindRequest { Blob = hash }),
-            async () => await blobs.Download(new DownloadRequest { Blob = hash }).ResponseStream.MoveNext(CancellationToken.None),
-            async () => await blobs.Upload().ResponseAsync,
+            () => blobs.FindAsync(hash, default),
+            async () => await blobs.DownloadAsync(hash, 0, default).ToListAsync(),
+            () => blobs.UploadAsync(hash, 0, 0, AsyncEnumerable.Empty<ReadOnlyMemory<byte>>(), default),
             async () =>
                 await new Transport.Wire.Federation.FederationClient(channel).Connect().ResponseStream.MoveNext(CancellationToken.None),
         ];

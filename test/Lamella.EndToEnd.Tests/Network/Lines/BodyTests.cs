@@ -1,19 +1,18 @@
 using System.Net;
-using Lamella.Transport.Wire;
 
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>Files as HTTP bodies, while a round waits for the site that the test speaks for.</summary>
-public sealed class BodyTests : IAsyncLifetime
+public abstract class BodyTests(Version version) : IAsyncLifetime
 {
     private readonly SmallFederation study = SmallFederation.OfLargeModel();
     private readonly byte[] content = [.. Enumerable.Range(0, 600_000).Select(i => (byte)(i % 251))];
     private NetworkFederation federation = null!;
     private SiteIdentity identity = null!;
     private CoordinatorChannel channel = null!;
-    private BodyBlobCalls calls = null!;
+    private BlobRequests calls = null!;
 
-    private FindRequest Find => new() { Blob = Google.Protobuf.ByteString.CopyFrom(SHA256.HashData(content)) };
+    private string Blob => Convert.ToHexStringLower(SHA256.HashData(content));
 
     private string Model => federation.Coordinator.State.RunOf(study.RunId).Model;
 
@@ -26,7 +25,7 @@ public sealed class BodyTests : IAsyncLifetime
         await Eventually.HoldsAsync(() => federation.Coordinator.State.RunOf(study.RunId).Phase is RunPhase.Collecting or RunPhase.Waiting);
         identity = await federation.IdentityOfAsync("alpha");
         channel = CoordinatorChannel.Of(identity);
-        calls = new BodyBlobCalls(channel);
+        calls = new BlobRequests(channel.Http, version);
     }
 
     public async ValueTask DisposeAsync()
@@ -36,6 +35,7 @@ public sealed class BodyTests : IAsyncLifetime
         identity.Dispose();
         await federation.DisposeAsync();
         study.Dispose();
+        GC.SuppressFinalize(this);
         Assert.Empty(broken);
     }
 
@@ -43,7 +43,8 @@ public sealed class BodyTests : IAsyncLifetime
     public async Task Invalid_requests_get_their_codes()
     {
         using var stranger = HostileDialling.Http(identity.Address, null);
-        stranger.DefaultRequestVersion = HttpVersion.Version11;
+        stranger.DefaultRequestVersion = version;
+        channel.Http.DefaultRequestVersion = version;
         (HttpClient Client, string Path, string Code)[] requests =
         [
             (stranger, $"/blobs/{Model}?offset=0", ErrorCodes.CallerRefused),
@@ -61,17 +62,17 @@ public sealed class BodyTests : IAsyncLifetime
         var changed = content.ToArray();
         changed[^1]++;
         Assert.Equal(ErrorCodes.BlobCorrupt, await CodeOfAsync(UploadAsync(0, changed)));
-        Assert.Equal(new FindReply(), await calls.FindAsync(Find, default));
+        Assert.Equal((0L, false), await calls.FindAsync(Blob, default));
     }
 
     [Fact]
     public async Task An_upload_that_is_refused_in_the_middle_of_its_body_gets_the_code_at_its_next_request()
     {
-        var tooLong = new UploadStart { Blob = Find.Blob, Length = 8 << 20 };
-        ReadOnlyMemory<byte>[] pieces = [new byte[tooLong.Length]];
-        Assert.Null(await CodeOfAsync(calls.UploadAsync(tooLong, pieces.ToAsyncEnumerable(), default)));
-        Assert.Equal(ErrorCodes.UpdateRefused, await CodeOfAsync(calls.FindAsync(Find, default)));
-        Assert.Equal(new FindReply(), await calls.FindAsync(Find, default));
+        const int TooLong = 8 << 20;
+        ReadOnlyMemory<byte>[] pieces = [new byte[TooLong]];
+        Assert.Null(await CodeOfAsync(calls.UploadAsync(Blob, 0, TooLong, pieces.ToAsyncEnumerable(), default)));
+        Assert.Equal(ErrorCodes.UpdateRefused, await CodeOfAsync(calls.FindAsync(Blob, default)));
+        Assert.Equal((0L, false), await calls.FindAsync(Blob, default));
     }
 
     [Fact]
@@ -79,9 +80,9 @@ public sealed class BodyTests : IAsyncLifetime
     {
         var silence = new TaskCompletionSource();
         var abandoned = await StallAsync(silence.Task);
-        Assert.Equal(new FindReply { Length = PieceBuffer.Bytes }, await calls.FindAsync(Find, default));
+        Assert.Equal((PieceBuffer.Bytes, false), await calls.FindAsync(Blob, default));
         await UploadAsync(PieceBuffer.Bytes, content.AsMemory(PieceBuffer.Bytes));
-        Assert.True((await calls.FindAsync(Find, default)).Whole);
+        Assert.True((await calls.FindAsync(Blob, default)).IsWhole);
         silence.SetResult();
         Assert.Null(await CodeOfAsync(abandoned));
     }
@@ -97,7 +98,7 @@ public sealed class BodyTests : IAsyncLifetime
         silence.SetResult();
 
         await CodeOfAsync(upload);
-        Assert.Equal(ErrorCodes.CallerRefused, await CodeOfAsync(calls.FindAsync(Find, default)));
+        Assert.Equal(ErrorCodes.CallerRefused, await CodeOfAsync(calls.FindAsync(Blob, default)));
         Assert.Equal(PieceBuffer.Bytes, PartialFile()!.Length);
     }
 
@@ -120,13 +121,13 @@ public sealed class BodyTests : IAsyncLifetime
     private FileInfo? PartialFile() => new DirectoryInfo(CoordinatorFolder.Open(federation.PathOf("coordinator")).Incoming)
         is { Exists: true } folder ? folder.EnumerateFiles().SingleOrDefault() : null;
 
-    private Task UploadAsync(long offset, ReadOnlyMemory<byte> rest) => calls.UploadAsync(
-        new UploadStart { Blob = Find.Blob, Offset = offset, Length = content.Length }, new[] { rest }.ToAsyncEnumerable(), default);
+    private Task UploadAsync(long offset, ReadOnlyMemory<byte> rest) =>
+        calls.UploadAsync(Blob, offset, content.Length, new[] { rest }.ToAsyncEnumerable(), default);
 
     /// <summary>Starts an upload that is silent after its first piece, and returns when that has arrived.</summary>
     private async Task<Task> StallAsync(Task silence)
     {
-        var upload = calls.UploadAsync(new UploadStart { Blob = Find.Blob, Length = content.Length }, Pieces(), default);
+        var upload = calls.UploadAsync(Blob, 0, content.Length, Pieces(), default);
         await Eventually.HoldsAsync(() => PartialFile()?.Length == PieceBuffer.Bytes);
         return upload;
 
@@ -138,3 +139,7 @@ public sealed class BodyTests : IAsyncLifetime
         }
     }
 }
+
+public sealed class Http1BodyTests() : BodyTests(HttpVersion.Version11);
+
+public sealed class Http2BodyTests() : BodyTests(HttpVersion.Version20);

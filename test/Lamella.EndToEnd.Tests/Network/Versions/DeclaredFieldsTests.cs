@@ -12,16 +12,15 @@ public class DeclaredFieldsTests
         [EgressKinds.Renew] = [RenewRequest.Descriptor],
         [EgressKinds.Hello] = [Hello.Descriptor],
         [EgressKinds.Report] = [Report.Descriptor],
-        [EgressKinds.Request] = [DownloadRequest.Descriptor, FindRequest.Descriptor],
         [EgressKinds.Statement] = [Statement.Descriptor],
-        [EgressKinds.Update] = [UploadFrame.Descriptor],
         [EgressKinds.Contacts] = [Contacts.Descriptor],
     };
 
     [Fact]
     public void Every_field_of_the_wire_contract_that_a_site_sends_is_declared_and_none_else()
     {
-        Assert.Equal(EgressKinds.All, Messages.Keys);
+        // Files and the requests for them are plain HTTP.
+        Assert.Equal(EgressKinds.All.Except([EgressKinds.Request, EgressKinds.Update]), Messages.Keys);
         foreach (var (kind, messages) in Messages)
             Assert.Equal(messages.SelectMany(m => Fields(m, "")).Distinct().Order(), kind.Fields.Select(f => f.Name).Order());
     }
@@ -29,7 +28,7 @@ public class DeclaredFieldsTests
     [Fact]
     public void Every_message_that_a_site_sends_is_of_a_declared_kind()
     {
-        FileDescriptor[] contract = [EnrolmentReflection.Descriptor, FederationReflection.Descriptor, BlobsReflection.Descriptor];
+        FileDescriptor[] contract = [EnrolmentReflection.Descriptor, FederationReflection.Descriptor];
         var sent = contract.SelectMany(f => f.Services).SelectMany(s => s.Methods).Select(m => m.InputType)
             .SelectMany(m => m == SiteFrame.Descriptor ? m.Fields.InDeclarationOrder().Select(f => f.MessageType) : [m]);
         Assert.Equal(Messages.Values.SelectMany(m => m).Select(m => m.Name).Order(), sent.Select(m => m.Name).Order());

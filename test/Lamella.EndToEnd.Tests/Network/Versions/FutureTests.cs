@@ -21,14 +21,11 @@ public class FutureTests
         using var identity = await federation.IdentityOfAsync("beta");
         using var channel = CoordinatorChannel.Of(identity);
         using var call = new Transport.Wire.Federation.FederationClient(channel.Channel).Connect();
-        var own = ProtocolVersion.Current;
         var hello = new SiteFrame
         {
             Hello = new Hello
             {
-                Lowest = own.Lowest,
-                Highest = own.Highest,
-                Program = "later",
+                Program = ProgramVersion.Current.Text,
                 Head = new Transport.Wire.Head { Index = -1, Hash = WireMapping.HashToWire(LedgerHash.Zero) }
             }
         };
@@ -82,7 +79,7 @@ public class FutureTests
         await using var hub = await ScriptedCoordinator.StartAsync(folder, async (frames, answers) =>
         {
             await frames.MoveNext(CancellationToken.None);
-            await answers.WriteAsync(new HubFrame { Welcome = new Welcome { Protocol = 1, Program = "later" } });
+            await answers.WriteAsync(new HubFrame { Welcome = new Welcome { Program = ProgramVersion.Current.Text } });
             // A frame of later is left out, the entry is not.
             await answers.WriteAsync(HubFrame.Parser.ParseFrom(Later(99)));
             await answers.WriteAsync(new HubFrame

@@ -2,85 +2,56 @@ using Lamella.Transport.Wire;
 
 namespace Lamella.EndToEnd.Tests;
 
-/// <summary>Programs too far apart in age: both ends say so at once, and which of the two is to be upgraded.</summary>
+/// <summary>A site and a coordinator of different releases refuse each other, and both say which needs the upgrade.</summary>
 public class VersionTests
 {
     [Theory]
-    [InlineData(1, 2, true)]
-    [InlineData(2, 1, true)]
-    [InlineData(1, 2, false)]
-    [InlineData(2, 1, false)]
-    [InlineData(2, 2, false)]
-    public async Task Sites_and_coordinator_of_either_version_end_in_the_same_model(uint coordinator, uint sites, bool isLarge)
-    {
-        using var study = isLarge ? SmallFederation.OfLargeModel() : new SmallFederation { Training = SmallFederation.Sgd(2, 1) };
-        var simulated = await study.RunAsync();
-        await using var federation = new NetworkFederation(study)
-        {
-            CoordinatorVersion = ProtocolVersion.Current with { Highest = coordinator },
-            SitesSpeak = ProtocolVersion.Current with { Highest = sites },
-        };
-        await federation.BeginAsync();
-        await federation.EndWithAsync(simulated.Result.Model);
-
-        // Only in version 2 do small files travel without a request. The final model, which the site may be fetching by now, needs one.
-        var audit = await federation.HostOf("alpha").CheckEgressAsync();
-        Assert.Empty(audit.Mismatches);
-        Assert.Equal(coordinator == 1 || sites == 1, audit.Kinds.Any(k => k.Kind == EgressKinds.Request.Name && k.Count > 1));
-    }
-
-    [Fact]
-    public async Task Behind_a_firewall_that_admits_only_http2_files_travel_as_in_version_1()
-    {
-        using var study = SmallFederation.OfLargeModel();
-        await using var relay = new ShapedRelay(new ConnectionShape { IsHttp2Only = true });
-        await using var federation = new NetworkFederation(study).Behind(relay);
-        await federation.BeginAsync();
-        Assert.Equal(RunStatus.Completed, (await federation.EndAsync()).Status);
-    }
-
-    [Fact]
-    public async Task A_site_facing_a_newer_hub_says_that_its_own_program_is_to_be_upgraded_and_comes_up_by_itself_once_they_fit()
+    [InlineData("9.1.0", "The site needs an upgrade")]
+    [InlineData("0.6.0", "The coordinator needs an upgrade")]
+    public async Task A_site_of_another_release_is_refused_and_connects_by_itself_after_the_upgrade(string coordinator, string fault)
     {
         await using var federation = new NetworkFederation();
         await federation.StartCoordinatorAsync();
         (await federation.IdentityOfAsync("beta")).Dispose();
         await federation.StopCoordinatorAsync();
-        federation.CoordinatorVersion = new ProtocolVersion(3, 4, "9.1");
+        federation.CoordinatorVersion = new ProgramVersion(coordinator);
         await federation.StartCoordinatorAsync();
         await federation.StartSiteAsync("beta");
 
         await Eventually.HoldsAsync(() => federation.HostOf("beta").Disconnection is not null);
         var status = await federation.HostOf("beta").GetStatusAsync();
         Assert.False(status.IsConnected);
-        Assert.Equal("LML9004", status.Of("connected").Code);
-        Assert.EndsWith("Upgrade the program of the site to that of the coordinator, 9.1.", status.Of("connected").Remedy);
-        Assert.StartsWith("LML9004", (await federation.ViewOfAsync("beta")).LastRefusal);
+        Assert.Equal(0, status.Entries);
+        Assert.StartsWith($"LML9004 {fault}", status.Of("connected").Describe());
+        Assert.Contains("upgrade.md", status.Of("connected").Remedy);
+        Assert.StartsWith($"LML9004: {fault}", (await federation.ViewOfAsync("beta")).LastRefusal);
+        Assert.Matches("^LML9004 .*beta", (await federation.Coordinator.ShowAsync()).Health.Single(f => f.Check == "versions").Describe());
 
+        // Only the release must be the same.
         await federation.StopCoordinatorAsync();
-        federation.CoordinatorVersion = new ProtocolVersion(1, 3, "9.2");
+        federation.CoordinatorVersion = new ProgramVersion($"{Version.Parse(ProgramVersion.Current.Text).ToString(2)}.99");
         await federation.StartCoordinatorAsync();
         await Eventually.HoldsAsync(() => federation.HostOf("beta").IsConnected && federation.Coordinator.Connected.Count == 1);
         Assert.Null((await federation.ViewOfAsync("beta")).LastRefusal);
     }
 
     [Fact]
-    public async Task A_site_with_a_newer_program_is_refused_at_once_and_both_ends_say_that_the_coordinators_is_to_be_upgraded()
+    public async Task A_site_of_another_release_cannot_join_and_keeps_its_code()
     {
-        await using var federation = new NetworkFederation { SitesSpeak = new ProtocolVersion(4, 5, "9.9") };
+        await using var federation = new NetworkFederation { CoordinatorVersion = new ProgramVersion("9.1.0") };
         await federation.StartCoordinatorAsync();
-        await federation.StartSiteAsync("beta");
+        var code = JoinCode.Parse(federation.Coordinator.Invite(new SiteId("beta")).Code);
 
-        await Eventually.HoldsAsync(() => federation.HostOf("beta").Disconnection is not null);
-        var status = await federation.HostOf("beta").GetStatusAsync();
-        Assert.Equal("LML9004", status.Of("connected").Code);
-        Assert.EndsWith("Upgrade the program of the coordinator to that of the site, 9.9.", status.Of("connected").Remedy);
-        Assert.StartsWith("LML9004", (await federation.ViewOfAsync("beta")).LastRefusal);
-        Assert.Empty(federation.Coordinator.Connected);
+        await Assert.ThrowsCodeAsync(ErrorCodes.VersionRefused,
+            () => SiteEnrolment.JoinAsync(code, federation.PathOf("identity"), null, (_, _) => { }, default), "runs Lamella 9.1");
+
+        var view = await federation.Coordinator.ShowAsync();
+        Assert.Empty(view.Waiting);
+        Assert.Equal(["beta"], view.Invited);
     }
 
     [Fact]
-    public async Task A_site_does_not_go_on_with_a_hub_that_chose_a_version_it_does_not_speak()
+    public async Task A_site_leaves_a_coordinator_of_another_release_that_welcomes_it()
     {
         await using var federation = new NetworkFederation();
         await federation.StartCoordinatorAsync();
@@ -90,13 +61,34 @@ public class VersionTests
             async (frames, answers) =>
             {
                 await frames.MoveNext(CancellationToken.None);
-                await answers.WriteAsync(new HubFrame { Welcome = new Welcome { Protocol = 7, Program = "9.7" } });
+                await answers.WriteAsync(new HubFrame { Welcome = new Welcome { Program = "9.7.0" } });
                 while (await frames.MoveNext(CancellationToken.None))
                     Assert.Fail("The site goes on.");
             });
         federation.StartSiteAlone("beta");
         await Eventually.HoldsAsync(() => federation.HostOf("beta").Disconnection is { Code: ErrorCodes.VersionRefused });
-        Assert.Equal("Upgrade the program of the site to that of the coordinator, 9.7.", federation.HostOf("beta").Disconnection!.Remedy);
+        Assert.StartsWith("The site needs an upgrade", federation.HostOf("beta").Disconnection!.Fault);
         Assert.False(federation.HostOf("beta").IsConnected);
+    }
+
+    [Fact]
+    public void The_version_keeps_its_field_so_that_any_two_releases_can_name_each_other()
+    {
+        Assert.Equal((3, 6, 2), (Hello.ProgramFieldNumber, JoinRequest.ProgramFieldNumber, Welcome.ProgramFieldNumber));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Large_files_travel_also_through_a_firewall_that_admits_only_http2(bool isHttp2Only)
+    {
+        using var study = SmallFederation.OfLargeModel();
+        var simulated = await study.RunAsync();
+        await using var relay = new ShapedRelay(new ConnectionShape { IsHttp2Only = isHttp2Only });
+        await using var federation = new NetworkFederation(study).Behind(relay);
+        await federation.BeginAsync();
+        await federation.EndWithAsync(simulated.Result.Model);
+
+        Assert.Empty((await federation.HostOf("alpha").CheckEgressAsync()).Mismatches);
     }
 }

@@ -10,7 +10,7 @@ namespace Lamella.Testing;
 /// <param name="head">Head of the coordinator's ledger, so that hello is answered without the whole of it.</param>
 internal sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDisposable
 {
-    private const int Calls = 6;
+    private const int Calls = 3;
 
     private readonly SeedFrames seeds = new(identity);
     private readonly SemaphoreSlim line = new(1);
@@ -39,7 +39,7 @@ internal sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDis
         using var channel = CoordinatorChannel.Of(identity);
         try
         {
-            await Unary(channel.Channel.CreateCallInvoker(), RawCalls.Find, SeedFrames.Find, new CallOptions());
+            await Unary(channel.Channel.CreateCallInvoker(), RawCalls.Renew, [], new CallOptions());
         }
         catch (RpcException fault) when (WireFaults.FromWire(fault) is not null)
         {
@@ -58,10 +58,7 @@ internal sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDis
         {
             0 => (RawCalls.Join, Unary(calls, RawCalls.Join, FrameMutation.Of(seeds.Join, ref random), options)),
             1 => (RawCalls.Renew, Unary(calls, RawCalls.Renew, FrameMutation.Of(seeds.Renew, ref random), options)),
-            2 => (RawCalls.Connect, ConnectAsync(calls, random, options)),
-            3 => (RawCalls.Download, DownloadAsync(calls, FrameMutation.Of(SeedFrames.Download, ref random), options)),
-            4 => (RawCalls.Find, Unary(calls, RawCalls.Find, FrameMutation.Of(SeedFrames.Find, ref random), options)),
-            _ => (RawCalls.Upload, UploadAsync(calls, random, options)),
+            _ => (RawCalls.Connect, ConnectAsync(calls, random, options)),
         };
         try
         {
@@ -80,24 +77,6 @@ internal sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDis
     private static async Task Unary(CallInvoker calls, Method<byte[], byte[]> method, byte[] frame, CallOptions options)
     {
         using var call = calls.AsyncUnaryCall(method, null, options, frame);
-        await call.ResponseAsync;
-    }
-
-    private static async Task DownloadAsync(CallInvoker calls, byte[] frame, CallOptions options)
-    {
-        using var call = calls.AsyncServerStreamingCall(RawCalls.Download, null, options, frame);
-        while (await call.ResponseStream.MoveNext(options.CancellationToken))
-        {
-        }
-    }
-
-    /// <summary>The first frame is changed, or a piece behind a good one.</summary>
-    private static async Task UploadAsync(CallInvoker calls, RandomStream random, CallOptions options)
-    {
-        using var call = calls.AsyncClientStreamingCall(RawCalls.Upload, null, options);
-        var isFirst = random.NextInt(2) == 0;
-        await WriteAsync(call.RequestStream, isFirst ? [FrameMutation.Of(SeedFrames.UploadStart, ref random)]
-            : [SeedFrames.UploadStart, FrameMutation.Of(SeedFrames.UploadPiece, ref random)]);
         await call.ResponseAsync;
     }
 

@@ -13,12 +13,6 @@ internal static class RawCalls
 
     public static Method<byte[], byte[]> Connect { get; } = Of(MethodType.DuplexStreaming, "Federation", "Connect");
 
-    public static Method<byte[], byte[]> Download { get; } = Of(MethodType.ServerStreaming, "Blobs", "Download");
-
-    public static Method<byte[], byte[]> Find { get; } = Of(MethodType.Unary, "Blobs", "Find");
-
-    public static Method<byte[], byte[]> Upload { get; } = Of(MethodType.ClientStreaming, "Blobs", "Upload");
-
     private static Method<byte[], byte[]> Of(MethodType type, string service, string name) =>
         new(type, $"lamella.v1.{service}", name, AsIs, AsIs);
 }

@@ -12,8 +12,7 @@ internal sealed class SeedFrames(SiteIdentity identity)
 
     public byte[] Join => new JoinRequest
     {
-        Lowest = 1,
-        Highest = 1,
+        Program = ProgramVersion.Current.Text,
         Site = identity.Site.Value,
         Secret = ByteString.CopyFrom(SHA256.HashData([1])[..16]),
         Request = ByteString.CopyFrom(request),
@@ -21,22 +20,11 @@ internal sealed class SeedFrames(SiteIdentity identity)
 
     public byte[] Renew => new RenewRequest { Request = ByteString.CopyFrom(request) }.ToByteArray();
 
-    public static byte[] Download => new DownloadRequest { Blob = WireMapping.HashToWire(Blob), Offset = 5 }.ToByteArray();
-
-    public static byte[] Find => new FindRequest { Blob = WireMapping.HashToWire(Blob) }.ToByteArray();
-
-    public static byte[] UploadStart =>
-        new UploadFrame { Start = new UploadStart { Blob = WireMapping.HashToWire(Blob), Offset = 0, Length = 1000 } }.ToByteArray();
-
-    public static byte[] UploadPiece => new UploadFrame { Data = ByteString.CopyFrom(new byte[64]) }.ToByteArray();
-
     public static byte[] Hello(Head head) => new SiteFrame
     {
         Hello = new Hello
         {
-            Lowest = ProtocolVersion.Current.Lowest,
-            Highest = ProtocolVersion.Current.Highest,
-            Program = "hostile",
+            Program = ProgramVersion.Current.Text,
             Head = WireMapping.ToWire(head)
         },
     }.ToByteArray();

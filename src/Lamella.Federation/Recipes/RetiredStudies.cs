@@ -32,6 +32,39 @@ internal static class RetiredStudies
             throw new LamellaException(ErrorCodes.RequestRefused, Describe(protocol), "Ask the researcher to draft a new study.");
     }
 
+    /// <summary>Gets the differential privacy of a protocol that may be retired, and so have no plan; null for none.</summary>
+    public static PrivacySpec? FindPrivacy(StudyProtocol protocol) => protocol.Privacy;
+
+    /// <summary>Gets whether a retired study counted rare codes, and dropped them without merging.</summary>
+    public static bool DropsRareCodes(StudyProtocol protocol) => protocol is { SecureAggregation.MergeRareCodes: not true, Privacy: null };
+
+    /// <summary>Removes from a validation the retired keys that only said how its model was trained. Its inputs keep their scale.</summary>
+    public static StudyProtocol RemoveKeys(StudyProtocol test)
+    {
+        var strategy = test.Strategies[0] switch
+        {
+            CyclicSpec cyclic => new FedAvgSpec { Name = cyclic.Name },
+            LbfgsSpec { ChooseRidge: true } choosing => choosing with { BlendRidge = true },
+            var other => other,
+        };
+
+        // Reusable and noisy sums have one layout.
+        var bags = test.Inputs.Bags;
+        if (bags?.Standardise == Standardisation.Reusable)
+            bags = bags with { Standardise = Standardisation.Noisy };
+        return test with
+        {
+            Strategies = [strategy],
+            Inputs = test.Inputs with { Bags = bags, SmallestGroup = null },
+            Training = test.Training with { UpdatePrecision = null },
+            Reporting = test.Reporting with { ProbabilityBins = null },
+            Tune = null,
+            Aggregation = null,
+            Late = null,
+            NormFactor = null,
+        };
+    }
+
     /// <summary>Finds the retired study whose work an event is about; null for every other event.</summary>
     public static StudyState? FindStudy(FederationState state, LedgerEvent e)
     {

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Lamella.Coordinator;
 
 /// <summary>
-/// Finds sites that keep reporting the same head although the ledger is longer. This works with every release, because a stopped site still
-/// sends heartbeats. Thread-safe.
+/// Finds sites that keep reporting the same head although the ledger is longer. A stopped site still sends heartbeats.
+/// Thread-safe.
 /// </summary>
 internal sealed class StoppedSites(TimeProvider time)
 {
