@@ -5,7 +5,7 @@ public sealed class NewerFormatTests : IDisposable
 {
     private const string Newer = "\"formatVersion\": 2, \"unknown\": 0,";
 
-    private readonly ReleaseFolders folders = new(ReleaseFolders.Latest);
+    private readonly ReleaseFolders folders = new("e4f5d29d");
 
     [Theory]
     [InlineData("simulated/lamella-run.json", "{", "{" + Newer)]

@@ -42,6 +42,9 @@ internal sealed class ReleaseFolders : IDisposable
     /// <summary>Gets the name of every recorded release.</summary>
     public static TheoryData<string> All => [.. ListReleases()];
 
+    /// <summary>Gets the releases whose archives have a simulation of slides and fetched results, both with a retired recipe.</summary>
+    public static TheoryData<string> WithRetiredResults => [.. First, Second, "7c3b2f2e", Fourth, "d378ffa2", "e4f5d29d"];
+
     /// <summary>Gets the releases that have consoles: all but the two builds of 0.1.0.</summary>
     public static TheoryData<string> WithConsoles => [.. ListReleases().Except(First)];
 

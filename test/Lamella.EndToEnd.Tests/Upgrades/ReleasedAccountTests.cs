@@ -23,7 +23,7 @@ public sealed class ReleasedAccountTests
     [InlineData("")]
     public async Task The_pages_of_both_consoles_show_retired_studies(string place)
     {
-        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        using var folders = new ReleaseFolders("e4f5d29d");
         await using var federation = folders.Install(place);
         var studies = federation.ReadLedger().Studies.Values.ToList();
         await federation.StartAsync();

@@ -8,8 +8,8 @@ public sealed class ReleasedDraftTests
     [Theory]
     [InlineData("b0a1f23c", "drafted")]
     [InlineData("d378ffa2", "drafted")]
-    [InlineData("e4f5d29d", "drafted")]
-    [InlineData("e4f5d29d", "private")]
+    [InlineData(ReleaseFolders.Latest, "drafted")]
+    [InlineData(ReleaseFolders.Latest, "private")]
     public async Task A_finished_study_keeps_its_totals_and_one_stopped_midway_ends_in_the_same_model(string release, string place)
     {
         using var folders = new ReleaseFolders(release);
@@ -38,7 +38,7 @@ public sealed class ReleasedDraftTests
     [Theory]
     [InlineData("b0a1f23c")]
     [InlineData("d378ffa2")]
-    [InlineData("e4f5d29d")]
+    [InlineData(ReleaseFolders.Latest)]
     public async Task A_simulation_opens_and_keeps_its_models(string release)
     {
         using var folders = new ReleaseFolders(release);

@@ -4,7 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class ReleasedResultsTests
 {
     [Theory]
-    [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    [MemberData(nameof(ReleaseFolders.WithRetiredResults), MemberType = typeof(ReleaseFolders))]
     public async Task Compare_reads_results_and_protocols_and_changes_nothing(string release)
     {
         using var folders = new ReleaseFolders(release);
@@ -17,7 +17,7 @@ public sealed class ReleasedResultsTests
     }
 
     [Theory]
-    [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    [MemberData(nameof(ReleaseFolders.WithRetiredResults), MemberType = typeof(ReleaseFolders))]
     [Trait("Tier", "long")]
     public async Task Explain_shows_the_models_of_a_simulation_and_changes_nothing(string release)
     {
