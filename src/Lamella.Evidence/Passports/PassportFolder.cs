@@ -206,11 +206,10 @@ internal sealed class PassportFolder
     /// <exception cref="LamellaException">The model has layers that stayed at the hospitals.</exception>
     internal static ParameterManifest RequireShared(StudyProtocol protocol)
     {
-        var manifest = UpdateLayout.ShapeOf(protocol).Finished;
-        if (manifest.SharedCount != manifest.TotalCount)
+        if (!protocol.Training.KeepLocal.IsEmpty)
             throw new LamellaException(ErrorCodes.ManifestMismatch, "Some layers of this model stayed at the hospitals that trained it.",
                 "Use a model of a study without 'keepLocal'.");
-        return manifest;
+        return UpdateLayout.ShapeOf(protocol).Finished;
     }
 
     private static XElement BuildCard(ModelPassport passport, StudyProtocol protocol) =>

@@ -51,8 +51,6 @@ internal sealed class ParameterManifest
     /// <summary>Gets the start of each parameter in the flat array.</summary>
     public ImmutableArray<int> Offsets { get; }
 
-    public int SharedCount => TotalCount;
-
     /// <summary>Gets the number of all values.</summary>
     public int TotalCount { get; }
 
