@@ -71,7 +71,7 @@ internal static class StudyRoutes
             Kind = StudyAnswerKind.Approve,
             By = act.By,
             Role = LedgerRole,
-            Metrics = [.. study.Metrics.Intersect(act.GetAll("metrics"))],
+            Metrics = [.. study.Metrics.Intersect(act.GetAll("metrics").Append(SiteMetrics.Analyses))],
             Expires = StudyAnswer.GetExpiry(act.Parse<DateOnly>("until", "a date"),
                 act.Call.RequestServices.GetRequiredService<TimeProvider>()),
             Cohort = act["cohort"],

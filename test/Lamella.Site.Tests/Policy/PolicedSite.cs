@@ -20,7 +20,7 @@ internal sealed class PolicedSite : IDisposable
             studies: [egress]
             purposes: [research]
             approval: {names: [Dr North, Dr Ost], accounts: [steward, officer], persons: {{persons}}}
-            metrics: [training-loss, test-metrics]
+            metrics: [training-loss, test-metrics, analyses]
             smallestCell: 5
             updates:
               minimumPatients: 6
@@ -64,7 +64,7 @@ internal sealed class PolicedSite : IDisposable
         Kind = StudyAnswerKind.Approve,
         By = "Dr North",
         Role = "data steward",
-        Metrics = [SiteMetrics.TestMetrics, SiteMetrics.TrainingLoss],
+        Metrics = [SiteMetrics.Analyses, SiteMetrics.TestMetrics, SiteMetrics.TrainingLoss],
         Cohort = "all",
     };
 

@@ -18,7 +18,7 @@ public sealed class PolicyMatrixTests : FolderTests
         Purposes = ["research*"],
         Approvers = ["Dr North"],
         Accounts = ["steward"],
-        Metrics = [SiteMetrics.TrainingLoss, SiteMetrics.TestMetrics],
+        Metrics = [SiteMetrics.TrainingLoss, SiteMetrics.TestMetrics, SiteMetrics.Analyses],
         MinCellSize = 5,
         MinPatients = 20,
         MinBatchSize = 4,
@@ -101,6 +101,20 @@ public sealed class PolicyMatrixTests : FolderTests
             PolicyRules.OfStudy(Wide, Hub, Study(Protocol with { Training = Protocol.Training with { ClassWeights = [1, weight] } })));
 
     [Fact]
+    public void A_policy_without_the_totals_refuses_a_study_unless_it_has_begun()
+    {
+        var narrow = Wide with { Metrics = Wide.Metrics.Remove(SiteMetrics.Analyses) };
+        var sites = Protocol.Sites.Select(site => site.Id).ToList();
+        var ledger = new LedgerBuilder("test", sites);
+        var study = ledger.Propose(Protocol, sites);
+        Assert.Equal(["metrics: the study requires analyses"], PolicyRules.OfStudy(narrow, Hub, ledger.State.Studies[study]));
+
+        ledger.OpenRun(new RunId(study, Protocol.Strategies[0].Name, Protocol.Seeds[0]));
+
+        Assert.Empty(PolicyRules.OfStudy(narrow, Hub, ledger.State.Studies[study]));
+    }
+
+    [Fact]
     public void A_study_that_needs_a_figure_which_may_not_leave_is_refused()
     {
         var federated = Protocol with { Inputs = Protocol.Inputs with { Standardise = Standardisation.Federated } };
@@ -159,7 +173,7 @@ public sealed class PolicyMatrixTests : FolderTests
     public void Figures_of_a_model_leave_where_the_policy_lists_them(string metrics, bool leaves)
     {
         File.WriteAllText(PathOf("policy.yaml"), "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\n"
-            + $"approval: {{names: ['*'], accounts: ['*']}}\nmetrics: [{metrics}]\nupdates: {{minimumPatients: 1}}\n");
+            + $"approval: {{names: ['*'], accounts: ['*']}}\nmetrics: [analyses, {metrics}]\nupdates: {{minimumPatients: 1}}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System), Study(Protocol));
         var against = policies.GetBlockingReason(study,
             new ModelScored(Me, 1, new LedgerBuilder("test").State.Head, Run, ArmNames.Federated, Blob, 9, "", []));
@@ -174,7 +188,7 @@ public sealed class PolicyMatrixTests : FolderTests
     public void Counts_of_tiles_leave_where_the_policy_lists_them_and_allows_such_small_ones(string metrics, int smallestCell, bool leaves)
     {
         File.WriteAllText(PathOf("policy.yaml"), "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\napproval: {names: ['*'], accounts: "
-            + $"['*']}}\nmetrics: [{metrics}]\nsmallestCell: {smallestCell}\nupdates: {{minimumPatients: 1}}\n");
+            + $"['*']}}\nmetrics: [analyses, {metrics}]\nsmallestCell: {smallestCell}\nupdates: {{minimumPatients: 1}}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System),
             Study(Protocol with { Reporting = new ReportingSpec { MinimumCell = 5 } }));
         var run = Run with { ProtocolSha256 = study.Study };

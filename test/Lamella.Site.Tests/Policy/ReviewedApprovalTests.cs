@@ -16,6 +16,17 @@ public sealed class ReviewedApprovalTests : IDisposable
 
     public void Dispose() => site.Dispose();
 
+    [Fact]
+    public void An_approval_without_the_totals_is_not_signed()
+    {
+        var answer = PolicedSite.Approval(PolicedSite.Protocol) with { Metrics = [SiteMetrics.TestMetrics] };
+
+        var refusal = Assert.ThrowsCode(ErrorCodes.UsageWrong, () => site.Answer(answer, "steward"), "every report");
+
+        Assert.Equal("Approve the study with 'analyses', or reject it.", refusal.Remedy);
+        Assert.Empty(site.Agent.Unsent);
+    }
+
     [Theory]
     [MemberData(nameof(Changes))]
     public void What_has_changed_since_it_was_read_is_not_signed(string change)

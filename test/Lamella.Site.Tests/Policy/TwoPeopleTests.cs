@@ -40,7 +40,8 @@ public sealed class TwoPeopleTests : IDisposable
     public void Two_who_approve_different_things_have_approved_neither()
     {
         Assert.False(Approve("Dr North", "steward"));
-        Assert.False(site.Answer(PolicedSite.Approval(PolicedSite.Protocol) with { By = "Dr Ost", Metrics = [] }, "officer"));
+        var narrower = PolicedSite.Approval(PolicedSite.Protocol) with { By = "Dr Ost", Metrics = [SiteMetrics.Analyses] };
+        Assert.False(site.Answer(narrower, "officer"));
         Assert.Empty(site.Agent.Unsent);
     }
 

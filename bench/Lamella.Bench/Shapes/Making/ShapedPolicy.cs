@@ -1,6 +1,6 @@
 namespace Lamella.Bench;
 
-/// <summary>The starting policies of this release and of earlier ones, which hospitals keep when they upgrade.</summary>
+/// <summary>The starting policies of this release and of earlier ones, to which hospitals add only the totals when they upgrade.</summary>
 internal static class ShapedPolicy
 {
     private const string Loopback = "127.0.0.1:*";
@@ -10,7 +10,7 @@ internal static class ShapedPolicy
         studies: ["*"]
         purposes: ["*"]
         approval: {names: ["*"], accounts: ["*"], persons: 1}
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics]
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses]
         smallestCell: 5
         tellCounts: false
         updates:

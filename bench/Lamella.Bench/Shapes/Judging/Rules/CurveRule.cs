@@ -12,8 +12,7 @@ internal sealed class CurveRule : IShapeRule
     public IEnumerable<string> Judge(StudyTrail trail)
     {
         // An earlier policy does not allow the totals, from which curves are drawn.
-        var mayLackTotals = trail.Shape.HasAny(Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy);
-        foreach (var results in trail.ReadAllResults().Where(results => results.HasTotals || !mayLackTotals))
+        foreach (var results in trail.ReadAllResults())
         {
             foreach (var group in StatedFigure.Groups)
             {
