@@ -50,7 +50,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         }
 
         Show(patients.Inventory);
-        var doubts = new CohortDoubts(request, terminal).Check(study, patients, passport);
+        var doubts = new ValidationDoubts(request, terminal).Check(study, patients, passport);
         await PlaceTilesAsync(map, patients.Inventory);
         var isNew = await RunAsync(study, doubts);                                                        // (3)
         CopyPassport();

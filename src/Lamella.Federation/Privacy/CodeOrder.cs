@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Lamella.Federation;
 
 /// <summary>
-/// Recognises codes that are steps of a scale, such as stages and grades. Sites of all releases must merge the same codes, so a change of
-/// these rules needs a new protocol key (docs/adr/0036-ledger-formats.md).
+/// Recognises codes that are steps of a scale, such as stages and grades. A stored model must get the codes that it was trained on, so a
+/// change of these rules needs a new protocol key.
 /// </summary>
 internal static partial class CodeOrder
 {

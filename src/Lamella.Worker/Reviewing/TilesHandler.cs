@@ -63,7 +63,7 @@ internal static class TilesHandler
         using var bags = new BagCache(0);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, bags: bags);
         var model = new PatientExplainer(shape, trainer, weights, job.GetOutput());
-        return [.. new TissueTester(new TissueFinder(named), (patient, tiles) => model.ScoreOf(patients[patient], tiles), seed: 1)
+        return [.. new TissueTester(new TissueRecogniser(named), (patient, tiles) => model.ScoreOf(patients[patient], tiles), seed: 1)
             .Run([.. patients.Select(p => (PatientPseudonym.Of(job.NameKey, p.PatientId), ((PatientBag)p.Bag!).Tiles))], progress,
                 cancellation)
             .Where(t => t.Category < reading.Key.Categories.Length)];

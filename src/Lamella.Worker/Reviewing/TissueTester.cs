@@ -5,7 +5,7 @@ namespace Lamella.Worker;
 /// </summary>
 /// <remarks>This test cannot name the decisive tissue, because the others weigh more without it.</remarks>
 /// <param name="score">Gets the model's raw output for a patient with some tiles, given by their features.</param>
-internal sealed class TissueTester(TissueFinder finder, Func<int, ReadOnlyMemory<float>, double> score, ulong seed)
+internal sealed class TissueTester(TissueRecogniser finder, Func<int, ReadOnlyMemory<float>, double> score, ulong seed)
 {
     /// <summary>Maximum number of a patient's tiles in a test, drawn at random.</summary>
     private const int MaxTiles = 1000;

@@ -66,7 +66,7 @@ internal sealed class SlidePlacer(PlacementJob job)
         var overview = Overview.Read(slide, resolution, cancellation);
         var scale = resolution is null ? Overview.Standard : overview.MicronsPerPixel;
         var options = new TissueOptions { Method = ExtractionContract.Usual.Tissue };
-        var tissue = Pathology.TissueFinder.Find(overview.Image, scale, options);
+        var tissue = TissueFinder.Find(overview.Image, scale, options);
         if (tiles.FindMisfit(slide.Info, tissue.Mask) is { } misfit)
             return (null, misfit);
         return (new PlacedSlide(file, resolution?.Mean, tiles.Side, stamp), "");

@@ -45,12 +45,12 @@ public sealed class TissueTesterTests
     {
         const int Readings = 500;
         var recognised = Enumerable.Range(0, Readings)
-            .Sum(_ => new TissueFinder(Name().Select(t => t with { Category = draw.NextInt(3) })).FindRecognised().Length);
+            .Sum(_ => new TissueRecogniser(Name().Select(t => t with { Category = draw.NextInt(3) })).FindRecognised().Length);
         Assert.InRange(recognised / (3.0 * Readings), 0.005, 0.025);
     }
 
     private ImmutableArray<TestedTissue> Test(IReadOnlyList<IBagSource> patients, Func<ReadOnlyMemory<float>, double> score) =>
-        new TissueTester(new TissueFinder(Name()), (_, tiles) => score(tiles), seed: 1)
+        new TissueTester(new TissueRecogniser(Name()), (_, tiles) => score(tiles), seed: 1)
             .Run([.. patients.Select((tiles, i) => ($"{i}", tiles))], _ => { }, CancellationToken.None);
 
     /// <summary>Names three tiles of each kind in ten patients.</summary>

@@ -26,7 +26,7 @@ internal static class BagBuilder
 
         var run = new BagBuild(options);
         run.Encode(cancellationToken);
-        var file = PatientTable.Write(options.OutputFolder, run.Rows());
+        var file = BagPatientTable.Write(options.OutputFolder, run.Rows());
         return new BagBuildResult(run.Made, run.KeptCount, run.TilesEncoded, run.TilesLeftOut, run.WithoutBag(), file);
     }
 
@@ -128,8 +128,8 @@ internal static class BagBuilder
                 write.GetAwaiter().GetResult();
         }
 
-        public IEnumerable<PatientTable.Row> Rows() =>
-            options.Index.Patients.Select((patient, i) => new PatientTable.Row(
+        public IEnumerable<BagPatientTable.Row> Rows() =>
+            options.Index.Patients.Select((patient, i) => new BagPatientTable.Row(
                 patient.PatientId,
                 tilesInBag[i],
                 [.. options.Index.Options.Carry.Zip(patient.Carried)],

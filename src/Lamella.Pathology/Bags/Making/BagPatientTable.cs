@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Writes <c>patients.csv</c>: <c>patient</c>, <c>tiles</c> (rows of the bag), copied columns and, if requested, <c>positive_share</c> and
 /// <c>outcome</c>.
 /// </summary>
-internal static class PatientTable
+internal static class BagPatientTable
 {
     public const string FileName = "patients.csv";
 

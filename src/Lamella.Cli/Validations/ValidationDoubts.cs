@@ -1,7 +1,7 @@
 namespace Lamella.Cli;
 
 /// <summary>Looks for signs that a cohort's data mean something else than the study's, so that the model is not blamed for that.</summary>
-internal sealed class CohortDoubts(ValidationRequest request, PilotTerminal terminal)
+internal sealed class ValidationDoubts(ValidationRequest request, PilotTerminal terminal)
 {
     /// <summary>Some slides of any laboratory are unusual. More than this share points to the stain, the scanner or the encoder.</summary>
     private const double MaxUnlikeShare = 0.25;

@@ -6,7 +6,7 @@ namespace Lamella.Worker;
 /// Recognises the tissue of a tile: that of the read tile which looks most like it, by the cosine of their features. These are scaled by
 /// the read tiles.
 /// </summary>
-internal sealed class TissueFinder
+internal sealed class TissueRecogniser
 {
     private const int Shuffles = 199;
 
@@ -15,7 +15,7 @@ internal sealed class TissueFinder
     private readonly float[][] rows;
 
     /// <param name="tiles">At least one.</param>
-    public TissueFinder(IEnumerable<NamedTile> tiles)
+    public TissueRecogniser(IEnumerable<NamedTile> tiles)
     {
         this.tiles = [.. tiles.OrderBy(t => t.Patient)];
         scale = new CosineScale([.. this.tiles.Select(t => t.Features)]);
