@@ -50,7 +50,7 @@ internal static class InstanceImport
             BagFile.Write(path, new FeatureBag(id, bag.Values.Count / dimension, bag.Values.ToArray(), contract));
         }
 
-        BagPatientTable.Write(options.OutputFolder, bags.Select(bag => new PatientTable.Row(
+        BagPatientTable.Write(options.OutputFolder, bags.Select(bag => new BagPatientTable.Row(
             bag.Key, bag.Value.Values.Count / dimension, bag.Value.Outcome is { } outcome ? [("outcome", outcome)] : [], null, null)));
         return (bags.Count, bags.Values.Sum(bag => bag.Values.Count / dimension));
     }
