@@ -18,7 +18,7 @@ public sealed class ArchiveTests : ConsoleTests
         model: {head: deepmil}
         training: {rounds: 1, roundSteps: 1, batch: 4, optimiser: {kind: sgd, learningRate: 0.01}}
         strategies: [{kind: fedavg}]
-        reporting: {bootstrap: 20, tileCategories: [tumour, stroma]}
+        reporting: {bootstrap: 20, minimumCell: 1, tileCategories: [tumour, stroma]}
         """;
 
     [Fact]

@@ -138,7 +138,7 @@ public sealed partial class ResultTests : ConsoleTests
         Assert.Matches("(?s)” is proposed.*small-validation-2", await ValidateAsync("north"));
 
         Assert.Contains(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(PathOf("small-validation.yaml"))), Coordinator.State.Studies.Keys);
-        Assert.Contains("Does training together help here?", await researcher.ReadAsync(Study));
+        Assert.Contains(AccuracyAnswer.Question, await researcher.ReadAsync(Study));
         await FollowLedgerAsync();
         const string Page = "/studies/small-validation";
         await steward.SendAsync(Page, $"{Page}/check", ("cohort", new CohortStore(Site).List().Single().Name));

@@ -29,7 +29,8 @@ public sealed class VersionTests : ConsoleTests
         Assert.Contains("Approved and signed", (await steward.SendAsync(Newest, $"{Newest}/approval")).Page);
 
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Any(study => study.HasResult));
-        Assert.Matches(@"Version 3</small>\s*</th>\s*<td[^>]*>4<", await steward.ReadAsync("/egress"));
+        var files = 4 + Coordinator.State.Studies.Values.First().Plan.Methods[0].Tally!.Rounds;
+        Assert.Matches($@"Version 3</small>\s*</th>\s*<td[^>]*>{files}<", await steward.ReadAsync("/egress"));
         Assert.Contains("has ended", await CorrectAsync(researcher, Newest, "Too late", "a test"));
     }
 

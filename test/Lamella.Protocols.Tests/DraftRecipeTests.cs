@@ -13,7 +13,7 @@ public sealed class DraftRecipeTests
 
         Assert.Empty(draft.SiteNotes);
         Assert.Equal(new CrossValidation(), study.Split);
-        Assert.True(study.Plan is { HasTotals: true, PerturbsGradients: true });
+        Assert.True(study.Plan.PerturbsGradients);
         Assert.Equal(sharingNoise, NoiseShares.Count(study, hospitals));
         Assert.Equal(hospitals, NoiseShares.Count(study with { Analyses = new AnalysesSpec() }, hospitals));
     }

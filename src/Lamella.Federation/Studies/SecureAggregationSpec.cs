@@ -26,7 +26,4 @@ public sealed record SecureAggregationSpec
 
     /// <summary>Gets the number of attempts that one approval covers.</summary>
     public int Attempts { get; init; } = 3;
-
-    /// <summary>Gets the fewest hospitals that a study's sums can include.</summary>
-    public static int GetMinSites(StudyProtocol protocol) => protocol.Plan.Sum.MinSites;
 }

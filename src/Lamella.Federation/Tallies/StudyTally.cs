@@ -32,7 +32,7 @@ internal record StudyTally(ImmutableArray<TallyTotal> Totals, int Summed, Immuta
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {
-        if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsAnalysed(run.Run))
+        if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsTallied(run.Run))
             return null;
         return TallyRules.HasEnded(study, run) ? ReadSoFar(study, run) : null;
     }

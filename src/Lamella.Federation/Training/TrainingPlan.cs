@@ -59,9 +59,6 @@ internal sealed class TrainingPlan
     /// <summary>Gets the earlier study's model with which an update compares its own; null if it compares none.</summary>
     public string? EarlierModel => Methods.Any(m => m.Tally?.Update is not null) ? Study.Analyses!.EarlierModel : null;
 
-    /// <summary>Gets whether the study's answers rest on masked totals, and not on the figures that single hospitals sign.</summary>
-    public bool HasTotals => Study.Analyses is not null && Sum.IsMasked;
-
     /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
     public int? CommonCode => Study.SecureAggregation?.CommonCode;
 
@@ -109,22 +106,5 @@ internal sealed class TrainingPlan
         // Gaussian mechanism: a patient changes the count by 1, so the cost is 1 / variance.
         var noise = draws.NextGaussian() / Math.Sqrt(CountShare * Guarantee!.GetCost());
         return PrivacySpec.RoundUp(patients + (long)Math.Round(noise));
-    }
-
-    /// <summary>Gets the protocol in which a hospital only tests. A single hospital that remains has nobody to be summed with.</summary>
-    public StudyProtocol Without(SiteId hospital)
-    {
-        var without = Study with
-        {
-            Sites = [.. Study.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
-            Quorum = new QuorumSpec(),
-            SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
-        };
-        if (Study.Split is not CrossValidation { TestSet: true } folds)
-            return without with { Analyses = null };
-
-        // A test set cannot do without the tally. The hospital tests all its patients, whatever their marks.
-        var outside = folds.OutsideTestSet ?? [];
-        return without with { Split = folds with { OutsideTestSet = outside.Add(hospital) } };
     }
 }

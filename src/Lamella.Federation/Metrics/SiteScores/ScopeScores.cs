@@ -11,7 +11,7 @@ internal sealed record ScopeScores(int Patients, string? Withheld, ImmutableArra
     /// be near 0 in a fold of a few patients, so a mean over folds would be far too low.
     /// </summary>
     internal static bool JoinsFolds(StudyProtocol protocol) =>
-        protocol is { Task: RegressionTask, Split: CrossValidation, Plan.HasTotals: true };
+        protocol is { Task: RegressionTask, Split: CrossValidation };
 
     /// <summary>
     /// Scores patients, with intervals, unless a cell is too small (<see cref="MinimumCell"/>). Draws depend only on seed and scope, so

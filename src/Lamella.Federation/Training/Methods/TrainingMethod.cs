@@ -41,9 +41,6 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     /// <summary>Gets the weight with which local steps are pulled towards the round's model.</summary>
     public double ProximalWeight => (spec as FedProxSpec)?.Mu ?? 0;
 
-    /// <summary>Gets whether hospitals train one after the other.</summary>
-    public bool TrainsInTurn => spec is CyclicSpec;
-
     /// <summary>Gets whether it is FedAvg, which adds nothing to the hospitals' own steps but their mean.</summary>
     public bool IsPlainAverage => spec is FedAvgSpec;
 
@@ -101,18 +98,15 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
             return RoundKind.Counting;
         if (round <= 0)
             return RoundKind.Preparation;
-        return plan.HasTotals && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training;
+        return round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training;
     }
 
     /// <summary>Gets whether the files of a kind of round are declared with differential privacy, which a hospital books.</summary>
     public bool SpendsBudget(RoundKind kind) =>
         Releases.Any(release => release.Kind == kind && release.Protection == Protection.DifferentialPrivacy);
 
-    /// <summary>Gets whether a run ends with the rounds of the tally.</summary>
-    public bool IsTallied(RunId run) => plan.HasTotals && IsAnalysed(run);
-
-    /// <summary>Gets whether the analyses are about the model of a run.</summary>
-    public bool IsAnalysed(RunId run) => plan.Study.Analyses is not null && run.Seed == plan.Study.Seeds.Min();
+    /// <summary>Gets whether a run ends with the rounds of the tally, which is about the model of the first seed.</summary>
+    public bool IsTallied(RunId run) => run.Seed == plan.Study.Seeds.Min();
 
     /// <summary>Creates the optimiser that steps by masked sums of gradients; null if hospitals train the model themselves.</summary>
     public abstract FitPlan? CreateFits();
