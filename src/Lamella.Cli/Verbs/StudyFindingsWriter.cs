@@ -81,7 +81,7 @@ internal static class StudyFindingsWriter
         if (isLocal)
             output.WriteLine($"  figures     exact on this computer; before you propose it, check with --policy {DefaultPolicy.Name}");
         else if (!protocol.IsEvaluation)
-            output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
+            output.WriteLine($"  protection  {Disclosure.Describe(protocol)}{DescribeNoise(protocol)}");
         foreach (var group in protocol.Plan.Groups.HeldOut)
             output.WriteLine($"  held out    {Disclosure.DescribeHeldOut(protocol, group)}");
 

@@ -42,7 +42,7 @@ internal sealed class StudyViewFactory(
         [.. study.Runs.Select(state.RunOf).Select(run => RunIn(study, run))])
     {
         Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
-        Disclosure = study.IsRetired ? RetiredStudies.Refusal : Disclosure.Describe(study.Protocol, Disclosure.ForEveryone),
+        Disclosure = study.IsRetired ? RetiredStudies.Refusal : Disclosure.Describe(study.Protocol),
         Retired = study.IsRetired ? RetiredStudies.Describe(study.Protocol) : null,
         Attempt = AttemptRules.Describe(study, study.SummingSites),
         Warning = WithheldAnalyses.GetWarning(study, now),

@@ -13,7 +13,7 @@ internal static class RecipientTexts
     /// <summary>Describes who can read updates, and on what condition.</summary>
     public static string DescribeMasks(DossierSubject subject)
     {
-        var seen = Disclosure.Describe(subject.Protocol, Disclosure.ForEveryone);
+        var seen = Disclosure.Describe(subject.Protocol);
         return $"{char.ToUpperInvariant(seen[0])}{seen[1..]}." + (!subject.Protocol.Plan.Sum.HidesHospitals ? ""
             : subject.Hospital?.History is { UnconfirmedSites.IsEmpty: true } ? " This hospital has confirmed the keys of all the others."
             : " This holds if the coordinator has invented no hospital and replaced no key.");

@@ -125,7 +125,7 @@ internal sealed record ModelPassport
             Answer = AnswerOf(findings),
             Privacy =
             [
-                $"In training, {Disclosure.Describe(protocol, Disclosure.ForEveryone)}.",
+                $"In training, {Disclosure.Describe(protocol)}.",
                 .. protocol.Texts.ListPassportTerms(model),
             ],
             Limits = findings.Limits,

@@ -162,7 +162,7 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     protected string SummariseReaders(SiteId site)
     {
         if (Trains(site))
-            return $"{ReportFormat.Capital(Disclosure.Describe(protocol, Disclosure.ForHospital))}.";
+            return $"{ReportFormat.Capital(Disclosure.Describe(protocol))}.";
 
         var hospital = protocol.Sites.FirstOrDefault(spec => spec.Id == site);
         if (hospital is null || protocol.Plan.Recipe.FindHeldOut(hospital) is not { } group)

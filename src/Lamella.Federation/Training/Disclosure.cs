@@ -3,19 +3,12 @@ namespace Lamella.Federation;
 /// <summary>Describes what the coordinator sees of hospitals' updates, in the same words everywhere.</summary>
 internal static class Disclosure
 {
-    /// <summary>For a hospital, in a study without masks.</summary>
-    public const string ForHospital = "the coordinator sees this hospital's model updates individually";
-
-    /// <summary>For everyone else, in a study without masks.</summary>
-    public const string ForEveryone = "the coordinator sees each hospital's model updates individually";
-
     /// <summary>Describes what others see of the updates of a study.</summary>
-    /// <param name="unmasked">The words for a study without masks.</param>
-    public static string Describe(StudyProtocol protocol, string unmasked)
+    public static string Describe(StudyProtocol protocol)
     {
         if (protocol.IsEvaluation)
             return DescribeTesting(protocol, protocol.Sites[0].Id);
-        return protocol.Plan.Sum.IsMasked ? protocol.Plan.Recipe.DescribeReaders() : unmasked;
+        return protocol.Plan.Recipe.DescribeReaders();
     }
 
     /// <summary>Describes what others see of one hospital, which may train, test or do both.</summary>
@@ -23,7 +16,7 @@ internal static class Disclosure
     {
         if (!protocol.MainSites.Contains(site))
             return DescribeTesting(protocol, site);
-        var updates = Describe(protocol, ForHospital);
+        var updates = Describe(protocol);
         if (protocol.Split is CrossValidation { TestSet: true })
             return $"{updates}; {DescribeHeldOut(protocol, PatientGroup.TestSet)}";
         return updates;
