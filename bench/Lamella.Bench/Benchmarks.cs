@@ -5,8 +5,7 @@ internal static class Benchmarks
 {
     public static IReadOnlyList<IBenchmark> All { get; } =
     [
-        new MachineBenchmark(), new LedgerBenchmark(), new DeepMilBenchmark(), new CoxStepBenchmark(),
-        new DirectNetworkBenchmark(), new EncodingBenchmark(),
+        new MachineBenchmark(), new LedgerBenchmark(), new DeepMilBenchmark(), new CoxStepBenchmark(), new EncodingBenchmark(),
         new SlidesBenchmark(), new WorkersBenchmark(), new SlideQueueBenchmark(), new SlurmBenchmark(), new VitBenchmark(),
         new PrecisionBenchmark(), new ReadingBenchmark(), new OvernightBenchmark(), new ArchiveBenchmark(), new ArtefactsBenchmark(),
         new TcgaStudyBenchmark(),

@@ -19,8 +19,5 @@ internal sealed record LearningOptions
     /// <summary>Gets the card that heads run on; null: that of the process (<see cref="TorchEngine.UseCard"/>), if any.</summary>
     internal Device? Card { get; init; }
 
-    /// <summary>Gets whether heads that allow it train through <see cref="DirectNetwork"/>; false only to measure its gain.</summary>
-    public bool UsesDirectNetwork { get; init; } = true;
-
     public static LearningOptions Default { get; } = new();
 }

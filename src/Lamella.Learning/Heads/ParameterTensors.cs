@@ -39,9 +39,6 @@ internal sealed class ParameterTensors : IDisposable
     /// <summary>Gets the leaves, in the manifest's order.</summary>
     public IReadOnlyList<Tensor> Leaves => leaves;
 
-    /// <summary>Gets the gradients of the leaves.</summary>
-    public IReadOnlyList<Tensor> LeafGradients => leafGradients;
-
     /// <summary>Gets all weights, flat.</summary>
     public Span<float> Weights => TensorMemory.Floats(weights);
 

@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace Lamella.Learning;
 
@@ -26,10 +27,10 @@ internal sealed class Adam(OptimiserSpec spec, OptimiserState state) : IOptimise
         var first = state.First.AsSpan();
         var second = state.Second.AsSpan();
         var head = weights.Length - weights.Length % Vector<float>.Count;
-        var w = Elementwise.AsVectors(weights[..head]);
-        var g = Elementwise.AsVectors(gradient[..head]);
-        var m = Elementwise.AsVectors(first[..head]);
-        var v = Elementwise.AsVectors(second[..head]);
+        var w = MemoryMarshal.Cast<float, Vector<float>>(weights[..head]);
+        var g = MemoryMarshal.Cast<float, Vector<float>>(gradient[..head]);
+        var m = MemoryMarshal.Cast<float, Vector<float>>(first[..head]);
+        var v = MemoryMarshal.Cast<float, Vector<float>>(second[..head]);
         var epsilons = new Vector<float>(epsilon);
         for (var i = 0; i < w.Length; i++)
         {

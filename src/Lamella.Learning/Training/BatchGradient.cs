@@ -19,9 +19,6 @@ internal sealed class BatchGradient : IDisposable
         outputGradient = empty(largestBatch, outputs).DetachFromDisposeScope();
     }
 
-    /// <summary>Gets a faster form of the network, for losses that need only one forward pass; null if there is none.</summary>
-    public DirectNetwork? Direct { get; init; }
-
     /// <summary>Adds the gradient of <paramref name="share"/> times the loss of these rows.</summary>
     public double Add(ReadOnlySpan<int> rows, double share, CancellationToken cancellation)
     {
@@ -36,11 +33,7 @@ internal sealed class BatchGradient : IDisposable
             : AddBagsTogether(rows, observed, normaliser, share, cancellation);
     }
 
-    public void Dispose()
-    {
-        outputGradient.Dispose();
-        Direct?.Release();
-    }
+    public void Dispose() => outputGradient.Dispose();
 
     private bool Joins => network.JoinsBags && inputs.DrawsTiles;
 
@@ -60,7 +53,8 @@ internal sealed class BatchGradient : IDisposable
         {
             using var scope = NewDisposeScope();
             var bag = inputs.NextBag(cancellation);
-            sum += AddPass(bag, inputs.Covariates(rows.Slice(i, 1)), pass, observed.Slice(i, 1), normaliser, share);
+            var output = network.Forward(bag, inputs.Covariates(rows.Slice(i, 1)), pass);
+            sum += Backward(output, observed.Slice(i, 1), normaliser, share);
             inputs.Release();
         }
 
@@ -98,29 +92,11 @@ internal sealed class BatchGradient : IDisposable
         using var scope = NewDisposeScope();
         var joined = pass.Join(inputs.CountDrawnTiles(rows.Length));
         var tiles = inputs.DrawTiles(rows.Length, cancellation);
-        return AddPass(tiles, inputs.Covariates(rows), joined, observed, normaliser, share);
+        return Backward(network.Forward(tiles, inputs.Covariates(rows), joined), observed, normaliser, share);
     }
 
-    private double AddPass(Tensor tiles, Tensor? covariates, ForwardPass options, ReadOnlySpan<Outcome> observed, double normaliser,
-        double share)
-    {
-        if (Direct is null)
-            return Backward(network.Forward(tiles, covariates, options), observed, normaliser, share);
-
-        var (value, gradient) = Evaluate(Direct.Forward(tiles, covariates, options), observed, normaliser, share);
-        Direct.Backward(gradient);
-        return value;
-    }
-
+    /// <summary>Adds the gradient of a share of the loss, and returns that share.</summary>
     private double Backward(Tensor output, ReadOnlySpan<Outcome> observed, double normaliser, double share)
-    {
-        var (value, gradient) = Evaluate(output, observed, normaliser, share);
-        autograd.backward(output, gradient);
-        return value;
-    }
-
-    /// <summary>Computes the share of the loss, and its gradient with respect to the outputs.</summary>
-    private (double Loss, Tensor Gradient) Evaluate(Tensor output, ReadOnlySpan<Outcome> observed, double normaliser, double share)
     {
         var gradient = TensorMemory.Floats(outputGradient)[..(observed.Length * outputs)];
         var value = loss.Evaluate(TensorMemory.Floats(output), observed, normaliser, gradient);
@@ -131,6 +107,7 @@ internal sealed class BatchGradient : IDisposable
         }
 
         var seed = observed.Length == outcomes.Length ? outputGradient : outputGradient.narrow(0, 0, observed.Length);
-        return (value * share, seed);
+        autograd.backward(output, seed);
+        return value * share;
     }
 }

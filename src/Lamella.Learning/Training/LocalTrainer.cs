@@ -18,7 +18,6 @@ internal sealed class LocalTrainer : IDisposable
     private readonly ITaskLoss loss;
     private readonly ParameterTensors parameters;
     private readonly HeadNetwork network;
-    private readonly DirectNetwork? direct;
     private readonly BagCache bags;
     private readonly bool ownsBags;
     private (IReadOnlyList<Example> Examples, RegressionGradient Gradient)? regression;
@@ -39,7 +38,6 @@ internal sealed class LocalTrainer : IDisposable
         var device = this.options.Card ?? TorchEngine.Card;
         parameters = new ParameterTensors(shape.Manifest, device);
         network = new HeadNetwork(shape, parameters.Leaves, device);
-        direct = device is null && this.options.UsesDirectNetwork ? DirectNetwork.TryCreate(shape, parameters) : null;
         ownsBags = bags is null;
         this.bags = bags ?? new BagCache(this.options.CacheMegabytes);
     }
@@ -80,7 +78,7 @@ internal sealed class LocalTrainer : IDisposable
             GradientRules.Clip(parameters.Gradients, training.ClipGradient);
             GradientRules.Correct(parameters.Gradients, parameters.Weights, job.Correction);
             optimiser.Step(parameters.Weights, parameters.Gradients, RateAt(step, total), optimiserSpec.GetDecay(step, total));
-            OnWeightsChanged();
+            parameters.UpdateLeaves();
             lossSum += batchLoss;
             progress?.Invoke(new StepProgress(done + 1, job.Steps, batchLoss));
         }
@@ -108,12 +106,11 @@ internal sealed class LocalTrainer : IDisposable
             var rows = order.AsSpan(at, Math.Min(size, order.Length - at));
             var x = inputs.UsesBags ? inputs.NextBag(cancellation) : inputs.Vectors(rows);
             var covariates = inputs.Covariates(rows);
-            var outputs = direct?.Forward(x, covariates, ForwardPass.Prediction) ?? network.Forward(x, covariates, ForwardPass.Prediction);
+            var outputs = network.Forward(x, covariates, ForwardPass.Prediction);
             TensorMemory.Floats(outputs).CopyTo(results.AsSpan(at * shape.Outputs));
             inputs.Release();
         }
 
-        direct?.Release();
         return results;
     }
 
@@ -206,7 +203,6 @@ internal sealed class LocalTrainer : IDisposable
 
     public void Dispose()
     {
-        direct?.Release();
         parameters.Dispose();
         if (ownsBags)
             bags.Dispose();
@@ -222,7 +218,7 @@ internal sealed class LocalTrainer : IDisposable
             ? new ModelMembers(weights.ToArray(), shape.Manifest.TotalCount) : null;
 
     private BatchGradient CreateGradient(ExampleTensors inputs, DropoutMasks masks, int largestBatch) =>
-        new(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, largestBatch) { Direct = direct };
+        new(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, largestBatch);
 
     private void Load(ReadOnlySpan<float> weights)
     {
@@ -235,13 +231,7 @@ internal sealed class LocalTrainer : IDisposable
 
         TorchEngine.UseThreads(options.Threads);
         weights.CopyTo(parameters.Weights);
-        OnWeightsChanged();
-    }
-
-    private void OnWeightsChanged()
-    {
         parameters.UpdateLeaves();
-        direct?.ForgetWeights();
     }
 
     private void Check(TrainingJob job)
