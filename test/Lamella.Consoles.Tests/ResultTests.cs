@@ -145,7 +145,7 @@ public sealed partial class ResultTests : ConsoleTests
         await Eventually.HoldsAsync(async () => (await steward.ReadAsync(Page)).Contains("Approve and sign"));
         await steward.SendAsync(Page, $"{Page}/approval", ("metrics", "test-metrics"));
         await WatchAsync("small-validation");
-        Assert.Matches("(?s)How well does the model work here.*no own model. 12 test patients",
+        Assert.Matches("(?s)How well does the model predict.*no own model. 12 test patients",
             await SiteAsync("result", "small-validation"));
         await RevokeAsync();
         Assert.Contains("The coordinator refuses to send the model's passport", await steward.ReadAsync($"{Study}/passport"));

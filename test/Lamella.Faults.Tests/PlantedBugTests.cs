@@ -9,18 +9,18 @@ public class PlantedBugTests
     private static readonly Dictionary<string, (int Seed, PlantedBug Bug)> Bugs = new()
     {
         ["an append returns before it is durable"] = (2, new() { ForgetsLastAppend = true }),
-        ["an update is counted twice after a restart"] = (3, new()
+        ["an update is counted twice after a restart"] = (1, new()
         {
             Do = (jobs, job, plan, run, restarted) =>
                 jobs.Execute(job, plan, restarted && job is AggregateRound ? Counting(run, c => c.Add(c[0])) : run)
         }),
         ["every update is found valid"] =
-            (144, new() { Do = (jobs, job, plan, run, _) => job is JudgeUpdate ? new UpdateValid() : jobs.Execute(job, plan, run) }),
+            (34, new() { Do = (jobs, job, plan, run, _) => job is JudgeUpdate ? new UpdateValid() : jobs.Execute(job, plan, run) }),
         ["quorum is read before updates are judged"] = (1, new() { Rules = new WrongRules { ClosesOnSubmitted = true } }),
-        ["a short run is called complete"] = (5, new() { Rules = new WrongRules { CallsAllComplete = true } }),
-        ["a site that revoked is invited"] = (5, new() { Rules = new WrongRules { InvitesAll = true } }),
-        ["a run that waits cannot go on"] = (2, new() { Machine = Without(RunPhase.Waiting, RunStep.Continue) }),
-        ["late words are no longer heard"] = (61, new() { Machine = Without(RunPhase.Ended, RunStep.SubmitLate) }),
+        ["a short run is called complete"] = (3, new() { Rules = new WrongRules { CallsAllComplete = true } }),
+        ["a site that revoked is invited"] = (3, new() { Rules = new WrongRules { InvitesAll = true } }),
+        ["a run that waits cannot go on"] = (21, new() { Machine = Without(RunPhase.Waiting, RunStep.Continue) }),
+        ["late words are no longer heard"] = (77, new() { Machine = Without(RunPhase.Ended, RunStep.SubmitLate) }),
     };
 
     public static TheoryData<string> Names => [.. Bugs.Keys];

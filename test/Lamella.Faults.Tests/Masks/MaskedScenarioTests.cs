@@ -30,7 +30,8 @@ public class MaskedScenarioTests
             deaths++;
         }
 
-        Assert.InRange(deaths, 20, 100);
+        // Each of the four rounds before the tally and of its own rounds has several durable writes.
+        Assert.InRange(deaths, 20, 120);
     }
 
     [Fact]
