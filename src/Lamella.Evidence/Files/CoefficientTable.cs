@@ -41,7 +41,8 @@ internal static class CoefficientTable
     private static List<(ulong Seed, float[] Weights)> Read(string folder, ReportModel model)
     {
         var p = model.Protocol;
-        if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || FoldFits.CountMembers(p) > 1)
+        if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty
+            || FoldFits.CountMembers(p) > 1)
             return [];
         var manifest = UpdateLayout.ShapeOf(p).Manifest;
         var columns = new List<(ulong Seed, float[] Weights)>();

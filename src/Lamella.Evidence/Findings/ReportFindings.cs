@@ -42,7 +42,7 @@ public sealed partial record ReportFindings
     [JsonInclude]
     internal Interval? OverallInterval95 { get; init; }
 
-    /// <summary>Gets how well the model predicts over all patients, or why that is unknown; null in some results of earlier releases.</summary>
+    /// <summary>Gets how well the model predicts over all patients, or why that is unknown; null in some older results.</summary>
     public required ReportAnswer? Accuracy { get; init; }
 
     /// <summary>Gets whether training together helps; in the test of a finished model, how well that works.</summary>

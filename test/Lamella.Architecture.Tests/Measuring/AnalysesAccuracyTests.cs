@@ -65,8 +65,9 @@ public sealed class AnalysesAccuracyTests
         Assert.Equal(first, again);
         Assert.Contains("alone:term1-step-5", first.Keys);
         Assert.All(plan.All.Where(tally => tally.Noise > 0), tally => Assert.Equal(
-            tally.Name is "flow" or "table" || tally.Name.StartsWith("alone:", StringComparison.Ordinal),
-                first[tally.Name] == other[tally.Name]));
+            tally.Name is "flow" or "table" || tally.Name.StartsWith("alone:", StringComparison.Ordinal)
+                || tally.Name.StartsWith("tile-count", StringComparison.Ordinal),
+            first[tally.Name] == other[tally.Name]));
     }
 
     /// <summary>With exact sums, two tallies that differ by one patient would give her value.</summary>

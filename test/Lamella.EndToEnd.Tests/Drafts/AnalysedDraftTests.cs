@@ -142,7 +142,7 @@ public sealed class AnalysedDraftTests : DraftTests
         var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithSingleSplit();
         var term = ProtocolReader.ReadOrThrow(study.File, []).Inputs.Clinical[0];
 
-        var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", $"analyses.adjustFor=[{term}]");
+        var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", "split.testShare=0.15", $"analyses.adjustFor=[{term}]");
 
         Assert.Null(outcome.Findings.Comparisons.SlideEffect);
         Assert.Contains("adjusted ratio of the slide score is withheld", File.ReadAllText(outcome.ReportFile));

@@ -18,14 +18,12 @@ public sealed class HeldOutDraftTests : TableDraftTests
         Assert.Equal(tested < 20, Drafted.Check().Output.Contains("Warning: The"));
     }
 
-    [Theory]
-    [InlineData("2")]
-    [InlineData("~")]
-    public void Under_an_older_policy_one_remedy_leaves_two_hospitals_to_train(string version)
+    [Fact]
+    public void Under_an_older_policy_one_remedy_leaves_two_hospitals_to_train()
     {
         DraftFrom(Write(("hospital", i => i < 8 ? $"small{i % 2}" : $"h{i % 2}"), ("outcome", Outcome)));
         File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("minimumOwnPatients:", "#"));
-        string[] policy = ["--policy", PathOf("policy.yaml"), "--set", $"analyses.version={version}"];
+        string[] policy = ["--policy", PathOf("policy.yaml")];
 
         var remedy = Drafted.Check(policy).Output.Split("only test, add: ")[1].Trim();
         AssertPasses(Drafted.Check([.. policy, .. remedy.Split(' ')]));

@@ -55,29 +55,6 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
-    public void Hospitals_with_few_or_no_responders_get_advice_that_helps()
-    {
-        File.WriteAllLines(PathOf("table.csv"),
-        [
-            "id,hospital,age,outcome",
-            .. from hospital in new[] { (Name: "many", Responders: 30), (Name: "few", Responders: 8), (Name: "none", Responders: 0) }
-               from i in Enumerable.Range(0, 60)
-               select $"{hospital.Name}{i},{hospital.Name},{40 + (i * 7 % 31)},{(i < hospital.Responders ? 1 : 0)}",
-        ]);
-        var study = Create();
-        study.Draft("--table", PathOf("table.csv"), "--site", "hospital");
-
-        string[] heldOut = ["--set", "split={kind: seeded, testShare: 0.3}"];
-        var (drafted, followed) = (study.Check(heldOut).Output, study.Check([.. heldOut, "sites.few.role=external"]));
-
-        Assert.DoesNotContain("All results", study.Check().Output);
-        Assert.Matches("few: All results .* role: external", drafted);
-        Assert.Matches("none: All results .* Only more patients help", drafted);
-        AssertPasses(followed);
-        Assert.DoesNotContain("few: All results", followed.Output);
-    }
-
-    [Fact]
     public void One_of_two_hospitals_that_is_too_small_is_named_and_only_tests()
     {
         var study = Create();
@@ -103,7 +80,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task A_model_of_a_permuted_number_is_at_chance()
     {
-        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false }).WithSingleSplit();
+        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false });
 
         var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true");
 

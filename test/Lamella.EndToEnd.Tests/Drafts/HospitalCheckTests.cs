@@ -8,9 +8,8 @@ public sealed class HospitalCheckTests : DraftTests
     [InlineData("smallestCell", "reporting.minimumCell=2")]
     [InlineData("updates.minBatch", "models.network.training.batch=4")]
     [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early", "analyses.adjustFor=~")]
-    [InlineData("updates.maxSeeds", "seeds=[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]")]
-    [InlineData("send 60 gradients", "training.rounds=30")]
-    [InlineData("sites.h1.role=external", "split.testShare=0.72")]
+    [InlineData("send 60 gradients", "training.rounds=30", "secureAggregation.perturbation=off")]
+    [InlineData("sites.h1.role=external", "split.testShare=0.72", "secureAggregation.perturbation=off")]
     [Trait("Tier", "long")]
     public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)
     {

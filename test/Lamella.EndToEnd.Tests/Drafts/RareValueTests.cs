@@ -28,7 +28,7 @@ public sealed class RareValueTests : TableDraftTests
     {
         DraftStages();
 
-        Assert.Contains("scores a rare code of extent like", Drafted.Check("--set", "secureAggregation.mergeRareCodes=~").Output);
+        Assert.Contains("scores a rare code of extent like", Drafted.Check("--set", "secureAggregation.mergeRareCodes=false").Output);
     }
 
     [Theory]

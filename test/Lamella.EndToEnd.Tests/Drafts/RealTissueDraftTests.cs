@@ -21,7 +21,8 @@ public sealed class RealTissueDraftTests : DraftTests
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "seeds=[42]"]);
 
         Assert.InRange(Federated(outcome, MetricNames.Auc)!.Value, 0.6, 1);
-        Assert.Equal(["regression", "network"], outcome.Findings.Comparisons.Models!.Value.Where(m => m.OverOwn is not null).Select(m => m.Name));
+        Assert.Equal(["regression", "network"],
+            outcome.Findings.Comparisons.Models!.Value.Where(m => m.OverOwn is not null).Select(m => m.Name));
     }
 
     [Fact]

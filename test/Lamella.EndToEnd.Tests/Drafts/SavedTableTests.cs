@@ -60,7 +60,7 @@ public sealed class SavedTableTests : DraftTests
     [Theory]
     [InlineData("{variable: grade, codes: high}", false)]
     [InlineData("{variable: age, min: 18}", true)]
-    public async Task Without_totals_the_report_draws_the_exact_flow_without_a_small_group(string criterion, bool isWithheld)
+    public async Task The_report_draws_the_exact_flow_without_a_small_group(string criterion, bool isWithheld)
     {
         var study = Save(0);
         File.WriteAllText(study.File, Regex.Replace(File.ReadAllText(study.File), @"(?m)^analyses:.*(\n .*)*", $"include: [{criterion}]"));
@@ -70,8 +70,8 @@ public sealed class SavedTableTests : DraftTests
 
         var figure = File.ReadAllText(Path.Combine(study.File + ".out", "figures", "flow.svg"));
         Assert.Contains($"Analysed: {analysed}<", figure);
-        Assert.Contains($"Patients found: {(isWithheld ? "number withheld" : "120")}<", figure);
-        Assert.Contains($"Excluded: {(isWithheld ? "number withheld" : $"{120 - analysed}")}<", figure);
+        Assert.Contains($"Patients found: {(isWithheld ? "120 to 123" : "120")}<", figure);
+        Assert.Contains($"Excluded: {(isWithheld ? "1 to 4" : $"{120 - analysed}")}<", figure);
         Assert.Equal(!isWithheld, File.ReadAllText(Path.Combine(study.File + ".out", ReportWriter.FileName)).Contains("60 of 120"));
         Assert.Equal(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(study.File, Short)),
             ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(Path.Combine(study.File + ".out", ProtocolYaml.FileName), [])));

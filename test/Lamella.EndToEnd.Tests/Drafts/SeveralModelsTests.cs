@@ -14,8 +14,7 @@ public sealed class SeveralModelsTests : DraftTests
         Assert.True(network.IsPrimary);
         Assert.InRange(network.Federated!.Mean!.Value, 0.87, 1);
         Assert.InRange(Federated(outcome, MetricNames.LogLoss)!.Value, 0, 0.5);
-        Assert.Equal(network.Federated.Mean.Value - Model(outcome, "clinical").Federated!.Mean!.Value, network.OverClinical!.Mean!.Value,
-            1e-9);
+        Assert.Equal(network.Within!.Mean!.Value - Model(outcome, "clinical").Within!.Mean!.Value, network.OverClinical!.Mean!.Value, 1e-9);
         Assert.Contains("Yes: the slides add to the clinical data.", File.ReadAllText(outcome.ReportFile));
 
         // Every folder names the one study, and has its own model.

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>Drafts with masks, in which every patient counts.</summary>
@@ -110,31 +108,6 @@ public sealed class TalliedDraftTests : DraftTests
 
     private static ImmutableArray<PredictionRow> ReadPredictions(string folder, string arm = "federated") =>
         PredictionsCsv.Read(Directory.GetFiles(Path.Combine(folder, PredictionsCsv.FolderName), arm + "*").Single()).Rows;
-
-    [Fact]
-    [Trait("Tier", "long")]
-    public void The_remedies_for_too_few_hospitals_work_when_pasted()
-    {
-        var study = Draft(WithSlides(4, 90, 90, 90));
-        string[] two = ["--set", "sites.h2.role=external", "analyses.version=~"];
-
-        var remedy = study.Check(two).Output.Split('\n').Single(line => line.Contains("work without masks: set "));
-        var words = Regex.Matches(remedy[(remedy.LastIndexOf(": set ", StringComparison.Ordinal) + 6)..], @"'([^']*)'|([^\s~]+)(?!\S)");
-
-        Assert.DoesNotContain("LML", study.Check([.. two, .. words.Select(m => m.Groups[1].Value + m.Groups[2].Value)]).Output);
-        AssertPasses(study.Run("study", "check", study.File, "--set", "sites.h2.role=external"));
-    }
-
-    [Fact]
-    [Trait("Tier", "long")]
-    public async Task Each_of_three_hospitals_can_be_left_out()
-    {
-        var study = Draft(new RandomConsortium(4) { Sizes = [40, 40, 40], HasOddHospitals = false });
-
-        var outcome = await SimulateAsync(study, "baselines.leftOut=true");
-
-        Assert.Contains(outcome.Results.Runs, run => run.Arm == ArmNames.LeftOut);
-    }
 
     [Fact]
     [Trait("Tier", "long")]

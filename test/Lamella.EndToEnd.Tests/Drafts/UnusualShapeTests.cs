@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.EndToEnd.Tests;
 
 public sealed class UnusualShapeTests : TableDraftTests
@@ -31,16 +29,10 @@ public sealed class UnusualShapeTests : TableDraftTests
     [Theory]
     [InlineData("deployed")]
     [InlineData("simulated")]
-    public void Hospitals_of_one_patient_train_with_privacy_and_an_older_protocol_gets_one_remedy_for_all(string runs)
+    public void Hospitals_of_one_patient_train_with_privacy(string runs)
     {
         DraftFrom(Write(("hospital", i => i < 25 ? $"tiny{i}" : $"h{i % 3}"), ("outcome", Outcome)));
-        string[] settings = ["--set", "privacy.epsilon=5", $"runs={runs}", "analyses.version=~"];
-        AssertPasses(Drafted.Check(settings[..^1]));
-
-        var advised = Regex.Match(Drafted.Check(settings).Output, @"add: --set (.* quorum\.sites=\d+)");
-
-        Assert.True(advised.Success);
-        AssertPasses(Drafted.Check([.. settings, .. advised.Groups[1].Value.Split(' ')]));
+        AssertPasses(Drafted.Check("--set", "privacy.epsilon=5", $"runs={runs}"));
     }
 
     [Fact]
@@ -81,7 +73,7 @@ public sealed class UnusualShapeTests : TableDraftTests
     {
         DraftFrom(Write(("days", i => $"{100 + (i * 37 % 900)}"), ("death", i => i < events ? "1" : "0")), "--time days --event death");
 
-        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=~").Output.Contains("fewer than 35 patients with the event"));
+        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=false").Output.Contains("fewer than 35 patients with the event"));
     }
 
     [Theory]
@@ -91,7 +83,7 @@ public sealed class UnusualShapeTests : TableDraftTests
     {
         DraftFrom(Write(("outcome", i => i < patients ? "rare" : $"usual{i % 2}")));
 
-        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=~").Output.Contains("over all patients may be withheld"));
+        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=false").Output.Contains("over all patients may be withheld"));
     }
 
     [Fact]

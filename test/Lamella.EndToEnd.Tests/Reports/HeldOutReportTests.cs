@@ -79,11 +79,11 @@ public sealed class HeldOutReportTests : DraftTests
         File.WriteAllText(PathOf("policy.yaml"), System.Text.RegularExpressions.Regex.Replace(
             DefaultPolicy.CreateText("*"), "(?m)^metrics:.*", "metrics: [test-metrics]"));
 
-        var run = study.Run("simulate", study.File, "--data", Folder, "--out", PathOf("out"), "--policy", PathOf("policy.yaml"));
+        string[] simulate = ["simulate", study.File, "--data", Folder, "--out", PathOf("out"), "--policy", PathOf("policy.yaml")];
 
-        Assert.Equal(1, run.Exit);
-        Assert.Contains("metrics: the study requires analyses", run.Text);
-        Assert.Contains("add analyses to the metrics of its policy", run.Text);
+        var refusal = Assert.ThrowsCode(ErrorCodes.PolicyRefused, () => study.Run(simulate), "metrics: the study requires analyses");
+
+        Assert.Contains("add analyses to the metrics of its policy", refusal.Remedy);
     }
 
     [Fact]

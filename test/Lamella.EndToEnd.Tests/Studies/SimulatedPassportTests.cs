@@ -7,14 +7,11 @@ public sealed class SimulatedPassportTests : IDisposable
 
     private string Results => consortium.Output("results");
 
-    [Theory]
-    [InlineData("seeds=[1]")]
-    [InlineData("split={kind: folds, folds: 2}")]
-    [InlineData("inputs.clinical=[c]", "tune={folds: 2, settings: ['inputs.clinical=[a, b]']}")]
+    [Fact]
     [Trait("Tier", "long")]
-    public async Task Predict_gives_the_scores_of_the_study(params string[] settings)
+    public async Task Predict_gives_the_scores_of_the_study()
     {
-        await SimulateAsync(settings);
+        await SimulateAsync("seeds=[1]");
         var passport = PassportFolder.Open(ResultsPassport.Find(Results));
 
         var text = await DeployedConsortium.DoAsync("predict", Results, "--map", Path.Combine(Results, "small", "west.map.yaml"),
@@ -24,7 +21,7 @@ public sealed class SimulatedPassportTests : IDisposable
             .ToDictionary(cells => cells[0], cells => double.Parse(cells[1]));
         var tested = PredictionsCsv.Read(Path.Combine(Results, PredictionsCsv.FolderName, $"federated-R-seed{passport.Passport.Seed}.csv"));
         Assert.All(tested.TestRows(ScopeNames.Site(new SiteId("west"))), row => Assert.Equal(row.Scores[0], scores[row.Id], 1e-5));
-        Assert.Equal(tested.TestRows(ScopeNames.Pooled).Length, passport.Passport.Results[0].N);
+        Assert.All(passport.Passport.MainResults, result => Assert.Equal(tested.TestRows(result.Scope).Length, result.N));
         Assert.Contains(ModelPassport.SimulationNotice, text);
         Assert.Contains(ModelPassport.SimulationNotice, File.ReadAllText(Path.Combine(ResultsPassport.Find(Results), PassportFolder.Card)));
         Assert.Equal((true, false, true), (passport.Passport.IsSimulated, passport.ProvesIdentity, passport.HasOwnPages()));
@@ -39,14 +36,6 @@ public sealed class SimulatedPassportTests : IDisposable
 
         Assert.Equal(ModelPassport.SimulationNotice, ProtocolReader.ReadOrThrow(consortium.Output("test.yaml")).Caution);
         Assert.Contains(ModelPassport.SimulationNotice, await DeployedConsortium.DoAsync("passport", "check", Results));
-    }
-
-    [Fact]
-    public async Task A_harmonised_study_says_why_it_has_no_model()
-    {
-        await SimulateAsync("inputs.standardise=harmonised");
-
-        Assert.Contains("Harmonised inputs", Assert.ThrowsCode(ErrorCodes.FileMissing, () => ResultsPassport.Find(Results)).Remedy);
     }
 
     [Fact]

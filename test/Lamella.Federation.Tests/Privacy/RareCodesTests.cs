@@ -32,8 +32,12 @@ public sealed class RareCodesTests
         string.Join(' ', Dropped((site, i) => [i % 3, site == 0 && i < patients ? 1 : 0, i / 6 % 2, i], new() { CommonCode = 30 })));
 
     [Fact]
-    public void A_small_group_cannot_be_called_common() => Assert.Contains("secureAggregation.commonCode",
-        MaskRequirements.FindConflicts(Study with { SecureAggregation = new() { CommonCode = 29 } }).Select(conflict => conflict.Key));
+    public void A_small_group_cannot_be_called_common()
+    {
+        var study = Study with { Dictionary = Study.Dictionary.Add(SampleStudy.Outcome), SecureAggregation = new() { CommonCode = 29 } };
+
+        Assert.Contains("secureAggregation.commonCode", MaskRequirements.FindConflicts(study).Select(conflict => conflict.Key));
+    }
 
     [Fact]
     public void Of_two_columns_that_differ_in_few_patients_the_later_goes() =>
