@@ -11,7 +11,8 @@ internal static class StatementRules
 
     /// <summary>Gets the reason to reject a statement; null if it may be added.</summary>
     /// <param name="state">The federation before the statement.</param>
-    public static string? GetRejectionReason(FederationState state, SiteStatement e) => GetBreach(state, e) ?? GetRepetition(state, e);
+    public static string? GetRejectionReason(FederationState state, SiteStatement e) =>
+        IsAboutRetiredWork(state, e) ? RetiredStudies.Refusal : GetBreach(state, e) ?? GetRepetition(state, e);
 
     /// <summary>
     /// Gets whether a statement is rejected for a reason that an honest site may not have known when it signed: the statement repeats one
@@ -50,7 +51,6 @@ internal static class StatementRules
     /// <summary>Gets why the ledger no longer needs a statement; null if it does.</summary>
     private static string? GetRepetition(FederationState state, SiteStatement e) => e switch
     {
-        _ when IsAboutRetiredWork(state, e) => RetiredStudies.Refusal,
         // People may still say no after the site has revoked their approval by itself.
         StudyRefused x when Reapprovals.IsAutomatic(Answer(state, x.Study, x.Site)) => null,
         ApprovalRevoked x when Reapprovals.IsAutomatic(Answer(state, x.Study, x.Site)) && !Reapprovals.IsAutomatic(x) => null,

@@ -314,16 +314,6 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
             return stored;
         if ((await DescribeApprovedAsync(study, site, cohort, fingerprint, cancellation)).Roster is not { } roster)
             return null;
-        if (roster.CountLeftOut() > 0 && !bindings.Find(study.Study)!.SelectsSlides)
-        {
-            throw new LamellaException(ErrorCodes.CohortChanged,
-                $"Study {study.Protocol.Study} was approved with 0.3.0 or earlier, which also used "
-                + $"{Readable.Counted(roster.CountLeftOut(), "slide")} that the filter of cohort '{cohort.Name}' leaves out. Its results "
-                + "so far may be wrong.",
-                new NextStep("Revoke it and ask for a new study, or approve it again to continue without these slides. To see them",
-                    "site roster", $"{ShellWord.Quote(folder.FullName)} {study.Protocol.Study}"));
-        }
-
         rosters.Save(study.Study, roster);
         return rosters.Find(study.Study);
     }
@@ -333,17 +323,7 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
     internal async Task<CohortDescription> DescribeApprovedAsync(StudyState study, SiteId site, SiteCohort cohort, string fingerprint,
         CancellationToken cancellation)
     {
-        CohortDescription description;
-        try
-        {
-            description = await DescribeAsync(cohort, cohort.NameKey, study, site, cancellation);
-        }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.MapInvalid && !bindings.Find(study.Study)!.SelectsSlides)
-        {
-            // An earlier release accepted this map. The study waits for the hospital to correct it, and does not fail.
-            throw new LamellaException(ErrorCodes.CohortChanged, fault.Fault, fault.Remedy, fault) { Step = fault.Step };
-        }
-
+        var description = await DescribeAsync(cohort, cohort.NameKey, study, site, cancellation);
         if (description.Fingerprint == fingerprint)
             return description;
         throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",

@@ -19,7 +19,6 @@ internal sealed partial class StudyCohorts(SiteFolder folder)
     {
         var binding = new CohortBinding(cohort, fingerprint)
         {
-            SelectsSlides = true,
             Withdrawn = FindWithdrawn(protocolSha256) ?? withdrawn,
         };
         JsonFile.Replace(FileOf(protocolSha256), binding, Json);
@@ -54,10 +53,6 @@ internal sealed partial class StudyCohorts(SiteFolder folder)
 /// <summary>Contains the cohort that a study was approved with.</summary>
 internal sealed record CohortBinding(string Cohort, string Fingerprint)
 {
-    /// <summary>Gets whether filters selected slides when it was approved; false for approvals of 0.3.0 or earlier.</summary>
-    [JsonInclude]
-    internal bool SelectsSlides { get; init; }
-
     /// <summary>Gets who is in none of the study's counts. Approvals of 0.4.0 or earlier name nobody, and so keep their sets.</summary>
     [JsonInclude]
     internal ImmutableArray<string> Withdrawn { get; init; } = [];

@@ -27,7 +27,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
         List<string> parts = [fingerprint, .. cohort.Exclusions.Select(e => e.Patient)];
 
-        // A study that began with 0.3.0 has used all slides of the same files, and must not continue as if nothing had changed.
+        // Stored training states are named by this hash, so its parts cannot change.
         if ((await RequireRosterAsync(cancellation))?.Roster.CountLeftOut() > 0)
             parts.Add("selected slides");
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));

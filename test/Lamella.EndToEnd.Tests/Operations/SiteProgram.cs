@@ -20,14 +20,18 @@ internal sealed class SiteProgram : IAsyncDisposable
 
     /// <summary>Starts a site that has joined.</summary>
     /// <param name="executor">Where its jobs run; null: as the program does.</param>
-    public static async Task<SiteProgram> StartAsync(SiteFolder folder, TimeProvider time, IExecutor? executor = null)
+    public static async Task<SiteProgram> StartAsync(SiteFolder folder, TimeProvider time, IExecutor? executor = null, string? data = null)
     {
         var (builder, log) = (LocalServer.CreateBuilder(folder.Socket), new TestLog());
         builder.Logging.AddFilter("Microsoft", LogLevel.Warning).AddFilter("Grpc", LogLevel.Warning).AddProvider(log);
         builder.Services.AddSingleton(time);
         if (executor is not null)
             builder.Services.AddSingleton(executor);
-        builder.Services.AddSite(options => options.Folder = folder.FullName);
+        builder.Services.AddSite(options =>
+        {
+            options.Folder = folder.FullName;
+            options.Data = data;
+        });
         var app = builder.Build();
         app.UseLocalFaults();
         app.MapSite();

@@ -22,6 +22,9 @@ internal sealed class ReleasedFederation : IAsyncDisposable
 
     public string Coordinator => PathOf("hub");
 
+    /// <summary>Gets or sets the sites' data folder; null for none.</summary>
+    public string? Data { get; set; }
+
     public string PathOf(params string[] parts) => Path.Combine([folder, .. parts]);
 
     /// <summary>Starts coordinator and sites in the test's process, with their workers.</summary>
@@ -30,7 +33,7 @@ internal sealed class ReleasedFederation : IAsyncDisposable
     {
         hosts.Push(await RunningCoordinator.StartAsync(CoordinatorFolder.Open(Coordinator), hear: hear));
         foreach (var site in Sites)
-            hosts.Push(await SiteProgram.StartAsync(new SiteFolder(PathOf(site)), TimeProvider.System, new InProcessExecutor()));
+            hosts.Push(await SiteProgram.StartAsync(new SiteFolder(PathOf(site)), TimeProvider.System, new InProcessExecutor(), Data));
     }
 
     /// <summary>Reads the coordinator's ledger, before its start.</summary>

@@ -7,6 +7,7 @@ public sealed class ReleasedPassportTests
 {
     [Theory]
     [MemberData(nameof(ReleaseFolders.WithPassports), MemberType = typeof(ReleaseFolders))]
+    [Trait("Tier", "long")]
     public async Task Every_passport_agrees_with_the_onnx_file_that_its_release_wrote(string release)
     {
         using var folders = new ReleaseFolders(release);
@@ -42,6 +43,17 @@ public sealed class ReleasedPassportTests
         Assert.True(trained.IsRetired);
         ReleaseFolders.AssertSamePredictions(folders.PathOf(predicted), folders.PathOf("now", ModelJob.Predictions), column: 1);
         Assert.False(ProtocolReader.ReadOrThrow(folders.PathOf("test.yaml")).IsRetired);
+    }
+
+    [Fact]
+    public async Task A_retired_model_is_validated_on_a_table()
+    {
+        using var folders = new ReleaseFolders("e4f5d29d");
+
+        var output = await DoAsync("validate", folders.PathOf("passports", "tune"), "--table", folders.PathOf("south.csv"), "--yes",
+            "--out", folders.PathOf("validation"), LamellaCommand.Unconfined);
+
+        Assert.Contains("Over all 60 patients", output);
     }
 
     [Theory]

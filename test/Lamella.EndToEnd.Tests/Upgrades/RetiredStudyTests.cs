@@ -62,6 +62,21 @@ public sealed class RetiredStudyTests
     }
 
     [Fact]
+    public async Task A_hospital_applies_the_model_to_new_patients()
+    {
+        using var folders = new ReleaseFolders("e4f5d29d");
+        await using var federation = folders.Install("");
+        federation.Data = folders.PathOf("passports");
+        await federation.StartAsync();
+        await federation.AwaitSitesAsync();
+
+        var output = await DoAsync("site", "predict", federation.PathOf("north"), "ended", "--table", "north.csv");
+
+        var file = output.Split("Results: ")[1].Split('\n')[0];
+        Assert.Equal(1 + 60, File.ReadLines(file).Count());
+    }
+
+    [Fact]
     public async Task A_coordinator_refuses_a_retired_protocol_and_names_its_key()
     {
         using var folders = new ReleaseFolders("e4f5d29d");

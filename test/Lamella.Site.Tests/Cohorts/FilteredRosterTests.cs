@@ -2,8 +2,8 @@ using Lamella.Protocols;
 
 namespace Lamella.Site.Tests;
 
-/// <summary>A study that 0.3.0 approved, when a map's filter selected no slides, meets this version.</summary>
-public sealed class EarlierApprovalTests : FolderTests
+/// <summary>The roster of a study whose map selects slides by a filter.</summary>
+public sealed class FilteredRosterTests : FolderTests
 {
     private const string Protocol = """
         study: cores
@@ -22,7 +22,7 @@ public sealed class EarlierApprovalTests : FolderTests
     [Theory]
     [InlineData("core", 8)]
     [InlineData("core, excision", 0)]
-    public async Task It_waits_for_a_new_approval_only_if_it_would_lose_slides(string wanted, int lost)
+    public async Task It_counts_the_slides_that_are_left_out_and_loses_a_patient_who_withdraws(string wanted, int lost)
     {
         var rows = Enumerable.Range(0, 16).Select(i => $"p{i / 2},s{i},{(i % 2 == 0 ? "core" : "excision")},{(i < 8 ? "no" : "yes")}");
         await File.WriteAllLinesAsync(PathOf("t.csv"), rows.Prepend("id,slide,taken,response"));
@@ -39,12 +39,6 @@ public sealed class EarlierApprovalTests : FolderTests
         var fingerprint = cohorts.Fingerprint(cohort);
         JsonFile.Replace(Path.Combine(folder.Studies, study.Study + ".json"), new { cohort = "all", fingerprint });
         Task<StoredRoster?> BeginAsync() => cohorts.Service.RequireRosterAsync(study, new SiteId("north"), cohort, fingerprint, default);
-
-        if (lost > 0)
-        {
-            await Assert.ThrowsCodeAsync(ErrorCodes.CohortChanged, BeginAsync, "0.3.0", "8 slides");
-            cohorts.Bind(study.Study, "all");
-        }
 
         Assert.Equal(lost, (await BeginAsync())!.Roster.CountLeftOut());
 
