@@ -31,7 +31,7 @@ public sealed class PrivacyAuditTests : IDisposable
         var output = await CheckAsync([.. Regression, Noise]);
         AssertHas(output, "differential privacy with epsilon 5", "at most 44 %", "Accuracy to expect: AUC 0.");
         Assert.DoesNotContain("WARNING", output);
-        Assert.DoesNotContain("Who took part", output);
+        Assert.Contains("Who took part: in a trial", output);
     }
 
     [Theory]
