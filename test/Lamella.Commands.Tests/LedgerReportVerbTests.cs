@@ -20,8 +20,8 @@ public sealed class LedgerReportVerbTests : FolderTests
         {
             Run("report", text, "--study", name, "--out", PathOf($"out{i}"));
             Assert.Equal(
-                ["SHARING.md", "curves.csv", "findings.json", "protocol.yaml", "remark.md", "report.html", "results.json", "summary.csv",
-                    "totals.csv", "tripod-ai.md"],
+                ["SHARING.md", "curves.csv", "findings.json", "patients.csv", "protocol.yaml", "remark.md", "report.html", "results.json",
+                    "summary.csv", "totals.csv", "tripod-ai.md"],
                 Directory.GetFiles(PathOf($"out{i}")).Select(Path.GetFileName).Order());
         }
 

@@ -15,7 +15,8 @@ public sealed class SeveralModelsTests : DraftTests
         Assert.InRange(network.Federated!.Mean!.Value, 0.87, 1);
         Assert.InRange(Federated(outcome, MetricNames.LogLoss)!.Value, 0, 0.5);
         Assert.Equal(network.Within!.Mean!.Value - Model(outcome, "clinical").Within!.Mean!.Value, network.OverClinical!.Mean!.Value, 1e-9);
-        Assert.Contains("Yes: the slides add to the clinical data.", File.ReadAllText(outcome.ReportFile));
+        Assert.Equal(VerdictKind.Better, outcome.Findings.Slides!.Verdict);
+        Assert.Contains(outcome.Findings.Slides.Headline, File.ReadAllText(outcome.ReportFile));
 
         // Every folder names the one study, and has its own model.
         foreach (var (folder, name) in new[] { ("", "network"), ("by-model/clinical", "clinical") })
