@@ -134,12 +134,17 @@ public sealed class UpdateTests : ConsoleTests
         await RunAsync("first");
     }
 
-    private async Task<UpdateFindings> UpdateAtOnceAsync()
+    private async Task DraftUpdateAsync()
     {
         foreach (var (site, added) in Added)
             await WriteCohortAsync(site, FirstPatients + added);
 
         await Terminal.DoAsync("study", "update", "first", "--at", CoordinatorFolder, "--out", PathOf("update.yaml"));
+    }
+
+    private async Task<UpdateFindings> UpdateAtOnceAsync()
+    {
+        await DraftUpdateAsync();
         await SendAsync("propose", "update.yaml");
         await RunAsync("first-update");
         var printed = await Terminal.DoAsync("study", "fetch", "first-update", "--at", CoordinatorFolder, "--out", PathOf("fetched"));
@@ -147,11 +152,16 @@ public sealed class UpdateTests : ConsoleTests
         return ReportFindings.Read(PathOf("fetched"), Find("first-update").Protocol).Update!;
     }
 
-    /// <summary>Lets the tables grow, retrains the model, and tests the earlier one in a study of its own.</summary>
+    /// <summary>Lets the tables grow, retrains the model without a comparison, and tests the earlier one in a study of its own.</summary>
     private async Task<ConsoleVisitor> UpdateAndTestAsync()
     {
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
-        await UpdateAtOnceAsync();
+        await DraftUpdateAsync();
+        var drafted = ProtocolReader.ReadOrThrow(PathOf("update.yaml"), []);
+        var alone = drafted with { Analyses = drafted.Analyses! with { EarlierModel = null } };
+        await File.WriteAllTextAsync(PathOf("update.yaml"), ProtocolYaml.Write(alone, alone.Seeds));
+        await SendAsync("propose", "update.yaml");
+        await RunAsync("first-update");
 
         const string Page = "/studies/first/validation";
         await researcher.SendAsync(Page, Page, [("new", "yes"), ("purpose", "a test"), .. Added.Keys.Select(site => ("sites", site))]);
