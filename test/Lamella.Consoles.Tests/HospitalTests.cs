@@ -199,7 +199,8 @@ public sealed class HospitalTests : ConsoleTests
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
         await MatchAsync(steward);
         Assert.Matches("(?s)Main risk.*this hospital's updates.*What is asked.*predicts response.*"
-            + "Which data.*48 patients: age, grade and response.*What leaves.*What members can learn.*the coordinator sees its model updates",
+            + "Which data.*48 patients: age, grade and response.*What leaves.*"
+            + "What members can learn.*the coordinator sees its model updates",
             Regex.Replace(await steward.ReadAsync(Study), "(?s)<details.*?</details>", ""));
 
         await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", "F-001"), ("again", "F-001"), ("reason", "by letter"));

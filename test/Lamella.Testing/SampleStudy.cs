@@ -1,6 +1,8 @@
 namespace Lamella.Testing;
 
-/// <summary>A small valid study that tests change by <c>with</c>: a logistic head on numbers, with masks and without perturbation.</summary>
+/// <summary>
+/// A small valid study that tests change by <c>with</c>: a logistic head on numbers, with masks and without perturbation.
+/// </summary>
 internal static class SampleStudy
 {
     /// <summary>Gets the variable that the study predicts.</summary>
