@@ -47,7 +47,8 @@ public sealed class DeployedDraftTests : DraftTests
         AssertPasses(second.Run([.. propose, "study=once", "inputs.bags.standardise=federated"]));
         await ApproveAsync("once");
         await DeployedConsortium.DoAsync("study", "watch", "once", "--at", consortium.Coordinator);
-        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated", "inputs.bags.pool=[mean]"]));
+        File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv")).Where((_, line) => line % 9 != 1));
+        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ApproveAsync("exact"));
         Assert.Contains("'standardise: noisy' in inputs.bags", refusal.Message);
 
