@@ -47,7 +47,7 @@ internal class ScoreBins(StudyProtocol model)
     public static double ToLogit(float probability) =>
         Math.Log(Math.Max(probability, MinProbability) / Math.Max(1.0 - probability, MinProbability));
 
-    public virtual IScale GetScale(TallyTotals totals, int output) => GetRankScale(totals, output, CountBins(totals));
+    public IScale GetScale(TallyTotals totals, int output) => GetRankScale(totals, output, CountBins(totals));
 
     /// <summary>Gets the mean and the deviation of the transformed scores.</summary>
     public BinScale GetNormalScale(TallyTotals totals, int output)
@@ -55,9 +55,6 @@ internal class ScoreBins(StudyProtocol model)
         var noise = totals.IsExact ? Tally.FineNoise : Tally.SumNoise;
         return BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals), noise);
     }
-
-    /// <summary>Widens a scale whose scores were clipped in their sums.</summary>
-    public virtual BinScale CorrectClipping(BinScale scale, double unit) => scale.WidenIfClipped(unit);
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
@@ -69,7 +66,7 @@ internal class ScoreBins(StudyProtocol model)
     }
 
     /// <summary>Reads the sum of the predicted probabilities, or of the scaled predictions of a number, in a bin.</summary>
-    public virtual double ReadPredictionSum(TallyTotals totals, int output, int bin) => totals[Predicted][(output * MaxBins) + bin];
+    public double ReadPredictionSum(TallyTotals totals, int output, int bin) => totals[Predicted][(output * MaxBins) + bin];
 
     /// <summary>Reads the sum of the scaled numeric outcomes in a bin.</summary>
     public double ReadOutcomeSum(TallyTotals totals, int bin) => totals[Predicted][MaxBins + bin];
@@ -100,7 +97,7 @@ internal class ScoreBins(StudyProtocol model)
         yield return Tally.OfCounts(Ranks, round: 1, cells: Tables * RankScale.Ranges, "1 at a narrow range of the score", CountRanks);
     }
 
-    protected virtual Tally DeclareScores() =>
+    private Tally DeclareScores() =>
         Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores).WithExactNoise(Tally.FineNoise);
 
     protected virtual IEnumerable<Tally> DeclareTables()
@@ -138,7 +135,7 @@ internal class ScoreBins(StudyProtocol model)
 
     public BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, TimeIntervals);
 
-    protected virtual int CountBins(TallyTotals totals) => CountPatients(totals) >= MinForAllBins ? MaxBins : MinBins;
+    private int CountBins(TallyTotals totals) => CountPatients(totals) >= MinForAllBins ? MaxBins : MinBins;
 
     /// <summary>Follow-up times are skewed, and their roots are closer to normal.</summary>
     public double TransformTime(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);

@@ -121,7 +121,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
             ReadComparisons();
     }
 
-    protected virtual void ReadComparisons()
+    private void ReadComparisons()
     {
         Within = ReadWithin();
         OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);
@@ -164,7 +164,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         return (int)Math.Round(ScoreBins.CountPatients(Totals));
     }
 
-    protected virtual Estimate? ReadOverall()
+    private Estimate? ReadOverall()
     {
         if (HasRareOutcome() || HasFewEventsForBins())
             return null;
@@ -177,7 +177,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         figure is null ? null : figure with { VarianceFactor = VarianceFactor * figure.VarianceFactor };
 
     /// <summary>The patients' table counts each outcome in one cell, so it has far less noise than a sum over the bins.</summary>
-    protected virtual bool HasRareOutcome()
+    private bool HasRareOutcome()
     {
         if (Outcomes is not { } outcomes)
             return false;
@@ -246,7 +246,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     }
 
     /// <summary>Few pairs within hospitals make an AUC or a C-index noisy, however many patients there are in all.</summary>
-    protected virtual bool IsTooNoisy(Estimate figure)
+    private bool IsTooNoisy(Estimate figure)
     {
         if (model.Task is RegressionTask)
             return false;

@@ -59,9 +59,6 @@ internal abstract class TallyPlan
     /// <summary>Gets whether patients are scored again without their clinical values.</summary>
     public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
 
-    /// <summary>Gets whether a simulation's predictions have a column with these scores.</summary>
-    public virtual bool WritesSlideScores => NeedsSlideScores;
-
     /// <summary>Gets the fewest held-out patients who get more totals than their number.</summary>
     public virtual int MinHeldOutPatients => Tally.MinGroup;
 
@@ -74,7 +71,7 @@ internal abstract class TallyPlan
     /// Gets the patients that a figure needs beyond the smallest cell, roughly: one standard deviation of a count's noise, and as many
     /// as that noise can take away.
     /// </summary>
-    protected virtual int NoiseMargin => Model.Task is SurvivalTask ? EventMargin : 8;
+    protected int NoiseMargin => Model.Task is SurvivalTask ? EventMargin : 8;
 
     /// <summary>Gets the variable whose declared scale bounds what a patient adds: the time, or a numeric outcome.</summary>
     public static Variable ScaleOf(StudyProtocol model) => model.Dictionary.First(v => v.Name == model.Task.OutcomeVariables[0]);
@@ -125,7 +122,7 @@ internal abstract class TallyPlan
     /// <summary>Gets a hospital's file of a round for one group; the cells of other groups are 0.</summary>
     /// <param name="patients">Null if the hospital adds only noise.</param>
     /// <param name="subject">Names the model; the noise depends on it.</param>
-    public virtual float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject,
+    public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject,
         PatientGroup group = PatientGroup.Development)
     {
         // The noise depends on all that the sums depend on, so that other sums get other noise.

@@ -1,6 +1,6 @@
 namespace Lamella.Learning;
 
-/// <summary>Computes the derivatives of the survival losses that only masked studies use.</summary>
+/// <summary>Computes the derivatives of Cox's loss with weighted patients.</summary>
 internal static class SurvivalSlopes
 {
     /// <summary>Gets the derivative of Breslow's loss by each score, where a patient's weight counts in events and in risk sets.</summary>
@@ -26,16 +26,6 @@ internal static class SurvivalSlopes
                 slopes[patient] = (weights[patient] * Math.Exp(scores[patient] + hazard.Value)) - EventsOf(patient);
         }
 
-        return slopes;
-    }
-
-    /// <summary>Gets the derivative of a patient's discrete-time loss by the logit of each interval that the patient entered.</summary>
-    public static double[] OfIntervals(float score, Outcome outcome, ImmutableArray<double> cuts, ReadOnlySpan<float> baselines)
-    {
-        var slopes = new double[1 + cuts.Count(cut => cut < outcome.Time)];
-        for (var interval = 0; interval < slopes.Length; interval++)
-            slopes[interval] = 1 / (1 + Math.Exp(-score - baselines[interval]));
-        slopes[^1] -= outcome.Value;
         return slopes;
     }
 }

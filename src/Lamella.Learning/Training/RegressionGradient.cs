@@ -28,16 +28,6 @@ internal sealed class RegressionGradient
         interleaved = Interleave();
     }
 
-    private RegressionGradient(RegressionGradient patients, float[] otherRows)
-    {
-        width = patients.width;
-        outputs = patients.outputs;
-        loss = patients.loss;
-        outcomes = patients.outcomes;
-        rows = otherRows;
-        interleaved = Interleave();
-    }
-
     internal int PatientCount => outcomes.Length;
 
     private static int Lanes => Vector<float>.Count;
@@ -97,19 +87,6 @@ internal sealed class RegressionGradient
 
     /// <summary>Gets the derivative of the summed loss by each output of each patient.</summary>
     public double[] GetSlopes(ReadOnlySpan<float> weights) => GetSlopesAt(Score(weights));
-
-    /// <summary>Gets the same patients with standardised columns.</summary>
-    internal RegressionGradient Standardise(Standardiser scale)
-    {
-        var scaled = new float[rows.Length];
-        for (var i = 0; i < rows.Length; i++)
-        {
-            var column = i % width;
-            scaled[i] = (float)((rows[i] - scale.Mean[column]) / scale.Deviation[column]);
-        }
-
-        return new RegressionGradient(this, scaled);
-    }
 
     private float[] Interleave()
     {

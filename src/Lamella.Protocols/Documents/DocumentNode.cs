@@ -21,9 +21,6 @@ internal sealed class DocumentNode
     /// <summary>Line from 1; 0 for a value given on the command line.</summary>
     public required int Line { get; init; }
 
-    /// <summary>Gets whether it was given on the command line.</summary>
-    public bool IsSetting => Line == 0;
-
     /// <summary>Text of a scalar as written, without quotes.</summary>
     public string Raw { get; init; } = "";
 

@@ -10,13 +10,6 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
     private readonly List<SiteDataLoader> loaders =
         [.. study.Protocol.Sites.OrderBy(s => s.Id).Select(s => new SiteDataLoader(study.Protocol, s, study.Sites[s.Id]))];
 
-    /// <summary>Loads every site of a study for each seed.</summary>
-    public static SortedDictionary<ulong, StudyData> Load(Study study, IEnumerable<ulong> seeds)
-    {
-        var loader = new StudyDataLoader(study);
-        return new(seeds.ToDictionary(seed => seed, loader.Load));
-    }
-
     /// <summary>Loads every site for a seed, and checks that they match.</summary>
     public StudyData Load(ulong seed)
     {

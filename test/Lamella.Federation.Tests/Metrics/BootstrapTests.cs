@@ -102,8 +102,7 @@ public class BootstrapTests
     public void Spread_is_mean_and_sample_deviation()
     {
         var spread = Spread.Of([1, null, 3]);
-        Assert.Equal((2, 2.0, Math.Sqrt(2), 1.0, 3.0),
-            (spread.Count, spread.Mean!.Value, spread.Deviation!.Value, spread.Least!.Value, spread.Greatest!.Value));
+        Assert.Equal((2, 2.0, Math.Sqrt(2)), (spread.Count, spread.Mean!.Value, spread.Deviation!.Value));
         Assert.Null(Spread.Of([5]).Deviation);
         Assert.Null(Spread.Of([null]).Mean);
     }

@@ -4,9 +4,7 @@ namespace Lamella.Federation;
 /// <param name="Count">Seeds with a defined value.</param>
 /// <param name="Mean">Mean; null without values.</param>
 /// <param name="Deviation">Standard deviation with n - 1; null with fewer than two values.</param>
-/// <param name="Least">Smallest value.</param>
-/// <param name="Greatest">Largest value.</param>
-internal readonly record struct Spread(int Count, double? Mean, double? Deviation, double? Least, double? Greatest)
+internal readonly record struct Spread(int Count, double? Mean, double? Deviation)
 {
     /// <summary>Summarises values, without the undefined ones.</summary>
     public static Spread Of(IEnumerable<double?> values)
@@ -16,6 +14,6 @@ internal readonly record struct Spread(int Count, double? Mean, double? Deviatio
             return default;
         var mean = known.Average();
         double? deviation = known.Length < 2 ? null : Math.Sqrt(known.Sum(v => (v - mean) * (v - mean)) / (known.Length - 1));
-        return new Spread(known.Length, mean, deviation, known.Min(), known.Max());
+        return new Spread(known.Length, mean, deviation);
     }
 }

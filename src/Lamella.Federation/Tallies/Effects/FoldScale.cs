@@ -87,6 +87,6 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     {
         var patients = Math.Max(1, totals[patientsName][fold]);
         var scale = BinScale.Read(totals[NameOf(round)].AsSpan(2 * fold, 2), patients, Unit, bins: 1);
-        return round == 0 ? Bins.CorrectClipping(scale, Unit) : scale;
+        return round == 0 ? scale.WidenIfClipped(Unit) : scale;
     }
 }
