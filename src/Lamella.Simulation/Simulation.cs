@@ -56,7 +56,6 @@ public static class Simulation
         if (LocalStudy.FindObstacle(study, options) is { } protection)
             options.Progress.WriteNote(protection);
         var reporting = new SimulatedReports(protocol, folder);
-        SimulatedRosters.RequireSameSlides(folder, widest.Cohorts);
         var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
         var places = models.Select(m => folder.Enter(PlaceOf(m.Protocol))).Append(folder);
         var reasons = places.Select(place => ResultsPassport.FindReplacementReason(place.FullName));

@@ -27,8 +27,8 @@ internal static class EncoderContractVerb
         };
         var tissue = new Option<TissueMethod>("--tissue")
         {
-            Description = "Method for detecting tissue: gaps leaves out pen, haze and edges. So does structure, which Lamella 0.5.0 "
-                + "knows, but it can take dense tissue on a white ground for pen. Adaptive, otsu and saturation serve existing stores.",
+            Description = "Method for detecting tissue: gaps leaves out pen, haze and edges. Structure, adaptive, otsu and saturation "
+                + "serve existing stores.",
             DefaultValueFactory = _ => defaults.Tissue
         };
         var minimum = new Option<double>("--minimum-tissue")

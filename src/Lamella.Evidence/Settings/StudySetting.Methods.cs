@@ -41,7 +41,7 @@ internal partial class StudySetting
             + "analysis as with the hospitals\u2019 own models.";
         if (task is not RegressionTask)
             return Text;
-        return $"{Text} Hospitals with Lamella 0.4.0 or later first removed each model\u2019s mean error there.";
+        return $"{Text} Each hospital first removed each model\u2019s mean error there.";
     }
 
     /// <summary>Says what became of small counts of tiles, after a space; empty if nothing did.</summary>

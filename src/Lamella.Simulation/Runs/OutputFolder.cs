@@ -29,9 +29,6 @@ internal sealed class OutputFolder : IDisposable
         public bool IsLocal { get; init; }
     }
 
-    /// <inheritdoc cref="Identity.Release"/>
-    public string? StartedBy { get; private init; }
-
     /// <inheritdoc cref="Identity.IsLocal"/>
     public bool IsLocal { get; private init; }
 
@@ -65,7 +62,7 @@ internal sealed class OutputFolder : IDisposable
 
         var release = typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
         var started = File.Exists(begun) ? Read(begun) : identity with { Release = release };
-        var folder = new OutputFolder(path, held) { StartedBy = started.Release, IsLocal = started.IsLocal };
+        var folder = new OutputFolder(path, held) { IsLocal = started.IsLocal };
         if (!File.Exists(begun))
             folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, started));
         return folder;
@@ -104,8 +101,7 @@ internal sealed class OutputFolder : IDisposable
     }
 
     /// <summary>Gets a folder inside, for a part of the study; this folder's lock holds for it.</summary>
-    public OutputFolder Enter(params string[] parts) =>
-        new(Path.Combine([FullName, .. parts]), null) { StartedBy = StartedBy, IsLocal = IsLocal };
+    public OutputFolder Enter(params string[] parts) => new(Path.Combine([FullName, .. parts]), null) { IsLocal = IsLocal };
 
     /// <summary>Gets a path inside the folder, and creates its parent folder.</summary>
     public string PathOf(params string[] parts)

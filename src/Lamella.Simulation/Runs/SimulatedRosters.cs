@@ -29,15 +29,4 @@ internal static class SimulatedRosters
         var folder = Path.Combine(results, FolderName);
         return Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json").Select(file => Roster.Read(file)!) : [];
     }
-
-    /// <summary>Refuses to mix models that were trained on all slides with models that are trained on the selected ones.</summary>
-    /// <exception cref="LamellaException">A release that selected no slides has started the folder, and slides are left out.</exception>
-    public static void RequireSameSlides(OutputFolder folder, IEnumerable<Cohort> cohorts)
-    {
-        if (folder.StartedBy is not null || cohorts.All(cohort => cohort.Slides.All(slide => slide.Use != SlideUse.NotSelected)))
-            return;
-        throw new LamellaException(ErrorCodes.OutputNotEmpty,
-            $"The output folder {folder.FullName} was started by 0.3.0 or earlier, which also used the slides that a map's filter leaves "
-            + "out. Its results may be wrong.", "Run the study again, and choose an empty folder with --out.");
-    }
 }

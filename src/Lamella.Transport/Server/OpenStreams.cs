@@ -15,7 +15,7 @@ internal sealed class OpenStreams(TimeProvider time)
     /// <summary>How long the last frames of a closed connection may still arrive.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long the answer may take. A site of release 0.2.0 answers with its next heartbeat, after at most 20 seconds.</summary>
+    /// <summary>How long the answer may take. A site that is alive sends a heartbeat at least every 20 seconds.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(22);
 
     private readonly ConcurrentDictionary<string, SiteStream> streams = new(StringComparer.Ordinal);

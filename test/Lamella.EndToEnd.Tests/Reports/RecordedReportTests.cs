@@ -12,7 +12,7 @@ public sealed class RecordedReportTests : FolderTests
 {
     private const string Records = "test/Lamella.EndToEnd.Tests/Reports";
 
-    /// <summary>The folder with the drafts of the last release.</summary>
+    /// <summary>The folder with the stored drafts, named after the release that wrote them.</summary>
     private const string Latest = "d378ffa2";
 
     private static readonly string[] TableStudies =

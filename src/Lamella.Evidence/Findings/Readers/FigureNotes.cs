@@ -34,8 +34,8 @@ internal class FigureNotes(StudyProtocol protocol)
     {
         if (task is not RegressionTask)
             return "";
-        return " For R\u00B2 within hospitals and the difference from the clinical model, each hospital with Lamella 0.4.0 or later first "
-            + "removed each model\u2019s mean error there.";
+        return " For R\u00B2 within hospitals and the difference from the clinical model, each hospital first removed each model\u2019s "
+            + "mean error there.";
     }
 
     public virtual string DescribeMethod(FigureKind kind, int hospitals)

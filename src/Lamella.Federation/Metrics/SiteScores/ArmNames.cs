@@ -15,10 +15,7 @@ internal static class ArmNames
     /// <summary>A model trained on all sites' rows in one place; possible only in simulations.</summary>
     public const string Pooled = "pooled";
 
-    /// <summary>Federated models that were each trained without one hospital and tested there; possible only in simulations.</summary>
-    public const string LeftOut = "left-out";
-
-    /// <summary>The federated model that each site trained further on its own patients, on that site's test patients.</summary>
+    /// <summary>The federated model that each site trained further on its own patients. Only retired studies have it.</summary>
     public const string FineTuned = "fine-tuned";
 
     /// <summary>Every site's own model, on its own test patients.</summary>
@@ -30,11 +27,7 @@ internal static class ArmNames
     /// <summary>Gets the models that a study asks a site for after a run, in the order of its answer.</summary>
     /// <param name="trains">Whether the site trains.</param>
     public static ImmutableArray<string> ScoredBySites(StudyProtocol protocol, bool trains) =>
-    [
-        Federated,
-        .. trains && protocol.Baselines.Local ? [OwnModels] : Array.Empty<string>(),
-        .. trains && protocol.Baselines.FineTuned is true ? [FineTuned] : Array.Empty<string>(),
-    ];
+        trains && protocol.Baselines.Local ? [Federated, OwnModels] : [Federated];
 
     /// <summary>Gets the place of an arm in tables.</summary>
     public static int OrderOf(string arm) => arm switch { Federated => 0, Ensemble => 1, Pooled => 3, _ => 2 };
