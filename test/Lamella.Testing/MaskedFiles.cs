@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-
 namespace Lamella.Testing;
 
 /// <summary>Masks and adds values as the sites of one attempt do, with keys that follow from their names.</summary>

@@ -10,8 +10,8 @@ public sealed record SecureAggregationSpec
     public bool Blur { get; init; } = true;
 
     /// <summary>
-    /// Gets how many patients of a single hospital keep a column in the model; null: 30 in a new protocol. The column's sums can then describe
-    /// that hospital alone.
+    /// Gets how many patients of a single hospital keep a column in the model; null: 30 in a new protocol. The column's sums can
+    /// then describe that hospital alone.
     /// </summary>
     public int? CommonCode { get; init; }
 

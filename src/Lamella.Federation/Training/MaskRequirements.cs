@@ -36,7 +36,8 @@ internal static class MaskRequirements
             new("secureAggregation", "Its limits are invalid.", "positive limits")),
         (p.SecureAggregation?.CommonCode < RareCodes.MinCommon, new("secureAggregation.commonCode",
             "The sums over so few patients of one hospital reveal too much.", $"{RareCodes.MinCommon} or more")),
-        (p.MainSites.Length > FixedPoint.MaxSites, new("sites", "The masks cannot sum so many.", $"at most {FixedPoint.MaxSites} training sites")),
+        (p.MainSites.Length > FixedPoint.MaxSites,
+            new("sites", "The masks cannot sum so many.", $"at most {FixedPoint.MaxSites} training sites")),
         (p.Analyses?.Version != AnalysesSpec.NewestVersion,
             new("analyses.version", $"Version {p.Analyses?.Version} is unknown.", $"{AnalysesSpec.NewestVersion}")),
     ];

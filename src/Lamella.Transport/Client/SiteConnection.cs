@@ -184,7 +184,7 @@ internal sealed class SiteConnection(SiteIdentity identity, TimeProvider time, I
             : null;
     }
 
-    private async Task<Wire.SiteFrame> HelloAsync(ISiteConnectionEvents events) => new()
+    private static async Task<Wire.SiteFrame> HelloAsync(ISiteConnectionEvents events) => new()
     {
         Hello = new Wire.Hello
         {

@@ -31,7 +31,8 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
         StudyProtocol Study(int columns)
         {
             var study = MadeUpRegression.Study(columns);
-            return study with { Dictionary = study.Dictionary.RemoveAll(variable => variable.Name == outcome.Name).Add(outcome), Task = task };
+            var others = study.Dictionary.RemoveAll(variable => variable.Name == outcome.Name);
+            return study with { Dictionary = others.Add(outcome), Task = task };
         }
 
         var (narrow, wide) = (Measure(Study(3), 200), Measure(Study(250), 200));

@@ -1,5 +1,3 @@
-using Grpc.Core;
-
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A revoked site: all its connections are closed, and both sides say why.</summary>

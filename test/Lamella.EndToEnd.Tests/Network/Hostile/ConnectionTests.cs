@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 using System.Net.Security;
 using System.Net.Sockets;
 using Grpc.Core;
-using Lamella.Transport.Wire;
 
 namespace Lamella.EndToEnd.Tests;
 
