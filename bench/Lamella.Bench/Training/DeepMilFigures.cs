@@ -5,4 +5,5 @@ namespace Lamella.Bench;
 /// <param name="BareBagsPerSecond">The same operations in a bare loop.</param>
 /// <param name="TrainerGigaflops">Our trainer, in GFLOP/s.</param>
 /// <param name="SgemmGigaflops">The machine, in GFLOP/s.</param>
-internal sealed record DeepMilFigures(double TrainerBagsPerSecond, double BareBagsPerSecond, double TrainerGigaflops, double SgemmGigaflops);
+internal sealed record DeepMilFigures(double TrainerBagsPerSecond, double BareBagsPerSecond, double TrainerGigaflops,
+    double SgemmGigaflops);

@@ -13,7 +13,7 @@ public sealed class LostConnectionTests : IDisposable
     private readonly PostgresMedium medium;
     private readonly PostgresEventStore store;
 
-    internal LostConnectionTests(PostgresServer server)
+    public LostConnectionTests(PostgresServer server)
     {
         this.server = server;
         medium = new PostgresMedium(server);

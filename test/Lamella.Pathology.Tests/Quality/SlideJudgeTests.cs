@@ -57,10 +57,10 @@ public sealed class SlideJudgeTests
 
     [Theory]
     [MemberData(nameof(Faults))]
-    internal void Each_fault_is_one_finding(string code, SlideVerdict verdict, SlideMeasures measures)
+    public void Each_fault_is_one_finding(string code, object verdict, object measures)
     {
-        var finding = Assert.Single(SlideJudge.Judge(measures, new QualityOptions()));
-        Assert.Equal((code, verdict), (finding.Code, finding.Verdict));
+        var finding = Assert.Single(SlideJudge.Judge((SlideMeasures)measures, new QualityOptions()));
+        Assert.Equal((code, (SlideVerdict)verdict), (finding.Code, finding.Verdict));
         // What was found, and what to do.
         Assert.True(finding.Words.Split(". ").Length >= 2, finding.Words);
         Assert.EndsWith(".", finding.Words);

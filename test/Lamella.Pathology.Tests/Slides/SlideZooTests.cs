@@ -40,7 +40,7 @@ public sealed class SlideZooTests : ExtractionTests
 
     [Theory]
     [MemberData(nameof(Zoo))]
-    internal void Every_slide_has_its_verdict(string kind, SlideVerdict verdict, string? code)
+    public void Every_slide_has_its_verdict(string kind, object verdict, string? code)
     {
         var file = Path.GetRelativePath(Slides, Make(kind));
         // Pictures say no resolution a scanner has; the tables of hospitals do.
@@ -50,9 +50,9 @@ public sealed class SlideZooTests : ExtractionTests
         var slide = Scan(job => job with { Overrides = OverrideTable.Read(PathOf("overrides.csv")) })
             .Slides.Single(s => s.File == file);
 
-        Assert.True(verdict == slide.Verdict, Words(slide));
+        Assert.True(slide.Verdict.Equals(verdict), Words(slide));
         Assert.True(code is null || slide.Findings.Any(finding => finding.Code == code), Words(slide));
-        Assert.Equal(verdict == SlideVerdict.Refused, slide.Tiles == 0);
+        Assert.Equal(verdict is SlideVerdict.Refused, slide.Tiles == 0);
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class SlideZooTests : ExtractionTests
 
         var slide = Assert.Single(Scan().Slides);
 
-        Assert.True(verdict == slide.Verdict, Words(slide));
+        Assert.True(slide.Verdict.Equals(verdict), Words(slide));
         Assert.Equal(code, slide.Findings.Count == 0 ? "" : slide.Findings[0].Code);
     }
 
