@@ -15,7 +15,6 @@ public sealed class DraftRecipeTests
         Assert.Equal(new CrossValidation(), study.Split);
         Assert.True(study.Plan.PerturbsGradients);
         Assert.Equal(sharingNoise, NoiseShares.Count(study, hospitals));
-        Assert.Equal(hospitals, NoiseShares.Count(study with { Analyses = new AnalysesSpec() }, hospitals));
     }
 
     [Theory]

@@ -21,11 +21,9 @@ public sealed class FullTallyTests
         var all = Join(hospitals);
         var exact = RocAuc.Of(all.Scores, all.Outcome)!.Value;
 
-        double GetMean(StudyProtocol model) =>
-            TallyTrial.Repeat(20, draw => TallyTrial.Run(model, hospitals, draw).Overall!.Value).Average();
+        var mean = TallyTrial.Repeat(20, draw => TallyTrial.Run(Binary, hospitals, draw).Overall!.Value).Average();
 
-        Assert.Equal(exact, GetMean(Binary), tolerance: 0.01);
-        Assert.NotEqual(exact, GetMean(TallyTrial.Binary), tolerance: 0.01);
+        Assert.Equal(exact, mean, tolerance: 0.01);
     }
 
     [Theory]

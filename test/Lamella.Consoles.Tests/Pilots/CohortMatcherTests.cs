@@ -10,7 +10,7 @@ public sealed class CohortMatcherTests : FolderTests
         sites: [{id: home}]
         dictionary:
           - {name: grade, type: code, codes: [G1, G2, G3], knownAt: diagnosis}
-          - {name: months, type: number, unit: months, knownAt: later}
+          - {name: months, type: number, unit: months, typical: 24, spread: 18, knownAt: later}
           - {name: died, type: code, codes: ["0", "1"], knownAt: later}
         task: {kind: survival, time: months, event: died}
         inputs: {clinical: [grade]}

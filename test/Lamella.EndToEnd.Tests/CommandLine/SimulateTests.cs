@@ -36,7 +36,7 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium(oneClassSite: "west");
         var output = consortium.Output("out");
-        var (exit, _, _) = await LamellaCommand.RunAsync(consortium.Simulate(output));
+        var (exit, _, _) = await LamellaCommand.RunAsync([.. consortium.Simulate(output), "--set", "reporting.minimumCell=1"]);
         Assert.Equal(0, exit);
         var auc = ResultsFile.ReadResults(Path.Combine(output, ResultsFile.ResultsName)).Runs.SelectMany(r => r.Metrics)
             .Where(m => m.Name == "auc").ToList();
