@@ -1,8 +1,8 @@
 namespace Lamella.Site;
 
 /// <summary>
-/// Finds what in the ledger is based on one patient: updates that used them for training, rounds with those updates, all later models, and
-/// metrics. Only the hospital can know this, because it needs the site's own records. Entries must be passed in order.
+/// Finds what in the ledger is based on one patient: updates that used them for training, rounds with those updates, all later models, the
+/// report's totals, and metrics. Only the hospital can know this, because it needs the site's own records. Entries must be passed in order.
 /// </summary>
 /// <param name="patient">The patient's id, as in the hospital's table.</param>
 internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patient)
@@ -16,9 +16,14 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
     private readonly HashSet<string> updates = new(StringComparer.Ordinal);
     private readonly HashSet<RunId> runs = [];
     private readonly HashSet<string> models = new(StringComparer.Ordinal);
+    private readonly HashSet<RunId> inTally = [];
+    private readonly HashSet<RunId> counted = [];
 
     /// <summary>Gets the number of updates, models and runs.</summary>
     public (int Updates, int Models, int Runs) Counts => (updates.Count, models.Count, runs.Count);
+
+    /// <summary>Gets whether a report's totals count the patient, although she did not train its model.</summary>
+    public bool IsCountedAsTested => counted.Count > 0;
 
     /// <summary>Gets the studies that cannot be traced because their records were purged.</summary>
     public IReadOnlyCollection<string> PurgedStudies => purged;
@@ -30,8 +35,14 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
     {
         switch (e)
         {
+            case RoundOpened { Kind: RoundKind.Tally } x:
+                inTally.Add(x.Run);
+                return false;
+            case RoundOpened x:
+                inTally.Remove(x.Run);
+                return false;
             case UpdateSubmitted x:
-                return x.Site == site && IsIn(x.Run, x.Update).Trains && (updates.Add(x.Update) || true);
+                return x.Site == site && Contains(x);
             case UpdateAccepted x:
                 return updates.Contains(x.Update);
             case UpdateLate x:
@@ -40,6 +51,8 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
                 return updates.Contains(x.Update);
             case RoundClosed x:
                 return x.Contributions.Any(c => updates.Contains(c.Update)) && (runs.Add(x.Run) || true);
+            case RoundAggregated { Totals.Tally: not null } x when counted.Contains(x.Run):
+                return true;
             case RoundAggregated x:
                 return runs.Contains(x.Run) && (models.Add(x.Model) || true);
             case RunEnded x:
@@ -52,6 +65,22 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
             default:
                 return false;
         }
+    }
+
+    /// <summary>Gets whether a file of this site is based on the patient. Those of the totals also count the test patients.</summary>
+    private bool Contains(UpdateSubmitted file)
+    {
+        var (trains, tests) = IsIn(file.Run, file.Update);
+        if (trains)
+        {
+            updates.Add(file.Update);
+            return true;
+        }
+
+        if (!tests || !inTally.Contains(file.Run))
+            return false;
+        counted.Add(file.Run);
+        return true;
     }
 
     /// <summary>

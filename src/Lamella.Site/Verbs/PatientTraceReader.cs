@@ -24,6 +24,8 @@ internal static class PatientTraceReader
                 ? "No update of this hospital is based on this patient."
                 : $"{Counted(updates, "update")} of this hospital and {Counted(models, "model")} of {Counted(runs, "run")} are based on "
                     + "this patient.";
+            if (trace.IsCountedAsTested)
+                found += " The totals of a report count this patient among those who were tested.";
             return trace.PurgedStudies.Count == 0
                 ? found
                 : $"{found} Unknown for {string.Join(", ", trace.PurgedStudies.Select(Readable.Hash))}: these studies' data were "

@@ -16,12 +16,13 @@ public partial class OwnDataTests
 
         Assert.Equal(await consortium.SimulateAsync(hospitals.Plain), models);
 
-        // What rests on a patient, and nothing on one who is only in the test set.
+        // What rests on a patient, and that only the totals rest on one who is in the test set.
         var touched = await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--touched-by", "050001");
         var files = 3 + ProtocolReader.ReadOrThrow(hospitals.StudyFile).Plan.Methods[0].Tally!.Rounds;
         Assert.All([$"{files} updates", "3 models", "1 run"], count => Assert.Contains(count, touched));
-        Assert.DoesNotContain("updates",
-            await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--touched-by", "050003"));
+        Assert.DoesNotContain("who were tested", touched);
+        var tested = await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--touched-by", "050003");
+        Assert.Contains("No update of this hospital is based on this patient. The totals of a report count this patient", tested);
         Assert.DoesNotContain("050001", await DeployedConsortium.DoAsync("ledger", "show", consortium.PlaceOf("north"), "--json"));
     }
 
