@@ -25,27 +25,30 @@ internal static class RetiredKeys
 
     public static readonly RetiredKey UpdatePrecision = new("updatePrecision", "Remove the key. Masked updates are exact integers.");
 
-    public static readonly RetiredKey Cyclic = new("kind: cyclic", "Write 'kind: fedavg'. Masks cannot hide hospitals that train in turn.");
+    public static readonly RetiredKey Cyclic = new("kind: cyclic",
+        "Remove this strategy, or write 'kind: fedavg' if it is the only one. Masks cannot hide hospitals that train in turn.");
 
     public static readonly RetiredKey Tune = new("tune",
-        "Remove the key. List the candidates under 'models', or let a regression choose its penalty with 'chooseRidge: true'.");
+        "Remove the key. List the candidates under 'models', or let a regression choose its penalty with 'chooseRidge: true' in a "
+        + "cross-validation.");
 
     public static readonly RetiredKey Harmonised = new("standardise: harmonised", "Write 'standardise: site'.");
 
-    public static readonly RetiredKey Reusable = new("standardise: reusable", "Write 'standardise: noisy'.");
+    public static readonly RetiredKey Reusable = new("standardise: reusable", "For bags, write 'standardise: noisy'.");
 
     public static readonly RetiredKey LeftOut = new("leftOut",
         "Remove the key. To test the model at a hospital that does not train it, give that site 'role: external'.");
 
     public static readonly RetiredKey FineTuned = new("fineTuned",
-        "Remove the key. To fit a finished model's risks to a hospital, use 'validate --adjust'.");
+        "Remove the key. To fit the risks of a model for two classes to a hospital, use 'validate --adjust'.");
 
     public static readonly RetiredKey KeepLocal = new("keepLocal", "Remove the key. All hospitals then share the whole model.");
 
     public static readonly RetiredKey SmallestGroup = new("smallestGroup",
         "Remove the key. Rare codes are counted over all hospitals, and merged.");
 
-    public static readonly RetiredKey Folds = new("split: folds", "Write 'split: {kind: cross-validation, folds: 5}'.");
+    public static readonly RetiredKey Folds = new("split: folds",
+        "Write 'kind: cross-validation', keep 'folds', and remove the split's 'seed' and 'validationShare'.");
 
     public static readonly RetiredKey ProbabilityBins = new("probabilityBins",
         "Remove the key. The report shows the calibration over all hospitals.");

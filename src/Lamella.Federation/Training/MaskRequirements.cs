@@ -49,8 +49,8 @@ internal static class MaskRequirements
         (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: CoxLoss.BatchMean },
             new("task.loss", "Secret weights need another loss.", "breslow or exponential; or secureAggregation: {perturbation: off}")),
         (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
-            new("inputs.standardise", "Masks bring perturbation, whose noise needs numbers on a common scale.",
-                "declared, site or federated")),
+            new("inputs.standardise", "The noise on a regression's gradients needs numbers on a common scale.",
+                "'typical' and 'spread' for each clinical number in the dictionary, with standardise: declared; or standardise: site")),
     ];
 
     internal static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds
@@ -77,7 +77,8 @@ internal static class MaskRequirements
         (p.Model.Members is not null && (!p.IsEvaluation || p.Model.Members is < 1 or >= MaxFits), new("model.members",
             "The mean of several heads can be tested, but not trained further.", "in a study that 'study evaluate' writes")),
         (p.Task is SurvivalTask survival && survival.Loss == CoxLoss.Exponential != survival.TypicalTime > 0, new("task.loss",
-            "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary")),
+            "The exponential loss, which is the default, needs the size of the times.",
+            "a time with a typical value above 0 in the dictionary; or loss: breslow")),
         (p.Analyses?.Thresholds is { } cuts
             && (p.Task is not BinaryTask || cuts.Length > AnalysesSpec.MaxThresholds || cuts.Any(cut => cut is not (> 0 and < 1))),
             new("analyses.thresholds", "They are probabilities of the positive class.",

@@ -26,7 +26,7 @@ internal static class PolicySchema
         new("purposes", Texts, "The allowed purposes. An asterisk matches any text.", true),
         new("approval", ApprovalSchema(), "Who may approve.", true),
         new("metrics", new ListSchema(new ChoiceSchema(Metrics)),
-            "The figures about patients that may leave besides the model's updates. Default: none."),
+            "The figures about patients that may leave besides the model's updates. No study asks for test-calibration. Default: none."),
         new("smallestCell", Count(1_000_000), "The minimum number of patients of each class behind a figure. A study's "
             + "reporting.minimumCell must be at least this. Default: 5."),
         new("updates", UpdatesSchema(), "What one update may reveal."),

@@ -6,10 +6,10 @@ namespace Lamella.Architecture.Tests;
 public sealed partial class RecipeTests
 {
     /// <summary>The lines that still ask what kind of study they serve. Lower it when you move some into the recipes.</summary>
-    private const int MaxKindTests = 79;
+    private const int MaxKindTests = 21;
 
     /// <summary>The lines of Evidence that still ask where a study takes place.</summary>
-    private const int MaxSettingTests = 27;
+    private const int MaxSettingTests = 25;
 
     private static readonly List<SourceLine> Lines = ReadSource();
 

@@ -6,9 +6,11 @@ public class MetricSetTests
     public void In_a_cross_validation_a_metric_is_the_mean_over_folds()
     {
         var auc = MetricSet.For(new BinaryTask("y", "1")).Primary;
-        ScoredPatients good = new([1, 0, 0], [.2f, .1f, .1f]), bad = new([1, 0], [.8f, .9f]);
-        Assert.Equal(0.5, auc.Compute(ScoredPatients.Join([good, bad])));
-        Assert.Equal(1, auc.Compute(ScoredPatients.Join([good, new ScoredPatients([1], [.5f])])));
+        var goodAndBad = new ScoredPatients([1, 0, 0, 1, 0], [.2f, .1f, .1f, .8f, .9f]) { Groups = [0, 0, 0, 1, 1] };
+        var goodAndUndefined = new ScoredPatients([1, 0, 0, 1], [.2f, .1f, .1f, .5f]) { Groups = [0, 0, 0, 1] };
+
+        Assert.Equal(0.5, auc.Compute(goodAndBad));
+        Assert.Equal(1, auc.Compute(goodAndUndefined));
     }
 
     private static readonly BinaryTask Binary = new("y", "yes");

@@ -59,14 +59,6 @@ internal sealed class ScoredPatients
     /// <summary>Gets whether all values are finite; after diverged training they are not, and every metric is undefined.</summary>
     public bool AllFinite => Scores.All(float.IsFinite) && Outcome.All(float.IsFinite) && Time.All(float.IsFinite);
 
-    /// <summary>Joins the test patients of all folds of a cross-validation. A single fold stays as it is.</summary>
-    public static ScoredPatients Join(IReadOnlyList<ScoredPatients> folds) => folds.Count == 1 ? folds[0]
-        : new([.. folds.SelectMany(f => f.Outcome)], [.. folds.SelectMany(f => f.Scores)], folds[0].Outputs,
-            [.. folds.SelectMany(f => f.Time)])
-        {
-            Groups = [.. folds.SelectMany((f, i) => Enumerable.Repeat(i, f.Count))],
-        };
-
     /// <summary>Gets each patient's score for one output.</summary>
     internal float[] GetScores(int output) => [.. Enumerable.Range(0, Count).Select(row => Scores[(row * Outputs) + output])];
 
