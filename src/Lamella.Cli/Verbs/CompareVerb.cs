@@ -32,6 +32,12 @@ internal static class CompareVerb
         if (folders.Length < 2)
             throw new LamellaException(ErrorCodes.UsageWrong, "Only one folder is given.",
                 "Give two folders or more.");
+        if (Array.Find(folders, HasOnlyRetiredResults) is { } retired)
+        {
+            throw new LamellaException(ErrorCodes.FileMissing, $"'{retired}' has a retired study, which gets no new report.",
+                "Give the folder into which it was fetched before the upgrade.");
+        }
+
         var finished = Array.ConvertAll(folders, folder => StudyFiles.Read(folder) ?? throw (Directory.Exists(folder)
             ? new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no finished study.",
                 "Repeat the command that wrote the folder; it finishes the study, or adds what is missing.")
@@ -88,4 +94,7 @@ internal static class CompareVerb
         terminal.WriteParagraph(StudyDifference.Method);
         terminal.WriteLine();
     }
+
+    private static bool HasOnlyRetiredResults(string folder) =>
+        File.Exists(Path.Combine(folder, RetiredResults.FileName)) && StudyFiles.Read(folder) is null;
 }

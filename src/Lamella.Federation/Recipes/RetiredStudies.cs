@@ -15,15 +15,19 @@ internal static class RetiredStudies
 
     /// <summary>The reason of a run that had not ended.</summary>
     public const string Unfinished = "The run cannot continue, because its recipe is retired. Draft the study again with 'study new', "
-        + "and propose it under another name.";
+        + "and propose it under another name. End this one with 'study cancel', so that the hospitals' retention time begins.";
 
     /// <summary>Names what is retired in a protocol, for people.</summary>
     public static string ListKeys(StudyProtocol protocol) => string.Join(", ", RetiredKeys.Find(protocol).Select(key => key.Name));
 
     /// <summary>Says what remains of a study, for people.</summary>
-    public static string Describe(StudyProtocol protocol) =>
-        $"This study has a retired recipe ({ListKeys(protocol)}). Its models and signed scores remain. It cannot run, and gets no new "
-        + "report or dossier.";
+    public static string Describe(StudyProtocol protocol)
+    {
+        var isUnmasked = protocol.SecureAggregation is null && !protocol.IsEvaluation;
+        var exposure = isUnmasked ? " It had no masks, so the coordinator could read each update that a hospital sent." : "";
+        return $"This study has a retired recipe ({ListKeys(protocol)}).{exposure} Any models and signed scores remain. It cannot run, "
+            + "and gets no new report or dossier.";
+    }
 
     /// <exception cref="LamellaException">The study is retired (<see cref="ErrorCodes.RequestRefused"/>).</exception>
     public static void Refuse(StudyProtocol protocol)

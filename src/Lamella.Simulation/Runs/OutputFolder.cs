@@ -32,6 +32,8 @@ internal sealed class OutputFolder : IDisposable
     /// <inheritdoc cref="Identity.IsLocal"/>
     public bool IsLocal { get; private init; }
 
+    private static string ThisRelease => typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
+
     /// <summary>Opens and locks the folder, or rejects it.</summary>
     public static OutputFolder Open(string path, Identity identity)
     {
@@ -60,8 +62,7 @@ internal sealed class OutputFolder : IDisposable
                 "Wait for it to finish, or choose another folder with --out.", e);
         }
 
-        var release = typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
-        var started = File.Exists(begun) ? Read(begun) : identity with { Release = release };
+        var started = File.Exists(begun) ? Read(begun) : identity with { Release = ThisRelease };
         var folder = new OutputFolder(path, held) { IsLocal = started.IsLocal };
         if (!File.Exists(begun))
             folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, started));
@@ -159,8 +160,12 @@ internal sealed class OutputFolder : IDisposable
                 + $"this is {Readable.Hash(now.ProtocolSha256)})"
             : begun.DataSha256 != now.DataSha256 ? "on other data: a table, map or bag has changed since"
             : null;
-        if (difference is not null)
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {path} was started {difference}.",
-                "Choose an empty folder with --out.");
+        if (difference is null)
+            return;
+
+        var mayHaveDefaults = begun.ProtocolSha256 != now.ProtocolSha256 && begun.Release != ThisRelease;
+        var upgrade = mayHaveDefaults ? " An earlier release started it, in which omitted keys may have had other defaults." : "";
+        throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {path} was started {difference}.{upgrade}",
+            "Choose an empty folder with --out.");
     }
 }

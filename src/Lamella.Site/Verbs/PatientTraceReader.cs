@@ -13,7 +13,9 @@ internal static class PatientTraceReader
         var place = SiteVerb.Open(folder);
         var containing = await SiteVerb.WithStoppedAsync(folder,
             services => services.GetRequiredService<CohortService>().ContainingAsync(patient, cancellation));
-        if (containing.Count == 0 && !new UpdateOrigins(place).WasDrawn(new CohortStore(place).List(), patient))
+        var cohorts = new CohortStore(place).List();
+        var hasWithdrawn = cohorts.SelectMany(cohort => cohort.Exclusions).Any(exclusion => exclusion.Patient == patient);
+        if (containing.Count == 0 && !hasWithdrawn && !new UpdateOrigins(place).WasDrawn(cohorts, patient))
             throw new LamellaException(ErrorCodes.RequestRefused, "No cohort of this hospital has a patient with that id.",
                 "Write the id as in the table, with leading zeros.");
         var trace = new PatientTrace(place, SiteIdentity.SiteOf(place.Identity), patient);

@@ -103,6 +103,8 @@ public sealed class RetiredStudyTests
         Assert.Equal(run.Scores.Length, record.GetProperty("runs")[0].GetProperty("scores").GetArrayLength());
         Assert.Equal(study.Study, ProtocolEncoding.HashText(File.ReadAllText(Path.Combine(results, "protocol.json"))));
         Assert.False(File.Exists(Path.Combine(results, ReportWriter.FileName)));
+        Assert.Equal(study.Protocol is { SecureAggregation: null, IsEvaluation: false }, status.Contains("It had no masks"));
+        Assert.Contains("has a retired study", (await LamellaCommand.RunAsync("compare", results, results)).Item3);
         if (!run.IsScorable)
             return;
 
@@ -149,6 +151,8 @@ public sealed class RetiredStudyTests
         await DoAsync("site", "purge", site.FullName, study);
 
         Assert.False(Directory.Exists(site.JobsOf(study)));
+        var withdrawn = new CohortStore(site).List()[0].Exclusions[^1].Patient;
+        Assert.Contains("were deleted here", await DoAsync("ledger", "show", site.FullName, "--touched-by", withdrawn));
     }
 
     private static async Task AssertBudgetSpentAsync(ReleasedFederation federation)
