@@ -9,6 +9,9 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
     /// <summary>Gets whether the table is that of the model's study, so that a new code is only one that no training patient had.</summary>
     public bool IsOfStudyTable { get; init; }
 
+    /// <summary>Gets whether the table must have the outcome. A prediction skips its variables.</summary>
+    public bool NeedsOutcome { get; init; } = true;
+
     /// <summary>Gets the given matches, and those that a person has typed.</summary>
     public IEnumerable<string> Matches => answers.All;
 
@@ -19,6 +22,8 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
         var used = UsedVariables.List(model);
         var variables = model.Dictionary.Where(variable => used.Contains(variable.Name)).ToList();
         answers.RequireKnown(variables);
+        if (!NeedsOutcome)
+            variables.RemoveAll(variable => model.Task.OutcomeVariables.Contains(variable.Name));
 
         var tables = map.Tables.Select(table => DelimitedTable.Read(folder: "/", table)).ToList();
         map = WithoutAbsentColumns(map, tables);
