@@ -4,27 +4,40 @@ namespace Lamella.Protocols.Tests;
 public sealed class DraftSlideTests
 {
     [Theory]
-    [InlineData("material", "lobectomy", "core biopsy", "core biopsy (60). To use one kind, add: --include material=\"core")]
-    [InlineData("taken", "post-NACT", "pre-NACT", "--include taken=pre-NACT")]
-    [InlineData("visit", "1", "2", "--include visit=1")]
-    [InlineData("collected", "2021-03-04", "2021-09-20", "add a column")]
-    [InlineData("stain", "PAS", "Giemsa", "--include stain=PAS")]
-    public void Slides_of_several_kinds_are_asked_about(string column, string first, string second, string words)
+    [InlineData("material", "lobectomy", "core biopsy")]
+    [InlineData("taken", "post-NACT", "pre-NACT")]
+    [InlineData("Specimen_Type", "normal_tissue", "tumor_tissue")]
+    [InlineData("preparation", "frozen", "FFPE")]
+    public void A_draft_takes_the_diagnostic_specimen(string column, string other, string first)
     {
-        var draft = Draft(Table(Alternate(column, first, second)));
+        var draft = Draft(Table(Alternate(column, other, first)));
 
-        var question = Assert.Single(draft.ColumnNotes, note => note.StartsWith("CHECK", StringComparison.Ordinal));
-        Assert.Contains(words, question);
-        Assert.Contains(question, draft.Protocol);
+        Assert.Equal([first], Assert.Single(Read(draft).Include!.Value).Codes!.Value);
+        Assert.Contains(draft.ColumnNotes, note => note.Contains($"takes only {column}={first}"));
+    }
+
+    [Theory]
+    [InlineData("visit", "1", "2")]
+    [InlineData("collected", "2021-03-04", "2021-09-20")]
+    [InlineData("stain", "PAS", "Giemsa")]
+    [InlineData("specimen", "first biopsy", "second biopsy")]
+    public void Slides_of_several_kinds_are_left_to_the_inventory_if_none_is_clearly_wanted(string column, string first, string second)
+    {
+        Assert.Null(Read(Draft(Table(Alternate(column, first, second)))).Include);
+        Assert.True(SlideColumns.StatesKinds(column, [first, second]));
     }
 
     [Theory]
     [InlineData("block", "1", "2")]
     [InlineData("specimen", "A1", "B1")]
     [InlineData("scan_date", "2021-03-04", "2021-09-20")]
-    [InlineData("stain", "HE", "Hematoxylin & Eosin")]
-    public void Harmless_differences_are_not(string column, string first, string second) =>
-        Assert.DoesNotContain("would join", Draft(Table(Alternate(column, first, second))).Protocol);
+    [InlineData("quality", "normal", "blurred")]
+    public void Harmless_differences_are_no_kinds(string column, string first, string second) =>
+        Assert.False(SlideColumns.StatesKinds(column, [first, second]));
+
+    [Fact]
+    public void Spellings_of_one_stain_need_no_criterion() =>
+        Assert.Null(Read(Draft(Table(Alternate("stain", "HE", "Hematoxylin & Eosin")))).Include);
 
     [Theory]
     [InlineData("H+E", "Ki-67", "H&E")]
@@ -66,11 +79,11 @@ public sealed class DraftSlideTests
         Assert.Equal(["biopsy", "resection"], study.Dictionary.Single(v => v.Name == "specimen").Codes);
         Assert.Contains("  Positive: 1 (25)", draft.ColumnNotes);
         Assert.Contains("That excludes 10 patients without such a slide.", draft.ColumnNotes);
-        Assert.DoesNotContain("would join", draft.Protocol);
+        Assert.Single(study.Include!.Value);
     }
 
     [Fact]
-    public void The_columns_of_a_store_are_asked_about_and_select_slides()
+    public void The_columns_of_a_store_select_slides_but_not_unasked_if_many_patients_would_go()
     {
         var store = new DraftTable("slides.csv", [Column("slide", i => $"x{i}"), Column("patient", i => $"p{i / 2}"),
             Column("name", i => $"s{i}.svs"), Column("specimen", i => i % 2 == 0 && i < 80 ? "Biopsy" : "Excision")]);
@@ -78,7 +91,7 @@ public sealed class DraftSlideTests
         var patients = Table().WithRows([.. Enumerable.Range(0, 60).Select(i => 2 * i)]);
         patients = patients with { Columns = patients.Columns.RemoveAt(1), Store = store, Slides = store.File };
 
-        Assert.Contains("for 40 patients, the study would join slides that differ in specimen", Draft(patients).Protocol);
+        Assert.Null(Read(Draft(patients)).Include);
         Assert.Contains("  Positive: 1 (20)", Draft(patients, "specimen=biopsy").ColumnNotes);
         Assert.DoesNotContain("specimen", Draft(table, "timepoint=early").Protocol);
     }

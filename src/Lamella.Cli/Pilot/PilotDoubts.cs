@@ -24,9 +24,28 @@ internal sealed class PilotDoubts(PilotTerminal terminal)
         return request with { Owners = owners };
     }
 
-    /// <summary>Asks which of two columns names the people.</summary>
+    /// <summary>Asks about the first stop that an answer can settle.</summary>
     /// <returns>The request with the answer; null if nothing was asked.</returns>
-    public async Task<StudyDraftRequest?> AskForIdsAsync(StudyDraftRequest request, Inventory inventory)
+    public async Task<StudyDraftRequest?> AskAsync(StudyDraftRequest request, Inventory inventory) =>
+        await AskForIdsAsync(request, inventory) ?? await AskForKindAsync(request, inventory);
+
+    /// <summary>Asks which of a patient's kinds of slide the study is about.</summary>
+    private async Task<StudyDraftRequest?> AskForKindAsync(StudyDraftRequest request, Inventory inventory)
+    {
+        const string All = "all";
+        var doubt = inventory.Doubts.FirstOrDefault(found => found is { IsStop: true, Criteria.IsEmpty: false });
+        if (!terminal.CanAsk || doubt is null)
+            return null;
+
+        terminal.Say($"\n{doubt.Words}");
+        var chosen = await terminal.ChooseAsync("Which slides is the study about?", "--include COLUMN=VALUE", [.. doubt.Criteria, All]);
+        if (chosen == All)
+            return request with { Confirmed = [.. request.Confirmed, DataChecks.SlideKinds] };
+        return request with { Include = [.. request.Include, chosen] };
+    }
+
+    /// <summary>Asks which of two columns names the people.</summary>
+    private async Task<StudyDraftRequest?> AskForIdsAsync(StudyDraftRequest request, Inventory inventory)
     {
         var doubt = inventory.Doubts.FirstOrDefault(found => found is { IsStop: true, PatientColumn: not null });
         if (!terminal.CanAsk || doubt?.PatientColumn is not { } other)

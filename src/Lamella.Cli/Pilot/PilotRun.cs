@@ -64,6 +64,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
             Output = folder.Protocol,
             SlideColumn = request.Slides.SlideColumn,
             IsPilot = true,
+            BegunCriteria = ReadBegunCriteria(),
         };
         var interview = new PilotInterview(new PatientSheets(draft), ReadAnswers(), terminal);
         if (draft.Predictors is { } written)
@@ -72,7 +73,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         var doubts = new PilotDoubts(terminal);
         var patients = await LinkAndDraftAsync(doubts);
-        while (!drafter.IsEdited && await doubts.AskForIdsAsync(draft, patients.Inventory) is { } answered)
+        while (!drafter.IsEdited && await doubts.AskAsync(draft, patients.Inventory) is { } answered)
         {
             draft = answered;
             patients = await LinkAndDraftAsync(doubts);
@@ -82,6 +83,15 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         RequireSound(patients);
         patients.ShowPredictors(terminal);
         return (interview, patients);
+    }
+
+    /// <inheritdoc cref="DraftOptions.BegunCriteria"/>
+    private List<string>? ReadBegunCriteria()
+    {
+        if (draft.Force || !OutputFolder.IsStarted(folder.Results) || !File.Exists(folder.Protocol))
+            return null;
+        var criteria = ProtocolReader.ReadFile(folder.Protocol, []).Protocol?.Include ?? [];
+        return [.. criteria.Select(criterion => criterion.Variable)];
     }
 
     /// <summary>Reads the earlier answers, without the owners of files that were since renamed or removed.</summary>

@@ -18,4 +18,7 @@ internal enum SlideUse
 
     /// <summary>A pathologist has excluded it.</summary>
     ExcludedByHand,
+
+    /// <summary>Its features are empty, damaged or constant.</summary>
+    Unusable,
 }

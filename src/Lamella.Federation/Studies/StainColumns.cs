@@ -25,6 +25,9 @@ internal static partial class StainColumns
     public static bool NamesOwnStains(string column, List<string> cells) =>
         cells.Exists(cell => Marker().IsMatch(cell) || Stains.IsRoutine(cell)) && PlainName().IsMatch(ColumnName.ToWords(column));
 
+    /// <summary>Lists the well-known special stains and markers that a text names.</summary>
+    public static IEnumerable<string> ListMarkers(string text) => Marker().Matches(text).Select(match => match.Value);
+
     [GeneratedRegex(@"^((slide|histo\w*) )?(stain(s|ing)?|f(\u00e4|ae?)rbung|colou?ra\w+|tinci[o\u00f3]n|kleuring|dye)"
         + @"( ?(type|name|code|method))?\z")]
     private static partial Regex PlainName();

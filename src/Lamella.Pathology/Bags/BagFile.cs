@@ -74,18 +74,6 @@ internal static class BagFile
         return true;
     });
 
-    /// <summary>Reads a bag's features alone, rounded to float16, without validating them.</summary>
-    internal static void ReadHalves(string path, BagReadOptions options, Scratch<Half> into) => Open(path, options, source =>
-    {
-        if (source.TryReadHalves(into.Span))
-            return true;
-
-        using var features = new Scratch<float>(into.Span.Length);
-        source.ReadFeatures(features.Span);
-        TensorPrimitives.ConvertToHalf(features.Span, into.Span);
-        return true;
-    });
-
     /// <inheritdoc cref="IOpenBag.TryIndex"/>
     internal static RowIndex? TryIndex(string path, BagReadOptions options) => Open(path, options, source => source.TryIndex());
 

@@ -11,6 +11,9 @@ internal sealed record BagProfile(float[] Mean, double Magnitude, bool IsConstan
     /// <summary>Gets why the bag cannot be used; null if it can.</summary>
     public LamellaException? Fault { get; private init; }
 
+    /// <inheritdoc cref="BagSignature.Hash"/>
+    public string? Hash { get; private init; }
+
     public static BagProfile Read(BagHeader header, BagReadOptions reading)
     {
         try
@@ -47,6 +50,6 @@ internal sealed record BagProfile(float[] Mean, double Magnitude, bool IsConstan
         sizes.Sort();
         var median = sizes.Count == 0 ? 0 : BitConverter.Int32BitsToSingle(sizes[sizes.Count / 2]);
         var isConstant = dimension > 1 && features.Length > 0 && !features.ContainsAnyExcept(features[0]);
-        return new BagProfile(mean, median, isConstant);
+        return new BagProfile(mean, median, isConstant) { Hash = BagSignature.ComputeHash(features, dimension) };
     }
 }

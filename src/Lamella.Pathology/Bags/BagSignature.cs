@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
@@ -20,15 +21,19 @@ internal sealed class BagSignature
 
     private readonly FileStatus? status;
     private readonly BagReadOptions reading;
-    private readonly Lazy<string?> hash;
 
     private BagSignature(string file, FileStatus? status, BagReadOptions reading)
     {
         this.status = status;
         this.reading = reading;
-        var header = TryRead(() => BagFile.ReadHeader(file, reading));
-        Header = header;
-        hash = new(() => header is null ? null : TryRead(() => Compute(header, reading)), LazyThreadSafetyMode.PublicationOnly);
+        try
+        {
+            Header = BagFile.ReadHeader(file, reading);
+        }
+        catch (LamellaException fault)
+        {
+            HeaderFault = fault;
+        }
     }
 
     /// <summary>Gets the number of tiles, for which only the header is read; 0 if the bag is unreadable.</summary>
@@ -37,10 +42,13 @@ internal sealed class BagSignature
     /// <summary>Gets the bag's header; null if the bag is unreadable.</summary>
     public BagHeader? Header { get; }
 
-    /// <summary>Gets the hash of the features; null if the bag is unreadable, or too plain to be recognised.</summary>
-    public string? Hash => hash.Value;
+    /// <summary>Gets why the header is unreadable; null if it was read.</summary>
+    public LamellaException? HeaderFault { get; }
 
-    /// <summary>Gets what the comparison of a study's bags needs; null if the header is unreadable.</summary>
+    /// <summary>Gets the hash of the features; null if the bag is unreadable, or too plain to be recognised.</summary>
+    public string? Hash => Profile?.Hash;
+
+    /// <summary>Gets what one reading of all its values shows; null if the header is unreadable.</summary>
     public BagProfile? Profile => field ??= Header is null ? null : BagProfile.Read(Header, reading);
 
     public static BagSignature Of(string file, BagReadOptions reading)
@@ -51,14 +59,15 @@ internal sealed class BagSignature
         return Known[file] = new BagSignature(file, status, reading);
     }
 
-    private static string? Compute(BagHeader header, BagReadOptions reading)
+    /// <returns>Null for features that are too plain to be recognised.</returns>
+    public static string? ComputeHash(ReadOnlySpan<float> exact, int dimension)
     {
-        using var features = new Scratch<Half>(header.Count * header.Dimension);
-        BagFile.ReadHalves(header.Path, reading, features);
+        using var features = new Scratch<Half>(exact.Length);
+        TensorPrimitives.ConvertToHalf(exact, features.Span);
         var values = new HashSet<Half>();
         for (var i = 0; i < features.Span.Length && values.Count < MinDifferentValues; i++)
             values.Add(features.Span[i]);
-        return values.Count < MinDifferentValues ? null : $"{HashTiles(features.Span, header.Dimension):x16}";
+        return values.Count < MinDifferentValues ? null : $"{HashTiles(features.Span, dimension):x16}";
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -96,17 +105,4 @@ internal sealed class BagSignature
     /// <summary>Folds a product of 128 bits. BigMul returns its low half through memory, so multiplying again is faster.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong Mix(ulong value) => Math.BigMul(value, Multiplier, out _) ^ unchecked(value * Multiplier);
-
-    /// <summary>Gets null for a missing or invalid bag. The study reports that when it opens its bags.</summary>
-    private static T? TryRead<T>(Func<T?> read) where T : class
-    {
-        try
-        {
-            return read();
-        }
-        catch (LamellaException)
-        {
-            return null;
-        }
-    }
 }

@@ -78,14 +78,6 @@ internal sealed class BagSource : IOpenBag
         }
     }
 
-    public bool TryReadHalves(Span<Half> into)
-    {
-        if (features.Type.Size != 2)
-            return false;
-        features.Read(into);
-        return true;
-    }
-
     public RowIndex? TryIndex()
     {
         _ = (ReadCoordinates(), ReadTileLabels(), ReadSlideIndex(), ReadSlides());

@@ -57,7 +57,11 @@ internal sealed class BagStore
     internal IReadOnlyList<string> GetFiles(string patientId) => filesOf[patientId];
 
     /// <summary>Gets whether bags have several tiles, and not one embedding for each slide.</summary>
-    internal bool HasTiles() => Patients.Any(patient => Headers(patient)[0].Count > 1);
+    internal bool HasTiles() => ListReadableHeaders().Any(header => header.Count > 1);
+
+    /// <summary>Reads the headers one by one, and skips the empty and damaged bags, which a study leaves out.</summary>
+    internal IEnumerable<BagHeader> ListReadableHeaders() =>
+        filesOf.Values.SelectMany(files => files).Select(file => BagSignature.Of(file, options.Reading).Header).OfType<BagHeader>();
 
     /// <summary>Checks that all patients have a bag, and names those without.</summary>
     public void Require(IEnumerable<string> patientIds)

@@ -10,9 +10,6 @@ internal interface IOpenBag
 
     void ReadFeatures(Span<float> into);
 
-    /// <summary>Reads features that are stored as float16 without converting them; false if it cannot.</summary>
-    bool TryReadHalves(Span<Half> into) => false;
-
     /// <summary>Reads everything else, and makes a bag of it and the features.</summary>
     FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract);
 

@@ -51,8 +51,8 @@ internal sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, 
     /// <summary>Gets the slides of all patients in the tables, used or not; empty if the study reads none.</summary>
     internal ImmutableArray<StudySlide> Slides { get; init; } = [];
 
-    /// <inheritdoc cref="SelectedPatients.SlideWarnings"/>
-    internal ImmutableArray<string> SlideWarnings { get; init; } = [];
+    /// <inheritdoc cref="SelectedPatients.SlideDoubts"/>
+    internal ImmutableArray<InventoryDoubt> SlideDoubts { get; init; } = [];
 
     /// <inheritdoc cref="SelectedPatients.FirstIds"/>
     internal IReadOnlyDictionary<string, string> FirstIds { get; init; } = ImmutableDictionary<string, string>.Empty;

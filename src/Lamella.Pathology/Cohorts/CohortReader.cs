@@ -31,7 +31,7 @@ internal static class CohortReader
         var candidates = joined.Patients.Where(id => known.IsCandidate(id) && !uncounted.Contains(id)).ToList();
         if (known.Earlier is { } earlier)
             candidates = UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
-        var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes, known.Planned); // (2)
+        var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes, known); // (2)
         if (isolatesPatients)
         {
             IsolationChecks.CheckLimit(map, problems);
@@ -105,7 +105,7 @@ internal static class CohortReader
             Selected = [.. selected.Patients],
             Slides = [.. selected.Slides],
             FirstIds = selected.FirstIds,
-            SlideWarnings = selected.SlideWarnings,
+            SlideDoubts = selected.SlideDoubts,
         };
         var cohort = Withdrawals.Apply(drawn, map, draws);                                             // (5)
 
@@ -162,7 +162,7 @@ internal static class CohortReader
         var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer).ToList();
         if (earlier is not null)
             consenting.RemoveAll(earlier.Contains);
-        var selected = new SelectedPatients(protocol, map, folder, joined, consenting, problems, []);
+        var selected = new SelectedPatients(protocol, map, folder, joined, consenting, problems, [], new() { ReadsValues = false });
         problems.ThrowIfAny();
         return new Cohort(site, [.. selected.Patients], [], [])
         {

@@ -21,6 +21,9 @@ internal sealed record KnownPatients
     /// <summary>Gets the slides that the map's store will have after its extraction; null if its bags exist.</summary>
     public IReadOnlyList<FoundFile>? Planned { get; init; }
 
+    /// <summary>Gets whether whole bags are read to find the unusable ones. A draft and a count read only their headers.</summary>
+    public bool ReadsValues { get; init; } = true;
+
     /// <summary>Removes the test patients whom the model has seen, under their own id or under another.</summary>
     public ImmutableArray<CohortPatient> WithoutTrained(ImmutableArray<CohortPatient> test, List<StudySlide> slides, List<string> notes)
     {

@@ -7,22 +7,20 @@ internal sealed class SelectedPatients
     private readonly List<string> notes;
 
     /// <param name="candidates">The patients of the tables to choose from.</param>
-    /// <param name="planned">See <see cref="KnownPatients.Planned"/>.</param>
     public SelectedPatients(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined, IReadOnlyList<string> candidates,
-        CohortProblems problems, List<string> notes, IReadOnlyList<FoundFile>? planned = null)
+        CohortProblems problems, List<string> notes, KnownPatients known)
     {
         this.notes = notes;
         eligible = new EligiblePatients(protocol, map, joined, candidates, problems, notes);
         if ((protocol.Inputs.Bags is not null || ExclusionReasons.DependsOnSlides(protocol)) && map.Bags.Length > 0)
         {
-            var selection = new SlideSelection(protocol, map, folder, joined, planned);
-            SlideWarnings = [.. selection.Review(eligible.Ids, problems)];
-            notes.AddRange(SlideWarnings);
+            var selection = new SlideSelection(protocol, map, folder, joined, known.Planned);
+            SlideDoubts = [.. selection.Narrow(eligible.Ids, known.ReadsValues, problems)];
             var asked = candidates.ToHashSet();
             Slides = selection.Slides.FindAll(slide => asked.Contains(slide.Patient));
 
             // If nobody in the table has a bag, the two do not belong together.
-            if (protocol.RequireSlides is true && selection.Slides.Count == 0 && planned is null && map.MatchNames is not true)
+            if (protocol.RequireSlides is true && selection.Slides.Count == 0 && known.Planned is null && map.MatchNames is not true)
                 BagStore.Open(Path.Combine(folder, map.Bags), new() { Slides = SlideOwnerTable.Read(folder, map) }).Require(eligible.Ids);
             ExcludeWithoutSlides(protocol);
         }
@@ -57,8 +55,8 @@ internal sealed class SelectedPatients
     /// <inheritdoc cref="EligiblePatients.Reasons"/>
     public IReadOnlyDictionary<string, string> Reasons => eligible.Reasons;
 
-    /// <summary>Gets those notes which warn that the study may use slides that it does not want.</summary>
-    public ImmutableArray<string> SlideWarnings { get; } = [];
+    /// <summary>Gets the signs that the study may use slides that it does not want.</summary>
+    public ImmutableArray<InventoryDoubt> SlideDoubts { get; } = [];
 
     /// <summary>Gets the number of patients whom each reason is the first to exclude.</summary>
     public IEnumerable<(string Reason, int Patients)> Excluded =>

@@ -76,4 +76,7 @@ internal sealed record DraftOptions
 
     /// <summary>Gets whether the dictionary has unused columns and the codes of all rows, as in the pilots of 0.5.0.</summary>
     internal bool KeepsAllColumns { get; init; }
+
+    /// <summary>Gets the variables of a begun study's criteria, so that the draft adds no other; null for a new study.</summary>
+    internal IReadOnlyList<string>? BegunCriteria { get; init; }
 }

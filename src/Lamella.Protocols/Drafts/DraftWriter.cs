@@ -15,7 +15,16 @@ internal static class DraftWriter
         var written = options;
         options = OutcomeBesideTime.Apply(options, tables[0]);
         options = SurvivalColumns.WithGdcColumns(tables[0], options);
-        tables = TableCleaner.Clean(tables, options);
+        var read = tables;
+        tables = TableCleaner.Clean(read, options);
+        List<string> specimens = [];
+        while (DraftSpecimen.FindCriterion(tables, options) is { } found)
+        {
+            specimens.Add(found.Note);
+            options = options with { Include = [.. options.Include, found.Criterion] };
+            tables = TableCleaner.Clean(read, options);
+        }
+
         options = CodeSpellings.Respell(options, tables);
         var plan = new DraftPlan(tables, options);
         var eventNotes = OutcomeBesideTime.Confirm(written, plan);
@@ -32,7 +41,10 @@ internal static class DraftWriter
                     + $"{t.Ids.Cells.Distinct().Count()} patients.")])
         {
             ColumnNotes =
-                [.. eventNotes, .. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)), .. SlideNotes.Of(plan)],
+            [
+                .. eventNotes, .. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)),
+                .. specimens, .. SlideNotes.Of(plan),
+            ],
             SiteNotes = [.. sizes.Notes],
             CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,

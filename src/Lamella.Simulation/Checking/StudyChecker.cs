@@ -26,7 +26,7 @@ internal static class StudyChecker
         faults.AddRange(ContractFaults(sites));
         faults.AddRange(shared.ListFaults());
         var readable = sites.Where(s => s.Cohort is not null && s.Source is not null).Select(s => (s.Source!, s.Cohort!)).ToList();
-        var inventory = TakeInventory(protocol, readable, faults);
+        var inventory = readable.Count == 0 ? null : new StudyInventory(protocol, readable).Take(readsBags: true);
         var isLocal = policyFile is null && LocalStudy.IsPossible(protocol);
         var audited = faults.Count > 0 || inventory?.FindStop(hasMap: true) is not null ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
         var sound = sites.Where(s => s.Fault is null).Select(s => (s.Source!, s.Cohort!));
@@ -48,28 +48,6 @@ internal static class StudyChecker
             Forecasts = PrivacyAudit.ForecastNoise(protocol, audited),
             Faults = faults,
         };
-    }
-
-    /// <param name="faults">Receives the error of bags that cannot be compared.</param>
-    /// <returns>Null if no hospital's tables are readable.</returns>
-    private static Inventory? TakeInventory(StudyProtocol protocol, List<(SiteSource Source, Cohort Cohort)> cohorts,
-        List<(SiteId Site, LamellaException Fault)> faults)
-    {
-        if (cohorts.Count == 0)
-            return null;
-
-        var taken = new StudyInventory(protocol, cohorts);
-        try
-        {
-            return taken.Take(readsBags: true);
-        }
-        catch (LamellaException fault)
-        {
-            // This error names all such bags, where a hospital's own names the first.
-            faults.RemoveAll(known => known.Fault.Code == fault.Code);
-            faults.Add((cohorts[0].Cohort.Site, fault));
-            return taken.Take(readsBags: false);
-        }
     }
 
     /// <summary>Replaces the list that a draft has left beside its maps. A check creates no file.</summary>

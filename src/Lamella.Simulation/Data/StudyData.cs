@@ -14,7 +14,6 @@ internal sealed record StudyData(ImmutableArray<StudySite> Sites, Standardiser? 
 
     public IEnumerable<StudySite> Training => Sites.Where(s => s.Site.Role == SiteRole.Train);
 
-    /// <inheritdoc cref="SimulatedModel.TakeInventory" path="/exception"/>
     public Inventory TakeInventory(Study study) =>
         new StudyInventory(study.Protocol, Sites.Select(site => (study.Sites[site.Site.Id], site.Cohort))).Take(readsBags: true);
 

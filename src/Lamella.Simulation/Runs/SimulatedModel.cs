@@ -33,7 +33,6 @@ internal sealed class SimulatedModel
     /// <summary>Gets a note for patients whom several hospitals have.</summary>
     public IEnumerable<string> Overlaps => CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]);
 
-    /// <exception cref="LamellaException">Bags are unreadable, or have values that are not finite.</exception>
     public Inventory TakeInventory() => data.Values.First().TakeInventory(study);
 
     /// <summary>Loads the same patients for another model, under the lowest seed.</summary>

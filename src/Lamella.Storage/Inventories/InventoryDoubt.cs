@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>A sign that an inventory has misunderstood the data, or that they would give a false result.</summary>
@@ -19,6 +21,13 @@ internal sealed record InventoryDoubt(string Words, bool IsStop)
 
     /// <summary>Gets the column that seems to name the patients; null for none.</summary>
     public string? PatientColumn { get; init; }
+
+    /// <summary>Gets the values of <c>--include</c> of which each would settle it.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> Criteria { get; init; } = [];
+
+    /// <summary>Gets the doubt as a warning, if a person has confirmed its check.</summary>
+    public InventoryDoubt Settle(IEnumerable<string> confirmed) => confirmed.Contains(Check) ? this with { IsStop = false } : this;
 
     /// <summary>Describes the correction, and for a stop also how to confirm the data.</summary>
     /// <param name="hasMap">Whether the reader writes a map, and not the options of a draft.</param>

@@ -37,7 +37,7 @@ internal static class StudyTrial
             && splits.Count > 0)
             splits[0] = splits[0] with { Notes = splits[0].Notes.Add(warning) };
         var slides = new SlideReview(protocol, patients is null ? [] : [patients]);
-        var inventory = patients is null ? null : TakeInventory(new StudyInventory(protocol, [(source, patients)]));
+        var inventory = patients is null ? null : new StudyInventory(protocol, [(source, patients)]).Take(readsBags: true);
         if (inventory is not null)
         {
             var summary = new InventorySummary(inventory, withNames: false).ListLines(file: null);
@@ -74,13 +74,6 @@ internal static class StudyTrial
         };
 
         bool IsConfirmable(InventoryDoubt doubt) => doubt.Check is { } check && (doubt.IsStop || job.Map.Confirmed.Contains(check));
-
-        Inventory TakeInventory(StudyInventory taken)
-        {
-            Inventory? withBags = null;
-            Try(() => withBags = taken.Take(readsBags: true));
-            return withBags ?? taken.Take(readsBags: false);
-        }
 
         void Try(Action look)
         {

@@ -30,6 +30,7 @@ internal static class DraftInventory
     {
         const string MapName = "the drafted map";
         var source = new SiteSource(MapReader.ParseOrThrow(text, MapName), MapName, data);
-        return (source, new SiteDataLoader(protocol, site, source).ReadCohort(protocol.Seeds[0]));
+        var known = new KnownPatients { ReadsValues = false };
+        return (source, CohortReader.ReadWith(protocol, site.Id, source.Map, data, protocol.Seeds[0], site.Id, known));
     }
 }

@@ -10,7 +10,7 @@ internal static class ForeignFeatures
         var store = BagStore.Open(folder);
         if (store.Patients.Count == 0)
             return null;
-        var bag = store.Headers(store.Patients.First())[0];
+        var bag = store.ListReadableHeaders().FirstOrDefault() ?? store.Headers(store.Patients.First())[0];
         if (bag.Layout == BagLayout.Lamella || BagFile.ReadProposedContract(bag.Path) is not { } stated)
             return null;
         if (stated.NamesEncoder)

@@ -50,6 +50,9 @@ internal sealed record StudyDraftRequest(
     /// <inheritdoc cref="DraftOptions.Confirmed"/>
     internal IReadOnlyList<string> Confirmed { get; init; } = [];
 
+    /// <inheritdoc cref="DraftOptions.BegunCriteria"/>
+    internal IReadOnlyList<string>? BegunCriteria { get; init; }
+
     /// <summary>Gets the patients of a pilot's table whom the draft leaves out; null for none.</summary>
     internal HeldOutRows? HeldOut { get; init; }
 

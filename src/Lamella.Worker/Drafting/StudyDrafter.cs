@@ -60,6 +60,7 @@ internal static class StudyDrafter
             IsPilot = request.IsPilot,
             KeepsAllColumns = request.KeepsAllColumns,
             Confirmed = request.Confirmed,
+            BegunCriteria = request.BegunCriteria,
         };
         if (request.Planned?.Extraction is { } plan)
             options = options with { BagDimension = plan.Dimension, HasTiles = true, BagContract = plan.ContractSha256, Extraction = plan };
@@ -214,7 +215,7 @@ internal static class StudyDrafter
     {
         var store = BagStore.Open(bags);
         return store.Patients.Count > 0
-            ? store.Headers(store.Patients.First())[0]
+            ? store.ListReadableHeaders().FirstOrDefault() ?? store.Headers(store.Patients.First())[0]
             : throw new LamellaException(ErrorCodes.BagMissing, $"'{bags}' contains no feature bags (*.h5, *.pt or *.npy).",
                 SlideStoreFolder.FindConversionAdvice(bags)
                     ?? "Extract them first: ./lamella slides extract SLIDES --out STORE. For a study without slides, remove --bags.");

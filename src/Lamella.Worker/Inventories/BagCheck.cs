@@ -1,15 +1,12 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Asks whether a study's bags are alike. It finds those with a single value, and those on another scale: a gap in the sizes of the values
-/// divides the bags, and a prediction would call the one part unlike the other (<see cref="SlideLikeness"/>).
+/// Asks whether a study's bags are alike. It finds those on another scale: a gap in the sizes of the values divides the bags,
+/// and a prediction would call the one part unlike the other (<see cref="SlideLikeness"/>).
 /// </summary>
 internal static class BagCheck
 {
     private const int MaxNamed = 100;
-
-    /// <summary>A smaller share of odd bags only warns.</summary>
-    private const double StopShare = 0.05;
 
     /// <summary>The factors between the two parts' sizes from which a study warns, and from which it stops.</summary>
     private const double WarningFactor = 1.5, StopFactor = 3;
@@ -17,45 +14,27 @@ internal static class BagCheck
     /// <summary>A gap must be so many times the scatter within the larger part, both as logarithms.</summary>
     private const double MinGapInScatters = 4;
 
-    /// <param name="slides">The slides that the study reads.</param>
-    /// <exception cref="LamellaException">Bags are unreadable, or have values that are not finite. The message names all.</exception>
-    public static List<InventoryDoubt> ListDoubts(IReadOnlyList<StudySlide> slides)
+    public static IEnumerable<InventoryDoubt> ListDoubts(List<Cohort> cohorts)
     {
-        var profiles = AllCores.Select(slides, slide => slide.ReadSignature().Profile);
-        var bags = slides.Zip(profiles).Where(pair => pair.Second is not null).Select(pair => new Bag(pair.First, pair.Second!)).ToList();
-        RequireReadable(bags);
-
-        var doubts = new List<InventoryDoubt>();
-        var constant = bags.FindAll(bag => bag.Profile.IsConstant);
-        if (constant.Count > 0)
-            doubts.Add(DescribeConstant(constant, bags.Count));
-
-        var varied = bags.Where(bag => bag.Profile is { IsConstant: false, Magnitude: > 0 }).OrderBy(bag => bag.Size).ToList();
-        if (FindOtherScale(varied) is { } other)
-            doubts.Add(other);
-        return doubts;
-    }
-
-    private static void RequireReadable(List<Bag> bags)
-    {
-        var broken = bags.FindAll(bag => bag.Profile.Fault is not null);
-        if (broken is not [{ Profile.Fault: { } first }, .. var others])
-            return;
-
-        var rest = others.Count == 0 ? "" : $" {Readable.Counted(others.Count, "more bag")} cannot be used either: {Name(others)}.";
-        throw new LamellaException(first.Code, first.Fault + rest, first.Remedy, first);
-    }
-
-    private static InventoryDoubt DescribeConstant(List<Bag> constant, int all)
-    {
-        var words = $"{constant.Count:N0} of {all:N0} bags are constant, with only zeros or another single value, as after a failed "
-            + $"extraction: {Name(constant)}.";
-        return new InventoryDoubt(words, IsStop: constant.Count >= StopShare * all)
+        var stranded = cohorts.SelectMany(ListStranded).ToList();
+        if (stranded.Count > 0)
         {
-            Check = DataChecks.Bags,
-            ForReport = "Some slides have constant features, as after a failed extraction. The model learns nothing from their tissue.",
-            ByOption = "Extract these slides again, or move their files out of the folder.",
-        };
+            var words = $"The protocol keeps patients whose features are all empty, damaged or constant: {Name(stranded)}.";
+            yield return new InventoryDoubt(words, IsStop: true) { ByOption = "To leave them out, add to it: requireSlides: true" };
+        }
+
+        var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile).ToList();
+        var profiles = AllCores.Select(slides, slide => slide.ReadSignature().Profile);
+        var bags = slides.Zip(profiles).Where(pair => pair.Second is { Magnitude: > 0 }).Select(pair => new Bag(pair.First, pair.Second!));
+        if (FindOtherScale([.. bags.OrderBy(bag => bag.Size)]) is { } other)
+            yield return other;
+    }
+
+    /// <summary>Lists the unusable slides of patients who have no other, and whom the protocol has no reason to exclude.</summary>
+    private static IEnumerable<StudySlide> ListStranded(Cohort cohort)
+    {
+        var without = cohort.Patients.Select(patient => patient.Id).Except(cohort.UsedSlides.Select(slide => slide.Patient)).ToHashSet();
+        return cohort.Slides.Where(slide => slide.Use == SlideUse.Unusable && without.Contains(slide.Patient));
     }
 
     /// <param name="bags">In the order of their sizes.</param>
@@ -114,8 +93,8 @@ internal static class BagCheck
         var all = odd.Count + usual.Count;
         var words = $"{odd.Count:N0} of {all:N0} bags are on another scale: their values are about {factor:N1} times "
             + $"{(difference > 0 ? "larger" : "smaller")} than the others'. "
-            + $"They may be normalised, or be from another encoder: {Name(odd)}.";
-        return new InventoryDoubt(words, IsStop: factor >= StopFactor && odd.Count >= StopShare * all)
+            + $"They may be normalised, or be from another encoder: {Name(odd.ConvertAll(bag => bag.Slide))}.";
+        return new InventoryDoubt(words, IsStop: factor >= StopFactor)
         {
             Check = DataChecks.Bags,
             ForReport = "The features of some slides are on another scale than the others. The model may have learned this difference "
@@ -124,9 +103,9 @@ internal static class BagCheck
         };
     }
 
-    private static string Name(List<Bag> bags)
+    private static string Name(List<StudySlide> bags)
     {
-        var names = bags.Select(bag => PrintableText.Of(Path.GetFileName(bag.Slide.BagFile))).Order(StringComparer.Ordinal);
+        var names = bags.Select(bag => PrintableText.Of(Path.GetFileName(bag.BagFile))).Order(StringComparer.Ordinal);
         return string.Join(", ", names.Take(MaxNamed)) + (bags.Count > MaxNamed ? $" and {bags.Count - MaxNamed:N0} more" : "");
     }
 

@@ -44,6 +44,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
     {
         var outcomes = new OutcomeReader(protocol, site.Source.Map, site.Tables);
         var noSlide = ExclusionReasons.Describe(protocol, ExclusionReasons.NoSlide);
+        var withUnusable = site.Cohort.Slides.Where(slide => slide.Use == SlideUse.Unusable).Select(slide => slide.Patient).ToHashSet();
         foreach (var id in site.Tables.Patients.Where(id => !site.Cohort.FirstIds.ContainsKey(id)))
         {
             var reason = site.Places.FindReason(id);
@@ -51,7 +52,10 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
                 continue;
 
             var (value, time) = outcomes.ReadParts(id);
-            yield return new Candidate(site, value, HasSlide: reason != noSlide, HasTime: !double.IsNaN(time));
+            yield return new Candidate(site, value, HasSlide: reason != noSlide, HasTime: !double.IsNaN(time))
+            {
+                HasUnusableSlide = withUnusable.Contains(id),
+            };
         }
     }
 
@@ -77,6 +81,9 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
             var p = Hypergeometric.UpperTail(known.Count, size, lost.Count, ownLost.Count) * classes.Count * tests;
             var losesMost = share > 0.5 && share >= 2 * otherShare;
             var isStop = losesMost && (p < StopLevel || (ownLost.Count == size && p < WarningLevel));
+
+            // A gap in an archive may be nobody's fault, but an extraction that fails with one outcome can be repeated.
+            isStop |= lack == NoSlide && 2 * ownLost.Count(patient => patient.HasUnusableSlide) >= ownLost.Count;
             if (p >= WarningLevel)
                 continue;
 
@@ -87,7 +94,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
                 Check = DataChecks.Exclusions,
                 ForReport = $"Far more {name} than others are left out because they have {lack}. The risks and curves are therefore not "
                     + "those of all patients, and the other figures may be biased.",
-                ByOption = lack == NoSlide ? "Add their slides, or correct the files' names." : AdviseOnTimes(ownLost, hasMap: false),
+                ByOption = lack == NoSlide ? "Add or extract their slides, or correct the files' names." : AdviseOnTimes(ownLost, hasMap: false),
                 ByMap = lack == NoSlide ? null : AdviseOnTimes(ownLost, hasMap: true),
             };
         }
@@ -161,5 +168,8 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
 
     /// <summary>A patient who meets the criteria.</summary>
     /// <param name="Outcome">Her class, event or number; NaN if unknown.</param>
-    private sealed record Candidate(InventoriedSite Site, double Outcome, bool HasSlide, bool HasTime);
+    private sealed record Candidate(InventoriedSite Site, double Outcome, bool HasSlide, bool HasTime)
+    {
+        public bool HasUnusableSlide { get; init; }
+    }
 }

@@ -24,27 +24,25 @@ internal sealed class StudyInventory
         sites.SelectMany(site => site.Places.Patients, (site, patient) => (patient, site.Cohort.Site));
 
     /// <param name="readsBags">Whether the bags exist, and are compared.</param>
-    /// <exception cref="LamellaException">Bags are unreadable, or have values that are not finite.</exception>
     public Inventory Take(bool readsBags)
     {
         var files = ListFiles();
         List<InventoryDoubt> doubts = [.. FileDoubts.ListRivalries(files), .. sites.SelectMany(site => site.Doubts)];
         doubts.AddRange((extraction?.Doubts ?? []).Where(doubt => doubt is { Check: null, IsStop: false }));
+        doubts.AddRange(sites.SelectMany(site => site.Cohort.SlideDoubts));
         doubts.AddRange(ListMissingSlides());
         doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map)).SelectMany(CheckIds));
         doubts.AddRange(new ExclusionCheck(protocol, sites).ListDoubts());
         if (readsBags)
-            doubts.AddRange(BagCheck.ListDoubts([.. sites.SelectMany(site => site.Cohort.UsedSlides).DistinctBy(slide => slide.BagFile)]));
+            doubts.AddRange(BagCheck.ListDoubts(sites.ConvertAll(site => site.Cohort)));
 
         var confirmed = sites.SelectMany(site => site.Source.Map.Confirmed).ToHashSet();
         return new Inventory(ListRows(), files)
         {
             IdColumns = [.. sites.Select(site => site.Tables.Tables[0].Map.Patient).Distinct()],
             SlideColumn = extraction?.SlideColumn ?? sites.FirstOrDefault()?.SlideColumn,
-            Doubts = [.. doubts.Select(Settle).DistinctBy(doubt => doubt.Words)],
+            Doubts = [.. doubts.Select(doubt => doubt.Settle(confirmed)).DistinctBy(doubt => doubt.Words)],
         };
-
-        InventoryDoubt Settle(InventoryDoubt doubt) => confirmed.Contains(doubt.Check ?? "") ? doubt with { IsStop = false } : doubt;
     }
 
     /// <summary>Hospitals may share a table or a folder. The one that says most about a row or a file has it.</summary>

@@ -132,17 +132,37 @@ public sealed class PilotInventoryTests : FolderTests
     }
 
     [Theory]
-    [InlineData(0, 6, "LML2009.*6 of 48 bags are constant.*K-000.npy, K-001.npy, K-002.npy, K-003.npy, K-004.npy, K-005.npy")]
-    [InlineData(0, 1, "Warning: 1 of 48 bags are constant")]
+    [InlineData(0, 6, "(?s)Used: 42 slides.*Left out: 6 files .constant features.*K-000.npy")]
+    [InlineData(0, 1, "(?s)Used: 47 slides.*Left out: 1 file .constant features.*K-000.npy")]
+    [InlineData(0, 48, "No slide has usable features")]
     [InlineData(0.1f, 24, "LML2009.*24 of 48 bags are on another scale")]
     [InlineData(20, 9, "LML2009.*9 of 48 bags are on another scale.*times larger")]
-    [InlineData(float.NaN, 3, "LML3003.*K-000.npy.*2 more bags cannot be used either: K-001.npy, K-002.npy")]
-    public async Task Odd_bags_are_all_named_at_once(float factor, int count, string pattern)
+    [InlineData(float.NaN, 3, "(?s)Used: 45 slides.*Left out: 3 files .empty or damaged features.*K-000.npy")]
+    public async Task Odd_bags_are_left_out_or_stop_the_pilot(float factor, int count, string pattern)
     {
         WriteResponses();
         WriteBags(i => $"K-{i:000}", i => i < count ? factor : 1);
 
         Assert.Matches(pattern, await CheckAsync(typed: null));
+    }
+
+    [Fact]
+    public async Task Failed_extractions_of_one_outcome_stop_the_pilot()
+    {
+        WriteResponses();
+        WriteBags(i => $"K-{i:000}", i => i % 2 == 0 && i < 22 ? 0 : 1);
+
+        Assert.Matches("LML2009.*11 of 24 positive patients have no usable slide", await CheckAsync(typed: null));
+    }
+
+    [Fact]
+    public async Task Slides_of_two_times_stop_a_script_and_a_person_chooses()
+    {
+        WriteTable("patient,slide,timepoint,response", i => $"K-{i / 2:000},S{i:000},{(i % 2 == 0 ? "early" : "late")},{Answer(i / 2)}");
+        WriteBags(i => $"S{i:000}");
+
+        Assert.Matches("LML2009.*differ in 'timepoint'.*--include timepoint=early", await CheckAsync(typed: null));
+        Assert.Contains("Used: 24 slides of 24 patients", await CheckAsync(typed: "timepoint=late\n"));
     }
 
     [Fact]

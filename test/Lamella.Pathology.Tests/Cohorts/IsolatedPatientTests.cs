@@ -33,7 +33,7 @@ public sealed class IsolatedPatientTests : SlideCohortTests
     {
         Write("patients.csv", "id,slide,prepared,relapse\na,a1,HE,yes\nb,b1,HE,no\nc,c1,HE,no\nd,d1,PAS,yes");
         Assert.Equal("a1 b1 c1 d1", Used(Read()));
-        Assert.EndsWith("columns: {stain: prepared}", Assert.Single(Read().SlideWarnings));
+        Assert.EndsWith("columns: {stain: prepared}", Assert.Single(Read().SlideDoubts, doubt => doubt.IsStop).ByOption);
 
         Map = Map with { Columns = Map.Columns.Add("stain", "prepared") };
         Assert.Equal("a1 b1 c1", Used(Read()));

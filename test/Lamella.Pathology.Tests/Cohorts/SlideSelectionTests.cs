@@ -97,7 +97,7 @@ public sealed class SlideSelectionTests : SlideCohortTests
         Write("patients.csv", "id,slide,kleuring,taken,relapse\na,a1,HE,2021-03-01,yes\na,a2,PAS,2021-03-01,yes\na,a3,HE,2021-09-02,yes");
 
         Assert.Equal("a1 a3", Used(Read()));
-        Assert.Matches("differ in 'taken'[^0-9]*$", Assert.Single(Read().SlideWarnings));
+        Assert.Matches("differ in 'taken'[^0-9]*$", Assert.Single(Read().SlideDoubts).Words);
     }
 
     [Fact]
@@ -128,11 +128,14 @@ public sealed class SlideSelectionTests : SlideCohortTests
     [Theory]
     [InlineData("specimen")]
     [InlineData("taken_by")]
-    public void Joined_specimens_are_named_with_the_filter_that_parts_them(string column)
+    public void Joined_specimens_stop_with_the_filter_that_parts_them(string column)
     {
         Write("patients.csv", RowForEachSlide.Replace("specimen", column));
 
-        Assert.Contains(Read().Notes, note => note.Contains("for 1 patient") && note.Contains($"{column}: [Core]"));
+        var stop = Assert.Single(Read().SlideDoubts, doubt => doubt.IsStop);
+        Assert.StartsWith("For 1 patient", stop.Words);
+        Assert.EndsWith($"{column}: [Core]", stop.ByMap);
+        Assert.EndsWith($"--include {column}=Core", stop.ByOption);
     }
 
     [Fact]
@@ -149,7 +152,7 @@ public sealed class SlideSelectionTests : SlideCohortTests
     {
         Write("patients.csv", "id,relapse\na,yes\nb,no");
         UseStore("slide,patient\nx,a\ny,b");
-        Assert.Contains("repeat the extraction", Assert.Single(Read().SlideWarnings));
+        Assert.Contains("repeat the extraction", Assert.Single(Read().SlideDoubts).ByOption);
     }
 
     private void Select(bool isFilter)

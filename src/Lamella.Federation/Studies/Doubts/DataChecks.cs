@@ -12,5 +12,8 @@ internal static class DataChecks
     /// <summary>Are the bags alike?</summary>
     public const string Bags = "bags";
 
-    public static ImmutableArray<string> All { get; } = [PatientIds, Exclusions, Bags];
+    /// <summary>Are the slides of one specimen, time and stain?</summary>
+    public const string SlideKinds = "slide-kinds";
+
+    public static ImmutableArray<string> All { get; } = [PatientIds, Exclusions, Bags, SlideKinds];
 }

@@ -21,8 +21,11 @@ internal static class PredictionSlides
         var joined = new JoinedTables(folder, map, problems, []);
         NoteUnchecked(EligiblePatients.SelectRows(protocol, map, joined), notes);
         var selection = new SlideSelection(protocol, map, folder, joined);
-        notes.AddRange(selection.Review(joined.Patients, problems));
+        var doubts = selection.Narrow(joined.Patients, readsValues: true, problems);
         problems.ThrowIfAny();
+        var inventory = new Inventory([], []) { Doubts = [.. doubts.Select(doubt => doubt.Settle(map.Confirmed))] };
+        inventory.RequireNoStop(hasMap: true);
+        notes.AddRange(inventory.ListWarnings(hasMap: true));
         if (selection.Slides.Count == 0)
             return null;
 

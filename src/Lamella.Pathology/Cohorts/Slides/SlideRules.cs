@@ -44,14 +44,15 @@ internal sealed class SlideRules
                 own = own.FindAll(condition.IsMetBy);
                 if (own.Count == 0)
                     return slide.Mark(SlideUse.NotSelected, condition.Reason);
+                slide = slide with { ChosenAs = $"{slide.ChosenAs} {rows.Table.Cell(own[0], condition.Column)}" };
             }
         }
 
-        return HasOtherStain(slide) ? slide.Mark(SlideUse.OtherStain, $"another stain than {protocol.Stain}") : slide;
+        return JudgeStain(slide);
     }
 
-    /// <summary>Gets whether any table states another stain for a slide.</summary>
-    private bool HasOtherStain(StudySlide slide)
+    /// <summary>Leaves out a slide for which any table states another stain.</summary>
+    private StudySlide JudgeStain(StudySlide slide)
     {
         foreach (var (rows, column) in StainColumnOf)
         {
@@ -60,14 +61,14 @@ internal sealed class SlideRules
             if (stated.Count == 0)
                 continue;
             if (!stated.Exists(stain => Stains.Matches(protocol.Stain, stain)))
-                return true;
+                return slide.Mark(SlideUse.OtherStain, $"another stain than {protocol.Stain}");
 
             // The hospital's word on this very slide overrules the colours. An accession number may name several slides.
             if (rows.NamesSlides && listed[slide.Patient].Count(other => other.Name == slide.Name) == 1)
-                return false;
+                return slide with { HasStatedStain = !joined.IsStore || rows.Table != joined.SlideTable };
         }
 
-        return false;
+        return slide;
     }
 
     /// <summary>Finds a table's column of stains. A store has its own, whatever the map calls the hospital's.</summary>

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>Selects a study's slides among those of its patients, and warns where unwanted ones may remain.</summary>
+/// <summary>Selects a study's slides among those of its patients, and says where unwanted ones may remain.</summary>
 internal sealed class SlideSelection
 {
     private readonly StudyProtocol protocol;
@@ -8,7 +8,7 @@ internal sealed class SlideSelection
     private readonly string folder;
     private readonly JoinedTables joined;
 
-    /// <summary>The rules that all rows suggest. If patients are isolated, they only give warnings.</summary>
+    /// <summary>The rules that all rows suggest. If patients are isolated, they only give doubts.</summary>
     private readonly SlideRules overall;
 
     /// <param name="planned">See <see cref="KnownPatients.Planned"/>.</param>
@@ -24,12 +24,14 @@ internal sealed class SlideSelection
         var all = planned is null ? ListedSlides.Read(folder, map, joined) : ListedSlides.Plan(folder, map, joined, planned);
         var listed = all.ToLookup(slide => slide.Patient, ComposedText.Comparer);
         var slides = joined.Patients.SelectMany(id => listed[id], (id, slide) => slide with { Patient = id }).ToList();
+        var hasPseudonyms = joined.IsStore || planned is not null;
+        slides = slides.ConvertAll(slide => slide with { FileName = hasPseudonyms ? slide.Name : slide.Slide });
         overall = new SlideRules(protocol, map, joined, slides, patient: null);
         Slides = joined.IsolatesPatients ? [.. slides.GroupBy(s => s.Patient).SelectMany(JudgeAlone)] : slides.ConvertAll(overall.Judge);
     }
 
-    /// <summary>Gets the slides of all patients who pass the map's filter.</summary>
-    public List<StudySlide> Slides { get; }
+    /// <summary>Gets the slides of all patients who pass the map's filter. <see cref="Narrow"/> completes their marks.</summary>
+    public List<StudySlide> Slides { get; private set; }
 
     /// <summary>Counts the slides that each reason leaves out, except those of excluded patients.</summary>
     public static IEnumerable<string> DescribeLeftOut(IEnumerable<StudySlide> slides)
@@ -39,9 +41,13 @@ internal sealed class SlideSelection
             yield return $"{Readable.Counted(count, "slide")} {(count == 1 ? "is" : "are")} left out: {reason}.";
     }
 
-    /// <summary>Reports where some patients may get slides that the study does not want.</summary>
-    /// <returns>The warnings. Errors go to <paramref name="problems"/>.</returns>
-    public List<string> Review(IEnumerable<string> patients, CohortProblems problems)
+    /// <summary>
+    /// Completes the selection for the patients who take part: leaves out what the names of their slides show to be of another kind, and
+    /// then the unusable slides.
+    /// </summary>
+    /// <param name="readsValues">Whether the whole bags are read, and not only their headers.</param>
+    /// <returns>The signs that unwanted slides remain. Errors go to <paramref name="problems"/>.</returns>
+    public List<InventoryDoubt> Narrow(IEnumerable<string> patients, bool readsValues, CohortProblems problems)
     {
         if (protocol.Stain is not null && map.Columns.TryGetValue(Stains.Column, out var mapped))
             joined.Require(mapped, "the slides' stain");
@@ -51,50 +57,85 @@ internal sealed class SlideSelection
             IsolationChecks.CheckOwners(folder, map, joined, problems);
         }
 
-        var usedOf = Slides.Where(slide => slide.IsUsed).ToLookup(slide => slide.Patient);
-        var used = patients.Select(id => usedOf[id].ToList()).ToList();
-        var warnings = ReviewMixtures(used.FindAll(own => own.Count > 1), problems);
-        warnings.AddRange(TcgaBarcodes.ListWarnings(used.SelectMany(own => own)));
+        var asked = patients.ToHashSet();
+        var selected = ListUsed();
+        var compared = selected.GroupBy(slide => joined.IsolatesPatients ? slide.Patient : "");
+        Mark(compared.SelectMany(some => NamedKinds.ListUnwanted(some, protocol.Stain)).ToDictionary());
+        Mark(UnusableSlides.List(ListUsed(), readsValues, problems));
+
+        var used = ListUsed();
+        List<InventoryDoubt> doubts = [.. ListMixtures(used, problems), .. NamedKinds.ListDoubts(used)];
         if (joined.IsolatesPatients)
-            warnings.AddRange(DescribeUnusedGuesses(used.SelectMany(own => own)));
+            doubts.AddRange(ListUnusedGuesses(selected, used));
         if (joined.IsStore && Stains.Selects(protocol.Stain) && overall.StainColumnOf.Count == 0)
         {
-            warnings.Add($"Warning: no table states the slides' stain, so all count as {protocol.Stain}. If 0.3.0 or earlier made the "
-                + "store, repeat the extraction: it records the stains, and encodes nothing again.");
+            doubts.Add(new InventoryDoubt($"No table states the slides' stain, so all count as {protocol.Stain}.", IsStop: false)
+            {
+                ByOption = "If 0.3.0 or earlier made the store, repeat the extraction: it records the stains, and encodes nothing again.",
+                ForReport = $"No table states the stain of some slides, so they count as {protocol.Stain}.",
+            });
         }
 
-        return warnings;
+        return doubts;
+
+        List<StudySlide> ListUsed() => Slides.FindAll(slide => slide.IsUsed && asked.Contains(slide.Patient));
     }
+
+    private void Mark(Dictionary<StudySlide, StudySlide> marks) =>
+        Slides = Slides.ConvertAll(slide => marks.GetValueOrDefault(slide, slide));
 
     private IEnumerable<StudySlide> JudgeAlone(IGrouping<string, StudySlide> own) =>
         own.Select(new SlideRules(protocol, map, joined, [.. own], own.Key).Judge);
 
-    private List<string> ReviewMixtures(List<List<StudySlide>> withSeveral, CohortProblems problems)
+    private List<InventoryDoubt> ListMixtures(List<StudySlide> used, CohortProblems problems)
     {
+        var withSeveral = used.GroupBy(slide => slide.Patient).Where(own => own.Count() > 1).Select(own => own.ToList()).ToList();
         if (withSeveral.Count == 0)
             return [];
+
         var mixtures = new SlideMixtures(withSeveral);
-        var warnings = mixtures.ReportUnnamed(overall.Tables, problems);
+        var doubts = mixtures.ReportUnnamed(overall.Tables, problems);
         foreach (var rows in overall.Tables)
         {
-            if (withSeveral.Exists(own => joined.AllRowsOf(rows.Table, own[0].Patient).Count > 1))
-                warnings.AddRange(mixtures.Describe(rows, overall.StainColumnOf.GetValueOrDefault(rows)));
+            if (!withSeveral.Exists(own => joined.AllRowsOf(rows.Table, own[0].Patient).Count > 1))
+                continue;
+
+            // A criterion with several values has asked for their mixture, also where a store repeats its column.
+            var conditions = overall.Tables.SelectMany(other => joined.ConditionsOf(other.Table, patient: null));
+            var chosen = conditions.Select(condition => condition.Column).ToHashSet(StringComparer.OrdinalIgnoreCase);
+            var stainColumn = Stains.Selects(protocol.Stain) ? overall.StainColumnOf.GetValueOrDefault(rows) : null;
+            doubts.AddRange(mixtures.ListDoubts(rows, stainColumn, chosen.Contains));
         }
 
-        return warnings;
+        return doubts;
     }
 
-    /// <summary>Warns of the used slides that a guess from other patients' rows would leave out.</summary>
-    private IEnumerable<string> DescribeUnusedGuesses(IEnumerable<StudySlide> used)
+    /// <summary>Stops for the used slides that a guess from other patients' rows or names would leave out.</summary>
+    /// <param name="selected">The slides before their names were judged.</param>
+    private IEnumerable<InventoryDoubt> ListUnusedGuesses(List<StudySlide> selected, List<StudySlide> used)
     {
-        var doubtful = used.Select(overall.Judge).Where(slide => !slide.IsUsed);
-        foreach (var ((use, reason), count) in doubtful.CountBy(slide => (slide.Use, slide.Reason)))
+        var byRows = used.Select(overall.Judge).Where(slide => !slide.IsUsed);
+        foreach (var ((use, reason), count) in byRows.CountBy(slide => (slide.Use, slide.Reason)))
         {
             var remedy = use == SlideUse.OtherStain
                 ? $"add to the site's map: columns: {{{Stains.Column}: {DataDoubt.Quote(overall.StainColumnOf.Values.First())}}}"
                 : "give each slide a row with its name, and fill in that column.";
-            yield return $"Warning: the study uses {Readable.Counted(count, "slide")} that may be unwanted ({reason}). "
-                + $"{IsolationChecks.Reason} To exclude them, {remedy}";
+            yield return Describe(count, reason, remedy);
+        }
+
+        var byNames = NamedKinds.ListUnwanted(selected, protocol.Stain);
+        foreach (var (reason, count) in used.Where(byNames.ContainsKey).CountBy(slide => byNames[slide].Reason))
+            yield return Describe(count, reason, "remove these slides, or the rows of patients who have no other.");
+
+        static InventoryDoubt Describe(int count, string reason, string remedy)
+        {
+            var words = $"The study would use {Readable.Counted(count, "slide")} that may be unwanted ({reason}). {IsolationChecks.Reason}";
+            return new InventoryDoubt(words, IsStop: true)
+            {
+                Check = DataChecks.SlideKinds,
+                ByOption = $"To exclude them, {remedy}",
+                ForReport = $"The study uses slides that may be unwanted ({reason}).",
+            };
         }
     }
 }

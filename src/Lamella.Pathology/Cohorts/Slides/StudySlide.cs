@@ -7,11 +7,20 @@ internal sealed record StudySlide(string Patient, string Slide, string BagFile, 
     /// <summary>Gets the hospital's own name for a slide that a store knows by a pseudonym.</summary>
     public string Name { get; init; } = Slide;
 
+    /// <summary>Gets the name of its file, which may say more than the cell that names it. A store knows only <see cref="Name"/>.</summary>
+    public string FileName { get; init; } = "";
+
     /// <summary>Gets the barcode of the glass; empty if unknown.</summary>
     public string Glass { get; init; } = "";
 
     /// <summary>Gets whether outlines decided which of its tissue was read.</summary>
     public bool IsOutlined { get; init; }
+
+    /// <summary>Gets whether the hospital's own table states the stain of this very slide.</summary>
+    public bool HasStatedStain { get; init; }
+
+    /// <summary>Gets the cells by which criteria or filters have chosen it among its patient's slides.</summary>
+    public string ChosenAs { get; init; } = "";
 
     public SlideUse Use { get; private init; }
 

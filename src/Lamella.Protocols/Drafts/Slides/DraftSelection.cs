@@ -67,7 +67,8 @@ internal sealed class DraftSelection
         if (found.StainColumn is not null)
             found.Columns.Add(found.StainColumn);
 
-        var kinds = stain is null ? [] : ListKindColumns(stain);
+        var kindColumns = stain is null ? [] : ListKindColumns(stain);
+        var kinds = kindColumns.ConvertAll(column => (column, DraftGuess.Missing(column).ToHashSet()));
         var withoutSlide = new HashSet<int>();
         foreach (var rows in patients)
         {
@@ -77,7 +78,7 @@ internal sealed class DraftSelection
             var lacksBags = isPilot && !rows.Any(slides.HasBag);
             if (lacksBags || (selected.Count > 0 && used.Count == 0))
                 withoutSlide.UnionWith(rows);
-            NoteMixtures(kinds, used, found);
+            NoteKinds(kinds, used, found);
         }
 
         var kept = patients.SelectMany(ListKept).Order().ToList();
@@ -108,21 +109,23 @@ internal sealed class DraftSelection
         {
             if (column.Name == (slides.StainColumn?.Name ?? Stains.Column))
                 return !Stains.Selects(stain);
-            return column.Name != Stains.Column && column.Written is null && SlideKinds.AreStatedIn(column);
+            if (column.Name == Stains.Column || column.Written is not null)
+                return false;
+            var values = column.Cells.Where(cell => cell.Length > 0).Distinct().Except(DraftGuess.Missing(column));
+            return SlideColumns.StatesKinds(column.Name, [.. values.DistinctBy(CodeNormaliser.KeyOf)]);
         }
     }
 
-    private void NoteMixtures(List<DraftColumn> kinds, List<int> used, SelectedSlides found)
+    private void NoteKinds(List<(DraftColumn Column, HashSet<string> Missing)> kinds, List<int> used, SelectedSlides found)
     {
-        foreach (var column in kinds)
+        foreach (var (column, missing) in kinds)
         {
-            var missing = DraftGuess.Missing(column);
-            var values = used.Select(row => column.Cells[row]).Where(cell => cell.Length > 0 && !missing.Contains(cell)).ToList();
-            if (values.DistinctBy(CodeNormaliser.KeyOf).Count() < 2)
-                continue;
-            found.Columns.Add(column.Name);
-            if (!included.Contains(column.Name))
-                found.Mixtures.Add((column.Name, values));
+            var cells = used.Select(row => column.Cells[row]).Where(cell => cell.Length > 0 && !missing.Contains(cell));
+            var values = cells.DistinctBy(CodeNormaliser.KeyOf).ToList();
+            if (values.Count > 1)
+                found.Columns.Add(column.Name);
+            if (used.Count > 0 && !included.Contains(column.Name))
+                found.Kinds.Add((column.Name, values));
         }
     }
 }

@@ -18,6 +18,6 @@ internal sealed record SelectedSlides
     /// <summary>Gets the columns that describe single slides, and so are no predictors.</summary>
     public HashSet<string> Columns { get; } = [];
 
-    /// <summary>Gets, for each patient whose slides are of several kinds, the column that says so and each slide's value.</summary>
-    public List<(string Column, List<string> Values)> Mixtures { get; } = [];
+    /// <summary>Gets, for each patient and each column of specimens that no criterion reads, the values of her slides.</summary>
+    public List<(string Column, List<string> Values)> Kinds { get; } = [];
 }

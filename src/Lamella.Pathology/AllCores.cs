@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 
-namespace Lamella.Worker;
+namespace Lamella.Pathology;
 
 /// <summary>Processes independent items in parallel, with the results and the first error of a plain loop.</summary>
 internal static class AllCores
