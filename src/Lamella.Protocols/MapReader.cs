@@ -10,6 +10,8 @@ internal static class MapReader
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)
             return new MapReading(null, faults.Sorted());
+        // Maps of releases up to 0.6.0 may have this key, which chose the rule that now always applies.
+        root.Entries.RemoveAll(entry => entry.Key == "matchNames");
         MapSchema.Root.Check(root, "", faults);
         Check(root, faults);
         return faults.Count > 0 ? new MapReading(null, faults.Sorted()) : new MapReading(Build(root), []);

@@ -72,7 +72,6 @@ internal static class MapWriter
         map.Absent.IsEmpty ? null : $"absent: {YamlText.ListOf(map.Absent)}",
         Section("always", map.Always ?? [], YamlText.Of),
         map.Confirmed.IsEmpty ? null : $"confirmed: {YamlText.ListOf(map.Confirmed)}",
-        map.MatchNames is true ? "matchNames: true" : null,
         map.Split is not { } split ? null
             : $"split: {{column: {YamlText.Of(split.Column)}, train: {YamlText.ListOf(split.Train)}, test: {YamlText.ListOf(split.Test)}}}",
     ];

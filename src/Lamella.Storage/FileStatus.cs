@@ -27,7 +27,7 @@ internal readonly record struct FileStatus(uint Owner, ulong Place, long Length,
         if (opened is null)
             return [.. files.Select(Of)];
         var start = (int)opened.DangerousGetHandle();
-        return [.. files.Select(file => Of(start, Path.GetFileName(file), flags: 0))];
+        return [.. files.Select(file => Of(start, file[folder.Length..].TrimStart('/'), flags: 0))];
     }
 
     /// <summary>Gets the status of an open file; null when it is unreadable.</summary>

@@ -23,9 +23,6 @@ internal static class SlideStoreFolder
     /// <summary>Ending of a bag that NumPy saved.</summary>
     internal const string ArrayEnding = ".npy";
 
-    /// <summary>Endings of bags, the preferred one first.</summary>
-    internal static readonly string[] BagEndings = [".h5", TensorEnding, ArrayEnding];
-
     private const int MaxContractBytes = 4 << 20;
 
     private static readonly string[] ClamFolders = ["h5_files", "pt_files"];
@@ -68,33 +65,14 @@ internal static class SlideStoreFolder
     }
 
     /// <summary>Gets where the bags are in a store, in a folder in CLAM's layout, or in one that has nothing else.</summary>
-    public static string BagsIn(string folder) => IsStore(folder) ? Path.Combine(folder, BagsName)
-        : ClamFolders.Select(name => Path.Combine(folder, name)).FirstOrDefault(clam => Directory.Exists(clam) && ListBags(clam).Count > 0)
-            ?? folder;
-
-    /// <summary>
-    /// Lists the bags of a folder in ordinal order: its HDF5 files, or else its PyTorch files, or else its NumPy files. Hidden files and
-    /// those whose names cannot be opened are skipped.
-    /// </summary>
-    public static IReadOnlyList<string> ListBags(string folder) => [.. ListBagsWithHidden(folder).Where(IsBag)];
-
-    /// <summary>Lists the bags, and the hidden files with their ending. The hashes of approvals and results cover both.</summary>
-    internal static IReadOnlyList<string> ListBagsWithHidden(string folder)
+    public static string BagsIn(string folder)
     {
-        // Every round lists the bags, so the folder is read only once. Endings are compared as the system compares names.
-        var all = Directory.GetFiles(folder);
-        var comparison = OperatingSystem.IsLinux() ? StringComparison.Ordinal : StringComparison.OrdinalIgnoreCase;
-        foreach (var ending in BagEndings)
-        {
-            var files = all.Where(file => file.EndsWith(ending, comparison) && !SkippedNames.IsUndecodable(file)).ToList();
-            if (files.Exists(IsBag))
-                return [.. files.Order(StringComparer.Ordinal)];
-        }
+        if (IsStore(folder))
+            return Path.Combine(folder, BagsName);
 
-        return [];
+        var ofClam = ClamFolders.Select(name => Path.Combine(folder, name));
+        return ofClam.FirstOrDefault(clam => Directory.Exists(clam) && BagFiles.List(clam).Count > 0) ?? folder;
     }
-
-    private static bool IsBag(string file) => SkippedNames.OfFile(Path.GetFileName(file)) is null;
 
     /// <summary>Says what to do about features in a format that is not read; null if a folder has none.</summary>
     internal static string? FindConversionAdvice(string folder)

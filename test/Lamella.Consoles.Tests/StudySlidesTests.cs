@@ -58,7 +58,7 @@ public sealed class StudySlidesTests : ConsoleTests
         Assert.Empty(Directory.GetFiles(registry, "int8.*", SearchOption.AllDirectories));
         var folder = SlideStoreFolder.BagsIn(Assert.Single(Directory.GetDirectories(Site.Stores)));
         var bags = BagStore.Open(folder);
-        Assert.Equal(2, SlideStoreFolder.ListBags(folder).Count);
+        Assert.Equal(2, BagFiles.List(folder).Count);
         var forDrafts = Worker.StoreExtraction.Find(folder, bags.RequireOneContract([.. bags.Patients]), PathOf("registry"));
         Assert.Equal(ProtocolEncoding.EncodeText(extraction), ProtocolEncoding.EncodeText(forDrafts));
 

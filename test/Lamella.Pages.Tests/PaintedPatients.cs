@@ -35,7 +35,7 @@ internal sealed class PaintedPatients : IDisposable
         var records = Store.Catalogue.Slides().ToDictionary(s => s.File);
         var bags = BagStore.Open(Store.BagFolder, new BagStoreOptions
         {
-            Slides = [.. Slides.Select(s => new SlideOfPatient(records[s.File].Slide, s.Patient))],
+            Bags = [.. Slides.Select(s => new BagOfPatient(Path.Combine(Store.BagFolder, $"{records[s.File].Slide}.h5"), s.Patient))],
         });
         All = [.. Slides.Select(s => new Example(s.Patient, default, new PatientBag(
             new StoredBag(bags, s.Patient, bags.Load(s.Patient).Count, encoder.Dimension), scale: null), new Outcome(s.Positive ? 1 : 0)))];

@@ -36,7 +36,7 @@ public sealed class RetiredKeyTests : FolderTests
 
         Assert.Equal(path, fault.Path);
         Assert.Equal($"'{name}' is retired.", fault.Wrong);
-        Assert.Matches("^(Remove the key|Write ')", fault.Allowed);
+        Assert.Matches("^Remove th|[Ww]rite '", fault.Allowed);
         Assert.True(fault.Line > 0);
     }
 

@@ -28,6 +28,8 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     private static string Hash(IEnumerable<string> texts) =>
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(texts)));
 
+    private static string? EncodeMap(string text) => MapReader.Read(text).Map is { } map ? ProtocolEncoding.EncodeText(map) : null;
+
     private static string HashOptions(StudyDraftRequest request)
     {
         List<string> options = [JsonSerializer.Serialize(request with { Force = false }), JsonSerializer.Serialize(request.Predictors)];
@@ -45,12 +47,21 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
 
         // Files that an interruption leaves half replaced must not count as edited.
         folder.Save(folder.Read() with { DraftSha256 = null, OmitsUnused = omitsUnused });
+        var earlierMaps = ListMaps().ToDictionary(file => file, File.ReadAllText);
         ListMaps().ForEach(File.Delete);
         var draft = StudyDrafter.Draft(request with { Force = true, KeepsAllColumns = !omitsUnused }, SayOnce).Draft;
 
         // So would the titles and settings of newer drafts.
         if (earlier is not null && earlierQuestion == ReadQuestion())
             DurableFile.ReplaceText(folder.Protocol, earlier);
+
+        // Results belong to the text of their maps, so a map that says the same stays as it is.
+        foreach (var (file, earlierMap) in earlierMaps.Where(map => File.Exists(map.Key)))
+        {
+            if (EncodeMap(earlierMap) == EncodeMap(File.ReadAllText(file)))
+                DurableFile.ReplaceText(file, earlierMap);
+        }
+
         folder.Save(folder.Read() with { DraftSha256 = HashFiles(), OptionsSha256 = HashOptions(request) });
 
         // A heading and its indented lines are one note.

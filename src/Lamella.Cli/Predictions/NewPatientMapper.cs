@@ -14,10 +14,10 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     /// <summary>Gets whether the table has the study's own names, codes and units, and not those of the hospital's map.</summary>
     public bool IsInStudyTerms { get; init; }
 
-    /// <summary>Gets what receives the inventory before any slide is encoded, with the file that lists it.</summary>
-    public Action<Inventory, string> OnInventory { get; init; } = (_, _) => { };
+    /// <summary>Gets what receives the inventory of a folder of slides before any is encoded.</summary>
+    public Action<Inventory> BeforeEncoding { get; init; } = _ => { };
 
-    /// <summary>Gets where the column of ids can be asked for; null if it cannot.</summary>
+    /// <summary>Gets where the column of ids is asked for, and the slides are listed; null for nowhere.</summary>
     public PilotTerminal? Terminal { get; init; }
 
     /// <summary>Gets what adapts the study's map to the new table's columns and codes; null if they must be the study's.</summary>
@@ -30,42 +30,45 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         var study = ReadStudyMap(protocol);
         UsableModel.Of(protocol.Study, protocol, study).Select(new(protocol.Study) { Slides = files.Slides, Table = files.Table });
 
-        var sheets = files.Table is null ? null : new PatientSheets(TableOptions.None with { Tables = [files.Table] });
+        var sheets = files.Table is null ? null : new PatientSheets(files.ToRequest());
         var known = sheets is null ? null : CommonColumns.Find(sheets.Table, study.Tables[0].Patient);
         var patient = sheets is null ? "" : await sheets.AskForPatientColumnAsync(files.PatientColumn ?? known?.Name ?? "", Terminal);
         var map = PredictionMap.Create(study, sheets?.ToMaps(patient) ?? []);
         if (Match is not null)
             map = await Match(map);
+        if (sheets is not null)
+            map = map with { Where = map.Where.SetItems(files.Include.Select(sheets.ToFilter)) };
         if (protocol.Inputs.Bags is null)
             return map;
 
-        // A mistake in the table should not wait for the extraction.
-        if (sheets is not null)
-            CohortReader.ReadAll(protocol, map, extracted);
-
         var slides = RequireFolder(Path.GetFullPath(files.Slides!));
         if (!PatientSheets.HasFeatures(slides))
-            return SlideStoreFolder.In(map, await ExtractListedAsync(Plan(files, slides), sheets, patient, cancellation));
-        if (SlideStoreFolder.IsStore(slides))
         {
-            var stored = new Inventory([], [.. SlideStore.ReadRows(slides).Select(StoredFiles.Describe)]);
-            Show(sheets?.TakeInventoryOfStore(slides, patient) ?? stored);
-            return SlideStoreFolder.In(map, slides);
+            RequireReadable(protocol, map, files.SiteColumn);
+            return SlideStoreFolder.In(map, await ExtractListedAsync(Plan(files, slides), sheets, patient, cancellation));
         }
+
+        if (SlideStoreFolder.IsStore(slides))
+            return SlideStoreFolder.In(map, slides);
 
         map = map with { Bags = SlideStoreFolder.BagsIn(slides) };
-        var bags = new FolderOfBags(map.Bags);
         if (sheets is null)
-        {
-            Show(new Inventory([], bags.AddOthers(bags.Bags.Select(bag => new FoundFile(bag.Path) { Patient = bag.Stem.Text }))));
             return map;
-        }
 
         var linked = new LinkedBags(map.Bags, sheets.ToMaps(patient), files.SlideColumn, files.Owners);
-        linked.Links.RequireKnownOwners(bags.Bags);
+        linked.Links.RequireKnownOwners(new FolderOfBags(map.Bags).Bags);
         linked.RequireAny();
-        Show(linked.TakeInventory());
-        return map with { Slides = linked.Slides, MatchNames = true, Owners = linked.Owners };
+        return map with { Slides = linked.Slides, Owners = linked.Owners };
+    }
+
+    /// <summary>A mistake in the table should not wait for the extraction.</summary>
+    private static void RequireReadable(StudyProtocol protocol, SiteMap map, string? siteColumn)
+    {
+        if (map.Tables.IsEmpty)
+            return;
+
+        foreach (var own in siteColumn is null ? [map] : HospitalMaps.Divide(map, siteColumn).Values.ToList())
+            NewCohortReader.Read(protocol, site: default, own);
     }
 
     private static string HashName(string path) => Readable.Hash(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(path))));
@@ -78,12 +81,8 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
             ? (Job: job, (await linker.LinkAsync(job, sheets: null, cancellation)).Inventory)
             : await sheets.LinkSlidesAsync(job, patient, workers, cancellation);
         Show(linked.Inventory);
-        var store = await ExtractAsync(linked.Job, cancellation);
-        File.Copy(SlideStore.InventoryIn(store), InventoryFile, overwrite: true);
-        return store;
+        return await ExtractAsync(linked.Job, cancellation);
     }
-
-    private string InventoryFile => Path.Combine(extracted, Inventory.FileName);
 
     /// <summary>A prediction trains nothing, so it does not ask whether several ids are one person.</summary>
     /// <exception cref="LamellaException">Two patients could own a file.</exception>
@@ -91,9 +90,13 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     {
         inventory = inventory with { Doubts = inventory.Doubts.RemoveAll(doubt => doubt.Check is not null) };
         DurableFile.CreatePrivateFolder(extracted);
-        inventory.Write(InventoryFile);
-        OnInventory(inventory, InventoryFile);
+        var file = Path.Combine(extracted, Inventory.FileName);
+        inventory.Write(file);
+        if (Terminal is not null)
+            InventoryWriter.Write(inventory, file, hasMap: false, Terminal.Output);
         inventory.RequireNoStop(hasMap: false);
+        Terminal?.Say("\nExtracting features as for the model's study");
+        BeforeEncoding(inventory);
     }
 
     /// <summary>Reads the map of a validation, or of a simulation with one table. Other tables must be in the study's terms.</summary>

@@ -23,7 +23,7 @@ internal sealed class PatientSheets
     {
         const int MaxSlidesPerBag = 2;
         var place = SlideStoreFolder.BagsIn(folder);
-        var bags = Directory.Exists(place) ? SlideStoreFolder.ListBags(place).Count : 0;
+        var bags = Directory.Exists(place) ? BagFiles.List(place).Count : 0;
         if (bags == 0 || place != folder)
             return bags > 0;
 
@@ -52,6 +52,18 @@ internal sealed class PatientSheets
 
     /// <summary>Lists the sheets as a map names them, with paths in full.</summary>
     public ImmutableArray<TableMap> ToMaps(string patient) => DraftTables.ToMaps(Table, patient, data);
+
+    /// <summary>Turns a criterion, as <c>--include</c> spells it, into a map's filter: its column, and the cells that meet it.</summary>
+    /// <exception cref="LamellaException">The criterion is invalid, or no row meets it.</exception>
+    public KeyValuePair<string, ImmutableArray<string>> ToFilter(string written)
+    {
+        var (name, _) = DraftCriteria.Split(written);
+        var tables = Table.Joined.Select(joined => joined.Table).Prepend(Table);
+        var table = tables.FirstOrDefault(own => CommonColumns.Find(own, name) is not null) ?? Table;
+        var criteria = new DraftCriteria([written], [table], new CommonColumns([table]));
+        var column = CommonColumns.Named(table, name)!;
+        return new(column.Name, [.. column.Cells.Where((_, row) => criteria.Includes(table, row)).Distinct()]);
+    }
 
     /// <summary>Takes the inventory of the table and a store, whose slides have their patients already.</summary>
     public Inventory TakeInventoryOfStore(string store, string patient)

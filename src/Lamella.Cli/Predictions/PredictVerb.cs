@@ -1,50 +1,106 @@
 namespace Lamella.Cli;
 
 /// <summary><c>predict MODEL --slides DIR --table FILE --out DIR</c>: applies a trained model to patients.</summary>
-internal static class PredictVerb
+internal sealed class PredictVerb
 {
-    public static Command Create()
+    private readonly Command command = new("predict", "Apply a trained model to patients. Research only.");
+    private readonly ModelArguments arguments = new();
+    private readonly NewPatientOptions patients;
+
+    private readonly Argument<string> model = new("model")
     {
-        var model = new Argument<string>("model") { Description = "Folder of a passport, a study's results, a pilot, or a validation." };
-        var command = new Command("predict", "Apply a trained model to patients. Research only.") { model };
-        var patients = new NewPatientOptions(command);
-        var arguments = new ModelArguments();
+        Description = "Folder of a passport, a study's results, a pilot, or a validation.",
+    };
+
+    private PredictVerb()
+    {
+        command.Add(model);
+        patients = new NewPatientOptions(command);
         arguments.AddTo(command);
-        command.SetAction(async (parsed, cancellation) =>
-        {
-            var passport = ResultsPassport.Find(parsed.GetRequiredValue(model));
-            var job = (await StartJobAsync(passport, patients.Read(parsed), arguments, parsed, cancellation)).Build();
-            job = job with { Adjustment = AdjustmentFile.Read(AdjustmentFile.Beside(passport), passport) };
-            var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
-            ModelSummary.Write(applied, job.Output, Console.Out);
-            if (ValidationFolder.Find(parsed.GetRequiredValue(model))?.WarnOfNewerModel() is { } warning)
-                Console.Out.WriteLine(warning);
-        });
-        return command;
+        command.SetAction(RunAsync);
     }
 
-    private static async Task<ExplainJobBuilder> StartJobAsync(string model, NewPatientFiles files, ModelArguments arguments,
-        ParseResult parsed, CancellationToken cancellation)
+    public static Command Create() => new PredictVerb().command;
+
+    /// <summary>Gets the protocol whose variables a new table must have: the predictors, and the criteria about which it speaks.</summary>
+    private static StudyProtocol Narrow(StudyProtocol protocol, SiteMap map, string[] matches)
     {
+        var tables = map.Tables.Select(table => DelimitedTable.Read(folder: "/", table)).ToList();
+        var criteria = (protocol.Include ?? []).Where(criterion => IsMatched(criterion.Variable) || HasColumn(criterion.Variable));
+        return protocol with { Analyses = null, Include = [.. criteria] };
+
+        bool IsMatched(string name) => matches.Any(match => match.StartsWith($"{name}=", StringComparison.OrdinalIgnoreCase));
+
+        bool HasColumn(string name) => tables.Exists(table => table.Has(VariableReader.SourceOf(map, name).To[0]));
+    }
+
+    private async Task RunAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        var terminal = patients.OpenTerminal(parsed, person: null, cancellation);
+        var passport = ResultsPassport.Find(parsed.GetRequiredValue(model));
+        var (job, slides) = await CreateJobAsync(passport, parsed, terminal, cancellation);
+        job = job with
+        {
+            Adjustment = AdjustmentFile.Read(AdjustmentFile.Beside(passport), passport),
+            Tested = TestedSlidesFile.ReadAll(passport),
+        };
+        var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
+
+        // A store knows nothing of the files that its extraction skipped.
+        var inventory = applied.Inventory!;
+        if (slides is not null)
+            inventory = inventory with { Files = [.. inventory.Files, .. slides.Files.Where(file => !file.IsUsed)] };
+        var file = Path.Combine(job.Output, CaseBookFolder.ExtractedName, Inventory.FileName);
+        DurableFile.CreatePrivateFolder(Path.GetDirectoryName(file)!);
+        inventory.Write(file);
+        InventoryWriter.Write(inventory, file, hasMap: !job.HasDerivedMap, terminal.Output);
+
+        ModelSummary.Write(applied, job.Output, terminal.Output);
+        if (ValidationFolder.Find(parsed.GetRequiredValue(model))?.WarnOfNewerModel() is { } warning)
+            terminal.Say(warning);
+    }
+
+    /// <returns>The job, and the inventory of the folder of slides if these were extracted.</returns>
+    private async Task<(ExplainJob Job, Inventory? Slides)> CreateJobAsync(string passport, ParseResult parsed, PilotTerminal terminal,
+        CancellationToken cancellation)
+    {
+        var files = patients.Read(parsed);
+        var matches = patients.ReadMatches(parsed);
         var bags = arguments.ReadBags(parsed);
+        var readsTable = files is not { Join: [], Include: [], SiteColumn: null, Sheet: null, HeaderRow: null } || matches.Length > 0;
+        if (readsTable && files.Table is null)
+            throw new LamellaException(ErrorCodes.UsageWrong, "These options say how to read a table.", "Add: --table FILE");
         if (files is { Slides: null, Table: null } && (arguments.HasMap(parsed) || bags is not null))
-            return arguments.StartJob(parsed, model);
+            return (arguments.StartJob(parsed, passport).Build(), Slides: null);
         if (arguments.HasMap(parsed) || (bags is not null && files.Slides is not null))
-            throw new LamellaException(ErrorCodes.UsageWrong, "The patients are named twice.", "Give --slides and --table, or --map "
-                + "alone.");
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, "The patients are named twice.",
+                "Give --slides and --table, or --map alone.");
+        }
 
         var output = parsed.GetRequiredValue(arguments.Output);
         CaseBook.RequireFolder(output);
+        var confirmed = arguments.Confirmed.Read(parsed, passport);
+        var protocol = PassportFolder.Open(passport).ReadProtocol();
         var workers = ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined));
+        Inventory? slides = null;
         var map = await JobProgressBar.ShowAsync("slides", progress =>
         {
-            var mapper = new NewPatientMapper(model, output, workers, progress)
+            var mapper = new NewPatientMapper(passport, output, workers, progress)
             {
-                OnInventory = (inventory, file) => InventoryWriter.Write(inventory, file, hasMap: false, Console.Out),
+                Terminal = terminal,
+                Match = files.Table is null ? null : MatchAsync,
+                BeforeEncoding = inventory => slides = inventory,
             };
             return mapper.MapAsync(files with { Slides = files.Slides ?? bags }, cancellation);
         });
-        var passport = new PassportModel(Path.GetFullPath(ResultsPassport.Find(model)));
-        return new ExplainJobBuilder(passport, map, NewPatientMapper.MapName, output);
+
+        // What a person has confirmed for the study was about its own table.
+        map = map with { Confirmed = confirmed };
+        var job = new ExplainJobBuilder(new PassportModel(Path.GetFullPath(passport)), map, NewPatientMapper.MapName, output).Build();
+        return (job with { SiteColumn = files.SiteColumn, HasDerivedMap = true }, slides);
+
+        Task<SiteMap> MatchAsync(SiteMap unmatched) =>
+            new CohortMatcher(Narrow(protocol, unmatched, matches), terminal, matches) { NeedsOutcome = false }.MatchAsync(unmatched);
     }
 }

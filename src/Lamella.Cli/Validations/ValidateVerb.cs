@@ -23,11 +23,6 @@ internal sealed class ValidateVerb
         Description = "Folder for the results, which names the cohort. Default: one in the pilot's 'cohorts', or else 'validation'.",
     };
 
-    private readonly Option<string[]> matches = new("--match")
-    {
-        Description = "VARIABLE=COLUMN or VARIABLE:CELL=CODE: how the table names a variable or code of the model, or 'none'.",
-    };
-
     private readonly Option<string?> equalIds = new("--equal-ids")
     {
         Description = "Whether patients with the ids of the pilot's are the same people, who are left out, or other ones.",
@@ -38,12 +33,7 @@ internal sealed class ValidateVerb
         Description = $"Adjust the risks of a model for two classes to this cohort, which needs {RiskAdjustment.MinPatients} patients.",
     };
 
-    private readonly Option<string[]> confirmed = new("--confirm")
-    {
-        Description = "A check or a variable that has stopped the command, although the data are right as they are.",
-    };
-
-    private readonly Option<bool> yes = new("--yes") { Description = "Ask nothing, and accept the guesses." };
+    private readonly ConfirmOption confirmed = new();
     private readonly Option<bool> unconfined = ConfinedWorker.CreateOption();
     private readonly NewPatientOptions patients;
     private readonly TextReader? person;
@@ -54,7 +44,7 @@ internal sealed class ValidateVerb
         command.Add(model);
         patients = new NewPatientOptions(command);
         equalIds.AcceptOnlyFromAmong(Same, Other);
-        foreach (var option in new Option[] { bags, output, adjust, matches, equalIds, confirmed, yes, unconfined })
+        foreach (var option in new Option[] { bags, output, adjust, equalIds, confirmed, unconfined })
             command.Add(option);
         command.SetAction(RunAsync);
     }
@@ -116,7 +106,7 @@ internal sealed class ValidateVerb
 
     private async Task RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        var terminal = PilotTerminal.Open(parsed.InvocationConfiguration.Output, person, parsed.GetValue(yes), cancellation);
+        var terminal = patients.OpenTerminal(parsed, person, cancellation);
         var folder = OpenFolder(parsed);
         var run = new ValidationRun(folder, terminal, parsed.GetValue(unconfined), cancellation);
         await run.TestAsync();
@@ -128,10 +118,11 @@ internal sealed class ValidateVerb
         terminal.Say($"\nReport of this cohort: {Path.Combine(folder.Results, ReportWriter.FileName)}");
         if (isJoined)
             terminal.Say($"The pilot's report has it as its external validation: {Path.Combine(pilot!.Results, ReportWriter.FileName)}");
-        if (folder.HasHeatmaps)
+        foreach (var hospital in folder.HasHeatmaps ? folder.Hospitals : [])
         {
-            await folder.Explained.WriteAsync(folder.Name, folder.Heatmaps, parsed.GetValue(unconfined), cancellation);
-            terminal.Say($"Heatmaps: {Path.Combine(folder.Heatmaps, CasesJob.Page)}");
+            var place = hospital == folder.Name ? folder.Heatmaps : Path.Combine(folder.Heatmaps, hospital.Value);
+            await folder.Explained.WriteAsync(hospital, place, parsed.GetValue(unconfined), cancellation);
+            terminal.Say($"Heatmaps: {Path.Combine(place, CasesJob.Page)}");
         }
     }
 
@@ -144,7 +135,9 @@ internal sealed class ValidateVerb
         if (earlier is not null && files.Table is null)
         {
             RequireFitting(parsed, earlier.Request.Model);
-            return ValidationFolder.Open(source, AddAnswers(earlier.Request, parsed));
+            var same = earlier.Request.Files;
+            var chosen = same is null ? null : same with { Join = files.Join, Include = files.Include, SiteColumn = files.SiteColumn };
+            return ValidationFolder.Open(source, AddAnswers(earlier.Request with { Files = chosen }, parsed));
         }
 
         source = earlier?.Request.Model ?? source;
@@ -165,13 +158,6 @@ internal sealed class ValidateVerb
         var tested = PassportFolder.Open(ResultsPassport.Find(source)).ReadProtocol();
         if (parsed.GetValue(adjust))
             RiskAdjustment.RequireTwoClasses(tested.Task);
-
-        List<string> known = [.. DataChecks.All, .. UsedVariables.List(tested)];
-        if ((parsed.GetValue(confirmed) ?? []).Except(known).FirstOrDefault() is { } unknown)
-        {
-            var remedy = $"Write one of these: {string.Join(", ", known)}.";
-            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid value: --confirm {unknown}.", remedy);
-        }
     }
 
     private ValidationRequest ReadRequest(string source, NewPatientFiles files, PilotFolder? pilot, ParseResult parsed)
@@ -193,9 +179,9 @@ internal sealed class ValidateVerb
 
     private ValidationRequest AddAnswers(ValidationRequest request, ParseResult parsed) => request with
     {
-        Matches = [.. parsed.GetValue(matches) ?? []],
+        Matches = [.. patients.ReadMatches(parsed)],
         AreEqualIdsSame = parsed.GetValue(equalIds) is { } answer ? answer == Same : null,
-        Confirmed = [.. parsed.GetValue(confirmed) ?? []],
+        Confirmed = confirmed.Read(parsed, request.Model),
         Adjusts = parsed.GetValue(adjust),
     };
 }

@@ -9,7 +9,7 @@ internal sealed class ValidationDoubts(ValidationRequest request, PilotTerminal 
     /// <summary>Says the doubts.</summary>
     /// <returns>Those that the cohort's report does not find by itself.</returns>
     /// <exception cref="LamellaException">No patient is left, or a column seems to have another unit.</exception>
-    public ImmutableArray<string> Check(Study study, PilotPatients patients, string passport)
+    public ImmutableArray<string> Check(PilotPatients patients, Func<int> countUnlike)
     {
         var count = patients.Ids.Count();
         if (count == 0)
@@ -22,12 +22,18 @@ internal sealed class ValidationDoubts(ValidationRequest request, PilotTerminal 
         foreach (var doubt in patients.Doubts)
             terminal.Say($"Warning: {doubt.Words}");
 
-        var unlike = new CohortExamples(passport, request.Name, study.Sites[request.Name]).CountUnlike();
-        if (unlike <= MaxUnlikeShare * count)
+        var unlike = countUnlike();
+        if (unlike == 0)
             return [];
 
-        var warning = $"The slides of {unlike} of {count} patients are unlike those of the model\u2019s study. The cause may be another "
-            + "stain, scanner or encoder.";
+        var counted = $"The slides of {unlike} of {count} patients are unlike those of the model\u2019s study. They are tested too.";
+        if (unlike <= MaxUnlikeShare * count)
+        {
+            terminal.Say(counted);
+            return [];
+        }
+
+        var warning = $"{counted} The cause may be another stain, scanner or encoder.";
         terminal.Say($"Warning: {warning}");
         return [warning];
     }

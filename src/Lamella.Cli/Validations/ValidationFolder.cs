@@ -25,7 +25,11 @@ internal sealed class ValidationFolder
     /// <summary>Gets the folder with the map, and with the weights that the protocol names.</summary>
     public string Files => PathOf(StudyName);
 
-    public string Map => PathOf(SiteMapLocator.Beside(StudyName, Name));
+    /// <summary>Gets the map of the whole cohort.</summary>
+    public string Map => MapOf(Name);
+
+    /// <summary>Gets the hospitals of its results; only its own name, unless a column has divided it.</summary>
+    public List<SiteId> Hospitals => [.. ResultsProtocol.Read(Results).Sites.Select(site => site.Id)];
 
     public string Results => PathOf(ResultsPassport.ResultsFolderName);
 
@@ -68,6 +72,8 @@ internal sealed class ValidationFolder
         folder.Save(request.Recall(earlier?.Request));
         return folder;
     }
+
+    public string MapOf(SiteId hospital) => PathOf(SiteMapLocator.Beside(StudyName, hospital));
 
     public string PathOf(string name) => Path.Combine(FullName, name);
 

@@ -36,7 +36,7 @@ internal sealed record ValidationRequest(string Model, SiteId Name, NewPatientFi
         return this with
         {
             Data = earlier.Data,
-            Files = Files is null ? null : Files with { PatientColumn = Files.PatientColumn ?? earlier.Files!.PatientColumn },
+            Files = Files?.Recall(earlier.Files!),
             Matches = [.. earlier.Matches.Except(Matches), .. Matches],
             AreEqualIdsSame = AreEqualIdsSame ?? earlier.AreEqualIdsSame,
             Confirmed = [.. earlier.Confirmed.Union(Confirmed)],

@@ -50,11 +50,14 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         }
 
         Show(patients.Inventory);
-        var doubts = new ValidationDoubts(request, terminal).Check(study, patients, passport);
+        var whole = study.Sites.Values.First() with { Map = MapReader.ReadOrThrow(folder.Map), MapFile = folder.Map };
+        var examples = new Lazy<CohortExamples>(() => new CohortExamples(passport, request.Name, whole));
+        var doubts = new ValidationDoubts(request, terminal).Check(patients, () => examples.Value.CountUnlike());
         await PlaceTilesAsync(map, patients.Inventory);
         var isNew = await RunAsync(study, doubts);                                                        // (3)
         CopyPassport();
-        AddToPilot(study, isNew);                                                                         // (4)
+        AddToPilot(whole, isNew);                                                                         // (4)
+        RecordSlides(examples.Value);
         if (request.Adjusts && model.Task is BinaryTask)                                                  // (5)
             Adjust();
     }
@@ -108,7 +111,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
             {
                 Terminal = terminal,
                 Match = MatchAsync,
-                OnInventory = ShowBeforeEncoding,
+                BeforeEncoding = inventory => slides = inventory,
             };
             return mapper.MapAsync(request.Files!, cancellation);
         });
@@ -131,34 +134,45 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         return map with { Where = map.Where.RemoveRange(ofHospital).SetItem(rows.Column, rows.Values), Split = null };
     }
 
-    /// <summary>Features need no waiting, so they are shown once, with their outcomes.</summary>
-    private void ShowBeforeEncoding(Inventory inventory, string file)
+    /// <summary>Gets the maps of the cohort's hospitals. The cohort's own name is kept for the map of all.</summary>
+    private Dictionary<SiteId, SiteMap> Divide(SiteMap map)
     {
-        if (PatientSheets.HasFeatures(request.Files!.Slides!))
-            return;
+        if (request.Files?.SiteColumn is not { } column)
+            return new() { [request.Name] = map };
 
-        slides = inventory;
-        InventoryWriter.Write(inventory, file, hasMap: false, terminal.Output);
-        terminal.Say("\nExtracting features as for the model's study");
+        var maps = new Dictionary<SiteId, SiteMap>();
+        foreach (var (name, own) in HospitalMaps.Divide(map, column))
+        {
+            var id = DraftSites.IdOf(name);
+            var isTaken = id == request.Name.Value || maps.ContainsKey(new SiteId(id));
+            maps[new SiteId(isTaken ? $"{id}-{maps.Count + 1}" : id)] = own;
+        }
+
+        return maps;
     }
 
     /// <param name="sameIds">The patients who trained the model with other slides.</param>
     private Study Draft(SiteMap map, List<string> sameIds)
     {
-        EvaluationDrafter.Draft(passport, protocolFile: null, [request.Name.Value], folder.Protocol, replaces: true);
+        map = map with { Confirmed = [.. map.Confirmed.Union(request.Confirmed)] };
+        var hospitals = Divide(map);
+        EvaluationDrafter.Draft(passport, protocolFile: null, [.. hospitals.Keys.Select(id => id.Value)], folder.Protocol, replaces: true);
         TrainedSlidesFile.Write(passport, folder.Files);
         string?[] paths = [.. map.Tables.Select(table => table.File), map.Slides?.File, map.Bags.Length > 0 ? map.Bags : null];
         folder.Save(request = request with { Data = StudyDrafter.FindCommonFolder([.. paths.OfType<string>()]) });
-        var text = MapWriter.WriteWhole(map with { Confirmed = [.. map.Confirmed.Union(request.Confirmed)] }, folder.Data);
+        var remark = "";
         if (sameIds.Count > 0)
         {
             TrainedSlidesFile.AddPatients(folder.Files, sameIds);
 
             // Results belong to their map, so this line also outdates them if the answer changes.
-            text += $"# Left out, because they trained the model with other slides: {Readable.Counted(sameIds.Count, "patient")}\n";
+            remark = $"# Left out, because they trained the model with other slides: {Readable.Counted(sameIds.Count, "patient")}\n";
         }
 
-        DurableFile.ReplaceText(folder.Map, text);
+        hospitals.TryAdd(request.Name, map);
+        foreach (var (hospital, own) in hospitals)
+            DurableFile.ReplaceText(folder.MapOf(hospital), MapWriter.WriteWhole(own, folder.Data) + remark);
+
         var title = PassportFolder.Open(passport).Passport.Title;
         return Study.Load(folder.Protocol, folder.Data).With(protocol => protocol with
         {
@@ -245,20 +259,31 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         return isNew;
     }
 
-    private void AddToPilot(Study study, bool isNew)
+    private void AddToPilot(SiteSource whole, bool isNew)
     {
         if (pilot is null || (!isNew && CohortPredictions.List(pilot.Results).Contains(request.Name)))
             return;
 
         var cohorts = new AddedCohorts(pilot.Results, ResultsProtocol.Read(pilot.Results));
         var warnings = folder.ReadFindings().Warnings.Where(warning => warning.Kind == WarningKind.Data).Select(warning => warning.Text);
-        if (cohorts.Test(request.Name, study.Sites[request.Name], [.. warnings], cancellation) is not { } other)
+        if (cohorts.Test(request.Name, whole, [.. warnings], cancellation) is not { } other)
             return;
 
         terminal.Say($"Warning: the pilot's report leaves this cohort out, because some of its slides are in the cohort '{other}' too.");
         var place = ShellWord.Quote(Path.Combine(pilot.Cohorts, other.Value));
         if (request.Rows is null)
             terminal.Say($"To let it replace that cohort, repeat the command with: --out {place}");
+    }
+
+    /// <summary>Lets later predictions give a result for slides like these.</summary>
+    private void RecordSlides(CohortExamples examples)
+    {
+        if (examples.Slides.Summarise(AdjustmentFile.Identify(passport)) is not { } tested)
+            return;
+
+        TestedSlidesFile.Write(folder.FullName, tested);
+        if (pilot is not null && CohortPredictions.List(pilot.Results).Contains(request.Name))
+            TestedSlidesFile.Write(CohortPredictions.FolderOf(pilot.Results, request.Name), tested);
     }
 
     private void CopyPassport()

@@ -29,7 +29,7 @@ internal static class BagsInspectVerb
         path = SlideStoreFolder.BagsIn(path);
         var faults = new List<LamellaException>();
         var headers = new List<BagHeader>();
-        foreach (var file in SlideStoreFolder.ListBags(path))
+        foreach (var file in BagFiles.List(path))
         {
             try
             {

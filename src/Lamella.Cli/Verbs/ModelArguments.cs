@@ -14,6 +14,8 @@ internal sealed class ModelArguments
         Description = "Folder with the sites' data, as for 'simulate'. Paths in the map start there. Default: the map's folder.",
     };
 
+    public ConfirmOption Confirmed { get; } = new();
+
     public Option<bool> Unconfined { get; } = ConfinedWorker.CreateOption();
 
     public Option<string> Output { get; } = new("--out")
@@ -24,7 +26,7 @@ internal sealed class ModelArguments
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { map, Data, bags, Output, Unconfined })
+        foreach (var option in new Option[] { map, Data, bags, Output, Confirmed, Unconfined })
             command.Add(option);
     }
 
@@ -37,6 +39,7 @@ internal sealed class ModelArguments
     public ExplainJobBuilder StartJob(ParseResult parsed, string passport)
     {
         var (patients, file) = ReadMap(parsed);
+        patients = patients with { Confirmed = patients.Confirmed.AddRange(Confirmed.Read(parsed, passport)) };
         return new ExplainJobBuilder(new PassportModel(Path.GetFullPath(ResultsPassport.Find(passport))), patients, file,
             parsed.GetRequiredValue(Output));
     }

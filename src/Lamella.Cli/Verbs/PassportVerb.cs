@@ -49,7 +49,7 @@ internal static class PassportVerb
 
     private static void Compare(TrainedModel model, byte[] onnx, string? map, string? data)
     {
-        var patients = map is null ? null : model.Read(ModelArguments.ReadMap(map, data), map);
+        var patients = map is null ? null : model.Read(ModelArguments.ReadMap(map, data), map).Examples;
         var difference = OnnxCheck.Compare(onnx, model.Protocol, model.Weights, InputScales.FromTotals(model.Protocol, model.Totals),
             patients);
         Console.WriteLine($"{PassportFolder.Onnx} gives the same results{(patients is null ? "" : $" for {patients.Count} patients")}: "

@@ -3,16 +3,6 @@ namespace Lamella.Cli;
 /// <summary>The options that say how a draft reads the patients' table.</summary>
 internal sealed class TableOptions
 {
-    private readonly Option<string> sheet = new("--sheet") { Description = "Sheet of a workbook. Default: the largest." };
-
-    private readonly Option<string[]> join = new("--join")
-    {
-        Description = "Further files or sheets with columns of the same patients. Default: the sheets that clearly are such.",
-        AllowMultipleArgumentsPerToken = true
-    };
-
-    private readonly Option<int?> header = new("--header-row") { Description = "Line with the column names. Default: detected." };
-
     private readonly Option<string> outcome = new("--outcome") { Description = "Column to predict. Default: guessed." };
 
     private readonly Option<string[]> positive = new("--positive")
@@ -52,15 +42,7 @@ internal sealed class TableOptions
         AllowMultipleArgumentsPerToken = true
     };
 
-    private readonly Option<string> site = new("--site") { Description = "Column with the hospital, if a table contains several." };
-
-    private readonly Option<string[]> include = new("--include")
-    {
-        Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy",
-        AllowMultipleArgumentsPerToken = true
-    };
-
-    private readonly OwnerOption owners = new();
+    private readonly PatientTableOptions patients = new();
 
     private readonly Option<string[]> confirmed = new("--confirm")
     {
@@ -70,8 +52,7 @@ internal sealed class TableOptions
     public TableOptions(Command command)
     {
         confirmed.AcceptOnlyFromAmong([.. DataChecks.All]);
-        Option[] all =
-            [outcome, positive, asNumber, time, start, seen, censored, patient, site, include, sheet, join, header, owners, confirmed];
+        Option[] all = [outcome, positive, asNumber, time, start, seen, censored, patient, .. patients.All, confirmed];
         foreach (var option in all)
             command.Add(option);
     }
@@ -81,23 +62,17 @@ internal sealed class TableOptions
         new(Tables: [], Bags: [], Output: "", Outcome: "", Time: "", Event: "", Patients: [], Site: "", Force: false);
 
     /// <summary>Reads a request that names no files yet.</summary>
-    public StudyDraftRequest Read(ParseResult parsed) => None with
+    public StudyDraftRequest Read(ParseResult parsed) => patients.Read(parsed) with
     {
         Outcome = parsed.GetValue(outcome) ?? "",
         Time = parsed.GetValue(time)?.FirstOrDefault() ?? "",
         FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
         Event = parsed.GetValue(seen) ?? "",
         Patients = parsed.GetValue(patient) ?? [],
-        Site = parsed.GetValue(site) ?? "",
-        Include = parsed.GetValue(include) ?? [],
         Censored = parsed.GetValue(censored) ?? "",
         Positive = parsed.GetValue(positive) ?? [],
         IsOutcomeNumber = parsed.GetValue(asNumber),
-        Join = parsed.GetValue(join) ?? [],
         Start = parsed.GetValue(start) ?? "",
-        Sheet = parsed.GetValue(sheet) ?? "",
-        HeaderRow = parsed.GetValue(header),
-        Owners = owners.Read(parsed),
         Confirmed = parsed.GetValue(confirmed) ?? [],
     };
 }

@@ -10,11 +10,6 @@ internal static class ModelSummary
     public static void Write(ModelApplied applied, string folder, TextWriter output)
     {
         output.WriteLine($"Predicted {ReportFormat.Count(applied.Patients, "patient")}: {Path.Combine(folder, ModelJob.Predictions)}");
-        if (applied.WithoutSlides > 0)
-            output.WriteLine($"No slides, and so no result, for {ReportFormat.Count(applied.WithoutSlides, "other patient")}, for example "
-                + $"{applied.ExampleWithoutSlides}. If there are slides, check how patients are named.");
-        if (applied.Unlike > 0)
-            output.WriteLine($"{applied.Unlike} of them have slides that differ from those of the study. Do not rely on their results.");
         if (applied.Unlike is null)
             output.WriteLine(SlidesUnchecked);
         WritePage(applied, folder, output);

@@ -43,11 +43,11 @@ internal sealed record PredictionList(string Title, string Predicts, ImmutableAr
     }
 }
 
-/// <param name="Scores">Empty if the patient has no slides, although the model needs some.</param>
-/// <param name="Warnings">How the patient's data are unlike those of the study.</param>
+/// <param name="Scores">Empty if the patient gets no result.</param>
+/// <param name="Warnings">Why her result is less certain, or why she gets none.</param>
 internal sealed record PredictedPatient(string Name, ImmutableArray<float> Scores, ImmutableArray<string> Warnings);
 
-/// <summary>Counts the patients with a result, those of them with a warning, and those who have none for lack of slides.</summary>
+/// <summary>Counts the patients with a result, those of them with a warning, and those who have none.</summary>
 internal sealed record PredictionCounts(int Predicted, int Warned, int WithoutSlides)
 {
     /// <summary>Gets the answer to <see cref="SaveLists"/>.</summary>
@@ -58,5 +58,5 @@ internal sealed record PredictionCounts(int Predicted, int Warned, int WithoutSl
     public RiskAdjustment? Fitted { get; init; }
 
     public string Describe() => $"Predicted {Readable.Counted(Predicted, "patient")}, {Warned:N0} with a warning."
-        + (WithoutSlides > 0 ? $" No slides, and so no result, for {Readable.Counted(WithoutSlides, "other patient")}." : "");
+        + (WithoutSlides > 0 ? $" No result for {Readable.Counted(WithoutSlides, "other patient")}; their rows say why." : "");
 }

@@ -52,16 +52,11 @@ internal sealed record SiteMap
     /// <summary>Gets the column that separates training and test patients; null if the protocol draws the split.</summary>
     public SplitColumn? Split { get; init; }
 
-    /// <summary>Gets the table of slides and their patients; null if bags are named after patients.</summary>
+    /// <summary>Gets the table of slides and their patients; null if the patients' ids are in the bags' names.</summary>
     public SlideTableMap? Slides { get; init; }
 
     /// <summary>Gets the folder with the bags; empty when the study uses none.</summary>
     public string Bags { get; init; } = "";
-
-    /// <summary>Gets whether bags are matched like slides; null if each has exactly the name that the table gives it.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal bool? MatchNames { get; init; }
 
     /// <summary>Gets the patient whom a person has given to a bag, by the bag's file name; null for none.</summary>
     [JsonInclude]

@@ -28,7 +28,7 @@ internal sealed record BagReadOptions
     /// <summary>Gets the options for one bag, with the resolution of its slide if that is known.</summary>
     internal BagReadOptions For(string file)
     {
-        var slide = Placed?.GetValueOrDefault(Path.GetFileNameWithoutExtension(file));
+        var slide = Placed?.GetValueOrDefault(BagFiles.NameOf(file));
         return slide is null ? this : this with { LevelZeroMicronsPerPixel = slide.MicronsPerPixel };
     }
 }

@@ -33,21 +33,14 @@ internal sealed class BagStore
         if (!Directory.Exists(folder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder of bags '{folder}' does not exist.",
                 new NextStep("Check 'bags' in map.yaml, or create the bags", "slides extract", "SLIDES --out STORE"));
-        var files = new SortedDictionary<string, string[]>(ComposedText.Comparer);
-        var bags = new BagFolder(folder);
-        if (options.Slides.Count == 0)
-        {
-            foreach (var file in bags.Files)
-                files[Path.GetFileNameWithoutExtension(file)] = [file];
-        }
-        else
-        {
-            var slides = options.Slides.Select(slide => slide with { Slide = bags.NameOf(slide.Slide) }).ToList();
-            RequireFiles(slides.Select(slide => slide.Slide).Where(slide => !File.Exists(bags.FileOf(slide))), folder, "slide");
-            foreach (var patient in slides.GroupBy(slide => slide.PatientId, ComposedText.Comparer))
-                files[patient.Key] = [.. patient.Select(slide => slide.Slide).Distinct().Order(StringComparer.Ordinal).Select(bags.FileOf)];
-        }
+        var bags = options.Bags.ToList();
+        RequireBags(bags.Where(bag => !File.Exists(bag.File)).Select(bag => BagFiles.NameOf(bag.File)), folder, "slide");
+        if (bags.Count == 0)
+            bags.AddRange(BagFiles.List(folder).Select(file => new BagOfPatient(file, BagFiles.NameOf(file))));
 
+        var files = new SortedDictionary<string, string[]>(ComposedText.Comparer);
+        foreach (var patient in bags.GroupBy(bag => bag.PatientId, bag => bag.File, ComposedText.Comparer))
+            files[patient.Key] = [.. patient.Distinct().OrderBy(BagFiles.NameOf, StringComparer.Ordinal)];
         return new BagStore(folder, options, files);
     }
 
@@ -64,16 +57,7 @@ internal sealed class BagStore
         filesOf.Values.SelectMany(files => files).Select(file => BagSignature.Of(file, options.Reading).Header).OfType<BagHeader>();
 
     /// <summary>Checks that all patients have a bag, and names those without.</summary>
-    public void Require(IEnumerable<string> patientIds)
-    {
-        string[] missing = [.. patientIds.Where(patient => !Contains(patient)).Distinct().Order(StringComparer.Ordinal)];
-        if (missing.Length > 0 && options.Slides.Count > 0)
-            throw new LamellaException(ErrorCodes.BagMissing, $"No slide in '{Folder}' is linked to "
-                + $"{Readable.Counted(missing.Length, "patient")}: {First(missing)}.", "If the slides were linked by another column of "
-                    + "ids, write that column behind 'patient:' of the table in the site's map. Else extract the missing slides, or remove "
-                    + "the rows from the table.");
-        RequireFiles(missing, Folder, "patient");
-    }
+    public void Require(IEnumerable<string> patientIds) => RequireBags(patientIds.Where(patient => !Contains(patient)), Folder, "patient");
 
     /// <summary>Reads the headers of the patients' bags and returns their common contract.</summary>
     /// <exception cref="LamellaException">A bag is missing or corrupt or has no contract, or two contracts differ.</exception>
@@ -208,7 +192,7 @@ internal sealed class BagStore
         Require([patientId]);
         var files = filesOf[patientId];
         var parts = files.Select(file =>
-            (Path.GetFileNameWithoutExtension(file), BagFile.Read(file, options.Reading, files.Length == 1 ? buffer : null))).ToArray();
+            (BagFiles.NameOf(file), BagFile.Read(file, options.Reading, files.Length == 1 ? buffer : null))).ToArray();
         foreach (var (_, part) in parts)
         {
             if (parts[0].Item2.Contract.FirstDifference(part.Contract) is { } field)
@@ -226,14 +210,29 @@ internal sealed class BagStore
             Interlocked.Add(ref cachedBytes, -bytes);
     }
 
-    private static void RequireFiles(IEnumerable<string> missing, string folder, string kind)
+    private static void RequireBags(IEnumerable<string> missing, string folder, string kind)
     {
         var names = missing.Distinct().Order(StringComparer.Ordinal).ToArray();
-        if (names.Length > 0)
-            throw new LamellaException(
-                ErrorCodes.BagMissing,
-                $"{names.Length} {kind}{(names.Length == 1 ? " has" : "s have")} no feature bag in '{folder}': {First(names)}.",
-                new BagFolder(folder).GetRemedy(names));
+        if (names.Length == 0)
+            return;
+
+        var fault = $"{Readable.Counted(names.Length, $"{kind} has", $"{kind}s have")} no feature bag in '{folder}': {First(names)}.";
+        throw new LamellaException(ErrorCodes.BagMissing, fault, AdviseOnMissing(folder));
+    }
+
+    private static string AdviseOnMissing(string folder)
+    {
+        if (BagFiles.List(folder) is not [var example, ..])
+            return SlideStoreFolder.FindConversionAdvice(folder) ?? "Extract the slides: ./lamella slides extract SLIDES --out STORE";
+        if (SlideStoreFolder.FindStoreOf(folder) is not null)
+        {
+            return "If the slides were linked by another column of ids, write that column behind 'patient:' of the table in the site's "
+                + "map. Else extract the missing slides, or remove the rows from the table.";
+        }
+
+        return $"Bags there are named like '{Path.GetRelativePath(folder, example)}'. If these are names of slides, add to the map: "
+            + "slides: {file: TABLE, slide: COLUMN OF SLIDES, patient: COLUMN OF PATIENTS}. Else extract the missing slides. To leave "
+            + "out the patients without one, add to the protocol: requireSlides: true";
     }
 
     /// <summary>Lists the first names, and the number of others.</summary>

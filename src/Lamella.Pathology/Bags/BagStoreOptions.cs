@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
-/// <param name="Slide">Name of the slide; its bag is <c>{slide}.h5</c>, <c>{slide}.pt</c> or <c>{slide}.npy</c>.</param>
-internal sealed record SlideOfPatient(string Slide, string PatientId);
+/// <param name="File">The bag's path.</param>
+internal sealed record BagOfPatient(string File, string PatientId);
 
 /// <summary>Options for reading a folder of bags.</summary>
 internal sealed record BagStoreOptions
@@ -9,8 +9,8 @@ internal sealed record BagStoreOptions
     /// <summary>Gets the options for bags of other programs.</summary>
     public BagReadOptions Reading { get; init; } = new();
 
-    /// <summary>Gets the slides and their patients; empty if each patient has one bag, <c>{patient}.h5</c>.</summary>
-    public IReadOnlyList<SlideOfPatient> Slides { get; init; } = [];
+    /// <summary>Gets the bags to read; empty to take each bag of the folder for a patient of its name.</summary>
+    public IReadOnlyList<BagOfPatient> Bags { get; init; } = [];
 
     /// <summary>Gets the maximum number of tiles per patient; 0 for all.</summary>
     public int MaxTiles { get; init; }

@@ -39,11 +39,11 @@ internal sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, 
     /// <summary>Gets all selected patients before they were divided; empty if a roster was read.</summary>
     internal ImmutableArray<CohortPatient> Selected { get; init; } = [];
 
-    /// <summary>Gets why each other patient of the tables was not selected; empty if a roster was read.</summary>
-    internal IReadOnlyDictionary<string, string> Reasons { get; init; } = ImmutableDictionary<string, string>.Empty;
+    /// <summary>Gets why each other patient of the first table is in no set; empty if a roster was read.</summary>
+    internal IReadOnlyDictionary<string, Exclusion> LeftOut { get; init; } = ImmutableDictionary<string, Exclusion>.Empty;
 
-    /// <summary>Gets why each selected patient who is in no set was left out; empty if a roster was read.</summary>
-    internal IReadOnlyDictionary<string, string> Unplaced { get; init; } = ImmutableDictionary<string, string>.Empty;
+    /// <summary>Gets its files before any selection; null if it has no slides, or a roster was read.</summary>
+    internal ListedSlides? Listed { get; init; }
 
     /// <summary>Gets the tables from which it was read; null if a roster was read.</summary>
     internal JoinedTables? Tables { get; init; }

@@ -28,9 +28,11 @@ internal static class CohortReader
         var isolatesPatients = protocol.Plan.Recipe.IsolatesPatients;
         var joined = new JoinedTables(folder, map, problems, notes, isolatesPatients);                 // (1)
         var uncounted = ListWithOtherIds(protocol, site, map with { Without = known.Withdrawn }, folder);
-        var candidates = joined.Patients.Where(id => known.IsCandidate(id) && !uncounted.Contains(id)).ToList();
+        var candidates = new Candidates(joined);
+        candidates.Exclude(Exclusion.Withdrawn, uncounted.Contains);
+        candidates.Exclude(Exclusion.NoMember, id => !known.IsCandidate(id));
         if (known.Earlier is { } earlier)
-            candidates = UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
+            UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
         var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes, known); // (2)
         if (isolatesPatients)
         {
@@ -78,11 +80,11 @@ internal static class CohortReader
         var trainedUnderAnySeed = protocol.Split.IsSameForAllSeeds ? train : [.. patients];
         var summed = protocol.Plan.Recipe.SelectBooked(trainedUnderAnySeed, [.. patients], heldOut);
         train = Limit(train, map.Limit, site, draws, seed, notes);                                                  // (4)
-        var unplaced = ListUnplaced(selected.Patients.Except(heldOut), placed, kept: train.Union(test));
         (string Reason, int Patients)[] excluded = [
             .. selected.Excluded,
-            (ExclusionReasons.NoSet, withOutcome - split - heldOut.Length),
-            (ExclusionReasons.Limit, split - train.Union(test).Count())];
+            (ExclusionReasons.NoSet, candidates.Exclude(Exclusion.NoSet, IsOutside([.. placed, .. heldOut]))),
+            (ExclusionReasons.Limit, candidates.Exclude(Exclusion.Limit, IsOutside([.. train, .. test, .. heldOut])))];
+        candidates.Exclude(Exclusion.Withdrawn, withdrawn.Contains);
         if (protocol.Reporting.PermuteOutcome)
             train = Permute(train, draws, seed);
         var drawn = new Cohort(site, train, test, Notes: [])
@@ -99,8 +101,8 @@ internal static class CohortReader
             Gaps = gaps,
             Doubts = selected.Doubts,
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
-            Reasons = selected.Reasons,
-            Unplaced = unplaced,
+            LeftOut = candidates.LeftOut,
+            Listed = selected.Listed,
             Tables = joined,
             Selected = [.. selected.Patients],
             Slides = [.. selected.Slides],
@@ -117,38 +119,6 @@ internal static class CohortReader
         return cohort with { Notes = [.. notes.Distinct()] };
     }
 
-    /// <summary>Reads patients of no study: all of them, also those without an outcome, whose value is NaN.</summary>
-    /// <param name="folder">Folder to which the map's paths are relative.</param>
-    /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
-    public static ImmutableArray<CohortPatient> ReadAll(StudyProtocol protocol, SiteMap map, string folder) =>
-        ReadAll(protocol, map, folder, []);
-
-    /// <summary>Reads patients of no study, and notes how their inputs were read.</summary>
-    /// <param name="notes">Receives what was decided about cells that the map does not explain.</param>
-    /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
-    public static ImmutableArray<CohortPatient> ReadAll(StudyProtocol protocol, SiteMap map, string folder, List<string> notes)
-    {
-        var problems = new CohortProblems(null);
-        MapValidator.Check(protocol, map, problems);
-        var joined = new JoinedTables(folder, map, problems, []);
-        EligiblePatients.SelectRows(protocol, map, joined);
-        var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
-        var outcome = protocol.Task.OutcomeVariables.All(name => joined.Has(VariableReader.SourceOf(map, name).To[0]))
-            ? new OutcomeReader(protocol, map, joined) : null;
-        var omitted = inputs.ToDictionary(input => input, new OmittedCodes(protocol, map, joined, outcome).ListPatients);
-        var patients = joined.Patients.Where(id => !map.Without.Contains(id, ComposedText.Comparer)).Select(id =>
-        {
-            var (value, time) = outcome?.Read(id) ?? (float.NaN, float.NaN);
-            var unlisted = inputs.FindAll(input => omitted[input].Contains(id));
-            var values = inputs.Select(input => unlisted.Contains(input) ? double.NaN : input.Read(id));
-            return new CohortPatient(id, [.. values], value, time) { Unlisted = [.. unlisted.Select(input => input.Variable.Name)] };
-        }).ToImmutableArray();
-        // A prediction needs no outcome, so one that cannot be read is only unknown.
-        inputs.ForEach(v => v.Report(problems, notes));
-        problems.ThrowIfAny();
-        return patients;
-    }
-
     /// <summary>
     /// Reads the patients whom a study would have, as its training set, which may be empty. Those who withdrew consent are counted nowhere.
     /// </summary>
@@ -159,9 +129,10 @@ internal static class CohortReader
         var problems = new CohortProblems(site);
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, [], isolatesPatients);
-        var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer).ToList();
+        var consenting = new Candidates(joined);
+        consenting.Exclude(Exclusion.Withdrawn, map.Without.ToHashSet(ComposedText.Comparer).Contains);
         if (earlier is not null)
-            consenting.RemoveAll(earlier.Contains);
+            consenting.Exclude(Exclusion.EarlierStudy, earlier.Contains);
         var selected = new SelectedPatients(protocol, map, folder, joined, consenting, problems, [], new() { ReadsValues = false });
         problems.ThrowIfAny();
         return new Cohort(site, [.. selected.Patients], [], [])
@@ -175,15 +146,10 @@ internal static class CohortReader
         };
     }
 
-    /// <param name="placed">The patients of the training and test sets.</param>
-    /// <param name="kept">Those of them whom the map's limit leaves.</param>
-    private static Dictionary<string, string> ListUnplaced(IEnumerable<CohortPatient> selected, List<CohortPatient> placed,
-        IEnumerable<CohortPatient> kept)
+    private static Predicate<string> IsOutside(List<CohortPatient> patients)
     {
-        var reasons = selected.Except(placed).ToDictionary(patient => patient.Id, _ => ExclusionReasons.NoSet);
-        foreach (var patient in placed.Except(kept))
-            reasons[patient.Id] = ExclusionReasons.Limit;
-        return reasons;
+        var ids = patients.Select(patient => patient.Id).ToHashSet();
+        return id => !ids.Contains(id);
     }
 
     /// <summary>Includes those who withdrew consent, because a withdrawal must move no other patient.</summary>

@@ -6,17 +6,18 @@ namespace Lamella.Pathology;
 /// </summary>
 internal sealed class EligiblePatients
 {
-    /// <param name="candidates">The patients of the tables to choose from.</param>
-    public EligiblePatients(StudyProtocol protocol, SiteMap map, JoinedTables joined, IEnumerable<string> candidates,
-        CohortProblems problems, List<string> notes)
+    private readonly Candidates candidates;
+
+    public EligiblePatients(StudyProtocol protocol, SiteMap map, JoinedTables joined, Candidates candidates, CohortProblems problems,
+        List<string> notes)
     {
-        Ids = [.. candidates];
+        this.candidates = candidates;
         foreach (var criterion in protocol.Include ?? [])
         {
             var reader = new VariableReader(protocol, map, joined, criterion.Variable);
             var selectsRows = SelectRows(protocol, map, joined, criterion);
             var values = Ids.ToDictionary(id => id, id => selectsRows ? reader.ReadFirst(id) : reader.Read(id));
-            var removed = Exclude(criterion.DescribeExclusion(), id => !criterion.Includes(reader.Variable, values[id]));
+            var removed = Exclude(Exclusion.Of(criterion), id => !criterion.Includes(reader.Variable, values[id]));
             if (CohortDoubts.OfUnit(reader.Variable, map, values.Values) is { } doubt)
                 Doubts.Add(doubt);
             reader.Report(problems, notes);
@@ -27,7 +28,7 @@ internal sealed class EligiblePatients
     }
 
     /// <summary>Gets the patients who meet all criteria, in ordinal order.</summary>
-    public List<string> Ids { get; }
+    public List<string> Ids => candidates.Ids;
 
     /// <summary>Gets the doubts about the units of the criteria's numbers, from their values before each criterion applies.</summary>
     public List<DataDoubt> Doubts { get; } = [];
@@ -35,13 +36,12 @@ internal sealed class EligiblePatients
     /// <summary>Gets the number of patients whom each reason is the first to exclude.</summary>
     public List<(string Reason, int Patients)> Excluded { get; } = [];
 
-    /// <summary>Gets the first reason that excludes each patient.</summary>
-    public Dictionary<string, string> Reasons { get; } = [];
-
     /// <summary>Applies the criteria to the rows of all patients, and excludes nobody. Those without a column are skipped.</summary>
-    /// <returns>The criteria that were skipped.</returns>
-    public static List<Criterion> SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined) =>
-        [.. (protocol.Include ?? []).Where(criterion => !SelectRows(protocol, map, joined, criterion))];
+    public static void SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined)
+    {
+        foreach (var criterion in protocol.Include ?? [])
+            SelectRows(protocol, map, joined, criterion);
+    }
 
     /// <summary>Lists the criteria that each patient fails, by their variables. Criteria without a column are skipped.</summary>
     public static ILookup<string, string> ListUnmet(StudyProtocol protocol, SiteMap map, JoinedTables joined)
@@ -67,12 +67,10 @@ internal sealed class EligiblePatients
     }
 
     /// <summary>Excludes further patients, and returns their number.</summary>
-    public int Exclude(string reason, Predicate<string> isExcluded)
+    public int Exclude(Exclusion reason, Predicate<string> isExcluded)
     {
-        foreach (var id in Ids.FindAll(isExcluded))
-            Reasons[id] = reason;
-        var removed = Ids.RemoveAll(Reasons.ContainsKey);
-        Excluded.Add((reason, removed));
+        var removed = candidates.Exclude(reason, isExcluded);
+        Excluded.Add((reason.Reason, removed));
         return removed;
     }
 

@@ -26,24 +26,14 @@ internal static class IsolationChecks
             "Remove 'limit' from the site's map. To use fewer patients, select them under 'where'.");
     }
 
-    /// <summary>Bags are taken to be named after patients until the slide table names its first slide.</summary>
-    public static void CheckSlideTable(SiteMap map, JoinedTables joined, CohortProblems problems)
+    /// <summary>Choosing the longer of two ids, or the format with most patients, would let one row decide about another.</summary>
+    public static void CheckOwners(ListedSlides listed, CohortProblems problems)
     {
-        if (joined.IsStore || joined.SlideTable?.DistinctCells(map.Slides!.Slide) is not [])
-            return;
-        problems.Add(ErrorCodes.MapInvalid, $"The slide table '{map.Slides!.File}' names no slide. {Reason}",
-            "If the bags are named after patients, remove 'slides' from the site's map.");
-    }
-
-    /// <summary>Giving a bag to the longer of two ids, or to neither, would let one patient's row take another's slide.</summary>
-    public static void CheckOwners(string folder, SiteMap map, JoinedTables joined, CohortProblems problems)
-    {
-        var bags = Path.Combine(folder, map.Bags);
-        if (!ListedSlides.MatchesNames(folder, map) || !Directory.Exists(bags))
-            return;
-
-        foreach (var doubt in FileDoubts.ListRivalries(new FolderOfBags(bags).Match(map, joined)))
-            problems.Add(ErrorCodes.InventoryDoubtful, $"{doubt.Words} {Reason}", doubt.DescribeRemedy(hasMap: true));
+        foreach (var doubt in listed.ListRivalries().Concat(listed.ListDoubts()).Where(doubt => doubt.IsStop))
+        {
+            var remedy = (doubt with { Check = null }).DescribeRemedy(hasMap: true);
+            problems.Add(ErrorCodes.InventoryDoubtful, $"{doubt.Words} {Reason}", remedy);
+        }
     }
 
     /// <summary>Leaving out a copy would change another patient, and keeping it could count one person twice.</summary>

@@ -21,6 +21,9 @@ internal sealed record KnownPatients
     /// <summary>Gets the slides that the map's store will have after its extraction; null if its bags exist.</summary>
     public IReadOnlyList<FoundFile>? Planned { get; init; }
 
+    /// <summary>Gets whether they are in no study, and only get a model's results. They then need no outcome.</summary>
+    public bool AreNew { get; init; }
+
     /// <summary>Gets whether whole bags are read to find the unusable ones. A draft and a count read only their headers.</summary>
     public bool ReadsValues { get; init; } = true;
 

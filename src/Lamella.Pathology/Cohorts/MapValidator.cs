@@ -10,8 +10,8 @@ internal static class MapValidator
     {
         var variables = protocol.Dictionary.ToDictionary(v => v.Name);
         foreach (var name in map.Columns.Keys.Except([Stains.Column]).Union(map.Codes.Keys).Union(map.MissingIn.Keys).Union(map.Times.Keys)
-            .Union(map.Convert.Keys).Union(map.Confirmed.Except(DataChecks.All)).Union(map.Absent)
-            .Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
+            .Union(map.Convert.Keys).Union(map.Confirmed.Except([.. DataChecks.All, DataChecks.UnlikeSlides]))
+            .Union(map.Absent).Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
             problems.Add(ErrorCodes.MapInvalid, $"The map contains the variable '{name}', which is not in the "
                 + $"study.{Spelling.Suggest(name, variables.Keys)}", Remedy);
         foreach (var (name, code) in map.Always ?? [])

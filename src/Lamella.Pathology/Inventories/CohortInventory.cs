@@ -43,20 +43,16 @@ internal sealed class CohortInventory
         _ => outcome.ToString(CultureInfo.InvariantCulture),
     };
 
-    /// <summary>Gets why a patient of the first table is left out; empty if she is used.</summary>
-    public string FindReason(string patient)
+    /// <summary>Gets why a patient of the first table is left out; null if she is used.</summary>
+    public Exclusion? FindExclusion(string patient)
     {
         if (used.ContainsKey(patient))
-            return "";
-        if (withdrawn.Contains(patient))
-            return InventoryReasons.Withdrawn;
-        if (!selected.Contains(patient))
-            return InventoryReasons.Filtered;
+            return null;
 
-        var reason = cohort.Reasons.GetValueOrDefault(patient) ?? cohort.Unplaced.GetValueOrDefault(patient);
-        if (reason is null && !WithoutSlide.Contains(patient))
-            return InventoryReasons.EarlierStudy;
-        return ExclusionReasons.Describe(protocol, reason ?? ExclusionReasons.NoSlide);
+        // A withdrawal conceals her, whatever else has excluded her before.
+        if (withdrawn.Contains(patient))
+            return Exclusion.Withdrawn;
+        return WithoutSlide.Contains(patient) ? Exclusion.NoSlide : cohort.LeftOut[patient];
     }
 
     public IEnumerable<FoundRow> ListRows(DelimitedTable table) =>
@@ -68,6 +64,10 @@ internal sealed class CohortInventory
         var slides = cohort.Slides.DistinctBy(slide => slide.Slide).ToDictionary(slide => slide.Slide);
         return files.Select(file => file.IsUsedSlide ? JudgeSlide(file, slides.GetValueOrDefault(file.Slide ?? file.Path)) : file);
     }
+
+    /// <returns>Empty if the patient is used.</returns>
+    private string FindReason(string patient) =>
+        FindExclusion(patient) is { } exclusion ? ExclusionReasons.Describe(protocol, exclusion.Reason) : "";
 
     private FoundFile JudgeSlide(FoundFile file, StudySlide? slide)
     {
@@ -105,7 +105,7 @@ internal sealed class CohortInventory
     {
         if (selected.Contains(row.Patient))
             row = row with { Hospital = cohort.Site.Value };
-        if (!row.IsUsed)
+        if (!row.IsUsed || float.IsNaN(used[row.Patient].OutcomeValue))
             return row;
 
         var patient = used[row.Patient];

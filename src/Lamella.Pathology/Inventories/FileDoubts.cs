@@ -37,24 +37,12 @@ internal static class FileDoubts
     /// <summary>Warns of slides that a table names and the folder lacks, although their patients have others.</summary>
     public static IEnumerable<InventoryDoubt> ListMissing(SlidePatients links, IReadOnlyList<FoundFile> files)
     {
-        if (links.SlideColumn is not { } column)
+        var missing = MissingSlide.List(links, files);
+        if (missing is not [var first, ..])
             yield break;
 
-        var found = files.Select(file => file.Cell).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var withSlide = files.Where(file => file.IsUsed).Select(file => file.Patient).ToHashSet(ComposedText.Comparer);
-        var lines = links.Table.Rows.Where(IsMissing).Select(row => row.Line).ToList();
-        if (lines.Count == 0)
-            yield break;
-
-        var words = $"Column '{column}' names {Readable.Counted(lines.Count, "slide")} without a usable file, first in line {lines[0]}. "
-            + "The patients' other slides are used.";
+        var words = $"Column '{links.SlideColumn}' names {Readable.Counted(missing.Count, "slide")} without a usable file, first in line "
+            + $"{first.Line}. The patients' other slides are used.";
         yield return new InventoryDoubt(words, IsStop: false);
-
-        bool IsMissing(TableRow row)
-        {
-            var cell = links.Table.Cell(row, column);
-            var isNamed = cell.Length > 0 && !MissingValue.IsUsualMark(cell, []);
-            return isNamed && !found.Contains(cell) && withSlide.Contains(links.Table.Cell(row, links.PatientColumn));
-        }
     }
 }

@@ -60,7 +60,8 @@ internal sealed class FileMatcher
     public IEnumerable<SlideMatch> ListClaims(NamedFile file)
     {
         var byName = Keep(Search.FindEach(file.Stem), file).Select(claim => LinkByName(claim, file));
-        return (paths?.FindAll(file) ?? []).Concat(byName);
+        var byFolder = file.Folders.SelectMany(Search.FindEach).Where(CanNameFolder).Select(claim => LinkByName(claim, file));
+        return (paths?.FindAll(file) ?? []).Concat(byName).Concat(byFolder);
     }
 
     /// <summary>Gets whether the column of slides has a file's whole name.</summary>

@@ -16,10 +16,14 @@ internal sealed class NamedFile(string file, string fullName, IReadOnlyList<stri
     public string FileName => Path[(Path.LastIndexOf('/') + 1)..];
 
     /// <summary>Gets its name without the ending.</summary>
-    public NameParts Stem => field ??= new NameParts(SlidePaths.StemOf(Path));
+    public NameParts Stem { get => field ??= new NameParts(SlidePaths.StemOf(Path)); private init; }
 
     /// <summary>Gets the folders of its relative path, the innermost first.</summary>
-    public IReadOnlyList<NameParts> Folders => field ??= [.. Path.Split('/').SkipLast(1).Reverse().Select(name => new NameParts(name))];
+    public IReadOnlyList<NameParts> Folders
+    {
+        get => field ??= [.. Path.Split('/').SkipLast(1).Reverse().Select(name => new NameParts(name))];
+        private init;
+    }
 
     /// <summary>Names a slide of a folder. Only the header of a DICOM slide is read.</summary>
     public static NamedFile OfSlide(string folder, string file)
@@ -28,6 +32,13 @@ internal sealed class NamedFile(string file, string fullName, IReadOnlyList<stri
         return new NamedFile(file, path, SlideOpener.IdsOf(path));
     }
 
-    /// <summary>Names a bag. It has none of the folders that its slide had.</summary>
-    public static NamedFile OfBag(string path) => new(System.IO.Path.GetFileName(path), path, []);
+    /// <summary>Names a bag. It has none of the folders that its slide had, but may be in a folder of its slide or patient.</summary>
+    public static NamedFile OfBag(string folder, string path)
+    {
+        var file = System.IO.Path.GetRelativePath(folder, path);
+        if (!BagFiles.IsUnnamed(file))
+            return new NamedFile(file, path, []);
+
+        return new NamedFile(file, path, []) { Stem = new NameParts(BagFiles.NameOf(file)), Folders = [] };
+    }
 }

@@ -54,11 +54,13 @@ internal static class SlideColumnChoice
             var owners = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
             foreach (var row in table.Rows)
             {
-                var cell = table.Cell(row, column).Replace('\\', '/');
                 var patient = table.Cell(row, links.PatientColumn);
-                var isTaken = cell.Length > 0 && patient.Length > 0 && !owners.TryAdd(cell, patient);
-                if (isTaken && !ComposedText.Comparer.Equals(owners[cell], patient) && !MissingValue.IsUsualMark(cell, []))
-                    return false;
+                foreach (var slide in patient.Length > 0 ? SlideCell.Split(table.Cell(row, column).Replace('\\', '/')) : [])
+                {
+                    var isTaken = !owners.TryAdd(slide, patient) && !ComposedText.Comparer.Equals(owners[slide], patient);
+                    if (isTaken && !MissingValue.IsUsualMark(slide, []))
+                        return false;
+                }
             }
 
             return true;

@@ -22,7 +22,7 @@ internal sealed class SlidePaths(IEnumerable<KeyValuePair<string, string>> patie
     public static string NameWithoutEnding(string cell)
     {
         var ending = Path.GetExtension(cell).ToLowerInvariant();
-        var isPath = SlideEndings.All.Contains(ending) || SlideStoreFolder.BagEndings.Contains(ending);
+        var isPath = SlideEndings.All.Contains(ending) || BagFiles.Endings.Contains(ending);
         return isPath ? StemOf(cell) : cell;
     }
 

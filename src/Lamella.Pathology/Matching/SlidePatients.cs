@@ -30,7 +30,7 @@ internal sealed class SlidePatients
         Patients = [.. table.DistinctCells(patientColumn).Distinct(ComposedText.Comparer)];
         known = Patients.ToHashSet(ComposedText.Comparer);
         foreach (var row in slideColumn is null ? [] : table.Rows)
-            AddSlide(row, slideColumn!);
+            AddSlides(row, slideColumn!);
         matcher = new FileMatcher(Patients, slideColumn is null ? null : bySlide, files);
     }
 
@@ -189,18 +189,23 @@ internal sealed class SlidePatients
         names.Select(name => table.Columns.FirstOrDefault(column => column.Equals(name, StringComparison.OrdinalIgnoreCase)))
             .FirstOrDefault(column => column is not null);
 
-    private void AddSlide(TableRow row, string column)
+    private void AddSlides(TableRow row, string column)
     {
-        var cell = Table.Cell(row, column);
-        var slide = cell.Replace('\\', '/');
-        if (slide.Length == 0 || !known.TryGetValue(Table.Cell(row, PatientColumn), out var patient))
+        if (!known.TryGetValue(Table.Cell(row, PatientColumn), out var patient))
             return;
 
-        spellings.TryAdd(slide, cell);
-        if (bySlide.TryAdd(slide, patient) || bySlide[slide] == patient || MissingValue.IsUsualMark(cell, []))
-            return;
-        throw new LamellaException(ErrorCodes.SlideTableInvalid,
-            $"'{Table.Map.File}' line {row.Line}: this slide is also listed for another patient.", SlideOwnerTable.OnePatientRemedy);
+        foreach (var written in SlideCell.Split(Table.Cell(row, column)))
+        {
+            var slide = written.Replace('\\', '/');
+            spellings.TryAdd(slide, written);
+            if (bySlide.TryAdd(slide, patient) || bySlide[slide] == patient || MissingValue.IsUsualMark(written, []))
+                continue;
+
+            throw new LamellaException(ErrorCodes.SlideTableInvalid,
+                $"'{Table.Map.File}' line {row.Line}: this slide is also listed for another patient.",
+                "Correct the table, so that each slide has one patient. For a tissue microarray, first export each core as a picture of "
+                    + "its own, for example with QuPath.");
+        }
     }
 
     /// <summary>Gives a link its cell as the table has it.</summary>

@@ -84,7 +84,7 @@ internal static class SlideSearch
                 + "that runs Lamella.";
         }
 
-        var bags = files.Where(file => SlideStoreFolder.BagEndings.Contains(Path.GetExtension(file.Path)));
+        var bags = files.Where(file => BagFiles.Endings.Contains(Path.GetExtension(file.Path)));
         if (bags.FirstOrDefault(file => file.Reason == InventoryReasons.NoSlide && file.Path.Contains('/')) is { } bag)
             return $"If you mean the features, give their own folder: {Path.GetDirectoryName(Path.Combine(folder, bag.Path))}";
 

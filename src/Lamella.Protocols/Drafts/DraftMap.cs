@@ -24,8 +24,6 @@ internal static class DraftMap
             text.Append(WriteSlides(PartWith(table, slides.Name, plan), slides.Name));
         if (table.Bags.Length > 0)
             text.Append($"bags: {YamlText.Of(table.Bags)}\n");
-        if (table.MatchesNames)
-            text.Append("matchNames: true   # CHECK: letter case and the text around the id do not matter\n");
         if (!table.Owners.IsEmpty)
             text.Append($"{MapWriter.WriteOwners(table.Owners)}\n");
         if (plan.Confirmed.Count > 0)

@@ -36,9 +36,6 @@ internal sealed record DraftTable(string File, ImmutableArray<DraftColumn> Colum
     /// <summary>Gets the patients to whom <see cref="Slides"/> links slides.</summary>
     public IReadOnlySet<string> LinkedPatients { get; init; } = FrozenSet<string>.Empty;
 
-    /// <inheritdoc cref="SiteMap.MatchNames"/>
-    internal bool MatchesNames { get; init; }
-
     /// <inheritdoc cref="SiteMap.Owners"/>
     internal ImmutableDictionary<string, string> Owners { get; init; } = [];
 

@@ -32,11 +32,9 @@ internal static class MapSchema
         new("confirmed", Texts, "Variables whose unit or meaning is right, although the checks doubt it. Also the checks of the data that "
             + $"should only warn: {string.Join(", ", DataChecks.All)}."),
         new("split", SplitSchema(), "The column that assigns patients to the training set or the test set."),
-        new("slides", SlideSchema(), "A table that names each slide's patient. By default, bags are named after patients."),
+        new("slides", SlideSchema(), "A table that names each slide's patient. By default, the bags' names have the patients' ids."),
         new("bags", File, "Folder with the bags."),
-        new("matchNames", new FlagSchema(),
-            "Matches bags like slides, whatever the letter case and the text around the id. By default, the names must be equal."),
-        new("owners", new DictionarySchema(Text, "file: patient"), "With matchNames: the patient of a bag that two could own, or none."),
+        new("owners", new DictionarySchema(Text, "file: patient"), "The patient of a bag that two could own, or none."),
         new("declaredContract", ContractSchema(), "Describes the encoder and tiles of bags that do not state them."),
         new("limit", LimitSchema(), "For trying things out: use only some training rows."));
 

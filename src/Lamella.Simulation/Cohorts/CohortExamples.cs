@@ -21,5 +21,8 @@ internal sealed class CohortExamples
 
     public StudySite Site { get; }
 
-    public int CountUnlike() => Site.Test.Count(patient => TrainedModel.IsUnlike(Model.Protocol, patient) is true);
+    /// <summary>Gets the comparison of their slides with the study's.</summary>
+    public SlideCautions Slides => field ??= new SlideCautions(Model, [.. Site.Test]);
+
+    public int CountUnlike() => Site.Test.Count(patient => TrainedModel.IsUnlike(Model.Protocol, Slides.Judge(patient)) is true);
 }

@@ -84,9 +84,9 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
                 continue;
             if (loader.Contract is { } contract)
                 Add(contract.Hash());
-            foreach (var bag in SlideStoreFolder.ListBagsWithHidden(folder).Select(file => new FileInfo(file)))
+            foreach (var bag in BagFiles.ListWithHidden(folder).Select(file => new FileInfo(file)))
             {
-                Add($"{bag.Name} {bag.Length}");
+                Add($"{Path.GetRelativePath(folder, bag.FullName)} {bag.Length}");
                 hash.AppendData(Ends(bag));
             }
         }

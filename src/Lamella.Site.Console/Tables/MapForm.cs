@@ -142,7 +142,6 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         var map = new SiteMap
         {
             Tables = [new TableMap(file, Read("patient") ?? "")],
-            MatchNames = Read("bags") is null ? null : true,
             Confirmed = [.. DataChecks.All.Where(check => Read(FieldOfCheck(check)) is not null)],
             Absent = [.. protocol.Dictionary.Where(v => ColumnOf(v) == NotRecorded).Select(v => v.Name)],
             Always = Variables.Where(v => FindCodeOfAll(v) is not null).ToImmutableDictionary(v => v.Name, v => FindCodeOfAll(v)!),

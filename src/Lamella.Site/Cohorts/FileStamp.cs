@@ -16,7 +16,7 @@ internal static class FileStamp
         foreach (var file in map.Tables.Select(t => t.File).Concat(map.Slides is { } slides ? [slides.File] : []))
             Append(hash, file, FileStatus.Of(file));
 
-        var bags = map.Bags.Length > 0 && Directory.Exists(map.Bags) ? SlideStoreFolder.ListBags(map.Bags) : [];
+        var bags = map.Bags.Length > 0 && Directory.Exists(map.Bags) ? BagFiles.List(map.Bags) : [];
         foreach (var (file, status) in bags.Zip(FileStatus.OfFilesIn(map.Bags, bags)))
             Append(hash, file, status);
         return Convert.ToHexStringLower(hash.GetHashAndReset());

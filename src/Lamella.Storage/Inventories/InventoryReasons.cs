@@ -10,7 +10,6 @@ internal static class InventoryReasons
     public const string OtherRow = "only other rows of the patient meet the criteria";
     public const string NotInFirstTable = "not in the first table";
     public const string Withdrawn = "consent withdrawn";
-    public const string EarlierStudy = "in an earlier study of this model";
 
     public const string NoRow = "in no row of the table";
     public const string TwoOwners = "two patients could own it";

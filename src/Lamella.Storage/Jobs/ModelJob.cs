@@ -26,15 +26,12 @@ internal sealed record ModelJob : CasesJob
 
 /// <summary>The result of a <see cref="CasesJob"/>.</summary>
 /// <param name="Patients">Patients with a result.</param>
-/// <param name="Unlike">Those whose slides look unlike those of the study; null if the model cannot tell.</param>
+/// <param name="Unlike">The patients whose slides look unlike those of the study; null if the model cannot tell.</param>
 /// <param name="HasPage">Whether there is a page that shows them on slides.</param>
 internal sealed record ModelApplied(int Patients, int? Unlike, bool HasPage)
 {
-    /// <summary>Gets the number of patients in the hospital's tables who have no slides, and so no result.</summary>
-    public int WithoutSlides { get; init; }
-
-    /// <summary>Gets one of them, so that a wrong name is found; it stays at the hospital.</summary>
-    public string? ExampleWithoutSlides { get; init; }
+    /// <summary>Gets the place of each row and file of new patients; null for those of a study. It stays at the hospital.</summary>
+    public Inventory? Inventory { get; init; }
 
     /// <summary>Gets what people should know before they rely on the results; it stays at the hospital.</summary>
     public ImmutableArray<string> Cautions { get; init; } = [];

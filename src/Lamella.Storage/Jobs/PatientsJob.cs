@@ -27,6 +27,11 @@ internal abstract record PatientsJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal RiskAdjustment? Adjustment { get; init; }
 
+    /// <summary>Gets the slides of the cohorts that have tested a passport's model; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<TestedSlides>? Tested { get; init; }
+
     /// <summary>Gets whether tiles can be shown, because a store or a pilot knows their slides.</summary>
     internal bool HasPictures => Store is not null || Map.Placed is not null;
 

@@ -1,39 +1,57 @@
 namespace Lamella.Worker;
 
 /// <summary>Opens the bags of new patients, and refuses features that were made otherwise than those of the model's study.</summary>
-internal static class ModelBags
+internal sealed class ModelBags
 {
+    private readonly TrainedModel model;
+    private readonly List<string> notes;
+
+    /// <summary>What the bags must match.</summary>
+    private readonly BagInput input;
+
     /// <param name="notes">Receives what could not be checked.</param>
-    /// <exception cref="LamellaException">The bags are missing or invalid, or have another contract.</exception>
-    public static SiteBags Open(TrainedModel model, SiteMap map, string mapFile, List<string> notes)
+    public ModelBags(TrainedModel model, SiteSource source, List<string> notes)
     {
-        var input = model.Protocol.Inputs.Bags!;
+        this.model = model;
+        this.notes = notes;
+        input = model.Protocol.Inputs.Bags!;
+        Source = source;
 
         // A bare folder has no map that could declare a contract. Whatever its files state must agree with the study's.
-        if (map is { Tables.IsEmpty: true, DeclaredContract: null } && ForeignFeatures.Propose(map.Bags, encoder: "") is { } stated)
-        {
-            map = map with { DeclaredContract = model.Features is { NamesEncoder: true } own ? own : stated };
-            if (!stated.NamesEncoder && input.ContractSha256.Length > 0)
-            {
-                var used = model.Features is { } known ? $" ({PrintableText.Of(known.EncoderSha256)})" : "";
-                notes.Add($"Not checked: whether these features are from the study's encoder{used}. The files do not name theirs.");
-                input = input with { ContractSha256 = "" };
-            }
-            else if (model.Features is null && input.Extraction is null && stated.Preprocessing == ForeignContract.AsStated
-                && input.GetContractFault(stated) is not null)
-            {
-                // The passport has only a hash, and a study of 0.4.0 declared such files in its own words.
-                notes.Add($"WARNING: these features are from the encoder {stated.EncoderSha256}, and the study declared its own "
-                    + "differently. Ask those who trained the model whether they used the same.");
-                input = input with { ContractSha256 = "" };
-            }
-        }
+        var isBare = source.Map is { Tables.IsEmpty: true, DeclaredContract: null };
+        if (!isBare || ForeignFeatures.Propose(source.Map.Bags, encoder: "") is not { } stated)
+            return;
 
-        var bags = SiteBags.OpenForPrediction(model.Protocol, new SiteSource(map, mapFile, Folder: "/"), notes);
+        Source = source with { Map = source.Map with { DeclaredContract = model.Features is { NamesEncoder: true } own ? own : stated } };
+        if (!stated.NamesEncoder && input.ContractSha256.Length > 0)
+        {
+            var used = model.Features is { } known ? $" ({PrintableText.Of(known.EncoderSha256)})" : "";
+            notes.Add($"Not checked: whether these features are from the study's encoder{used}. The files do not name theirs.");
+            input = input with { ContractSha256 = "" };
+        }
+        else if (model.Features is null && input.Extraction is null && stated.Preprocessing == ForeignContract.AsStated
+            && input.GetContractFault(stated) is not null)
+        {
+            // The passport has only a hash, and a study of 0.4.0 declared such files in its own words.
+            notes.Add($"WARNING: these features are from the encoder {stated.EncoderSha256}, and the study declared its own "
+                + "differently. Ask those who trained the model whether they used the same.");
+            input = input with { ContractSha256 = "" };
+        }
+    }
+
+    /// <summary>Gets the source, with the contract that its bags are read under.</summary>
+    public SiteSource Source { get; }
+
+    /// <exception cref="LamellaException">The bags are missing or invalid, or have another contract.</exception>
+    public SiteBags Open(Cohort cohort)
+    {
+        var bags = SiteBags.Open(cohort, site: null, Source, model.Protocol.Inputs.Bags!, model.Protocol.Seeds[0]);
         if (input.GetContractFault(bags.Contract) is { } fault)
             throw new LamellaException(ErrorCodes.ContractMismatch, fault, DescribeRemedy(model, bags.Contract));
+
+        var headers = cohort.Test.SelectMany(patient => bags.ReadHeaders(patient.Id));
         if (bags.Contract.Declared)
-            notes.AddRange(ForeignComparison.ListWarnings(bags.Patients.SelectMany(bags.ReadHeaders)).Select(text => $"WARNING: {text}"));
+            notes.AddRange(ForeignComparison.ListWarnings(headers).Select(text => $"WARNING: {text}"));
         return bags;
     }
 

@@ -68,7 +68,7 @@ internal sealed class SlideLikeness
         return new SlideLikeness(noisiest, []).IsUnlike(scaled.ComputeMean().Average(score => score * score));
     }
 
-    private static double Median(IEnumerable<double> values)
+    public static double Median(IEnumerable<double> values)
     {
         var sorted = values.Order().ToList();
         return (sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2;

@@ -27,7 +27,7 @@ internal static class CohortFingerprint
             hash.AppendData(Digest(file, cohort.CoversSlideKinds));
         foreach (var bag in BagsOf(cohort.Map))
         {
-            hash.AppendData(Encoding.UTF8.GetBytes($"{bag.Name}\n{bag.Length}\n"));
+            hash.AppendData(Encoding.UTF8.GetBytes($"{Path.GetRelativePath(cohort.Map.Bags, bag.FullName)}\n{bag.Length}\n"));
             if (cohort.CoversBags)
                 AppendSample(hash, bag);
         }
@@ -49,7 +49,7 @@ internal static class CohortFingerprint
 
     private static IEnumerable<FileInfo> BagsOf(SiteMap map) => map.Bags.Length == 0 ? []
         : Directory.Exists(map.Bags)
-        ? SlideStoreFolder.ListBagsWithHidden(map.Bags).Select(file => new FileInfo(file))
+        ? BagFiles.ListWithHidden(map.Bags).Select(file => new FileInfo(file))
         : throw Missing(map.Bags);
 
     private static byte[] Digest(string path, bool coversSlideKinds)

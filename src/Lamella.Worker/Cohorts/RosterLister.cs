@@ -52,7 +52,7 @@ internal static class RosterLister
             return [];
         var withdrawn = Withdrawals.List(map, cohort.FirstIds);
         var joined = new JoinedTables("/", map, new CohortProblems(cohort.Site), []);
-        return ListedSlides.Read("/", map, joined).ExceptBy(cohort.Slides.Select(slide => slide.Slide), slide => slide.Slide)
+        return new ListedSlides("/", map, joined).Slides.ExceptBy(cohort.Slides.Select(slide => slide.BagFile), slide => slide.BagFile)
             .Where(slide => !withdrawn.Contains(slide.Patient))
             .Select(slide => new RosterRow(slide.Patient, slide.Name, Set: "", Fold: null, Reason));
     }

@@ -47,7 +47,8 @@ internal static class StudyTrial
 
         Try(() =>
         {
-            loader.OpenBags(patients);
+            if (patients is not null)
+                loader.OpenBags(patients);
             loader.RequireContract();
         });
         Try(() => inventory?.RequireNoStop(hasMap: true));

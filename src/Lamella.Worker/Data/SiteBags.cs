@@ -16,55 +16,25 @@ internal sealed class SiteBags
 
     public FeatureContract Contract { get; }
 
-    /// <summary>Gets the patients who have a bag.</summary>
-    public IReadOnlyCollection<string> Patients { get => field ?? store.Patients; private set; }
-
-    /// <summary>Opens the site's bags and reads the headers of <paramref name="patients"/>; null for all patients with a bag.</summary>
+    /// <summary>Opens the bags of the slides that a cohort uses, and reads its patients' headers.</summary>
     /// <param name="site">The site that messages name; null outside a study.</param>
-    public static SiteBags Open(SiteId? site, SiteSource source, BagInput input, ulong seed, IReadOnlyCollection<string>? patients) =>
-        OpenSlides(site, source, input, seed, patients, slides: null);
-
-    /// <summary>Opens the bags of the slides that a study has selected.</summary>
-    internal static SiteBags OpenForCohort(Cohort cohort, SiteSource source, BagInput input, ulong seed)
-    {
-        // A hospital may have nobody in the test set. Its bags must match the others' all the same.
-        List<string> patients = [.. cohort.Patients.Select(patient => patient.Id)];
-        var used = cohort.Slides.Where(slide => slide.IsUsed).ToList();
-        if (used.Count == 0 && cohort.Slides.Any(slide => patients.Contains(slide.Patient)))
-        {
-            var fault = $"{Name(cohort.Site)}No slide is selected. {string.Join(' ', SlideSelection.DescribeLeftOut(cohort.Slides))}";
-            throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Check 'where' in the site's map, and the slides' rows.");
-        }
-
-        var wantedPatients = patients.Count > 0 ? patients : null;
-        var wantedSlides = used.Count > 0 ? used : null;
-        return OpenSlides(cohort.Site, source, input, seed, wantedPatients, wantedSlides);
-    }
-
-    /// <summary>Opens the bags of new patients, with the slides that a model's study would select.</summary>
-    /// <param name="notes">Receives which slides were left out.</param>
-    internal static SiteBags OpenForPrediction(StudyProtocol protocol, SiteSource source, List<string> notes)
-    {
-        var slides = PredictionSlides.Select(protocol, source.Map, source.Folder, notes);
-        var patients = slides?.Select(slide => slide.Patient).ToHashSet(ComposedText.Comparer);
-        var bags = OpenSlides(null, source, protocol.Inputs.Bags!, protocol.Seeds[0], patients, slides);
-        bags.Patients = patients ?? bags.Patients;
-        return bags;
-    }
-
-    /// <summary>Reads the headers of a patient's bags.</summary>
-    internal IReadOnlyList<BagHeader> ReadHeaders(string patient) => store.Headers(patient);
-
-    /// <param name="slides">The slides to use; null for all.</param>
-    private static SiteBags OpenSlides(SiteId? site, SiteSource source, BagInput input, ulong seed, IReadOnlyCollection<string>? patients,
-        List<StudySlide>? slides)
+    public static SiteBags Open(Cohort cohort, SiteId? site, SiteSource source, BagInput input, ulong seed)
     {
         if (source.Map.Bags.Length == 0)
             throw new LamellaException(ErrorCodes.MapInvalid, $"{Name(site)}The model uses feature bags, but "
                 + $"{source.MapFile} has no 'bags' entry.", "Add 'bags: FOLDER' to the map.");
+
+        var patients = cohort.Patients.Select(patient => patient.Id).ToHashSet();
+        var used = cohort.Slides.Where(slide => slide.IsUsed).ToList();
+        if (used.Count == 0 && cohort.Slides.Any(slide => patients.Contains(slide.Patient)))
+        {
+            var fault = $"{Name(site)}No slide is selected. {string.Join(' ', SlideSelection.DescribeLeftOut(cohort.Slides))}";
+            throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Check 'where' in the site's map, and the slides' rows.");
+        }
+
         var store = BagStore.Open(Path.Combine(source.Folder, source.Map.Bags), new BagStoreOptions
         {
-            Slides = ListOwners(source, slides),
+            Bags = used.ConvertAll(slide => new BagOfPatient(slide.BagFile, slide.Patient)),
             MaxTiles = input.MaxTiles,
             Seed = seed,
             Reading = BagReadOptions.Of(source.Map),
@@ -72,7 +42,8 @@ internal sealed class SiteBags
         });
         try
         {
-            return new SiteBags(store, input, store.RequireOneContract(patients ?? store.Patients));
+            // A hospital may have nobody in the test set. Its bags must match the others' all the same.
+            return new SiteBags(store, input, store.RequireOneContract(patients.Count > 0 ? patients : store.Patients));
         }
         catch (LamellaException fault)
         {
@@ -80,14 +51,8 @@ internal sealed class SiteBags
         }
     }
 
-    /// <returns>Nothing if the bags are named after patients.</returns>
-    private static IReadOnlyList<SlideOfPatient> ListOwners(SiteSource source, List<StudySlide>? slides)
-    {
-        var isMatched = ListedSlides.MatchesNames(source.Folder, source.Map);
-        if (slides is not null && (isMatched || source.Map.Slides is not null))
-            return slides.ConvertAll(slide => new SlideOfPatient(slide.Slide, slide.Patient));
-        return isMatched ? [] : SlideOwnerTable.Read(source.Folder, source.Map);
-    }
+    /// <summary>Reads the headers of a patient's bags.</summary>
+    public IReadOnlyList<BagHeader> ReadHeaders(string patient) => store.Headers(patient);
 
     private static string Name(SiteId? site) => site is null ? "" : $"Site {site}: ";
 

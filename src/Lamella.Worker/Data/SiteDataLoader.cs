@@ -56,17 +56,15 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
         new((int)protocol.Plan.Recipe.ReportPatients(cohort.Drawn.Length - Aside(cohort), draws), Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
-    /// <param name="cohort">The patients whose bags to open; null for all bags.</param>
-    public void OpenBags(Cohort? cohort)
+    public void OpenBags(Cohort cohort)
     {
         if (protocol.Inputs.Bags is not { } input || bags is not null)
             return;
         var open = source.OpenBags ?? [];
         (bags, summedBags) = (Open(input), Open(input.AsSummed()));
 
-        SiteBags Open(BagInput pooled) => open.GetOrAdd(string.Join(',', pooled.Pool ?? []), _ => cohort is null
-            ? SiteBags.Open(site.Id, source, pooled, protocol.Seeds[0], patients: null)
-            : SiteBags.OpenForCohort(cohort, source, pooled, protocol.Seeds[0]));
+        SiteBags Open(BagInput pooled) =>
+            open.GetOrAdd(string.Join(',', pooled.Pool ?? []), _ => SiteBags.Open(cohort, site.Id, source, pooled, protocol.Seeds[0]));
     }
 
     /// <summary>Lists the signs that a cohort's open bags were made in different ways.</summary>

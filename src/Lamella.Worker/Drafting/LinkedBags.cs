@@ -44,7 +44,7 @@ internal sealed class LinkedBags
 
     /// <summary>Gets the owners that a map needs: the given ones, and nobody for the bags of other hospitals.</summary>
     public ImmutableDictionary<string, string> MapOwners =>
-        NeedsMatching() ? Owners.SetItems(foreign.Select(bag => KeyValuePair.Create(bag, SlidePatients.Nobody))) : Owners;
+        Owners.SetItems(foreign.Select(bag => KeyValuePair.Create(bag, SlidePatients.Nobody)));
 
     /// <summary>Gives up the bags that a person, or a longer id, gives to another hospital with the same folder.</summary>
     public void LeaveTo(LinkedBags other)
@@ -67,21 +67,6 @@ internal sealed class LinkedBags
             part.Length < name.Length && name.Contains(part, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>Gets whether a map needs <see cref="SiteMap.MatchNames"/>, because exact names would give other slides.</summary>
-    public bool NeedsMatching()
-    {
-        if (!Owners.IsEmpty || bags.Exists(bag => !bag.Rivals.IsEmpty))
-            return true;
-
-        var used = bags.FindAll(bag => bag.IsUsed);
-        if (Links.SlideColumn is not { } column)
-            return used.Exists(bag => !ComposedText.Comparer.Equals(bag.Slide, bag.Patient));
-
-        var exact = new BagFolder(Folder);
-        var named = Links.Table.DistinctCells(column).Select(cell => exact.FileOf(exact.NameOf(SlideOwnerTable.NameIn(cell))));
-        return !named.Select(Path.GetFileName).ToHashSet().SetEquals(used.Select(bag => bag.Path));
-    }
-
     public Inventory TakeInventory() => TableInventory.Take(Links, folder.AddOthers(bags), withdrawn: ImmutableHashSet<string>.Empty);
 
     /// <exception cref="LamellaException">No row has a bag.</exception>
@@ -96,5 +81,5 @@ internal sealed class LinkedBags
             $"No row of '{Links.Table.Map.File}' names a file of features in '{Folder}'.", step);
     }
 
-    private static string NameOf(FoundFile bag) => bag.Cell.Length > 0 ? SlideOwnerTable.NameIn(bag.Cell) : bag.Patient;
+    private static string NameOf(FoundFile bag) => bag.Cell.Length > 0 ? SlideCell.NameIn(bag.Cell) : bag.Patient;
 }

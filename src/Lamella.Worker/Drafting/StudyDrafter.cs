@@ -110,7 +110,6 @@ internal static class StudyDrafter
     {
         BagColumn = bags.Links.SlideColumn ?? "",
         BagNames = bags.Names,
-        MatchesNames = bags.NeedsMatching(),
         Owners = bags.MapOwners,
     };
 

@@ -62,9 +62,11 @@ internal static class CasePage
         var model = TrainedModel.Open(PassportFolder.Open(folder));
         if (model.Protocol.Inputs.Bags is not { Kind: BagKind.Tiles } || !IsSameOutcome(model.Protocol.Task, main.Task))
             throw Unfit("predicts another outcome, or reads no tiles");
-        var found = new List<string>();
-        var own = model.Read(job.Map, job.MapFile, cautions: found).ToDictionary(p => p.PatientId);
-        cautions.AddRange(found.Select(caution => $"{model.Protocol.Study}: {caution}"));
+
+        // The main model has chosen the patients. This one is only compared with it, so it may find their slides unlike its own.
+        var found = model.Read(job.Map with { Confirmed = job.Map.Confirmed.Add(DataChecks.UnlikeSlides) }, job.MapFile);
+        var own = found.Examples.ToDictionary(p => p.PatientId);
+        cautions.AddRange(found.Cautions.Select(caution => $"{model.Protocol.Study}: {caution}"));
         return new ExplainedModel(model.Protocol.Study, model.Weights)
         {
             Protocol = model.Protocol,

@@ -23,18 +23,22 @@ internal static class ExplainHandler
         var passport = PassportFolder.Open(source.Folder);
         var model = TrainedModel.Open(passport);
         var (protocol, files) = (model.Protocol, new CaseBookFiles(job.Output));
-        List<string> without = [], cautions = passport.ProvesIdentity ? [] : [model.Protocol.Setting.Unsigned];
+        List<string> cautions = passport.ProvesIdentity ? [] : [model.Protocol.Setting.Unsigned];
         var changes = new List<string>();
-        var patients = job.Study is { } use ? StudyPatients.Read(job, use, protocol, model.Seed, model.Totals, changes)
-            : new SiteExamples([], []) { Test = model.Read(job.Map, job.MapFile, without, cautions) };
+        var others = job.Study is null ? new NewHospitals(job, model) : null;
+        var patients = others is null
+            ? StudyPatients.Read(job, job.Study!, protocol, model.Seed, model.Totals, changes)
+            : new SiteExamples([], []) { Test = [.. others.Groups.SelectMany(group => group.Patients)] };
+        cautions.AddRange(others?.ListCautions() ?? []);
 
         // Until everything is replaced, the folder may also contain files of other studies.
         files.MarkFor(files.ReadStudies().Union(job.PurgedWith));
-        var predicted = job.Study is null ? patients.Predicted : ExtractionCautions.AddTo(patients.Predicted, job.Map.Bags, cautions);
-        var unlike = PredictionsFile.Write(job, model, predicted, cancellation);
+        var groups = others?.Groups ?? [new("", ExtractionCautions.AddTo(patients.Predicted, job.Map.Bags, cautions), Refusals: [])];
+        var unlike = PredictionsFile.Write(job, model, groups, cancellation);
         if (job.Adjustment is { } adjustment)
             cautions.Add(adjustment.Describe());
-        var hasPage = job.Cases > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
+        var isAllRefused = others is not null && patients.Predicted.Count == 0;
+        var hasPage = job.Cases > 0 && !isAllRefused && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         if (hasPage)
         {
             List<ExplainedModel> models = [new(model.Protocol.Setting.Label, model.Weights)];
@@ -49,8 +53,7 @@ internal static class ExplainHandler
             files.MarkFor(job.PurgedWith);
         return new ModelApplied(patients.Predicted.Count, unlike, hasPage)
         {
-            WithoutSlides = without.Count,
-            ExampleWithoutSlides = without.FirstOrDefault(),
+            Inventory = others?.Inventory,
             Cautions = [.. changes, .. cautions],
         };
     }

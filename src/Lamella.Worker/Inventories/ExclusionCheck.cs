@@ -43,16 +43,15 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
     private static IEnumerable<Candidate> ListCandidates(StudyProtocol protocol, InventoriedSite site)
     {
         var outcomes = new OutcomeReader(protocol, site.Source.Map, site.Tables);
-        var noSlide = ExclusionReasons.Describe(protocol, ExclusionReasons.NoSlide);
         var withUnusable = site.Cohort.Slides.Where(slide => slide.Use == SlideUse.Unusable).Select(slide => slide.Patient).ToHashSet();
         foreach (var id in site.Tables.Patients.Where(id => !site.Cohort.FirstIds.ContainsKey(id)))
         {
-            var reason = site.Places.FindReason(id);
-            if (reason.Length > 0 && reason != noSlide && reason != ExclusionReasons.NoOutcome)
+            var reason = site.Places.FindExclusion(id)?.Kind;
+            if (reason is not (null or ExclusionKind.NoSlide or ExclusionKind.NoOutcome))
                 continue;
 
             var (value, time) = outcomes.ReadParts(id);
-            yield return new Candidate(site, value, HasSlide: reason != noSlide, HasTime: !double.IsNaN(time))
+            yield return new Candidate(site, value, HasSlide: reason != ExclusionKind.NoSlide, HasTime: !double.IsNaN(time))
             {
                 HasUnusableSlide = withUnusable.Contains(id),
             };

@@ -23,19 +23,32 @@ internal sealed class StudyInventory
     public IEnumerable<(CohortPatient Patient, SiteId Site)> Patients =>
         sites.SelectMany(site => site.Places.Patients, (site, patient) => (patient, site.Cohort.Site));
 
+    /// <summary>Lists rows and files, with the doubts about the slides. A prediction trains nothing, and needs no more.</summary>
+    public Inventory List()
+    {
+        var files = ListFiles();
+        return Create(files, ListFileDoubts(files));
+    }
+
     /// <param name="readsBags">Whether the bags exist, and are compared.</param>
     public Inventory Take(bool readsBags)
     {
         var files = ListFiles();
-        List<InventoryDoubt> doubts = [.. FileDoubts.ListRivalries(files), .. sites.SelectMany(site => site.Doubts)];
+        var doubts = ListFileDoubts(files);
         doubts.AddRange((extraction?.Doubts ?? []).Where(doubt => doubt is { Check: null, IsStop: false }));
-        doubts.AddRange(sites.SelectMany(site => site.Cohort.SlideDoubts));
         doubts.AddRange(ListMissingSlides());
         doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map)).SelectMany(CheckIds));
         doubts.AddRange(new ExclusionCheck(protocol, sites).ListDoubts());
         if (readsBags)
             doubts.AddRange(BagCheck.ListDoubts(sites.ConvertAll(site => site.Cohort)));
+        return Create(files, doubts);
+    }
 
+    private List<InventoryDoubt> ListFileDoubts(ImmutableArray<FoundFile> files) =>
+        [.. FileDoubts.ListRivalries(files), .. sites.SelectMany(site => site.Doubts.Concat(site.Cohort.SlideDoubts))];
+
+    private Inventory Create(ImmutableArray<FoundFile> files, List<InventoryDoubt> doubts)
+    {
         var confirmed = sites.SelectMany(site => site.Source.Map.Confirmed).ToHashSet();
         return new Inventory(ListRows(), files)
         {

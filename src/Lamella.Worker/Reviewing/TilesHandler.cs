@@ -43,7 +43,7 @@ internal static class TilesHandler
     }
 
     private static IEnumerable<string> ListSlides(Example patient) =>
-        ((StoredBag)((PatientBag)patient.Bag!).Tiles).Files.Select(file => Path.GetFileNameWithoutExtension(file));
+        ((StoredBag)((PatientBag)patient.Bag!).Tiles).Files.Select(BagFiles.NameOf);
 
     private static Example[] Draw(IReadOnlyList<Example> patients, TilesJob job)
     {

@@ -12,8 +12,8 @@ internal sealed class SlidePlacer(PlacementJob job)
         var refusals = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var (done, file) in job.Files.Index())
         {
-            var name = Path.GetFileNameWithoutExtension(file);
-            var (slide, refusal) = Place(Path.Combine(job.Bags, file), [.. slides[NameOf(file)]], cancellation);
+            var name = BagFiles.NameOf(file);
+            var (slide, refusal) = Place(Path.Combine(job.Bags, file), [.. slides[ComposedText.Of(name)]], cancellation);
             if (slide is null)
                 refusals[name] = refusal;
             else
@@ -38,7 +38,7 @@ internal sealed class SlidePlacer(PlacementJob job)
             return (null, namesakes.Count == 0 ? Placement.NoSlide : "several slides have its name");
 
         var stamp = $"{StampOf(bag)} {StampOf(file)} {job.MicronsPerPixel}";
-        var known = job.Known.GetValueOrDefault(Path.GetFileNameWithoutExtension(bag));
+        var known = job.Known.GetValueOrDefault(BagFiles.NameOf(bag));
         if (known?.File == file && known.Stamp == stamp)
             return (known, "");
 

@@ -3,12 +3,10 @@ namespace Lamella.Worker;
 /// <summary>Reads and predicts the patients to whom a hospital applies the model of a passport.</summary>
 internal sealed class NewPatients
 {
-    private const string NoSlides = "No usable slide was found for this patient.";
-
     private readonly ViewerJob job;
     private readonly TrainedModel model;
     private readonly string predicts;
-    private readonly List<string> withoutSlides = [], cautions = [];
+    private readonly PreparedPatients prepared;
 
     /// <exception cref="LamellaException">The passport or the patients' data are invalid.</exception>
     public NewPatients(ViewerJob job)
@@ -16,12 +14,12 @@ internal sealed class NewPatients
         this.job = job;
         var passport = PassportFolder.Open(job.Passport!);
         (model, predicts) = (TrainedModel.Open(passport), passport.Passport.Predicts);
-        (All, var inputs) = model.ReadWithCautions(job.Map, job.MapFile, withoutSlides, cautions);
-        cautions.AddRange(inputs.ListForAll(hasOwnMap: false));
+        prepared = model.Read(job.Map, job.MapFile, job.Tested);
         Warnings = All.ToDictionary(patient => patient.PatientId, patient => patient.InputWarnings);
     }
 
-    public IReadOnlyList<Example> All { get; }
+    /// <summary>Gets the patients who get a result.</summary>
+    public IReadOnlyList<Example> All => prepared.Examples;
 
     /// <summary>Gets the warnings about each patient's clinical values and slides.</summary>
     public Dictionary<string, ImmutableArray<string>> Warnings { get; }
@@ -34,10 +32,10 @@ internal sealed class NewPatients
         var adjustment = job.FitsAdjustment ? FitAdjustment(results) : job.Adjustment;
         var patients = results
             .Select(result => new PredictedPatient(result.Patient, PredictionsFile.ListScores(result, adjustment), result.Warnings))
-            .Concat(withoutSlides.Select(name => new PredictedPatient(name, [], [NoSlides])));
+            .Concat(prepared.Refusals.Select(refused => new PredictedPatient(refused.Key, Scores: [], [refused.Value.Describe()])));
         var ofSlides = results.Exists(p => p.IsUnlike is null) ? ModelSummary.SlidesUnchecked : "";
-        string[] general = [protocol.Caution, .. cautions, ofSlides, adjustment?.Describe() ?? "", CasePage.MaybeTrained];
-        var hasMaps = job.HasPictures && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
+        string[] general = [protocol.Caution, .. prepared.Cautions, ofSlides, adjustment?.Describe() ?? "", CasePage.MaybeTrained];
+        var hasMaps = job.HasPictures && All.Count > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         return new PredictionList(protocol.Title, predicts, PredictionsFile.NameScores(protocol.Task, adjustment), [.. patients],
             [.. general.Where(caution => caution.Length > 0)], hasMaps)
         {

@@ -190,20 +190,19 @@ public sealed class PilotInventoryTests : FolderTests
     }
 
     [Fact]
-    public async Task A_hospitals_own_map_is_checked_too_and_keeps_its_exact_names()
+    public async Task A_hospitals_own_map_is_checked_too_and_matched_by_the_same_rule()
     {
         WriteTable("case_no,patient_id,response", i => $"E-{700 + i},M{i / 2:000},{Answer(i / 2)}");
         WriteBags(i => $"E-{700 + i}");
         Study.Draft("--table", Table, "--bags", Features, "--encoder", "made-up", "--head", "linear", "--confirm", "patient-ids");
         var map = Directory.GetFiles(PathOf("study"), "*.map.yaml").Single();
         await File.WriteAllTextAsync(map, (await File.ReadAllTextAsync(map)).Replace("confirmed:", "# confirmed:"));
-        File.Copy(Path.Combine(Features, "E-700.npy"), Path.Combine(Features, "e-700_b.npy"));
+        File.Move(Path.Combine(Features, "E-700.npy"), Path.Combine(Features, "e-700_b.npy"));
 
         var check = Study.Check();
 
         Assert.Equal(1, check.Exit);
-        Assert.Matches(@"(?s)Left out: 1 file \(in no row of the table\).*matchNames: true.*LML2009.*confirmed: \[patient-ids\]",
-            check.Output);
+        Assert.Matches(@"(?s)Used: 48 slides of 48 patients.*LML2009.*confirmed: \[patient-ids\]", check.Output);
         await Assert.ThrowsCodeAsync(ErrorCodes.InventoryDoubtful,
             () => Simulation.Simulation.RunAsync(Simulation.Study.Load(Study.File, Folder), new() { Output = PathOf("results") }));
     }
@@ -219,7 +218,7 @@ public sealed class PilotInventoryTests : FolderTests
         var remedy = Regex.Match(output.ToString(), "bags import .* --out ").Value;
 
         Assert.Equal(0, Study.Run([.. remedy.Split(' ', StringSplitOptions.RemoveEmptyEntries), Features]).Exit);
-        Assert.Single(SlideStoreFolder.ListBags(SlideStoreFolder.BagsIn(Features)));
+        Assert.Single(BagFiles.List(SlideStoreFolder.BagsIn(Features)));
     }
 
     private static string Answer(int person) => person % 2 == 0 ? "yes" : "no";

@@ -40,7 +40,7 @@ public abstract class ProjectTests : FolderTests
     {
         using var output = new StringWriter();
         using var person = typed is null ? null : new StringReader(typed);
-        System.CommandLine.RootCommand verbs = [PilotVerb.Create(person), ValidateVerb.Create(person)];
+        System.CommandLine.RootCommand verbs = [PilotVerb.Create(person), ValidateVerb.Create(person), PredictVerb.Create()];
         await CommandRunner.RunAsync(verbs, [.. words, "--unconfined"], output, output, CancellationToken.None);
         return output.ToString();
     }

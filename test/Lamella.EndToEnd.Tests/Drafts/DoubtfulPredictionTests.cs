@@ -17,10 +17,11 @@ public sealed class DoubtfulPredictionTests : TableDraftTests
         await DeployedConsortium.DoAsync("predict", results.Folder, "--map", PathOf("new.yaml"), "--out", PathOf("new"),
             LamellaCommand.Unconfined);
 
-        var warnings = File.ReadLines(PathOf("new", ModelJob.Predictions)).Select(line => line.Split(',', 3)[2]).ToList();
-        Assert.Equal(["warnings", ""], warnings[..2]);
-        Assert.Contains("'age' is 640", warnings[2]);
-        Assert.Contains("included only", warnings[3]);
+        var rows = File.ReadLines(PathOf("new", ModelJob.Predictions)).Select(line => line.Split(',', 3)).ToDictionary(cells => cells[0]);
+        Assert.Equal(["patient", "a", "d", "e"], rows.Keys.Where(id => rows[id][1].Length > 0));
+        Assert.Equal("", rows["a"][2]);
+        Assert.Matches("'age' is far.*640", rows["b"][2]);
+        Assert.Contains("study excluded such patients", rows["c"][2]);
     }
 
     [Theory]
@@ -43,9 +44,9 @@ public sealed class DoubtfulPredictionTests : TableDraftTests
         var tested = ProtocolReader.ReadOrThrow(validation.File);
         Assert.Equal((contract, "H&E"), (tested.Inputs.Bags!.ContractSha256, tested.Stain));
 
-        var cautions = new List<string>();
-        Assert.Equal(Rows, model.Read(new SiteMap { Tables = [], Bags = PathOf("bags") }, "", cautions: cautions).Count);
-        Assert.Contains("study's encoder (first)", Assert.Single(cautions));
+        var bare = model.Read(new SiteMap { Tables = [], Bags = PathOf("bags"), Confirmed = [DataChecks.UnlikeSlides] }, "");
+        Assert.Equal(Rows, bare.Examples.Count);
+        Assert.Contains("study's encoder (first)", Assert.Single(bare.Cautions));
     }
 
     /// <summary>Every fourth breast patient and every eighth kidney patient had no part in choosing the method or its limits.</summary>
@@ -75,7 +76,7 @@ public sealed class DoubtfulPredictionTests : TableDraftTests
         {
             WriteSlides(patients);
             var map = Regex.Replace(File.ReadAllText(MapOf("h0")), "(?m)^where:.*", "").Replace("bags: breast", $"bags: {organ}");
-            File.WriteAllText(PathOf("new.yaml"), map);
+            File.WriteAllText(PathOf("new.yaml"), $"{map}confirmed: [{DataChecks.UnlikeSlides}]\n");
             var results = model.Predict(PathOf("new.yaml"));
             var singles = results.Count(result => result.Warnings.Any(words => words.StartsWith("The slides", StringComparison.Ordinal)));
             var isGroup = results.All(result => result.IsUnlike is true);

@@ -103,11 +103,11 @@ public sealed class OtherUnitTests : TableDraftTests
     {
         DraftFrom(Write(("outcome", Outcome)));
         var model = TrainedModel.Open((await SimulateAsync(Drafted, "baselines={local: false, ensemble: false, pooled: false}")).Folder);
-        List<string> cautions = [];
 
-        model.Read(new SiteMap { Tables = [new(Write(("age", i => 4 + (i % 41 / 10.0))), "patient")] }, "map", cautions: cautions);
+        var read = model.Read(new SiteMap { Tables = [new(Write(("age", i => 4 + (i % 41 / 10.0))), "patient")] }, "map");
 
-        Assert.Contains("about 12 times too small", cautions[0]);
+        Assert.Contains("about 12 times too small", read.Cautions[0]);
+        Assert.Empty(read.Examples);
     }
 
     [Fact]

@@ -44,7 +44,8 @@ public sealed class PublishedScaleTests : FolderTests
         Assert.InRange(Recognise(ResultsModels.ReadTotals(PathOf("results"), protocol)!), 0.55, 1);
         Assert.InRange(Recognise(passport.ReadTotals(protocol)!), 0, 0.25);
         var outsiders = TrainedModel.Open(passport).Read(MapOf("others"), "");
-        Assert.DoesNotContain(outsiders, patient => TrainedModel.IsUnlike(protocol, patient) is not false);
+        Assert.Empty(outsiders.Refusals);
+        Assert.DoesNotContain(outsiders.Examples, patient => TrainedModel.IsUnlike(protocol, patient) is not false);
 
         // The attacker knows each feature's mean and deviation in the population.
         double Recognise(ColumnSums sums) => GetShareFound(Hospitals.SelectMany(site => ReadRows(site).Select(Score)),
@@ -90,7 +91,7 @@ public sealed class PublishedScaleTests : FolderTests
 
     private Dictionary<string, float> Predict(TrainedModel model, string site)
     {
-        var patients = model.Read(MapOf(site), "");
+        var patients = model.Read(MapOf(site) with { Confirmed = [DataChecks.UnlikeSlides] }, "").Examples;
         using var trainer = new LocalTrainer(UpdateLayout.ShapeOf(model.Protocol), model.Protocol.Task, model.Protocol.Training);
         return patients.Select(p => p.PatientId).Zip(OutputScores.Of(model.Protocol.Task, trainer.Predict(model.Weights, patients)))
             .ToDictionary();

@@ -40,7 +40,7 @@ public sealed class BagStoreTests : FolderTests
     public void Slides_that_are_linked_to_other_ids_are_said_to_be()
     {
         Write("s");
-        var store = BagStore.Open(Folder, new BagStoreOptions { Slides = [new("s", "H1")] });
+        var store = BagStore.Open(Folder, new BagStoreOptions { Bags = [new(PathOf("s.h5"), "H1")] });
 
         var fault = Assert.ThrowsCode(ErrorCodes.BagMissing, () => store.Require(Enumerable.Range(100, 20).Select(i => $"{i}")));
 
@@ -53,7 +53,7 @@ public sealed class BagStoreTests : FolderTests
     {
         BagFile.Write(PathOf("s2.h5"), BagExamples.Bag("s2", 2, 3, start: 100));
         BagFile.Write(PathOf("s10.h5"), BagExamples.Bag("s10", 1, 3));
-        var store = BagStore.Open(Folder, new BagStoreOptions { Slides = [new("s2", "p"), new("s10", "p")] });
+        var store = BagStore.Open(Folder, new BagStoreOptions { Bags = [new(PathOf("s2.h5"), "p"), new(PathOf("s10.h5"), "p")] });
         var bag = store.Load("p");
         Assert.Equal(["p"], store.Patients);
         Assert.Equal(["s10", "s2"], bag.Slides);
@@ -63,18 +63,10 @@ public sealed class BagStoreTests : FolderTests
     }
 
     [Fact]
-    public void Slides_are_found_with_the_ending_of_their_files_and_never_by_a_part_of_their_name()
-    {
-        BagFile.Write(PathOf("s1.h5"), BagExamples.Bag("s1", 1, 3));
-        Assert.Equal(["p"], BagStore.Open(Folder, new BagStoreOptions { Slides = [new("s1.svs", "p")] }).Patients);
-        Assert.Throws<LamellaException>(() => BagStore.Open(Folder, new BagStoreOptions { Slides = [new("s1.2", "p")] }));
-    }
-
-    [Fact]
     public void Slides_without_a_bag_are_named()
     {
         var fault = Assert.Throws<LamellaException>(
-            () => BagStore.Open(Folder, new BagStoreOptions { Slides = [new("s2", "p"), new("s1", "p")] }));
+            () => BagStore.Open(Folder, new BagStoreOptions { Bags = [new(PathOf("s2.h5"), "p"), new(PathOf("s1.h5"), "p")] }));
         Assert.Contains("2 slides", fault.Fault);
         Assert.Contains("s1, s2", fault.Fault);
     }

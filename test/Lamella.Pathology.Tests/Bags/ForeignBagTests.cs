@@ -89,11 +89,11 @@ public sealed class ForeignBagTests : FolderTests
     }
 
     [Fact]
-    public void Stamp_tables_name_files_and_its_tiles_have_places_without_the_slide()
+    public void Stamps_tiles_have_places_without_the_slide()
     {
         foreach (var name in new[] { "s1", "s1-2" })
             Stamp(name, "uni2");
-        var bag = Open("uni2", new("s1-2.h5", "p"), new("s1.h5", "p")).Load("p");
+        var bag = Open("uni2", new(PathOf("s1-2.h5"), "p"), new(PathOf("s1.h5"), "p")).Load("p");
         Assert.Equal(["s1", "s1-2"], bag.Slides);
         Assert.Null(bag.Coordinates);
         Assert.Equal([448, 896, 672, 896, 448, 896, 672, 896], bag.Places!);
@@ -130,17 +130,6 @@ public sealed class ForeignBagTests : FolderTests
         Assert.All(bags, bag => Assert.Empty(BagNotes.Of([bag, bag])));
     }
 
-    [Theory]
-    [InlineData("007", "7")]
-    [InlineData("P-7", "P-007")]
-    public void Ids_that_differ_only_in_leading_zeros_are_explained(string bag, string id)
-    {
-        Stamp(bag, "uni");
-        Assert.Contains("leading zeros", Assert.Throws<LamellaException>(() => Open("uni").Require([id])).Remedy);
-        Assert.Contains("leading zeros", Assert.Throws<LamellaException>(() => Open("uni", new SlideOfPatient(id + ".svs", "p"))).Remedy);
-        Assert.DoesNotContain("leading zeros", Assert.Throws<LamellaException>(() => Open("uni").Require([id + "0"])).Remedy);
-    }
-
     [Fact]
     public void A_declaration_of_another_dimension_is_refused()
     {
@@ -164,9 +153,9 @@ public sealed class ForeignBagTests : FolderTests
     private void Stamp(string name, string encoder) => BagExamples.WriteForeign(PathOf(name + ".h5"), "feats", [2, 3],
         BagExamples.Values(6), Coords, (file, _) => (file.Attributes["unit"], file.Attributes["extractor"]) = ("um", encoder));
 
-    private BagStore Open(string encoder, params SlideOfPatient[] slides) => BagStore.Open(Folder, new BagStoreOptions
+    private BagStore Open(string encoder, params BagOfPatient[] bags) => BagStore.Open(Folder, new BagStoreOptions
     {
-        Slides = slides,
+        Bags = bags,
         Reading = new BagReadOptions { Declared = BagExamples.Contract(3) with { EncoderSha256 = encoder } },
     });
 

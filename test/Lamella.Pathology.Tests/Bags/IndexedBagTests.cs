@@ -31,7 +31,8 @@ public sealed class IndexedBagTests : IDisposable
     {
         Write("a", Array.ConvertAll(BagExamples.Values(Count * Dimension), x => (Half)x), chunkRows == 0 ? null : [chunkRows, Dimension]);
         Write("b", BagExamples.Values(Count * Dimension, start: -7));
-        var store = Open(new BagStoreOptions { Slides = [new("a", "p"), new("b", "p")], MaxTiles = maxTiles });
+        BagOfPatient[] bags = [new(Path.Combine(folder, "a.h5"), "p"), new(Path.Combine(folder, "b.h5"), "p")];
+        var store = Open(new BagStoreOptions { Bags = bags, MaxTiles = maxTiles });
         var whole = store.Load("p");
         foreach (var tiles in new int[][] { [0, 1, 3, 63, 64, 299, 300, 499], [.. Enumerable.Range(0, whole.Count)] })
         {

@@ -53,7 +53,7 @@ public sealed class NumPyBagTests : FolderTests
     {
         File.WriteAllText(PathOf(name), "");
 
-        Assert.Contains(words, new BagFolder(Folder).GetRemedy(["P1"]));
+        Assert.Contains(words, Assert.Throws<LamellaException>(() => BagStore.Open(Folder).Require(["P1"])).Remedy);
     }
 
     private string Write(byte version, string type, bool isColumnMajor, string shape)

@@ -12,11 +12,11 @@ public sealed class TorchFileTests : FolderTests
         using (var file = File.Create(PathOf("pt_files", "s1.pt")))
             TorchTensor.Write(file, Values, width: 3);
         var store = BagStore.Open(SlideStoreFolder.BagsIn(Folder),
-            new BagStoreOptions { Slides = [new("s1.svs", "p")], Reading = new BagReadOptions { Declared = BagExamples.Contract(3) } });
-        Assert.Equal(Values, store.Load("p").Features.ToArray());
-        Assert.Equal((2, BagLayout.Clam), (store.Load("p").Count, store.Headers("p")[0].Layout));
+            new BagStoreOptions { Reading = new BagReadOptions { Declared = BagExamples.Contract(3) } });
+        Assert.Equal(Values, store.Load("s1").Features.ToArray());
+        Assert.Equal((2, BagLayout.Clam), (store.Load("s1").Count, store.Headers("s1")[0].Layout));
         var tile = new float[3];
-        Assert.True(store.TryIndex("p")!.TryRead([1], tile));
+        Assert.True(store.TryIndex("s1")!.TryRead([1], tile));
         Assert.Equal(Values[3..], tile);
     }
 

@@ -12,11 +12,12 @@ public sealed class DoubtfulCellTests : CohortTests
     {
         Protocol = Protocol with { Dictionary = Protocol.Dictionary.SetItem(0, Protocol.Dictionary[0] with { Typical = typical }) };
         Write("patients.csv", "id;age;grade;relapse\na;1.276;G1;no\nb;1.500;G2;yes\n".Replace(';', separator));
-        List<string> notes = [];
 
-        Assert.Equal(value, CohortReader.ReadAll(Protocol, Map, Folder, notes)[0].Values[0]);
-        Assert.Equal(note is null ? 0 : 1, notes.Count);
-        Assert.All(notes, n => Assert.Contains(note!, n));
+        var cohort = NewCohortReader.Read(Protocol, site: default, MapReader.WithFullPaths(Map, Folder));
+
+        Assert.Equal(value, cohort.Test[0].Values[0]);
+        Assert.Equal(note is null ? 0 : 1, cohort.Notes.Length);
+        Assert.All(cohort.Notes, n => Assert.Contains(note!, n));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class NamedKindTests : SlideCohortTests
         WriteSlides("a_HE a_SOX10 b_HE c_HE d_SOX10");
         var problems = new CohortProblems(null);
         var joined = new JoinedTables(Folder, Map, problems, [], isolatesPatients: true);
-        var selection = new SlideSelection(Protocol, Map, Folder, joined);
+        var selection = new SlideSelection(Protocol, Map, joined, new ListedSlides(Folder, Map, joined).Slides);
 
         var doubts = selection.Narrow(joined.Patients, readsValues: true, problems);
 

@@ -76,13 +76,4 @@ public sealed class SavedCellTests : CohortTests
         Assert.Equal(["a", "e"], ReadAll().Keys);
         Assert.Equal([("grade not G2 or G3", 2), ("age not 18 or more", 1), ("no outcome", 1)], Read().Excluded);
     }
-
-    [Fact]
-    public void A_slide_is_found_by_the_end_of_a_path_of_windows()
-    {
-        Write("slides.csv", "slide,id\nD:\\scans\\2021\\s1.svs,a\n,a\n,b\n");
-
-        Assert.Equal([new SlideOfPatient("s1.svs", "a")],
-            SlideOwnerTable.Read(Folder, Map with { Slides = new SlideTableMap("slides.csv", "slide", "id") }));
-    }
 }

@@ -144,7 +144,9 @@ public sealed class SlideSelectionTests : SlideCohortTests
         Write("patients.csv", RowForEachSlide);
         IncludeCores();
 
-        Assert.Equal(["a2", "b1", "b2"], PredictionSlides.Select(Protocol, Map, Folder, [])!.Select(slide => slide.Slide));
+        var cohort = NewCohortReader.Read(Protocol, site: default, MapReader.WithFullPaths(Map, Folder));
+
+        Assert.Equal(["a2", "b1", "b2"], cohort.UsedSlides.Select(slide => slide.Slide));
     }
 
     [Fact]

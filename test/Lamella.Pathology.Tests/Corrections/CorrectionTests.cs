@@ -9,11 +9,10 @@ public sealed class CorrectionTests : OutlinedSlideTests
     {
         Prepare("a.tif", "b.tif");
         var before = Table;
-        var map = SlideStoreFolder.In(new SiteMap { Tables = [] }, Store);
 
         Correct("a.tif", CorrectionKind.Exclude);
         Assert.Equal(0, Extract().Made);
-        Assert.Equal(Row("b.tif").Slide, Assert.Single(SlideOwnerTable.Read("/", map)).Slide);
+        Assert.Equal([Row("b.tif").Slide], DelimitedTable.Read(Store, new TableMap("slides.csv", "patient")).DistinctCells("slide"));
 
         Correct("a.tif", CorrectionKind.Include);
         Assert.Equal(before, Table);

@@ -106,7 +106,7 @@ public sealed class FileMatchingTests : FolderTests
                 names.Add(pool[random.NextInt(pool.Length)] + tails[random.NextInt(tails.Length)] + ".h5");
             }
 
-            var files = names.Distinct().Select(NamedFile.OfBag).ToList();
+            var files = names.Distinct().Select(name => NamedFile.OfBag(".", name)).ToList();
             var whole = MatchInIsolation(ids, files);
             var fewer = MatchInIsolation([.. ids.Where(id => id != ids[0]).Append("nobody")], files);
             if (whole.Concat(fewer).Any(match => !match.Claims.IsEmpty))
@@ -125,7 +125,7 @@ public sealed class FileMatchingTests : FolderTests
     {
         string[] names = ["K4.h5", "K4_LU020.h5", "LU-020.h5"];
 
-        var found = MatchInIsolation(["K4", "LU-020"], [.. names.Select(NamedFile.OfBag)]);
+        var found = MatchInIsolation(["K4", "LU-020"], [.. names.Select(name => NamedFile.OfBag(".", name))]);
 
         Assert.Equal(["K4", "K4", "LU-020"], found.Select(match => match.Link?.Patient));
     }

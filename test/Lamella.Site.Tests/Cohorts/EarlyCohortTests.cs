@@ -69,7 +69,7 @@ public sealed class EarlyCohortTests : FolderTests
     }
 
     private static IEnumerable<string> ReadPatients(SiteCohort cohort) =>
-        CohortReader.ReadAll(EgressStudy.Protocol, cohort.ToMap(), "/").Select(patient => patient.Id);
+        NewCohortReader.Read(EgressStudy.Protocol, site: default, cohort.ToMap()).Test.Select(patient => patient.Id);
 
     private SiteCohort Add(string name) => cohorts.Add(name, PathOf("map.yaml"), Folder, null, null, DateTimeOffset.UnixEpoch);
 

@@ -56,7 +56,7 @@ internal static class ArchiveSlides
     }
 
     /// <summary>Lists name and hash of each bag.</summary>
-    public static List<string> HashBags(string store) => [.. SlideStoreFolder.ListBags(SlideStoreFolder.BagsIn(store))
+    public static List<string> HashBags(string store) => [.. BagFiles.List(SlideStoreFolder.BagsIn(store))
         .Select(file => $"{Path.GetFileName(file)} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))}")];
 
     /// <summary>Reads the rows of a store's slide table without their pseudonyms, in ordinal order.</summary>

@@ -17,8 +17,9 @@ public sealed class SiteBagsTests : IDisposable
         var contract = new FeatureContract { EncoderSha256 = "x", MicronsPerPixel = 1, TileSize = 1, Preprocessing = "x", Dimension = 1 };
         BagFile.Write(file, new FeatureBag("p", 2, new float[] { 4, 6 }, contract));
         File.WriteAllText(map, "tables: [{file: table.csv, patient: id}]\nbags: .");
-        var bags = SiteBags.Open(null, new SiteSource(MapReader.ReadOrThrow(map), map, folder),
-            new BagInput { Dimension = 1, Pool = isPooled ? [TileStatistic.Mean] : null }, 1, null);
+        var nobody = new Cohort(default, [], [], []) { Drawn = [], DrawnTests = [], Summed = [] };
+        var bags = SiteBags.Open(nobody, site: null, new SiteSource(MapReader.ReadOrThrow(map), map, folder),
+            new BagInput { Dimension = 1, Pool = isPooled ? [TileStatistic.Mean] : null }, seed: 1);
         Assert.Equal(isPooled ? 25 : 26, bags.Sum(["p"]).SumOfSquares.Single());
         File.Delete(file);
 

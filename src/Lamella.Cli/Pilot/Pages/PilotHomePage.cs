@@ -119,7 +119,8 @@ internal sealed class PilotHomePage(PilotStudy pilot)
             ? $"{ReportFormat.Metric(findings.Metric)} {ReportFormat.ValueWithInterval(headline)}, {headline.Patients:N0} patients."
             : "No figure.";
         var adjustment = cohort.ReadAdjustment()?.Describe() ?? cohort.OfferAdjustment();
-        var heatmaps = cohort.HasHeatmaps ? LinkHeatmaps(new ViewedPatients(cohort.Name, IsCohort: true), name) : [];
+        var hospitals = cohort.HasHeatmaps ? cohort.Hospitals : [];
+        var heatmaps = hospitals.SelectMany(site => LinkHeatmaps(new ViewedPatients(site, IsCohort: true), ReportFormat.Quote(site.Value)));
         return El(
             "li",
             El("span", El("b", $"{name}:"), $" {figure} {adjustment}".TrimEnd()),

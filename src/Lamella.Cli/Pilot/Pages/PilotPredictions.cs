@@ -87,6 +87,7 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
             MapFile = NewPatientMapper.MapName,
             Output = place,
             Edition = "1",
+            Tested = TestedSlidesFile.ReadAll(passport),
         };
         return job with { Slides = SlideFolders.Find(job) };
     }

@@ -71,11 +71,11 @@ internal sealed class PilotViewerSource(PilotStudy pilot, PilotPredictions predi
 
     private ViewerWork CreateWork(ViewedPatients patients)
     {
-        var cohort = patients.IsCohort ? pilot.ListCohorts().Find(known => known.Name == patients.Site) : null;
+        var cohort = patients.IsCohort ? pilot.ListCohorts().Find(known => known.Hospitals.Contains(patients.Site)) : null;
         if (patients.IsCohort && cohort is null)
             throw Problems.CreateNotFound();
 
-        var site = cohort?.Name ?? Find(patients.Site.Value);
+        var site = cohort is null ? Find(patients.Site.Value) : patients.Site;
         var results = cohort?.Explained ?? pilot.Explained;
         if (patients.Class >= results.Classes.Length)
             throw Problems.CreateNotFound();

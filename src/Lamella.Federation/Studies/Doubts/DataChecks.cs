@@ -15,5 +15,8 @@ internal static class DataChecks
     /// <summary>Are the slides of one specimen, time and stain?</summary>
     public const string SlideKinds = "slide-kinds";
 
+    /// <summary>Are new slides like those of a model's study? Only a prediction asks this, so it is not among the others.</summary>
+    public const string UnlikeSlides = "unlike-slides";
+
     public static ImmutableArray<string> All { get; } = [PatientIds, Exclusions, Bags, SlideKinds];
 }

@@ -34,8 +34,9 @@ internal sealed class PatientStamper(StudyProtocol protocol, SiteMap map, string
     private ImmutableDictionary<string, int> StampExcluded()
     {
         var undrawn = cohort.Selected.Select(patient => patient.Id).Except([.. cohort.Drawn, .. cohort.DrawnTests, .. cohort.DrawnHeldOut]);
-        return cohort.Reasons.Keys.Union(undrawn).ToImmutableDictionary(
-            id => PatientPseudonym.Of(key, id), id => Stamp(id, cohort.Reasons.GetValueOrDefault(id, ExclusionReasons.NoSet)));
+        var reasons = cohort.LeftOut.Where(other => other.Value.IsOfData).ToDictionary(other => other.Key, other => other.Value.Reason);
+        return reasons.Keys.Union(undrawn).ToImmutableDictionary(
+            id => PatientPseudonym.Of(key, id), id => Stamp(id, reasons.GetValueOrDefault(id, ExclusionReasons.NoSet)));
     }
 
     private IEnumerable<Source> ListVariables()

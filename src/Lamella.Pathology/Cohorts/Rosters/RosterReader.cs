@@ -30,7 +30,7 @@ internal sealed class RosterReader
         var joined = new JoinedTables(folder, map, problems, []);
         EligiblePatients.SelectRows(protocol, map, joined);
         if (!roster.Slides.IsEmpty)
-            listed = ListedSlides.Read(folder, map, joined);
+            listed = new ListedSlides(folder, map, joined).Slides;
         ids = joined.Patients.Union(map.Without).Union(listed.Select(slide => slide.Patient)).ToDictionary(roster.NameOf);
         var removed = roster.Patients.Where(patient => patient.Stamp is null).Select(patient => IdOf(patient.Name));
         this.map = map with { Without = [.. map.Without.Union(removed)] };
@@ -38,7 +38,7 @@ internal sealed class RosterReader
         patients = PatientValues.Read(protocol, map, joined, present, problems, []).ToDictionary(patient => patient.Id);
         problems.ThrowIfAny();
         if (!roster.Slides.IsEmpty)
-            FindSlides(unlisted: ListedSlides.ReadNamed(folder, map, table: null));
+            FindSlides(unlisted: new ListedSlides(folder, map, joined: null).Slides);
     }
 
     /// <exception cref="LamellaException">The study did not run with this seed.</exception>
@@ -83,12 +83,12 @@ internal sealed class RosterReader
         }
 
         var stamps = roster.Slides.ToLookup(slide => slide.Name, slide => slide.Stamp);
-        var owners = listed.ToLookup(slide => slide.Slide, slide => slide.Patient);
+        var owners = listed.ToLookup(slide => slide.BagFile, slide => slide.Patient);
         foreach (var slide in slides.Where(slide => slide.IsUsed))
         {
             if (!stamps[roster.NameOf(slide.Slide)].Contains(RosterWriter.StampOf(slide)))
                 yield return (slide.Patient, "a bag was replaced, and the present one is used");
-            if (!owners[slide.Slide].Contains(slide.Patient, ComposedText.Comparer))
+            if (!owners[slide.BagFile].Contains(slide.Patient, ComposedText.Comparer))
                 yield return (slide.Patient, "the table gives a slide to another patient or none, but it stays as in the study");
         }
     }
@@ -96,7 +96,10 @@ internal sealed class RosterReader
     /// <param name="unlisted">All bags by their names, because a slide stays in the study when the slide table drops it.</param>
     private void FindSlides(List<StudySlide> unlisted)
     {
-        var byName = listed.UnionBy(unlisted, slide => slide.Slide).ToDictionary(slide => roster.NameOf(slide.Slide));
+        // Rosters up to release 0.6.0 may know a slide by its cell in the slide table.
+        var byCell = listed.Select(slide => slide with { Slide = slide.Name });
+        var known = listed.Concat(unlisted).Concat(byCell).DistinctBy(slide => slide.Slide);
+        var byName = known.ToDictionary(slide => roster.NameOf(slide.Slide));
         foreach (var entry in roster.Slides)
         {
             var slide = byName.GetValueOrDefault(entry.Name);

@@ -62,10 +62,10 @@ internal sealed class SlideRows
     private bool IsNameOf(StudySlide slide, string cell)
     {
         if (!isSlideTable)
-            return KeyOf(cell, slide) == KeyOf(slide.Name, slide);
+            return SlideCell.Split(cell).Any(name => KeyOf(name, slide) == KeyOf(slide.Name, slide));
 
         // A store's table has pseudonyms. Any other has the names by which the bags were found.
-        return SlideOwnerTable.NameIn(cell) == (joined.IsStore ? slide.Slide : slide.Name);
+        return SlideCell.ListNames(cell).Contains(joined.IsStore ? slide.Slide : slide.Name);
     }
 
     private string? FindColumn(List<IGrouping<string, StudySlide>> patients)

@@ -5,27 +5,18 @@ internal sealed class SlideSelection
 {
     private readonly StudyProtocol protocol;
     private readonly SiteMap map;
-    private readonly string folder;
     private readonly JoinedTables joined;
 
     /// <summary>The rules that all rows suggest. If patients are isolated, they only give doubts.</summary>
     private readonly SlideRules overall;
 
-    /// <param name="planned">See <see cref="KnownPatients.Planned"/>.</param>
-    /// <exception cref="LamellaException">The slide table is missing or invalid.</exception>
-    public SlideSelection(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined, IReadOnlyList<FoundFile>? planned = null)
+    public SlideSelection(StudyProtocol protocol, SiteMap map, JoinedTables joined, IEnumerable<StudySlide> all)
     {
         this.protocol = protocol;
         this.map = map;
-        this.folder = folder;
         this.joined = joined;
-        if (planned is null)
-            SlideOwnerTable.Validate(folder, map, joined.SlideTable);
-        var all = planned is null ? ListedSlides.Read(folder, map, joined) : ListedSlides.Plan(folder, map, joined, planned);
         var listed = all.ToLookup(slide => slide.Patient, ComposedText.Comparer);
         var slides = joined.Patients.SelectMany(id => listed[id], (id, slide) => slide with { Patient = id }).ToList();
-        var hasPseudonyms = joined.IsStore || planned is not null;
-        slides = slides.ConvertAll(slide => slide with { FileName = hasPseudonyms ? slide.Name : slide.Slide });
         overall = new SlideRules(protocol, map, joined, slides, patient: null);
         Slides = joined.IsolatesPatients ? [.. slides.GroupBy(s => s.Patient).SelectMany(JudgeAlone)] : slides.ConvertAll(overall.Judge);
     }
@@ -51,11 +42,6 @@ internal sealed class SlideSelection
     {
         if (protocol.Stain is not null && map.Columns.TryGetValue(Stains.Column, out var mapped))
             joined.Require(mapped, "the slides' stain");
-        if (joined.IsolatesPatients)
-        {
-            IsolationChecks.CheckSlideTable(map, joined, problems);
-            IsolationChecks.CheckOwners(folder, map, joined, problems);
-        }
 
         var asked = patients.ToHashSet();
         var selected = ListUsed();

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>A slide of a cohort, and what a study does with it.</summary>
-/// <param name="Slide">Its name in the slide table; without such a table, the patient's id.</param>
+/// <param name="Slide">Its pseudonym in a store, or else its bag's name.</param>
 internal sealed record StudySlide(string Patient, string Slide, string BagFile, BagReadOptions Reading)
 {
     /// <summary>Gets the hospital's own name for a slide that a store knows by a pseudonym.</summary>

@@ -68,11 +68,8 @@ internal sealed class TableOfSlides
 
     public bool HasBag(int row) => own.Store is null ? NamesBag(own, Slides[row]) : Slides[row].Length > 0;
 
-    private static bool NamesBag(DraftTable table, string cell)
-    {
-        var name = cell[(cell.LastIndexOf('\\') + 1)..];
-        return table.BagNames.Contains(name) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(name));
-    }
+    private static bool NamesBag(DraftTable table, string cell) => SlideCell.ListNames(cell)
+        .Any(name => table.BagNames.Contains(name) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(name)));
 
     /// <summary>Gives each row the slides that it names; all those of its patient, if no column names slides.</summary>
     /// <returns>Whether a column names them.</returns>
@@ -82,7 +79,7 @@ internal sealed class TableOfSlides
         var storeNames = storeRows.ConvertAll(row => ReadStore(NameColumn, row));
         var ofPatient = storeRows.ToLookup(row => ReadStore(PatientColumn, row));
         IEnumerable<int> ListNamed(DraftColumn column, int row) =>
-            ofPatient[ids.Cells[row]].Where(stored => IsSameName(storeNames[stored], column.Cells[row]));
+            ofPatient[ids.Cells[row]].Where(stored => SlideCell.Split(column.Cells[row]).Any(name => IsSameName(storeNames[stored], name)));
 
         var withSlides = Enumerable.Range(0, ids.Cells.Length).Where(row => ofPatient.Contains(ids.Cells[row])).ToList();
         int CountPatients(IEnumerable<int> rows) => rows.DistinctBy(row => ids.Cells[row]).Count();

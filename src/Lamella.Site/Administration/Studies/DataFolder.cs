@@ -78,7 +78,7 @@ internal sealed class DataFolder
         try
         {
             return SlideStoreFolder.BagsIn(folder) is var bags && Directory.Exists(bags)
-                && (SlideStoreFolder.IsStore(folder) || SlideStoreFolder.ListBags(bags).Count > 0);
+                && (SlideStoreFolder.IsStore(folder) || BagFiles.List(bags).Count > 0);
         }
         catch (UnauthorizedAccessException)
         {
