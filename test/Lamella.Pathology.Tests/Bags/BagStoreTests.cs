@@ -39,8 +39,10 @@ public sealed class BagStoreTests : FolderTests
     [Fact]
     public void Slides_that_are_linked_to_other_ids_are_said_to_be()
     {
-        Write("s");
-        var store = BagStore.Open(Folder, new BagStoreOptions { Bags = [new(PathOf("s.h5"), "H1")] });
+        File.WriteAllText(PathOf(SlideStoreFolder.ContractName), "{}");
+        Directory.CreateDirectory(PathOf("bags"));
+        BagFile.Write(PathOf("bags", "s.h5"), BagExamples.Bag("s", 1, 3));
+        var store = BagStore.Open(PathOf("bags"), new BagStoreOptions { Bags = [new(PathOf("bags", "s.h5"), "H1")] });
 
         var fault = Assert.ThrowsCode(ErrorCodes.BagMissing, () => store.Require(Enumerable.Range(100, 20).Select(i => $"{i}")));
 

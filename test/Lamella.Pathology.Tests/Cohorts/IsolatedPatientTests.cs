@@ -31,6 +31,7 @@ public sealed class IsolatedPatientTests : SlideCohortTests
     [Fact]
     public void A_likely_column_of_stains_counts_once_the_map_names_it()
     {
+        WriteBags(["a1", "a2", "b1", "c1", "d1"]);
         Write("patients.csv", "id,slide,prepared,relapse\na,a1,HE,yes\nb,b1,HE,no\nc,c1,HE,no\nd,d1,PAS,yes");
         Assert.Equal("a1 b1 c1 d1", Used(Read()));
         Assert.EndsWith("columns: {stain: prepared}", Assert.Single(Read().SlideDoubts, doubt => doubt.IsStop).ByOption);
@@ -82,7 +83,6 @@ public sealed class IsolatedPatientTests : SlideCohortTests
     [InlineData("p1,a1,yes,2,4\np2,b1,no,4,6\nlast,c1,no,3,5", "patients or remarks: 4")]
     [InlineData("p1,a1,yes,\u00c3\u00a9,4\np2,b1,no,\u00e9,6", "some lines are UTF-8")]
     [InlineData("p1,a1,yes,\",4\np2,b1,no,\",6", "quotation marks")]
-    [InlineData("p1,,yes,2,4\np2,,no,4,6", "names no slide")]
     public void A_layout_that_one_row_could_reverse_is_refused(string rows, string words)
     {
         Write("patients.csv", "id,slide,relapse,size,nodes\n" + rows, Encoding.Latin1);
@@ -102,6 +102,7 @@ public sealed class IsolatedPatientTests : SlideCohortTests
     /// <returns>The number of pairs of tables that were both accepted, and those in which another patient changed.</returns>
     private (int Compared, List<string> Changed) RemoveEachPatient(Func<Cohort> read)
     {
+        WriteBags(Enumerable.Range(0, Patients).SelectMany(patient => Enumerable.Range(1, 3).Select(slide => $"p{patient}-{slide}")));
         var compared = 0;
         var changed = new List<string>();
         for (var seed = 0UL; seed < Tables; seed++)

@@ -83,5 +83,6 @@ public sealed class NamedKindTests : SlideCohortTests
     {
         var rows = names.Split(' ').Select(name => $"{name.Replace("HER2_", "")[0]},{name},yes");
         Write("patients.csv", string.Join('\n', rows.Prepend("id,slide,relapse")));
+        WriteBags(names.Split(' '));
     }
 }

@@ -43,6 +43,13 @@ public abstract class SlideCohortTests : CohortTests
         BagFile.Write(PathOf("store", "bags", slide + ".h5"), new FeatureBag(slide, features.Length / Dimension, features, contract));
     }
 
+    /// <summary>Gives each slide a bag of its own.</summary>
+    private protected void WriteBags(IEnumerable<string> slides)
+    {
+        foreach (var slide in slides)
+            WriteBag(slide, TilesOf(slide));
+    }
+
     private protected static string Used(Cohort cohort) => string.Join(' ', cohort.UsedSlides.Select(slide => slide.Slide));
 
     private protected static string Ids(Cohort cohort) => string.Join(' ', cohort.Patients.Select(patient => patient.Id));

@@ -12,6 +12,8 @@ public sealed class SlideSelectionTests : SlideCohortTests
         c,c1,excision,no
         """;
 
+    public SlideSelectionTests() => WriteBags(["a1", "a2", "a3", "b1", "b2", "b3", "c1"]);
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
