@@ -41,7 +41,7 @@ public static class Simulation
             throw copied;
         var differences = new SlideReview(protocol, widest.Cohorts.DistinctBy(cohort => cohort.Site)).CompareBags();
         foreach (var note in SiteNotes.Describe(models.SelectMany(m => m.Notes))
-            .Concat(models.SelectMany(m => m.Overlaps).Union(ofPolicy)).Concat(shared.ListWarnings())
+            .Concat(ofPolicy.Distinct()).Concat(shared.ListWarnings())
             .Concat(differences.Select(difference => $"Warning: {difference}"))
             .Concat(SiteDoubts.Describe(models.SelectMany(m => m.Cohorts), withRemedy: true)))
             options.Progress.WriteNote(note);

@@ -278,8 +278,9 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         SlideVerdictWriter.WriteFindings(terminal.Output, stored.Select(slide => (Path.GetFileName(slide.File), slide.Findings)));
         var summary = report.Summary;
         terminal.Say($"Slides encoded: {summary.Made:N0}; kept from earlier: {summary.Kept:N0}; refused: {summary.Refused:N0}.");
-        if (summary.Gone > 0)
-            terminal.Say($"Moved or deleted, but still in the study until you exclude them: {Readable.Counted(summary.Gone, "slide")}.");
+        var earlier = stored.Count(slide => slide is { IsForStudies: true, IsArchived: false } && !Path.Exists(slide.File));
+        if (earlier > 0)
+            terminal.Say($"The study keeps {Readable.Counted(earlier, "slide")} of earlier batches, whose files are gone.");
         if (summary.Unreachable > 0)
         {
             throw new LamellaException(ErrorCodes.SlideUnreachable, $"{Readable.Counted(summary.Unreachable, "slide")} could not be read.",

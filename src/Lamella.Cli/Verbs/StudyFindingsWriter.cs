@@ -134,7 +134,7 @@ internal static class StudyFindingsWriter
 
         // Missing values are in the table of predictors.
         var notes = cohorts.SelectMany(c => c.Notes.Except(c.Gaps), (c, text) => (c.Site, text));
-        foreach (var note in CohortOverlap.Describe([.. cohorts]).Concat(SiteNotes.Describe(notes, isVerbose))
+        foreach (var note in SiteNotes.Describe(notes, isVerbose)
             .Concat(SiteNotes.Describe(sites.SelectMany(site => site.Notes, (site, text) => (site.Site.Id, text)), isVerbose)))
             output.WriteLine(note);
         VariableTable.Write(found.Variables, cohorts, isVerbose, output);

@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Pathology;
 
-/// <summary>An open bag that NumPy saved (<c>numpy.lib.format</c>, versions 1 to 3): one array, without the tiles' positions.</summary>
+/// <summary>An open bag that NumPy saved (<c>numpy.lib.format</c>, versions 1 to 3): one array.</summary>
+/// <remarks>Some programs write a tile's level and position before its features. These columns are skipped.</remarks>
 internal sealed partial class NumPyBag : IOpenBag
 {
     /// <summary>The description of an array of numbers takes about a hundred bytes.</summary>
@@ -12,6 +13,9 @@ internal sealed partial class NumPyBag : IOpenBag
     private readonly TensorType type;
     private readonly ForeignContract stated;
     private readonly bool isColumnMajor;
+
+    /// <summary>The number of columns before the features.</summary>
+    private readonly int skipped;
 
     public NumPyBag(FileStream file, string path, BagReadOptions options)
     {
@@ -36,6 +40,8 @@ internal sealed partial class NumPyBag : IOpenBag
         if (file.Length > end)
             throw BagErrors.Unsupported(path, "contains more than one array.");
 
+        skipped = CountCoordinates(count, dimension, options.Declared?.Dimension);
+        dimension -= skipped;
         stated = ForeignContract.ReadBeside(path, dimension);
         Header = new BagHeader(path, options.PatientId ?? Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
             stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "")
@@ -51,12 +57,24 @@ internal sealed partial class NumPyBag : IOpenBag
 
     public void ReadFeatures(Span<float> into)
     {
-        if (!isColumnMajor)
+        if (!isColumnMajor && skipped == 0)
         {
             type.Read(file, into);
             return;
         }
 
+        if (!isColumnMajor)
+        {
+            for (var tile = 0; tile < Header.Count; tile++)
+            {
+                file.Position += skipped * type.Bytes;
+                type.Read(file, into.Slice(tile * Header.Dimension, Header.Dimension));
+            }
+
+            return;
+        }
+
+        file.Position += (long)skipped * Header.Count * type.Bytes;
         var column = new float[Header.Count];
         for (var feature = 0; feature < Header.Dimension; feature++)
         {
@@ -66,10 +84,45 @@ internal sealed partial class NumPyBag : IOpenBag
         }
     }
 
-    public RowIndex? TryIndex() => isColumnMajor ? null : RowIndexer.TryCreate(this, type, file);
+    public RowIndex? TryIndex() => isColumnMajor || skipped > 0 ? null : RowIndexer.TryCreate(this, type, file);
 
     public FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract) =>
         new(Header.PatientId, Header.Count, features, contract);
+
+    /// <summary>Counts the leading columns that have positions. Encoders give a multiple of four features, so these are the rest.</summary>
+    /// <param name="declared">The number of features that a map states; null for none.</param>
+    private int CountCoordinates(int count, int columns, int? declared)
+    {
+        const int FeatureStep = 4, MaxSampled = 32;
+        var extra = columns % FeatureStep;
+        if (extra < 2 || columns == extra || (declared is not null && declared != columns - extra))
+            return 0;
+
+        var rows = Enumerable.Range(0, Math.Min(count, MaxSampled)).Select(row => ReadStart(row, extra + FeatureStep)).ToList();
+        if (!rows.TrueForAll(row => row[..extra].All(float.IsInteger)))
+            return 0;
+        if (declared is not null)
+            return extra;
+
+        // Features may be counts or zeros too. But each tile has a place of its own, and an encoder gives fractions.
+        var arePlaces = rows.Count > 1 && rows.DistinctBy(row => string.Join(' ', row[..extra])).Count() == rows.Count;
+        return arePlaces && !rows.TrueForAll(row => row[extra..].All(float.IsInteger)) ? extra : 0;
+
+        float[] ReadStart(int row, int length)
+        {
+            var start = file.Position;
+            var values = new float[length];
+            for (var column = 0; column < length; column++)
+            {
+                var place = isColumnMajor ? ((long)column * count) + row : ((long)row * columns) + column;
+                file.Position = start + (place * type.Bytes);
+                type.Read(file, values.AsSpan(column, 1));
+            }
+
+            file.Position = start;
+            return values;
+        }
+    }
 
     /// <summary>Reads the text before the values, which is a dictionary in Python's notation.</summary>
     private static string ReadDescription(Stream file, string path)

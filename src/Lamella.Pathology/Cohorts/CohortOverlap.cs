@@ -1,24 +1,59 @@
 namespace Lamella.Pathology;
 
-/// <summary>Finds patients who are in the tables of two hospitals: a model could train on them at one and be tested at the other.</summary>
+/// <summary>Finds patients who are in the data of two hospitals: a model could train on them at one and be tested at the other.</summary>
 internal static class CohortOverlap
 {
-    /// <summary>Describes each pair of hospitals with patients who agree in id, values and outcome.</summary>
-    public static IEnumerable<string> Describe(IReadOnlyList<Cohort> cohorts)
+    /// <summary>Hospitals may number their patients alike, so equal rows count only below this chance.</summary>
+    private const double MaxChance = 1e-4;
+
+    public static IEnumerable<InventoryDoubt> ListDoubts(IReadOnlyList<Cohort> cohorts)
     {
-        var patients = cohorts.Select(c => c.Patients.Select(Key).ToHashSet()).ToList();
+        var rows = cohorts.Select(cohort => cohort.Patients.Where(HasValues).ToDictionary(patient => patient.Id, Describe)).ToList();
         for (var second = 1; second < cohorts.Count; second++)
         {
             for (var first = 0; first < second; first++)
             {
-                if (patients[first].Count(patients[second].Contains) is var same and > 0)
-                    yield return $"{same} patients of {cohorts[first].Site} and {cohorts[second].Site} have the same id, values and "
-                        + "outcome. If they are the same people, remove them from one table: a model may train on them at one hospital "
-                        + "and be tested on them at the other.";
+                var same = CountSame(rows[first], rows[second]);
+                if (same > 0)
+                    yield return Stop($"{cohorts[first].Site} and {cohorts[second].Site} have {Readable.Counted(same, "patient")} with the "
+                        + "same id, values and outcome.");
             }
         }
+
+        // A store keeps one scan of each glass, so a barcode that repeats within a hospital is a placeholder.
+        var slides = cohorts.SelectMany(cohort => cohort.UsedSlides, (cohort, slide) => (cohort.Site, slide.Glass));
+        var rescans = slides.Where(slide => slide.Glass.Length > 0).GroupBy(slide => slide.Glass, slide => slide.Site)
+            .Count(sites => sites.Count() > 1 && sites.Distinct().Count() == sites.Count());
+        if (rescans > 0)
+            yield return Stop($"Several hospitals have a slide with the same barcode in slides.csv ({Readable.Counted(rescans, "barcode")}).");
     }
 
-    private static string Key(CohortPatient patient) =>
-        $"{patient.Id}|{patient.OutcomeValue}|{patient.OutcomeTime}|{string.Join('|', patient.Values)}";
+    /// <summary>Two lists that are sorted by a class agree in it, so a class alone tells nothing.</summary>
+    private static bool HasValues(CohortPatient patient) => patient.OutcomeTime > 0 || patient.Values.Any(double.IsFinite);
+
+    private static string Describe(CohortPatient patient) =>
+        $"{patient.OutcomeValue}|{patient.OutcomeTime}|{string.Join('|', patient.Values)}";
+
+    /// <summary>Counts the ids that have the same row in both tables; 0 if chance can explain them.</summary>
+    private static int CountSame(Dictionary<string, string> first, Dictionary<string, string> second)
+    {
+        var shared = first.Keys.Where(second.ContainsKey).ToList();
+        var same = shared.Count(id => first[id] == second[id]);
+        if (same == 0)
+            return 0;
+
+        // Any two rows are equal with the chance p. That k of n pairs are equal has at most the chance (n choose k) p^k.
+        var counts = second.Values.CountBy(row => row).ToDictionary();
+        var p = first.Values.Sum(row => (double)counts.GetValueOrDefault(row)) / first.Count / second.Count;
+        var logChance = Enumerable.Range(0, same).Sum(k => Math.Log(p * (shared.Count - k) / (k + 1)));
+        return logChance < Math.Log(MaxChance) ? same : 0;
+    }
+
+    private static InventoryDoubt Stop(string finding) =>
+        new($"{finding} If these are the same people, a model is tested on those whom it has seen.", IsStop: true)
+        {
+            Check = DataChecks.PatientIds,
+            ByOption = "If so, remove them from one hospital's rows.",
+            ForReport = "Some patients may be in the data of two hospitals. If so, the figures are too good.",
+        };
 }

@@ -53,6 +53,7 @@ internal sealed class Extractor : IDisposable
         try
         {
             Run(job, preparer.Order(folder.Slides).Select(preparer.Prepare), committer.Commit, tally, stop);
+            DeletedSlides.Update(store.Catalogue, job.SlideFolder, followsFolder: job.SkipsUnlinked);
         }
         finally
         {

@@ -37,6 +37,8 @@ internal static class StoredFiles
             return null;
         if (row.Has(FindingCodes.Excluded))
             return InventoryReasons.Excluded;
+        if (row.Has(FindingCodes.Deleted))
+            return "deleted from the folder";
 
         var cause = row.Findings.FirstOrDefault(finding => finding.Verdict == SlideVerdict.Refused)
             ?? row.Findings.LastOrDefault(SlideComparison.IsOwn);

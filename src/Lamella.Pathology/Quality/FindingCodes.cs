@@ -111,6 +111,9 @@ internal static class FindingCodes
     /// <summary>A pathologist has excluded the slide. It keeps its bag.</summary>
     public const string ExcludedByHand = "excluded-by-hand";
 
+    /// <summary>The file was deleted from the folder that the store follows. It keeps its bag.</summary>
+    public const string Deleted = "deleted";
+
     /// <summary>More tiles and features than a bag can contain.</summary>
     public const string TooManyTiles = "too-many-tiles";
 

@@ -20,7 +20,7 @@ internal static class SlideComparison
     }
 
     /// <summary>Gets whether such a finding keeps a slide out of studies.</summary>
-    public static bool LeavesOut(SlideRecord slide) => slide.Has(FindingCodes.ExcludedByHand)
+    public static bool LeavesOut(SlideRecord slide) => slide.Has(FindingCodes.ExcludedByHand) || slide.Has(FindingCodes.Deleted)
         || slide.Has(FindingCodes.Rescan) || (slide.Has(FindingCodes.OtherPatient) && !PatientIdCheck.IsConfirmed(slide));
 
     public static bool IsOwn(Finding finding) =>

@@ -28,6 +28,10 @@ internal sealed class SlideException(string code, string finding, string message
     internal static SlideException OnlyPhotos() => new(ErrorCodes.SlideFormatUnsupported, FindingCodes.LabelPicture,
         "Its metadata name only photos of the label or the whole slide.", "Export the scanned images, too.");
 
+    internal static SlideException NoClearTissue() => new(ErrorCodes.SlideFormatUnsupported, FindingCodes.LabelPicture,
+        "The file has several unnamed images, and none clearly shows stained tissue, so each may be a photo of the label.",
+        "Export the scanned image as a file of its own.");
+
     internal static SlideException NotPermitted(Exception? inner = null) =>
         new(ErrorCodes.SlideUnreachable, FindingCodes.NotPermitted, "This user has no permission to read the file.",
             "Give read permission to the user that runs Lamella.", inner);

@@ -30,9 +30,6 @@ internal sealed class SimulatedModel
     /// <summary>Gets the sites' cohorts under each seed.</summary>
     public IEnumerable<Cohort> Cohorts => data.Values.SelectMany(d => d.Sites).Select(s => s.Cohort);
 
-    /// <summary>Gets a note for patients whom several hospitals have.</summary>
-    public IEnumerable<string> Overlaps => CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]);
-
     public Inventory TakeInventory() => data.Values.First().TakeInventory(study);
 
     /// <summary>Loads the same patients for another model, under the lowest seed.</summary>

@@ -24,6 +24,16 @@ internal static class BagCheck
         }
 
         var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile).ToList();
+        if (BagNotes.FindEmbeddings([.. slides.Select(slide => slide.ReadSignature().Header).OfType<BagHeader>()]) is { } mixture)
+        {
+            yield return new InventoryDoubt(mixture, IsStop: true)
+            {
+                Check = DataChecks.Bags,
+                ForReport = "Some slides have one vector, and the others one for each tile. The model may have learned this difference.",
+                ByOption = "Keep slide embeddings and tile features in separate folders.",
+            };
+        }
+
         var profiles = AllCores.Select(slides, slide => slide.ReadSignature().Profile);
         var bags = slides.Zip(profiles).Where(pair => pair.Second is { Magnitude: > 0 }).Select(pair => new Bag(pair.First, pair.Second!));
         if (FindOtherScale([.. bags.OrderBy(bag => bag.Size)]) is { } other)

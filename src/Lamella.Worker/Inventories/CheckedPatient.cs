@@ -5,4 +5,8 @@ namespace Lamella.Worker;
 /// <param name="Outcome">Her class, event or number; null if unknown.</param>
 /// <param name="File">The path of her first slide; null without one.</param>
 /// <param name="ReadCell">Reads her cell of a column; empty if she has none.</param>
-internal sealed record CheckedPatient(string Id, string Hospital, string? Outcome, string? File, Func<string, string> ReadCell);
+internal sealed record CheckedPatient(string Id, string Hospital, string? Outcome, string? File, Func<string, string> ReadCell)
+{
+    /// <summary>Gets the mean features of her first slide; null if the bags are not read.</summary>
+    public float[]? Features { get; init; }
+}

@@ -9,6 +9,9 @@ internal enum GroupingKind
     /// <summary>A column of words, or of numbers that are written like ids.</summary>
     Code,
 
+    /// <summary>The start of names that go on to count a person's slides, or a barcode's part for the person.</summary>
+    Counted,
+
     /// <summary>A part of the ids, or of the files' paths.</summary>
     Name,
 
@@ -121,6 +124,36 @@ internal sealed class Grouping
 
         // Any of the groups could have been those that agree.
         return tested == 0 ? null : ((double)agreeing / tested, evidence - Hypergeometric.LogChoose(tested, agreeing));
+    }
+
+    /// <summary>Measures how far apart the features within the groups are, as a share of the variance between any two patients.</summary>
+    /// <param name="features">Each patient's mean features; null if unknown.</param>
+    /// <returns>Null if too few pairs have features.</returns>
+    public double? MeasureSpread(float[]?[] features)
+    {
+        const int MinPairs = 8, MinDimension = 4;
+        var known = features.OfType<float[]>().ToList();
+        var groups = Groups.Select(group => group.Select(i => features[i]).OfType<float[]>().ToList()).Where(own => own.Count > 1).ToList();
+        var pairs = groups.Sum(own => own.Count - 1);
+        if (pairs < MinPairs || known[0].Length < MinDimension || known.Exists(row => row.Length != known[0].Length))
+            return null;
+
+        // One minus the intraclass correlation, averaged over the features that vary.
+        var shares = new List<double>();
+        for (var feature = 0; feature < known[0].Length; feature++)
+        {
+            var total = SumSquares(known, feature) / (known.Count - 1);
+            if (total > 0)
+                shares.Add(groups.Sum(own => SumSquares(own, feature)) / pairs / total);
+        }
+
+        return shares.Count < MinDimension ? null : shares.Average();
+    }
+
+    private static double SumSquares(List<float[]> rows, int feature)
+    {
+        var mean = rows.Average(row => (double)row[feature]);
+        return rows.Sum(row => (row[feature] - mean) * (row[feature] - mean));
     }
 
     private static double PlaceOf(string value) => DateCell.IsWritten(value) ? DateCell.Parse(value, "") : NumberCell.Parse(value, '.');

@@ -43,6 +43,12 @@ internal static class Groupings
 
     public static IEnumerable<Grouping> OfNamesAndIds(IReadOnlyList<CheckedPatient> patients)
     {
+        foreach (var starts in CountedNames.ListStarts([.. patients.Select(patient => patient.Id)], areIds: true))
+            yield return new Grouping(OfIds, GroupingKind.Counted, patients, starts);
+        var stems = patients.Select(patient => patient.File is null ? patient.Id : SlidePaths.StemOf(patient.File)).ToList();
+        foreach (var starts in CountedNames.ListStarts(stems, areIds: false))
+            yield return new Grouping(OfNames, GroupingKind.Counted, patients, starts);
+
         var ids = patients.Select(patient => new NameParts(patient.Id).Key.Split('-')).ToList();
         yield return new Grouping(OfSpelling, GroupingKind.Name, patients, [.. ids.Select(parts => Join(parts, 0, parts.Length))]);
         yield return new Grouping(OfIds, GroupingKind.Name, patients, JoinWithBareIds(ids));
@@ -56,6 +62,14 @@ internal static class Groupings
             // The numbers of blocks and visits repeat. Before an end that is new for most ids, a project's code may stand as well.
             var ends = ids.Select(parts => Join(parts, parts.Length - cut, cut)).Distinct().Count();
             yield return new Grouping(OfIds, 2 * ends > ids.Count ? GroupingKind.Common : GroupingKind.Name, patients, starts);
+        }
+
+        // An end such as a UUID has any number of parts, so long ids are cut from their start too.
+        var longest = ids.Select(parts => parts.Length).DefaultIfEmpty().Max();
+        for (var count = 1; count < Math.Min(2 * MaxParts, longest - MaxParts); count++)
+        {
+            if (JoinStarts(ids, _ => count) is { } starts)
+                yield return new Grouping(OfIds, GroupingKind.Name, patients, starts);
         }
 
         var rests = patients.Select(patient => patient.File is null ? null : RemoveId(patient.File, patient.Id)).ToList();

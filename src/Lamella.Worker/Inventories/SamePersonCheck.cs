@@ -1,10 +1,13 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Worker;
 
 /// <summary>
-/// Asks whether each id is one person. If another column, or a part of the names, joins the ids in small groups whose outcomes agree,
-/// the ids probably number cases or slides. A model is then tested on people whom it has seen.
+/// Asks whether each id is one person. If another column, or a part of the names, joins the ids in small groups, the ids may number
+/// cases or slides. The form of the names shows that, or outcomes, ages or features that agree within the groups. A model is then
+/// tested on people whom it has seen.
 /// </summary>
-internal sealed class SamePersonCheck
+internal sealed partial class SamePersonCheck
 {
     /// <summary>So many further columns are compared within the groups.</summary>
     private const int MaxTraits = 50;
@@ -15,6 +18,9 @@ internal sealed class SamePersonCheck
     /// <summary>Where only a common part joins more ids than this on average, they are a project's and not a person's.</summary>
     private const int MaxMeanIds = 4;
 
+    /// <summary>Slides of one hospital resemble each other too, but keep far more of the variance than this.</summary>
+    private const double MaxSpreadOfPerson = 0.4;
+
     /// <summary>The evidence of chances of 1 in 20, 1 in 100 and 1 in 10,000 (<see cref="Grouping.MeasureAgreement"/>).</summary>
     private static readonly double Some = Math.Log(20), Good = Math.Log(100), Strong = Math.Log(10_000);
 
@@ -24,8 +30,11 @@ internal sealed class SamePersonCheck
     /// <summary>Null where the outcome is unknown.</summary>
     private readonly string?[]? outcomes;
 
+    private readonly float[]?[] features;
+
     private SamePersonCheck(IReadOnlyList<CheckedPatient> patients, IEnumerable<string> columns)
     {
+        features = [.. patients.Select(patient => patient.Features)];
         outcomes = patients.Any(patient => patient.Outcome is not null) ? [.. patients.Select(patient => patient.Outcome)] : null;
         foreach (var column in columns)
         {
@@ -67,10 +76,29 @@ internal sealed class SamePersonCheck
 
     private Sign Judge(Grouping grouping)
     {
-        if (outcomes is null)
-            return JudgeWithoutOutcome(grouping);
+        var sign = outcomes is null ? JudgeWithoutOutcome(grouping) : JudgeByOutcome(grouping, outcomes);
+        if (sign == Sign.Clear)
+            return sign;
 
-        var (share, evidence) = grouping.MeasureAgreement(outcomes) ?? (0, 0);
+        // A person's outcomes may differ between her slides, but not her sex or age.
+        var personal = traits.Where(trait => Personal().IsMatch(ColumnName.ToWords(trait.Column)) && trait.Column != grouping.Source)
+            .Select(trait => grouping.MeasureAgreement(trait.Values)).Where(found => found is not null).Select(found => found!.Value)
+            .ToList();
+        var agrees = personal.TrueForAll(found => found.Share >= Grouping.MinAgreeing);
+        if (grouping.Kind is GroupingKind.Counted or GroupingKind.Named && agrees)
+            return Sign.Clear;
+
+        var isOfNames = grouping.Kind is GroupingKind.Counted or GroupingKind.Name;
+        if (isOfNames && agrees && personal.Exists(found => found.Evidence - Math.Log(groupings.Count) >= Strong))
+            return Sign.Clear;
+
+        var isSuspect = isOfNames || sign == Sign.Weak;
+        return isSuspect && grouping.MeasureSpread(features) <= MaxSpreadOfPerson ? Sign.Clear : sign;
+    }
+
+    private Sign JudgeByOutcome(Grouping grouping, string?[] known)
+    {
+        var (share, evidence) = grouping.MeasureAgreement(known) ?? (0, 0);
         var agrees = share >= Grouping.MinAgreeing;
         if (grouping.Kind == GroupingKind.Named)
         {
@@ -134,7 +162,7 @@ internal sealed class SamePersonCheck
 
     private InventoryDoubt Describe(string idColumn, Grouping grouping, bool isStop)
     {
-        var column = grouping.Kind is GroupingKind.Name or GroupingKind.Common ? null : grouping.Source;
+        var column = grouping.Kind is GroupingKind.Counted or GroupingKind.Name or GroupingKind.Common ? null : grouping.Source;
         var source = column is null ? grouping.Source : $"column '{column}'";
         var ids = grouping.Groups.Sum(group => group.Count);
         var agrees = outcomes is not null && grouping.MeasureAgreement(outcomes)?.Share >= Grouping.MinAgreeing;
@@ -159,4 +187,7 @@ internal sealed class SamePersonCheck
             ByMap = $"If '{column}' names the people, choose it as the patient's column in the site's map, and in the slides' extraction.",
         };
     }
+
+    [GeneratedRegex(@"\b(age|sex|gender|birth\w*|born|dob|alter|geschlecht|geburts\w*)\b")]
+    private static partial Regex Personal();
 }

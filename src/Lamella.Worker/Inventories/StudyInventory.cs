@@ -37,7 +37,9 @@ internal sealed class StudyInventory
         var doubts = ListFileDoubts(files);
         doubts.AddRange((extraction?.Doubts ?? []).Where(doubt => doubt is { Check: null, IsStop: false }));
         doubts.AddRange(ListMissingSlides());
-        doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map)).SelectMany(CheckIds));
+        doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map))
+            .SelectMany(sharing => CheckIds(sharing, readsBags)));
+        doubts.AddRange(CohortOverlap.ListDoubts(sites.ConvertAll(site => site.Cohort)));
         doubts.AddRange(new ExclusionCheck(protocol, sites).ListDoubts());
         if (readsBags)
             doubts.AddRange(BagCheck.ListDoubts(sites.ConvertAll(site => site.Cohort)));
@@ -123,18 +125,19 @@ internal sealed class StudyInventory
     }
 
     /// <param name="sharing">The hospitals that read one table.</param>
-    private IEnumerable<InventoryDoubt> CheckIds(IEnumerable<InventoriedSite> sharing)
+    private IEnumerable<InventoryDoubt> CheckIds(IEnumerable<InventoriedSite> sharing, bool readsBags)
     {
         var first = sharing.First();
         var map = first.Source.Map;
         var ofOutcome = protocol.Task.OutcomeVariables.SelectMany(name => VariableReader.SourceOf(map, name).To);
         var columns = first.ListColumns().Except(ofOutcome, StringComparer.OrdinalIgnoreCase);
-        if (SamePersonCheck.Find(map.Tables[0].Patient, [.. sharing.SelectMany(ListChecked)], columns) is { } doubt)
+        if (SamePersonCheck.Find(map.Tables[0].Patient, [.. sharing.SelectMany(site => ListChecked(site, readsBags))], columns) is { } doubt)
             yield return doubt;
     }
 
-    private IEnumerable<CheckedPatient> ListChecked(InventoriedSite site)
+    private IEnumerable<CheckedPatient> ListChecked(InventoriedSite site, bool readsBags)
     {
+        var slides = site.Cohort.UsedSlides.Where(_ => readsBags).ToLookup(slide => slide.Patient);
         var files = site.Files.Where(file => file.IsUsedSlide).ToLookup(file => file.Patient, file => file.Path);
         var table = site.Tables.Tables[0];
         foreach (var patient in site.Places.Patients.OrderBy(patient => site.Tables.AllRowsOf(table, patient.Id)[0].Line))
@@ -142,7 +145,10 @@ internal sealed class StudyInventory
             var id = patient.Id;
             var outcome = CohortInventory.NameOutcome(protocol.Task, patient.OutcomeValue);
             var file = files[id].FirstOrDefault();
-            yield return new CheckedPatient(id, site.Cohort.Site.Value, outcome, file, name => site.ReadCell(id, name));
+            yield return new CheckedPatient(id, site.Cohort.Site.Value, outcome, file, name => site.ReadCell(id, name))
+            {
+                Features = slides[id].FirstOrDefault()?.ReadSignature().Profile is { Fault: null } profile ? profile.Mean : null,
+            };
         }
     }
 }

@@ -123,10 +123,10 @@ public sealed class ForeignBagTests : FolderTests
         BagExamples.WriteForeign(PathOf("b.h5"), "features", [3], BagExamples.Values(3), Coords);
         BagHeader[] bags = [BagFile.ReadHeader(PathOf("a.h5")), BagFile.ReadHeader(PathOf("b.h5"))];
 
-        Assert.DoesNotContain(BagNotes.Of([bags[0] with { Count = 3 }, bags[1]]), note => note.Contains("one vector"));
+        Assert.Null(BagNotes.FindEmbeddings([bags[0] with { Count = 3 }, bags[1]]));
         bags[0] = bags[0] with { Count = 3000 };
-        Assert.Collection(BagNotes.Of(bags), note => Assert.StartsWith("1 of 2 bags, such as 'b.h5', has one vector", note),
-            note => Assert.Contains("others name uni", note));
+        Assert.StartsWith("1 of 2 bags, such as 'b.h5', has one vector", BagNotes.FindEmbeddings(bags));
+        Assert.Contains("others name uni", Assert.Single(BagNotes.Of(bags)));
         Assert.All(bags, bag => Assert.Empty(BagNotes.Of([bag, bag])));
     }
 

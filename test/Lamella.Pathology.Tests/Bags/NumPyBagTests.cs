@@ -56,15 +56,37 @@ public sealed class NumPyBagTests : FolderTests
         Assert.Contains(words, Assert.Throws<LamellaException>(() => BagStore.Open(Folder).Require(["P1"])).Remedy);
     }
 
-    private string Write(byte version, string type, bool isColumnMajor, string shape)
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Leading_coordinates_are_no_features_unless_a_map_counts_them(bool isColumnMajor)
+    {
+        float[][] tiles = [[16, 7, 9, 0.5f, 1, 2, 3], [16, 8, 9, 4.5f, 5, 6, 7]];
+        var byColumn = tiles[0].Zip(tiles[1], (first, second) => new[] { first, second });
+        var file = Write(1, "<f4", isColumnMajor, "2, 7", [.. (isColumnMajor ? byColumn : tiles).SelectMany(values => values)]);
+
+        Assert.Equal(4, BagFile.ReadProposedContract(file).Dimension);
+        Assert.Equal([0.5f, 1, 2, 3, 4.5f, 5, 6, 7], BagFile.Read(file, new() { Declared = BagExamples.Contract(4) }).Features.ToArray());
+        Assert.Equal(7, BagFile.Read(file, new() { Declared = BagExamples.Contract(7) }).Dimension);
+    }
+
+    [Fact]
+    public void Leading_zeros_are_features()
+    {
+        var file = Write(1, "<f4", isColumnMajor: false, "2, 6", [0, 0, 0.5f, 1, 2, 3, 0, 0, 4.5f, 5, 6, 7]);
+
+        Assert.Equal(6, BagFile.ReadHeader(file).Dimension);
+    }
+
+    private string Write(byte version, string type, bool isColumnMajor, string shape, float[]? numbers = null)
     {
         var header = Encoding.ASCII.GetBytes($"{{'descr': '{type}', 'fortran_order': {isColumnMajor}, 'shape': ({shape}), }}  \n");
         var length = BitConverter.GetBytes(header.Length).Take(version == 1 ? 2 : 4);
-        var values = Enumerable.Range(1, 6).SelectMany(value => type switch
+        var values = (numbers ?? [1, 2, 3, 4, 5, 6]).SelectMany(value => type switch
         {
             "<f2" => BitConverter.GetBytes((Half)value),
             "<f8" => BitConverter.GetBytes((double)value),
-            _ => BitConverter.GetBytes((float)value),
+            _ => BitConverter.GetBytes(value),
         });
         File.WriteAllBytes(PathOf("P1.npy"), [0x93, .. "NUMPY"u8, version, 0, .. length, .. header, .. values]);
         return PathOf("P1.npy");

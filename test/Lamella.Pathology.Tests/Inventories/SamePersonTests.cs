@@ -86,6 +86,73 @@ public sealed class SamePersonTests
         Assert.Contains(source, doubt!.Words);
     }
 
+    [Theory]
+    [InlineData("patient_{0:000}_node_{1}")]
+    [InlineData("S21-{0:0000}-{2}")]
+    [InlineData("K{0:000}{2}")]
+    [InlineData("P{0:000}-0{1}")]
+    [InlineData("{0:000}_slide_0{1}_HE")]
+    [InlineData("TCGA-ZZ-{0:0000}-01Z-00-DX{1}.{3:X8}-A1B2-C3D4-E5F6-1A2B3C4D5E6F")]
+    public void Ids_that_count_a_persons_slides_stop_whatever_the_outcomes(string format)
+    {
+        var patients = Repeat((person, visit) =>
+        {
+            var id = string.Format(null, format, person, visit + 1, (char)('A' + visit), (person * 7919) + visit);
+            return new(id, "", $"{(person + visit) % 2}", File: null, _ => "");
+        });
+
+        Assert.True(SamePersonCheck.Find("case", patients, [])?.IsStop);
+        Assert.True(SamePersonCheck.Find("case", patients.ConvertAll(patient => patient with { Outcome = null }), [])?.IsStop);
+    }
+
+    [Theory]
+    [InlineData("{0:00}-00{1}")]
+    [InlineData("H{0:00}-P{1}")]
+    [InlineData("site_{0:00}_patient_{1}")]
+    [InlineData("TMA{0:00}_A{1}")]
+    [InlineData("20{0:00}-{1}")]
+    public void Ids_that_count_the_patients_of_a_hospital_do_not(string format)
+    {
+        var patients = Repeat((place, patient) =>
+            new(string.Format(null, format, place, patient + 1), "", $"{(place + patient) % 2}", File: null, _ => ""));
+
+        Assert.Null(SamePersonCheck.Find("case", patients, []));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Ages_or_features_decide_where_the_form_of_the_ids_cannot(bool isOnePerson)
+    {
+        var patients = Repeat((start, end) =>
+        {
+            var person = isOnePerson ? start : (3 * start) + end;
+            var random = new RandomStream(1, "", "features", (ulong)person);
+            return new($"{start + 100}-0{end}", "", $"{(start + end) % 2}", File: null, _ => $"{30 + (person * 7 % 41)}")
+            {
+                Features = [.. Enumerable.Range(0, 8).Select(_ => (float)random.NextGaussian() + (0.1f * end))],
+            };
+        });
+        var withoutFeatures = patients.ConvertAll(patient => patient with { Features = null });
+
+        Assert.Equal(isOnePerson, SamePersonCheck.Find("case", patients, []) is { IsStop: true });
+        Assert.Equal(isOnePerson, SamePersonCheck.Find("case", withoutFeatures, ["age"]) is { IsStop: true });
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public void Two_hospitals_with_the_same_rows_stop_but_not_with_the_same_numbers(int shift, int stops)
+    {
+        Cohort Create(string site, int first)
+        {
+            var patients = Enumerable.Range(0, People).Select(i => new CohortPatient($"{i}", [40 + ((i + first) % 23)], i % 2));
+            return new Cohort(new SiteId(site), [.. patients], [], []) { Drawn = [], DrawnTests = [], Summed = [] };
+        }
+
+        Assert.Equal(stops, CohortOverlap.ListDoubts([Create("north", 0), Create("south", shift)]).Count(doubt => doubt.IsStop));
+    }
+
     [Fact]
     public void A_few_repeated_people_are_found_by_a_usual_name_and_their_age()
     {

@@ -9,13 +9,12 @@ internal sealed class SharedSlides
     private const int MaxNamed = 10;
 
     private readonly StudyProtocol protocol;
-    private readonly List<(SiteId Site, StudySlide Slide)> slides;
     private readonly List<List<(SiteId Site, StudySlide Slide)>> copies;
 
     public SharedSlides(StudyProtocol protocol, IEnumerable<Cohort> cohorts)
     {
         this.protocol = protocol;
-        slides = [.. cohorts.SelectMany(cohort => cohort.UsedSlides, (cohort, slide) => (cohort.Site, slide))];
+        var slides = cohorts.SelectMany(cohort => cohort.UsedSlides, (cohort, slide) => (cohort.Site, Slide: slide)).ToList();
         copies = SlideCopies.Find(slides, item => item.Slide);
     }
 
@@ -43,15 +42,6 @@ internal sealed class SharedSlides
         {
             yield return $"Warning: the study has identical copies of {Readable.Counted(copies.Count, "slide")}, so its results may be "
                 + $"too good. To count each slide once, add to the protocol: stain: {Stains.Any}";
-        }
-
-        // A store keeps one scan of each glass, so a barcode that repeats within a hospital is a placeholder.
-        var rescans = slides.Where(item => item.Slide.Glass.Length > 0).GroupBy(item => item.Slide.Glass)
-            .Count(same => same.Count() > 1 && same.DistinctBy(item => item.Site).Count() == same.Count());
-        if (rescans > 0)
-        {
-            yield return $"Warning: several hospitals have a slide with the same barcode ({Readable.Counted(rescans, "barcode")}). If "
-                + "it is the same glass, remove its patient from one hospital's rows. The barcodes are in each store's slides.csv.";
         }
     }
 }

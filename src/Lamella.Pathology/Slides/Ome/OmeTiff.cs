@@ -65,7 +65,8 @@ internal static class OmeTiff
     {
         // Some converters state the resolution of the scenes for photos, too, but store those without tiles or without a pyramid.
         var finest = images.Min(i => i.Image.Resolution?.Mean);
-        var main = images.Where(i => finest is null || HasResolution(i)).MaxBy(i => (i.First.IsTiled, i.First.Pixels))!;
+        var candidates = images.Where(i => finest is null || HasResolution(i)).OrderByDescending(i => (i.First.IsTiled, i.First.Pixels));
+        var main = candidates.FirstOrDefault(i => images.Count == 1 || ShowsTissue(i) || IsOnlyImage(i)) ?? throw SlideException.NoClearTissue();
         var (cache, scenes, leftOut) = (new TileCache(), new List<ISlide>(), 0);
         OmePages? last = null;
         foreach (var (index, image) in images.Index())
@@ -96,9 +97,14 @@ internal static class OmeTiff
 
         bool HasResolution(OmePages image) => image.Image.Resolution?.Mean <= finest * MaxResolutionRatio;
 
+        bool IsOnlyImage(OmePages image) => images.TrueForAll(other => other == image || IsCopy(other, image));
+
         bool IsLikeMain(OmePages image, OmePages? next) => image.First.IsTiled == main.First.IsTiled
-            && (!image.First.LooksLikePhotoBeside(main.First) || (next is not null && image.First.IsDecodable && IsCopy(next, image)));
+            && (!image.First.LooksLikePhotoBeside(main.First) || (next is not null && image.First.IsDecodable && IsCopy(next, image)))
+            && ShowsTissue(image);
     }
+
+    private static bool ShowsTissue(OmePages image) => TissueLook.IsTissue(image.First, () => image.OpenLevels(isAlone: false));
 
     /// <summary>Returns true if an image is a level of the one before: some converters list each level as an image.</summary>
     private static bool IsCopy(OmePages image, OmePages finer) => image.First.IsSmallerCopyOf(finer.First) && image.First.IsDecodable

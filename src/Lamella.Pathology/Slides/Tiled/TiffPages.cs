@@ -21,7 +21,8 @@ internal sealed record TiffPages(IReadOnlyList<TiffImage> Main, IReadOnlyList<Ti
         var rest = all.Except(photos).ToList();
         var whole = rest.FindAll(page => page == all[0] || !page.IsReduced);
         var largest = whole.MaxBy(page => page.Pixels) ?? throw SlideException.OnlyPhotos();
-        var first = whole.First(page => !page.LooksLikePhotoBeside(largest) || rest.Exists(p => p.IsReduced && p.IsSmallerCopyOf(page)));
+        var large = whole.FindAll(page => !page.LooksLikePhotoBeside(largest) || rest.Exists(p => p.IsReduced && p.IsSmallerCopyOf(page)));
+        var first = ChooseTissue(file, whole, large);
         var channels = first.Samples == 1 ? Math.Min(whole.Count - whole.IndexOf(first), ImageJ.CountChannels(first.Description)) : 1;
         List<TiffImage> main = [.. OmeChannels.Choose([], channels).Select(whole.SkipWhile(page => page != first).ElementAt)];
         var (copies, others, last) = (new List<TiffImage>(), new List<TiffImage>(), first);
@@ -38,6 +39,21 @@ internal sealed record TiffPages(IReadOnlyList<TiffImage> Main, IReadOnlyList<Ti
             photos.ConvertAll(page => PictureNames.FindLabelWord(page.Description)!),
             photos.Count(page => !PictureNames.NamesPhoto(page.Description)),
             first == all[0] && !photos.Exists(page => page is { IsTiled: true, IsReduced: true }));
+    }
+
+    /// <summary>Chooses the first page that shows tissue. Grey pages may be channels, and a page with only its copies has no rival.</summary>
+    /// <param name="whole">The pages that are not marked as photos or copies.</param>
+    /// <param name="large">Those of them that their size does not show to be photos.</param>
+    private static TiffImage ChooseTissue(TiffFile file, List<TiffImage> whole, List<TiffImage> large)
+    {
+        var first = large[0];
+        if (whole.Count == 1 || whole.TrueForAll(page => page.Samples == 1) || ShowsTissue(first))
+            return first;
+        if (whole.TrueForAll(page => page == first || IsCopy(file, page, first)))
+            return first;
+        return large.Skip(1).Union(whole).FirstOrDefault(ShowsTissue) ?? throw SlideException.NoClearTissue();
+
+        bool ShowsTissue(TiffImage page) => TissueLook.IsTissue(page, () => [new TiffLevel(file, [page])]);
     }
 
     /// <summary>

@@ -51,12 +51,43 @@ public sealed class OmeSceneTests : ExtractionTests
         if (isOme)
             WriteOme(SlideOf(Name), Describe("", Label, ""), Label);
         else
-            Write(SlideOf(Name), "", Label, Tissue);
+            Write(SlideOf(Name), "", Label);
 
         Extract(job => job with { MicronsPerPixel = option });
 
         using var store = SlideStore.OpenForReading(Store);
         Assert.Equal([store.OverviewOf(Row(Name).Slide, isPrivate: true)], Directory.GetFiles(Store, "*.jpg", SearchOption.AllDirectories));
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void A_large_unnamed_label_with_the_scans_resolution_is_never_read(bool isOme, bool isFirst)
+    {
+        int[] pink = [245, 170, 200];
+        var printed = new TiffPage(Side + 100, Side, (x, y, colour) => y % 200 < 60 && x % 40 < 14 ? 25 : pink[colour]);
+        TiffPage[] pages = isFirst ? [printed, Tissue] : [Tissue, printed];
+        if (isOme)
+            WriteOme(SlideOf(Name), Describe("", pages[0]) + Describe("", pages[1]), pages);
+        else
+            Write(SlideOf(Name), "", pages);
+
+        using var slide = SlideOpener.Open(SlideOf(Name));
+
+        Assert.Equal(Expect(Tissue), Read(slide));
+        Assert.Equal(1, slide.Info.LeftOutImageCount);
+    }
+
+    [Fact]
+    public void A_file_whose_unnamed_images_all_look_like_labels_is_refused_without_a_picture()
+    {
+        WriteOme(SlideOf(Name), Describe("", Label) + Describe("", Label), Label, Label);
+
+        Extract();
+
+        Assert.Equal(FindingCodes.LabelPicture, Assert.Single(Row(Name).Findings).Code);
+        Assert.Empty(Directory.GetFiles(Store, "*.jpg", SearchOption.AllDirectories));
     }
 
     [Fact]
