@@ -33,7 +33,7 @@ public static class Simulation
         var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
         study = NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study;
         protocol = study.Protocol;
-        var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
+        var models = LoadModels(study, seeds, options);
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
         var widest = SimulatedReports.FindWidest(models);
         var shared = new SharedSlides(protocol, widest.Cohorts.DistinctBy(cohort => cohort.Site));
@@ -117,6 +117,20 @@ public static class Simulation
         }
 
         string PlaceOf(StudyProtocol model) => SimulatedReports.PlaceOf(protocol, model);
+    }
+
+    /// <summary>Loads each model's data. A study that has begun keeps its slides, unless other data make it a new one.</summary>
+    private static List<SimulatedModel> LoadModels(Study study, List<ulong> seeds, SimulationOptions options)
+    {
+        var models = Load(study.WithSlidesOf(options.Output));
+        var widest = SimulatedReports.FindWidest(models);
+        if (widest.Cohorts.SelectMany(cohort => cohort.Slides).All(slide => slide.KeptDespite.Length == 0))
+            return models;
+
+        var identity = new OutputFolder.Identity(study.Protocol.Study, study.ProtocolSha256, widest.Fingerprint());
+        return OutputFolder.IsOutdated(options.Output, identity) ? Load(study) : models;
+
+        List<SimulatedModel> Load(Study whole) => [.. whole.EachModel().Select(model => new SimulatedModel(model, seeds, options))];
     }
 
     /// <summary>Stops a new study whose data would give a false result, and says its warnings. A study that has begun runs on.</summary>

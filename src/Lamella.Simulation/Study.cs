@@ -132,6 +132,10 @@ public sealed class Study
         return hasBegun ? With(Begun!) : this;
     }
 
+    /// <summary>Gets the study with the slides that an output folder has begun with, whatever today's rules say of them.</summary>
+    internal Study WithSlidesOf(string output) => new(Protocol, File,
+        Sites.ToImmutableSortedDictionary(site => site.Key, site => site.Value with { Begun = SimulatedRosters.Read(output, site.Key) }));
+
     /// <summary>Gets each model as a study of its own; they share the sites' open bags.</summary>
     internal IEnumerable<Study> EachModel()
     {

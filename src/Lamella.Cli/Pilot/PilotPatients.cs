@@ -12,7 +12,7 @@ internal sealed class PilotPatients
 
     /// <param name="slides">The inventory of the folder of slides; null for features.</param>
     /// <param name="isPlanned">Whether these slides have yet to be extracted.</param>
-    /// <param name="hasBegun">Whether the study has results, so that the three checks only warn.</param>
+    /// <param name="hasBegun">Whether the study has results, so that the checks only warn.</param>
     /// <exception cref="LamellaException">The table or a bag is invalid.</exception>
     public PilotPatients(Study study, Inventory? slides, bool isPlanned, bool hasBegun)
     {
@@ -87,6 +87,6 @@ internal sealed class PilotPatients
     {
         if (source.Trained is { } trained)
             known = known with { IsTrained = trained.Contains, TrainedSlides = trained.Slides ?? [] };
-        return CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known);
+        return CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known with { Begun = source.Begun });
     }
 }

@@ -196,6 +196,8 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
 
         // A finished study still opens. If its data have changed, its training checks them as new.
         var hasBegun = OutputFolder.ReadProtocolHash(folder.Results) == study.ProtocolSha256;
+        if (hasBegun)
+            study = study.WithSlidesOf(folder.Results);
         return new PilotPatients(study, slides, isPlanned: draft.Planned is not null, hasBegun);
     }
 

@@ -25,7 +25,7 @@ internal static class CohortOverlap
         var rescans = slides.Where(slide => slide.Glass.Length > 0).GroupBy(slide => slide.Glass, slide => slide.Site)
             .Count(sites => sites.Count() > 1 && sites.Distinct().Count() == sites.Count());
         if (rescans > 0)
-            yield return Stop($"Several hospitals have a slide with the same barcode in slides.csv ({Readable.Counted(rescans, "barcode")}).");
+            yield return Stop($"Several hospitals have a slide with the same barcode ({Readable.Counted(rescans, "barcode")}).");
     }
 
     /// <summary>Two lists that are sorted by a class agree in it, so a class alone tells nothing.</summary>
@@ -53,7 +53,7 @@ internal static class CohortOverlap
         new($"{finding} If these are the same people, a model is tested on those whom it has seen.", IsStop: true)
         {
             Check = DataChecks.PatientIds,
-            ByOption = "If so, remove them from one hospital's rows.",
+            ByOption = "If so, remove them from one hospital's rows. A store's slides.csv has its barcodes.",
             ForReport = "Some patients may be in the data of two hospitals. If so, the figures are too good.",
         };
 }

@@ -24,6 +24,9 @@ internal sealed record KnownPatients
     /// <summary>Gets whether they are in no study, and only get a model's results. They then need no outcome.</summary>
     public bool AreNew { get; init; }
 
+    /// <summary>Gets the roster of a simulation that has begun, whose slides stay whatever their names or values; null for none.</summary>
+    public Roster? Begun { get; init; }
+
     /// <summary>Gets whether whole bags are read to find the unusable ones. A draft and a count read only their headers.</summary>
     public bool ReadsValues { get; init; } = true;
 

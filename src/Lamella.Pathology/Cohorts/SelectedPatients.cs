@@ -20,7 +20,7 @@ internal sealed class SelectedPatients
         if ((protocol.Inputs.Bags is not null || ExclusionReasons.DependsOnSlides(protocol)) && map.Bags.Length > 0)
         {
             Listed = ListSlides(map, folder, joined, known.Planned, problems);
-            var selection = new SlideSelection(protocol, map, joined, Listed.Slides);
+            var selection = new SlideSelection(protocol, map, joined, Listed.Slides) { Begun = known.Begun };
             SlideDoubts = [.. selection.Narrow(eligible.Ids, known.ReadsValues, problems)];
             Slides = selection.Slides.FindAll(slide => asked.Contains(slide.Patient));
 

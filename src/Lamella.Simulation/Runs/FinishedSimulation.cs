@@ -13,7 +13,7 @@ internal sealed class FinishedSimulation : IDisposable
     public FinishedSimulation(string results, string data, int? tried = null)
     {
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
-        var study = Study.LoadResults(results, data);
+        var study = Study.LoadResults(results, data).WithSlidesOf(results);
         Protocol = study.Protocol;
         options = SimulatedReports.Recall(results, data);
         if (tried is { } count)

@@ -37,6 +37,7 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
             IsTrained = source.Trained is { } trained ? trained.Contains : null,
             TrainedSlides = source.Trained?.Slides ?? [],
             Earlier = source.Trained?.Earlier,
+            Begun = source.Begun,
             Withdrawn = source.Trained?.Withdrawn ?? [],
         };
         return CohortReader.ReadWith(protocol, site.Id, source.Map, source.Folder, seed, draws, known);

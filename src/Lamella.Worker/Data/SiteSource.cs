@@ -13,6 +13,9 @@ internal sealed record SiteSource(SiteMap Map, string MapFile, string Folder, by
     /// <inheritdoc cref="StudyUse.Roster"/>
     internal Roster? Roster { get; init; }
 
+    /// <inheritdoc cref="KnownPatients.Begun"/>
+    internal Roster? Begun { get; init; }
+
     /// <inheritdoc cref="StudyUse.Members"/>
     internal TrainedPatients? Members { get; init; }
 

@@ -93,7 +93,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
                 Check = DataChecks.Exclusions,
                 ForReport = $"Far more {name} than others are left out because they have {lack}. The risks and curves are therefore not "
                     + "those of all patients, and the other figures may be biased.",
-                ByOption = lack == NoSlide ? "Add or extract their slides, or correct the files' names." : AdviseOnTimes(ownLost, hasMap: false),
+                ByOption = lack == NoSlide ? "Add their slides, or correct their files." : AdviseOnTimes(ownLost, hasMap: false),
                 ByMap = lack == NoSlide ? null : AdviseOnTimes(ownLost, hasMap: true),
             };
         }

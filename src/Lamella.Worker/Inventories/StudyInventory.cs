@@ -131,7 +131,8 @@ internal sealed class StudyInventory
         var map = first.Source.Map;
         var ofOutcome = protocol.Task.OutcomeVariables.SelectMany(name => VariableReader.SourceOf(map, name).To);
         var columns = first.ListColumns().Except(ofOutcome, StringComparer.OrdinalIgnoreCase);
-        if (SamePersonCheck.Find(map.Tables[0].Patient, [.. sharing.SelectMany(site => ListChecked(site, readsBags))], columns) is { } doubt)
+        var patients = sharing.SelectMany(site => ListChecked(site, readsBags)).ToList();
+        if (SamePersonCheck.Find(map.Tables[0].Patient, patients, columns) is { } doubt)
             yield return doubt;
     }
 

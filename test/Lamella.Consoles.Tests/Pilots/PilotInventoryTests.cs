@@ -3,7 +3,7 @@ using Lamella.Worker;
 
 namespace Lamella.Consoles.Tests;
 
-/// <summary>The inventory and its three checks, as the commands show them for a folder of features.</summary>
+/// <summary>The inventory and its checks, as the commands show them for a folder of features.</summary>
 public sealed class PilotInventoryTests : FolderTests
 {
     private const int Patients = 48, Tiles = 6, Dimension = 12;

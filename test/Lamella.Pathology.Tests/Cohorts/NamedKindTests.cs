@@ -23,10 +23,10 @@ public sealed class NamedKindTests : SlideCohortTests
     [Theory]
     [InlineData("a_CD8_1 a_CD8_2 b_CD8")]
     [InlineData("HER2_a_1 HER2_a_2 HER2_b_HE")]
-    [InlineData("a_HE a_B2 a_rescan a_HE_4 b_1")]
+    [InlineData("a_B2 a_HE a_HE_4 a_rescan b_1")]
     [InlineData("a_resection_1 a_resection_2 b_biopsy")]
     [InlineData("a_L a_M a_N a_T")]
-    [InlineData("a_TCGA-ZZ-0001-11A-01-TS1 a_TCGA-ZZ-0001-11A-01-BS1 b_TCGA-ZZ-0002-11A-01-TS1")]
+    [InlineData("a_TCGA-ZZ-0001-11A-01-BS1 a_TCGA-ZZ-0001-11A-01-TS1 b_TCGA-ZZ-0002-11A-01-TS1")]
     public void Slides_of_one_kind_all_stay(string names)
     {
         WriteSlides(names);
@@ -59,6 +59,7 @@ public sealed class NamedKindTests : SlideCohortTests
     public void The_table_overrules_the_names()
     {
         Write("patients.csv", "id,slide,stain,specimen,relapse\na,a_HE,HE,core,yes\na,a_excision_PR,HE,excision,yes");
+        WriteBags(["a_HE", "a_excision_PR"]);
         Protocol = Protocol with { Include = [new Criterion("specimen") { Codes = ["core", "excision"] }] };
 
         Assert.Equal("a_HE a_excision_PR", Used(Read()));

@@ -23,6 +23,20 @@ public sealed class UnusableSlideTests : SlideCohortTests
     }
 
     [Fact]
+    public void A_study_that_has_begun_with_a_constant_bag_keeps_it()
+    {
+        WriteBag("a1", TilesOf("a1"));
+        var cohort = Read();
+        var earlier = cohort with { Slides = cohort.Slides.Replace(cohort.Slides[1], cohort.Slides[1].Mark(SlideUse.Used, "")) };
+        var known = new KnownPatients { Begun = RosterWriter.Create([1], [(1, earlier)]) };
+
+        var resumed = CohortReader.ReadWith(Protocol, cohort.Site, Map, Folder, 1, cohort.Site, known);
+
+        Assert.Equal(["a1", "a2"], resumed.UsedSlides.Where(slide => slide.Patient == "a").Select(slide => slide.Slide));
+        Assert.Contains("has begun with 1 slide", Assert.Single(resumed.SlideDoubts).Words);
+    }
+
+    [Fact]
     public void A_study_without_a_usable_bag_stops()
     {
         Write("store/bags/a1.h5", "");

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Pathology;
 
-/// <summary>Leaves out the stains and specimens that the slides' names tell from the study's own, and doubts where that is unclear.</summary>
+/// <summary>Leaves out the stains and specimens that names tell from the study's own, and stops where that is unclear.</summary>
 internal static partial class NamedKinds
 {
     /// <summary>Lists the slides to leave out, each with its mark.</summary>

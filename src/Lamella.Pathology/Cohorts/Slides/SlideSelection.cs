@@ -24,6 +24,9 @@ internal sealed class SlideSelection
     /// <summary>Gets the slides of all patients who pass the map's filter. <see cref="Narrow"/> completes their marks.</summary>
     public List<StudySlide> Slides { get; private set; }
 
+    /// <inheritdoc cref="KnownPatients.Begun"/>
+    public Roster? Begun { get; init; }
+
     /// <summary>Counts the slides that each reason leaves out, except those of excluded patients.</summary>
     public static IEnumerable<string> DescribeLeftOut(IEnumerable<StudySlide> slides)
     {
@@ -50,7 +53,7 @@ internal sealed class SlideSelection
         Mark(UnusableSlides.List(ListUsed(), readsValues, problems));
 
         var used = ListUsed();
-        List<InventoryDoubt> doubts = [.. ListMixtures(used, problems), .. NamedKinds.ListDoubts(used)];
+        List<InventoryDoubt> doubts = [.. ListMixtures(used, problems), .. NamedKinds.ListDoubts(used), .. ListKept(used)];
         if (joined.IsolatesPatients)
             doubts.AddRange(ListUnusedGuesses(selected, used));
         if (joined.IsStore && Stains.Selects(protocol.Stain) && overall.StainColumnOf.Count == 0)
@@ -67,8 +70,32 @@ internal sealed class SlideSelection
         List<StudySlide> ListUsed() => Slides.FindAll(slide => slide.IsUsed && asked.Contains(slide.Patient));
     }
 
-    private void Mark(Dictionary<StudySlide, StudySlide> marks) =>
-        Slides = Slides.ConvertAll(slide => marks.GetValueOrDefault(slide, slide));
+    private void Mark(Dictionary<StudySlide, StudySlide> marks)
+    {
+        var stamps = (Begun?.Slides ?? []).Where(slide => slide.Stamp is not null).ToLookup(slide => slide.Name, slide => slide.Stamp);
+        Slides = Slides.ConvertAll(MarkOne);
+
+        StudySlide MarkOne(StudySlide slide)
+        {
+            if (!marks.TryGetValue(slide, out var marked))
+                return slide;
+            var wasUsed = Begun is not null && stamps[Begun.NameOf(slide.Slide)].Contains(RosterWriter.StampOf(slide));
+            return wasUsed ? slide with { KeptDespite = marked.Reason } : marked;
+        }
+    }
+
+    private static IEnumerable<InventoryDoubt> ListKept(List<StudySlide> used)
+    {
+        foreach (var (reason, count) in used.Where(slide => slide.KeptDespite.Length > 0).CountBy(slide => slide.KeptDespite))
+        {
+            var words = $"The study has begun with {Readable.Counted(count, "slide")} that a new one would leave out ({reason}).";
+            yield return new InventoryDoubt(words, IsStop: false)
+            {
+                ByOption = "To train without them, choose another folder with --out.",
+                ForReport = $"The study has begun with slides that a new one would leave out ({reason}).",
+            };
+        }
+    }
 
     private IEnumerable<StudySlide> JudgeAlone(IGrouping<string, StudySlide> own) =>
         own.Select(new SlideRules(protocol, map, joined, [.. own], own.Key).Judge);

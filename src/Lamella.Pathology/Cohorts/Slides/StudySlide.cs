@@ -22,6 +22,9 @@ internal sealed record StudySlide(string Patient, string Slide, string BagFile, 
     /// <summary>Gets the cells by which criteria or filters have chosen it among its patient's slides.</summary>
     public string ChosenAs { get; init; } = "";
 
+    /// <summary>Gets why a new study would leave it out, if it stays only because this one has begun with it; empty otherwise.</summary>
+    public string KeptDespite { get; init; } = "";
+
     public SlideUse Use { get; private init; }
 
     /// <summary>Gets why it is left out; empty if it is used.</summary>

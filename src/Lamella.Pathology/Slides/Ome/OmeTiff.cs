@@ -66,7 +66,8 @@ internal static class OmeTiff
         // Some converters state the resolution of the scenes for photos, too, but store those without tiles or without a pyramid.
         var finest = images.Min(i => i.Image.Resolution?.Mean);
         var candidates = images.Where(i => finest is null || HasResolution(i)).OrderByDescending(i => (i.First.IsTiled, i.First.Pixels));
-        var main = candidates.FirstOrDefault(i => images.Count == 1 || ShowsTissue(i) || IsOnlyImage(i)) ?? throw SlideException.NoClearTissue();
+        var main = candidates.FirstOrDefault(i => images.Count == 1 || ShowsTissue(i) || IsOnlyImage(i))
+            ?? throw SlideException.NoClearTissue();
         var (cache, scenes, leftOut) = (new TileCache(), new List<ISlide>(), 0);
         OmePages? last = null;
         foreach (var (index, image) in images.Index())

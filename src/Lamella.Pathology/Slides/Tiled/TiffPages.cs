@@ -41,7 +41,7 @@ internal sealed record TiffPages(IReadOnlyList<TiffImage> Main, IReadOnlyList<Ti
             first == all[0] && !photos.Exists(page => page is { IsTiled: true, IsReduced: true }));
     }
 
-    /// <summary>Chooses the first page that shows tissue. Grey pages may be channels, and a page with only its copies has no rival.</summary>
+    /// <summary>Chooses the first page that shows tissue. Grey pages may be channels, and copies are no rivals.</summary>
     /// <param name="whole">The pages that are not marked as photos or copies.</param>
     /// <param name="large">Those of them that their size does not show to be photos.</param>
     private static TiffImage ChooseTissue(TiffFile file, List<TiffImage> whole, List<TiffImage> large)

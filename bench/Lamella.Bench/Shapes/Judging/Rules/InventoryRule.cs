@@ -23,6 +23,6 @@ internal sealed partial class InventoryRule : IShapeRule
             yield return $"The inventory has {used} patients, and the report {stated}.";
     }
 
-    [GeneratedRegex("may be one person|Leaving out depends on the outcome|bags are (constant|on another scale)")]
+    [GeneratedRegex("may be one person|Leaving out depends on the outcome|bags are on another scale")]
     private static partial Regex Doubt();
 }

@@ -14,7 +14,7 @@ internal sealed class SlideRule : IShapeRule
             ("identical (to|copies)", trail.Shape.Has(Trait.CopiedSlides)),
             ("left out: another stain", trail.Shape.Has(Trait.Immunostains)),
             ("left out: (specimen not|not selected)", trail.Shape.HasAny(Trait.IncludedBiopsies, Trait.FilteredBiopsies)),
-            ("joins slides that differ|name no slides|changed since the study", false),
+            ("join slides that differ|name no slides|changed since the study", false),
         ];
         var output = string.Concat(trail.Commands.Select(command => command.Output));
         var isChecked = trail.Commands.Any(command => command.Is("study check") && command.Exit == 0);
