@@ -18,6 +18,8 @@ internal static partial class CountedNames
         var barcodes = names.Select(name => TcgaPerson().Match(name)).ToList();
         if (barcodes.Exists(barcode => barcode.Success))
             yield return [.. names.Zip(barcodes, (name, barcode) => barcode.Success ? barcode.Value.ToUpperInvariant() : name)];
+        if (barcodes.TrueForAll(barcode => barcode.Success))
+            yield break;
 
         var words = names.Select(name => Word().Matches(name.ToLowerInvariant()).Select(word => word.Value).ToArray()).ToList();
         var longest = Math.Min(MaxWords, words.Select(own => own.Length).DefaultIfEmpty().Max());
@@ -34,8 +36,15 @@ internal static partial class CountedNames
         string?[] starts = [.. words.Select(own => own.Length == 0 ? null : string.Join(' ', own.Take(kept)))];
         var nextWords = starts.Zip(words).ToLookup(name => name.First, name => name.Second.ElementAtOrDefault(kept) ?? "");
         var shared = nextWords.Where(group => group.Key is not null && group.Count() > 1).ToList();
-        var counted = shared.Count(group => group.Distinct().Count() > 1 && group.All(next => IsCounter(group.Key!, next, areIds)));
+        var counted = shared.Count(group => IsSeries([.. group]) && group.All(next => IsCounter(group.Key!, next, areIds)));
         return counted > 0 && counted >= Grouping.MinAgreeing * shared.Count ? starts : null;
+    }
+
+    /// <summary>Letters that count slides begin early in the alphabet, or mean right or tumour. Those of a random code do not.</summary>
+    private static bool IsSeries(HashSet<string> nextWords)
+    {
+        var areLetters = nextWords.All(word => word is [var only] && char.IsLetter(only));
+        return nextWords.Count > 1 && (!areLetters || nextWords.Overlaps(["a", "b", "r", "t"]));
     }
 
     private static bool IsCounter(string start, string next, bool isId)

@@ -64,11 +64,12 @@ internal static class Groupings
             yield return new Grouping(OfIds, 2 * ends > ids.Count ? GroupingKind.Common : GroupingKind.Name, patients, starts);
         }
 
-        // An end such as a UUID has any number of parts, so long ids are cut from their start too.
+        // An end such as a UUID has any number of parts, so long ids are also cut from their start, where a sign divides them.
+        var words = patients.Select(patient => ColumnName.ToWords(patient.Id).Split(' ')).ToList();
         var longest = ids.Select(parts => parts.Length).DefaultIfEmpty().Max();
-        for (var count = 1; count < Math.Min(2 * MaxParts, longest - MaxParts); count++)
+        for (var count = 1; count <= Math.Min(MaxParts, longest - MaxParts - 2); count++)
         {
-            if (JoinStarts(ids, _ => count) is { } starts)
+            if (JoinStarts(words, _ => count) is { } starts)
                 yield return new Grouping(OfIds, GroupingKind.Name, patients, starts);
         }
 

@@ -47,6 +47,17 @@ public sealed class SamePersonTests
         Assert.Null(SamePersonCheck.Find("patient", [.. patients], ["project"]));
     }
 
+    [Theory]
+    [InlineData("TCGA")]
+    [InlineData("BANK")]
+    public void Consecutive_codes_that_end_in_a_letter_are_not_suspected(string prefix)
+    {
+        string NameOf(int i) => $"{prefix}-B{i / 6 % 9}-A{40 + (i / 6)}{(char)('J' + (i % 6))}";
+        var patients = Enumerable.Range(0, 120).Select(i => new CheckedPatient(NameOf(i), "", $"{i % 2}", File: null, _ => ""));
+
+        Assert.Null(SamePersonCheck.Find("patient", [.. patients], []));
+    }
+
     [Fact]
     public void Small_projects_with_one_outcome_each_are_not_people()
     {
