@@ -42,8 +42,7 @@ public static class Simulation
         var differences = new SlideReview(protocol, widest.Cohorts.DistinctBy(cohort => cohort.Site)).CompareBags();
         foreach (var note in SiteNotes.Describe(models.SelectMany(m => m.Notes))
             .Concat(ofPolicy.Distinct()).Concat(shared.ListWarnings())
-            .Concat(differences.Select(difference => $"Warning: {difference}"))
-            .Concat(SiteDoubts.Describe(models.SelectMany(m => m.Cohorts), withRemedy: true)))
+            .Concat(differences.Select(difference => $"Warning: {difference}")))
             options.Progress.WriteNote(note);
 
         var data = widest.Fingerprint();
@@ -138,6 +137,8 @@ public static class Simulation
     {
         if (hasBegun)
             inventory = inventory.WithoutStops();
+        foreach (var line in options.HasShownInventory ? [] : inventory.Outcome!.ListLines())
+            options.Progress.WriteNote(PrintableText.Of(line));
         inventory.RequireNoStop(hasMap: true);
         foreach (var warning in options.HasShownInventory ? [] : inventory.ListWarnings(hasMap: true))
             options.Progress.WriteNote($"Warning: {warning}");

@@ -55,14 +55,13 @@ public sealed class DraftCellTests
         .Tables[0].Decimal);
 
     [Fact]
-    public void Placeholder_dates_go_into_the_map_and_events_without_a_date_are_counted()
+    public void Placeholder_dates_go_into_the_map()
     {
         var draft = Draft(new() { Time = "death", FurtherTimes = ["seen"], Event = "status" }, Id, Age, ("surgery", _ => "01.01.2020"),
             ("death", i => i is >= 3 and < 40 ? $"01.02.{2021 + (i % 4)}" : "31.12.9999"), ("seen", i => $"{1 + (i % 28)}.03.2020"),
             ("status", i => i < 40 ? 1 : 0));
 
         Assert.Equal(["31.12.9999"], MapOf(draft).MissingIn["death"]);
-        Assert.Contains(draft.ColumnNotes, note => note.Contains("seen gives the time of the event for 3 patients"));
     }
 
     [Fact]
@@ -94,6 +93,63 @@ public sealed class DraftCellTests
 
         Assert.Equal(2, MapOf(draft).Times["demographic.days_to_death"].To.Length);
         Assert.Contains("  bmi: no cell has a value", draft.ColumnNotes);
+    }
+
+    [Theory]
+    [InlineData("age", 40, true)]
+    [InlineData("age", 1, false)]
+    [InlineData("tumour size", 3, true)]
+    [InlineData("size of node metastasis", 3, false)]
+    [InlineData("pack years", 40, false)]
+    public void A_zero_is_missing_where_nobody_can_have_it(string name, int lowest, bool isMissing)
+    {
+        var draft = Draft(new(), Id, (name, i => i % 10 == 0 ? 0 : lowest + (i % 17)), ("outcome", i => i % 3 == 0 ? "yes" : "no"));
+
+        Assert.Equal(isMissing, MapOf(draft).MissingIn.ContainsKey(name));
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(100, false)]
+    public void Many_times_of_zero_are_missing_unless_times_are_rounded_coarsely(int step, bool isMissing)
+    {
+        var draft = Draft(new(), Id, Age, ("time", i => i % 12 == 0 ? 0 : i * 37 % 997 / step), ("event", i => i % 5 < 2 ? 1 : 0));
+
+        Assert.Equal(isMissing, MapOf(draft).MissingIn.ContainsKey("time"));
+    }
+
+    [Fact]
+    public void Zero_days_to_death_leave_the_living_their_follow_up()
+    {
+        var draft = Draft(new(), Id, Age, ("vital_status", i => i % 3 == 0 ? "Dead" : "Alive"),
+            ("days_to_death", i => i % 3 == 0 ? 50 + i : 0), ("days_to_last_follow_up", i => i % 3 == 0 ? 0 : 90 + (i % 50)));
+
+        Assert.Equal(["0"], MapOf(draft).MissingIn["days_to_death"]);
+        Assert.DoesNotContain(draft.ColumnNotes, note => note.Contains("leaves out"));
+    }
+
+    [Fact]
+    public void A_column_of_censoring_finds_its_time_and_the_dictionary_records_its_numbers()
+    {
+        var options = new DraftOptions { Event = "censorship", IsEventCensoring = true };
+
+        var study = Draft(options, Id, Age, ("survival_months", i => 1 + (i % 47)), ("censorship", i => i % 3 == 0 ? 0 : 1)).Checked!;
+
+        Assert.Equal(["survival_months", "censorship"], study.Task.OutcomeVariables);
+        Assert.Equal(["0"], EventMeaning.ListRecorded(study.Dictionary.Single(variable => variable.Name == "censorship").Meaning));
+    }
+
+    [Fact]
+    public void A_cut_of_the_survival_time_and_the_marks_of_folds_do_not_predict()
+    {
+        static int Time(int i) => 1 + (i * 37 % 120);
+
+        // Two patients were cut by another endpoint's time.
+        var draft = Draft(new(), Id, Age, ("time", i => Time(i)), ("event", i => i % 7 < 3 ? 1 : 0),
+            ("bin", i => Time(i) is 20 or 21 ? 1 : Time(i) > 50 ? 1 : 0), ("Fold 0", i => i % 5),
+            ("run", i => i % 4 == 0 ? "val" : "train"));
+
+        Assert.Equal(["age"], draft.Checked!.Inputs.Clinical);
     }
 
     private static SiteMap MapOf(ProtocolDraft draft) => MapReader.ParseOrThrow(draft.Maps.Values.Single(), "map");

@@ -33,14 +33,47 @@ public sealed class DraftCodeTests
     [Theory]
     [InlineData(4, true)]
     [InlineData(5, false)]
-    public void A_code_of_fewer_than_five_patients_is_marked(int patients, bool isMarked)
+    public void A_code_of_fewer_than_five_patients_is_merged(int patients, bool isMerged)
     {
         var history = new DraftColumn("history", [.. History.Cells.Select((cell, row) => row < patients ? "porphyria" : cell)]);
 
         var draft = Draft([history, Response]);
 
-        Assert.Equal(isMarked, draft.Protocol.Contains("CHECK: fewer than 5 patients have [porphyria]"));
-        Assert.Equal(isMarked, draft.ColumnNotes.Any(note => note.Contains("porphyria")));
+        Assert.Equal(!isMerged, draft.Protocol.Contains("porphyria"));
+        Assert.Equal(isMerged ? "other" : null, ReadMap(draft).Codes.GetValueOrDefault("history")?["porphyria"]);
+    }
+
+    [Fact]
+    public void A_rare_class_is_merged_too_and_a_rare_stage_stays()
+    {
+        var diagnosis = Column("diagnosis", "chordoma", "ductal", "lobular");
+
+        var draft = Draft([Column("stage", "IIIC", "IA", "IB", "IIA"), diagnosis with { Cells = diagnosis.Cells.SetItem(8, "chordoma") }]);
+
+        Assert.Equal(["ductal", "lobular", "other"], Find(Read(draft), "diagnosis").Codes);
+        Assert.Contains("IIIC", Find(Read(draft), "stage").Codes);
+    }
+
+    [Fact]
+    public void A_finished_pilot_of_the_last_release_keeps_its_codes()
+    {
+        var ids = new DraftColumn("patient", [.. Enumerable.Range(0, 80).Select(row => $"p{row}")]);
+
+        var draft = DraftWriter.Write([new DraftTable("patients.csv", [ids, History, Response])], new() { KeepsDoubtfulValues = true });
+
+        Assert.Contains("porphyria", Find(Read(draft), "history").Codes);
+    }
+
+    [Fact]
+    public void What_most_patients_lack_is_not_filled_in()
+    {
+        var p16 = Column("p16", "", "", "negative", "not done", "positive", "", "negative", "");
+        var score = new DraftColumn("score", [.. Enumerable.Range(0, 80).Select(row => row % 3 == 0 ? $"{row % 11}" : "")]);
+
+        var protocol = Read(Draft([p16, score, Response]));
+
+        Assert.Equal(["negative", "positive", Variable.NotKnown], Find(protocol, "p16").Codes);
+        Assert.Equal(["age", "p16"], protocol.Inputs.Clinical);
     }
 
     [Fact]

@@ -77,7 +77,7 @@ public sealed class DraftSlideTests
         Assert.Equal(["area"], study.Inputs.Clinical);
         Assert.Equal(13, study.Dictionary.Single(v => v.Name == "area").Typical!.Value, 0.5);
         Assert.Equal(["biopsy", "resection"], study.Dictionary.Single(v => v.Name == "specimen").Codes);
-        Assert.Contains("  Positive: 1 (25)", draft.ColumnNotes);
+        Assert.Equal(25, CountPositives(Table(Alternate("specimen", "biopsy", "resection"), area, stains)));
         Assert.Contains("That excludes 10 patients without such a slide.", draft.ColumnNotes);
         Assert.Single(study.Include!.Value);
     }
@@ -92,7 +92,7 @@ public sealed class DraftSlideTests
         patients = patients with { Columns = patients.Columns.RemoveAt(1), Store = store, Slides = store.File };
 
         Assert.Null(Read(Draft(patients)).Include);
-        Assert.Contains("  Positive: 1 (20)", Draft(patients, "specimen=biopsy").ColumnNotes);
+        Assert.Equal(20, CountPositives(patients));
         Assert.DoesNotContain("specimen", Draft(table, "timepoint=early").Protocol);
     }
 
@@ -102,6 +102,13 @@ public sealed class DraftSlideTests
         var draft = Draft(Table(Column("mood", i => i < 6 ? $"{i % 2}" : "")));
 
         Assert.Contains("  mood: it differs between the rows of a patient", draft.ColumnNotes);
+    }
+
+    /// <summary>Counts the positive patients for whom a draft of biopsies plans its study.</summary>
+    private static long CountPositives(DraftTable table)
+    {
+        var options = new DraftOptions { Include = ["specimen=biopsy"], BagDimension = 8 };
+        return TableBasis.Read(new DraftPlan(TableCleaner.Clean([table], options), options)).Hospitals[0].Outcomes[1];
     }
 
     private static DraftTable Table(params DraftColumn[] columns) => new("slides.csv",

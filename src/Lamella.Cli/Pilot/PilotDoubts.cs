@@ -27,7 +27,8 @@ internal sealed class PilotDoubts(PilotTerminal terminal)
     /// <summary>Asks about the first stop that an answer can settle.</summary>
     /// <returns>The request with the answer; null if nothing was asked.</returns>
     public async Task<StudyDraftRequest?> AskAsync(StudyDraftRequest request, Inventory inventory) =>
-        await AskForIdsAsync(request, inventory) ?? await AskForKindAsync(request, inventory);
+        await AskForIdsAsync(request, inventory) ?? await AskForKindAsync(request, inventory)
+        ?? await AskForMeaningAsync(request, inventory);
 
     /// <summary>Asks which of a patient's kinds of slide the study is about.</summary>
     private async Task<StudyDraftRequest?> AskForKindAsync(StudyDraftRequest request, Inventory inventory)
@@ -44,7 +45,28 @@ internal sealed class PilotDoubts(PilotTerminal terminal)
         return request with { Include = [.. request.Include, chosen] };
     }
 
+    /// <summary>Asks what a column means, if that has stopped the pilot.</summary>
+    /// <returns>The request with the answer; null if nothing was asked, or the table has to be corrected.</returns>
+    private async Task<StudyDraftRequest?> AskForMeaningAsync(StudyDraftRequest request, Inventory inventory)
+    {
+        var stop = inventory.Doubts.FirstOrDefault(found => found is { IsStop: true, OfColumn: not null });
+        if (!terminal.CanAsk || stop?.OfColumn is not { } doubt || request.Confirmed.Contains(doubt.Variable))
+            return null;
+
+        foreach (var line in inventory.Outcome!.ListLines())
+            terminal.Say(line);
+        terminal.Say(stop.Words);
+        var correction = doubt.Event is null && doubt.Times.IsEmpty ? "no, stop" : "no, correct it";
+        var option = $"--confirm {ShellWord.Quote(doubt.Variable)}";
+        if (await terminal.ChooseAsync($"Is '{doubt.Variable}' read rightly?", option, [correction, "yes"], correction) != correction)
+            return request with { Confirmed = [.. request.Confirmed, doubt.Variable] };
+        if (doubt.Event is { } events)
+            return request with { Event = events, Censored = "" };
+        return doubt.Times.IsEmpty ? null : request with { Time = doubt.Times[0], FurtherTimes = doubt.Times[1..] };
+    }
+
     /// <summary>Asks which of two columns names the people.</summary>
+    /// <returns>The request with the answer; null if nothing was asked.</returns>
     private async Task<StudyDraftRequest?> AskForIdsAsync(StudyDraftRequest request, Inventory inventory)
     {
         var doubt = inventory.Doubts.FirstOrDefault(found => found is { IsStop: true, PatientColumn: not null });

@@ -42,14 +42,16 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     {
         // Another dictionary would make another study, and so cost an earlier pilot its results and its tissue review.
         var omitsUnused = folder.Read().OmitsUnused || request.Force || !File.Exists(folder.Protocol);
+        var cleansValues = folder.Read().CleansValues || request.Force || !folder.IsFinished;
         var earlier = omitsUnused ? null : File.ReadAllText(folder.Protocol);
         var earlierQuestion = omitsUnused ? null : ReadQuestion();
 
         // Files that an interruption leaves half replaced must not count as edited.
-        folder.Save(folder.Read() with { DraftSha256 = null, OmitsUnused = omitsUnused });
+        folder.Save(folder.Read() with { DraftSha256 = null, OmitsUnused = omitsUnused, CleansValues = cleansValues });
         var earlierMaps = ListMaps().ToDictionary(file => file, File.ReadAllText);
         ListMaps().ForEach(File.Delete);
-        var draft = StudyDrafter.Draft(request with { Force = true, KeepsAllColumns = !omitsUnused }, SayOnce).Draft;
+        var asBegun = request with { Force = true, KeepsAllColumns = !omitsUnused, KeepsDoubtfulValues = !cleansValues };
+        var draft = StudyDrafter.Draft(asBegun, SayOnce).Draft;
 
         // So would the titles and settings of newer drafts.
         if (earlier is not null && earlierQuestion == ReadQuestion())

@@ -26,7 +26,10 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (OutcomeBesideTime.IsEvent(request.Outcome, request.Time, request.Event + request.Censored))
             request = request with { Outcome = "", Event = request.Outcome };
 
+        var namesEvent = request.Event + request.Censored != "";
         request = Recall(request);
+        if (!namesEvent && IsOtherTable(request))
+            request = await AskForEventAgainAsync(request);
         var patient = await sheets.AskForPatientColumnAsync(request.Patients.FirstOrDefault(""), terminal);
         var site = request.Site.Length == 0 && earlier.IsPooled ? None : request.Site;
         request = request with { Patients = [patient], HeldOut = FindHeldOut(external) };
@@ -70,8 +73,9 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (!isSameOutcome)
             return earlier.Number > 0 ? InheritPredictors(request) : request;
 
-        if (request.Patients.SequenceEqual(answers.Patients))
-            request = request with { Confirmed = [.. earlier.Confirmed.Union(request.Confirmed)] };
+        var confirmed = earlier.Confirmed.Where(name => DataChecks.All.Contains(name) || Has(name));
+        if (request.Patients.SequenceEqual(answers.Patients) && !IsOtherTable(request))
+            request = request with { Confirmed = [.. confirmed.Union(request.Confirmed)] };
         if (!NamesOutcome(request))
             request = request with { Outcome = answers.Outcome, Time = answers.Time };
         if (request.FurtherTimes.Count == 0 && answers.FurtherTimes.All(Has))
@@ -83,6 +87,33 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (request.Predictors is null && earlier.ArePredictorsChosen)
             request = request with { Predictors = earlier.Predictors };
         return request;
+    }
+
+    /// <summary>Gets whether the earlier answers are about another table. One that is gone was moved or corrected.</summary>
+    private bool IsOtherTable(StudyDraftRequest request)
+    {
+        if (earlier.Answers?.Tables is not [var before, ..] || before == request.Tables[0] || !File.Exists(before))
+            return false;
+        return !File.ReadAllBytes(before).AsSpan().SequenceEqual(File.ReadAllBytes(request.Tables[0]));
+    }
+
+    /// <summary>What the numbers of one table meant says nothing about another. Words keep their meaning.</summary>
+    private async Task<StudyDraftRequest> AskForEventAgainAsync(StudyDraftRequest request)
+    {
+        var parts = (request.Event + request.Censored).Split('=', 2);
+        var wasAboutNumbers = request.Censored.Length > 0 || (parts is [_, var values] && !values.Any(char.IsLetter));
+        if (!wasAboutNumbers || CommonColumns.Find(sheets.Table, parts[0]) is not { } column)
+            return request;
+        return request with { Event = await AskForEventAsync(column), Censored = "" };
+    }
+
+    /// <returns>The value of <c>--event</c>.</returns>
+    private async Task<string> AskForEventAsync(DraftColumn column)
+    {
+        var values = DraftGuess.Spellings(column).Values.Select(CodeNormaliser.Of).Order(StringComparer.Ordinal).ToList();
+        var option = $"--event {ShellWord.Quote($"{column.Name}=VALUE")}";
+        var value = await terminal.ChooseAsync($"Which value of {column.Name} means that the event happened?", option, values);
+        return $"{column.Name}={value}";
     }
 
     /// <summary>Gives a further study the project's predictors, so that the first outcome does not become one.</summary>
@@ -147,10 +178,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
 
         var usual = guess.Event ?? DraftGuess.Censoring(candidates);
         var name = await terminal.ChooseAsync("Which column says who had the event?", "--event COLUMN", Names(candidates), usual?.Name);
-        var spellings = DraftGuess.Spellings(candidates.First(column => column.Name == name)).Values;
-        var values = spellings.Select(CodeNormaliser.Of).Order(StringComparer.Ordinal).ToList();
-        var value = await terminal.ChooseAsync($"Which value of {name} means that the event happened?", "--event COLUMN=VALUE", values);
-        return request with { Event = $"{name}={value}" };
+        return request with { Event = await AskForEventAsync(candidates.First(column => column.Name == name)) };
     }
 
     /// <summary>Asks for a second column of times where the first has many gaps, unless an earlier answer has settled that.</summary>

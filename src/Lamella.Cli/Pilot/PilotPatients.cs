@@ -29,9 +29,6 @@ internal sealed class PilotPatients
 
     public IEnumerable<string> Ids => patients.Select(own => own.Patient.Id);
 
-    /// <summary>Gets the signs that a column means something else than its variable.</summary>
-    public List<DataDoubt> Doubts => [.. cohorts.SelectMany(own => own.Cohort.Doubts).DistinctBy(doubt => doubt.Variable)];
-
     /// <summary>Gets the hospitals that have patients, the largest first.</summary>
     public List<SiteId> Hospitals =>
         [.. patients.CountBy(own => own.Site).OrderByDescending(count => count.Value).Select(count => count.Key)];
@@ -74,8 +71,6 @@ internal sealed class PilotPatients
         var rows = patients.ConvertAll(own => (own.Patient.Values, own.Patient.OutcomeValue, own.Patient.OutcomeTime));
         if (LeakWarning.Of(protocol, [.. rows], [.. patients.Select(own => own.Site.Value)]) is { } leak)
             terminal.Say(leak);
-        foreach (var doubt in SiteDoubts.Describe(read, withRemedy: true))
-            terminal.Say(doubt);
         foreach (var warning in QuotedCodes.ListWarnings(protocol, [.. cohorts]))
             terminal.Say(warning);
     }

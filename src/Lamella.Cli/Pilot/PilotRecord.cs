@@ -27,6 +27,9 @@ internal sealed record PilotRecord
     /// <summary>Gets whether its drafts have only the used columns and the included patients' codes; false in a pilot of 0.5.0.</summary>
     public bool OmitsUnused { get; init; }
 
+    /// <summary>Gets whether its drafts merge rare codes, and read zeros and gaps with care; false in a pilot of 0.6.0.</summary>
+    public bool CleansValues { get; init; }
+
     /// <summary>Gets how many studies its project had when it was begun.</summary>
     public int Number { get; init; }
 

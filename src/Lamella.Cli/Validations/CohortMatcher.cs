@@ -26,15 +26,28 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
             variables.RemoveAll(variable => model.Task.OutcomeVariables.Contains(variable.Name));
 
         var tables = map.Tables.Select(table => DelimitedTable.Read(folder: "/", table)).ToList();
+        var study = map;
         map = WithoutAbsentColumns(map, tables);
         var columns = new ColumnMatcher(model.Task, tables, answers, terminal);
         foreach (var variable in variables)
             map = await columns.MatchAsync(map, variable);
         answers.RequireAll();
 
-        var codes = new CodeMatcher(model.Task, tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable };
+        var codes = new CodeMatcher(tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable };
+        var numbers = new NumberMatcher(model.Task, tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable, Study = study };
         foreach (var variable in variables.Where(variable => !map.HasNoColumnFor(variable.Name)))
-            map = await codes.MatchAsync(map, variable);
+        {
+            if (model.Task is SurvivalTask task && task.Event == variable.Name)
+            {
+                var events = new EventMatcher(task, tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable, Study = study };
+                map = await events.MatchAsync(map, variable);
+            }
+            else
+            {
+                map = variable.Type == VariableType.Code ? await codes.MatchAsync(map, variable) : numbers.Match(map, variable);
+            }
+        }
+
         answers.RequireAll();
         return map;
     }
@@ -55,6 +68,7 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
 
             // What a person has confirmed was about the study's own table.
             Confirmed = [],
+            Absent = map.Absent.RemoveAll(variable => !IsAbsent(variable)),
         };
     }
 }

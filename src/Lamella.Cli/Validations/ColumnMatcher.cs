@@ -36,14 +36,12 @@ internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, 
     private static SiteMap WithoutSource(SiteMap map, Variable variable)
     {
         var name = variable.Name;
-        var ofWords = map.Codes.GetValueOrDefault(name, []).Where(code => double.IsNaN(NumberCell.Parse(code.Key, '.')));
-        return map with
+        return CellAnswers.ForgetNumbers(map, name) with
         {
             Columns = map.Columns.Remove(name),
             Times = map.Times.Remove(name),
             Convert = map.Convert.Remove(name),
             Absent = map.Absent.Remove(name),
-            Codes = ofWords.Any() ? map.Codes.SetItem(name, ofWords.ToImmutableDictionary()) : map.Codes.Remove(name),
         };
     }
 

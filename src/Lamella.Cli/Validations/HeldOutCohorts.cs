@@ -7,6 +7,7 @@ internal sealed class HeldOutCohorts(PilotFolder pilot, PilotTerminal terminal, 
     public async Task TestAsync(HeldOutRows heldOut, CancellationToken cancellation)
     {
         var names = new List<SiteId>();
+        var variables = UsedVariables.List(ResultsProtocol.Read(pilot.Results));
         foreach (var value in heldOut.Values)
         {
             var name = DraftSites.IdOf(value);
@@ -16,7 +17,7 @@ internal sealed class HeldOutCohorts(PilotFolder pilot, PilotTerminal terminal, 
             var request = new ValidationRequest(pilot.FullName, names[^1], Files: null)
             {
                 Rows = heldOut with { Values = [value] },
-                Confirmed = pilot.Read().Confirmed,
+                Confirmed = [.. pilot.Read().Confirmed.Intersect(DataChecks.All.Union(variables))],
             };
             var folder = ValidationFolder.Open(Path.Combine(pilot.Cohorts, names[^1].Value), request);
             await TestAsync(folder, cancellation);

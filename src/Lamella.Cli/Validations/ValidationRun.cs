@@ -52,7 +52,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         Show(patients.Inventory);
         var whole = study.Sites.Values.First() with { Map = MapReader.ReadOrThrow(folder.Map), MapFile = folder.Map };
         var examples = new Lazy<CohortExamples>(() => new CohortExamples(passport, request.Name, whole));
-        var doubts = new ValidationDoubts(request, terminal).Check(patients, () => examples.Value.CountUnlike());
+        var doubts = new ValidationDoubts(request, terminal).Check(patients, examples, whole.Map);
         await PlaceTilesAsync(map, patients.Inventory);
         var isNew = await RunAsync(study, doubts);                                                        // (3)
         CopyPassport();

@@ -36,8 +36,6 @@ internal static class StudyFindingsWriter
             PrivacyFindingsWriter.WriteLocal(protocol, found.Membership, output);
         else
             PrivacyFindingsWriter.Write(protocol, found, output);
-        foreach (var line in SiteDoubts.Describe(cohorts, withRemedy: true))
-            output.WriteLine(line);
         foreach (var line in SiteNotes.Describe(found.Faults.Select(f => (f.Site, $"{f.Fault.Code}: {f.Fault.Fault}\n  {f.Fault.Remedy}")),
             isVerbose))
             output.WriteLine(line);

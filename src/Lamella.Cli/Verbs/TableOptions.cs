@@ -46,12 +46,11 @@ internal sealed class TableOptions
 
     private readonly Option<string[]> confirmed = new("--confirm")
     {
-        Description = "A check that has stopped the command, although the data are right as they are. It then only warns.",
+        Description = "A check or a column that has stopped the command, although the data are right as they are.",
     };
 
     public TableOptions(Command command)
     {
-        confirmed.AcceptOnlyFromAmong([.. DataChecks.All]);
         Option[] all = [outcome, positive, asNumber, time, start, seen, censored, patient, .. patients.All, confirmed];
         foreach (var option in all)
             command.Add(option);

@@ -7,7 +7,6 @@ internal class OneComputerSetting : OneHospitalSetting
     {
         Comparisons = [Comparison.ClinicalData];
         PatientSource = "source";
-        UnusualValues = "Some values look unusual.";
         ResultsHeading = "Results of the model";
         SizeHeads = [];
         PatientsHead = "All patients";

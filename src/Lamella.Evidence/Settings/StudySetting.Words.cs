@@ -36,8 +36,6 @@ internal partial class StudySetting
 
     public string ExternalMark { get; protected init; } = " (external)";
 
-    public string UnusualValues { get; protected init; } = "A hospital\u2019s values look unusual.";
-
     // Tables and plots
 
     public string ResultsHeading { get; protected init; } = "Results of each way of training";

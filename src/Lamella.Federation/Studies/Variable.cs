@@ -29,6 +29,9 @@ public sealed record Variable
     /// <summary>The number of patients below which a code describes single patients.</summary>
     internal const int MinPatientsOfCode = 5;
 
+    /// <summary>If a variable has this code, every patient without a value gets it, and nothing is filled in.</summary>
+    internal const string NotKnown = "(not known)";
+
     /// <summary>Gets the name used in the protocol.</summary>
     public required string Name { get; init; }
 

@@ -8,23 +8,39 @@ internal static class CohortDoubts
     public static IEnumerable<DataDoubt> OfInputs(IEnumerable<Variable> inputs, SiteMap map, IReadOnlyList<CohortPatient> patients) =>
         inputs.Select((variable, i) => OfUnit(variable, map, patients.Select(p => p.Values[i]))).OfType<DataDoubt>();
 
-    /// <summary>Finds the doubts about predictors and outcome that the map does not settle.</summary>
-    /// <remarks>The variable of a criterion is left to <see cref="EligiblePatients"/>, since the criterion cuts its values.</remarks>
-    internal static IEnumerable<DataDoubt> Of(StudyProtocol protocol, SiteMap map, IReadOnlyList<CohortPatient> patients)
+    /// <summary>Finds the predictors on which the joined tables disagree.</summary>
+    public static IEnumerable<DataDoubt> OfJoin(StudyProtocol protocol, SiteMap map, JoinedTables joined, List<CohortPatient> patients)
     {
-        Variable Named(string name) => protocol.Dictionary.First(v => v.Name == name);
-        DataDoubt?[] ofOutcome = protocol.Task switch
+        var inputs = protocol.Dictionary.IntersectBy(protocol.Inputs.Clinical.Except(map.Confirmed), variable => variable.Name);
+        return inputs.Select(variable => new CellDoubts(map, joined, patients, variable).FindDisagreement()).OfType<DataDoubt>();
+    }
+
+    /// <summary>Finds the doubts about predictors and outcome that the map does not settle, at most one for a variable.</summary>
+    /// <remarks>The unit of a criterion is left to <see cref="EligiblePatients"/>, since the criterion cuts its values.</remarks>
+    internal static IEnumerable<DataDoubt> Of(StudyProtocol protocol, SiteMap map, JoinedTables joined, List<CohortPatient> patients)
+    {
+        var doubts = new List<DataDoubt?>();
+        var time = (protocol.Task as SurvivalTask)?.Time;
+        var criteria = (protocol.Include ?? []).Select(criterion => criterion.Variable).ToList();
+        var ofOutcome = new OutcomeDoubts(protocol, map, joined, patients).List().ToList();
+        foreach (var variable in protocol.Dictionary)
         {
-            SurvivalTask task =>
-                [OfUnit(Named(task.Time), map, patients.Select(p => (double)p.OutcomeTime), isTime: true),
-                    OfEvent(task.Event, map, patients)],
-            RegressionTask task => [OfUnit(Named(task.Outcome), map, patients.Select(p => (double)p.OutcomeValue))],
-            _ => [],
-        };
-        var ofAnalyses = (protocol.Analyses?.ListVariables() ?? []).Select((name, i) =>
-            protocol.Inputs.Clinical.Contains(name) ? null : OfUnit(Named(name), map, patients.Select(p => p.Analysed[i])));
-        return OfInputs(protocol.Inputs.Clinical.Select(Named), map, patients).Concat(ofOutcome.Concat(ofAnalyses).OfType<DataDoubt>())
-            .ExceptBy((protocol.Include ?? []).Select(c => c.Variable), doubt => doubt.Variable);
+            var values = ListValues(protocol, variable.Name, patients);
+            if (values is null || map.Confirmed.Contains(variable.Name))
+                continue;
+
+            var cells = new CellDoubts(map, joined, patients, variable);
+            doubts.Add(cells.FindDisagreement());
+            doubts.AddRange(ofOutcome.Where(doubt => doubt?.Variable == variable.Name));
+            if (protocol.Task is RegressionTask || !protocol.Task.OutcomeVariables.Contains(variable.Name))
+                doubts.Add(cells.FindMisread(values));
+            if (!criteria.Contains(variable.Name) && variable.Name != (protocol.Task as SurvivalTask)?.Event)
+                doubts.Add(OfUnit(variable, map, values, isTime: variable.Name == time));
+            if (CovariateEncoder.FillsGaps(protocol) && protocol.Inputs.Clinical.Contains(variable.Name))
+                doubts.Add(cells.FindGaps(values));
+        }
+
+        return doubts.OfType<DataDoubt>().DistinctBy(doubt => doubt.Variable);
     }
 
     /// <summary>Finds the doubt about the unit of a number; null for none, and for a code.</summary>
@@ -47,7 +63,19 @@ internal static class CohortDoubts
             };
     }
 
-    private static DataDoubt? OfEvent(string name, SiteMap map, IReadOnlyList<CohortPatient> patients) =>
-        map.Confirmed.Contains(name) || map.Codes.ContainsKey(name) ? null : EventMeaning.FindDoubt(
-            name, VariableReader.SourceOf(map, name).To[0], [.. patients.Select(p => ((double)p.OutcomeValue, (double)p.OutcomeTime))]);
+    /// <returns>Null for a variable that is no predictor, no outcome, and in no analysis.</returns>
+    private static List<double>? ListValues(StudyProtocol protocol, string name, IReadOnlyList<CohortPatient> patients)
+    {
+        if (name == (protocol.Task as SurvivalTask)?.Time)
+            return [.. patients.Select(patient => (double)patient.OutcomeTime)];
+        if (protocol.Task.OutcomeVariables.Contains(name))
+            return [.. patients.Select(patient => (double)patient.OutcomeValue)];
+
+        var input = protocol.Inputs.Clinical.IndexOf(name);
+        if (input >= 0)
+            return [.. patients.Select(patient => patient.Values[input])];
+
+        var analysed = (protocol.Analyses?.ListVariables() ?? []).ToList().IndexOf(name);
+        return analysed < 0 ? null : [.. patients.Select(patient => patient.Analysed[analysed])];
+    }
 }

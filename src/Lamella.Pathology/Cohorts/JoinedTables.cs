@@ -72,6 +72,9 @@ internal sealed class JoinedTables
 
     public IReadOnlyList<DelimitedTable> Tables => tables;
 
+    /// <summary>Gets the tables without a further one that only lists slides.</summary>
+    public IEnumerable<DelimitedTable> PatientTables => tables.Where(table => table != extraTable);
+
     /// <summary>Gets the table that links slides to patients; null if the map has none, or it is unreadable.</summary>
     public DelimitedTable? SlideTable { get; }
 
@@ -113,6 +116,10 @@ internal sealed class JoinedTables
     /// <summary>Gets a patient's rows in one of the tables, selected or not.</summary>
     public List<TableRow> AllRowsOf(DelimitedTable table, string patient) =>
         allRowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
+
+    /// <summary>Lists the cells of a patient's selected rows, without the empty ones.</summary>
+    public IEnumerable<string> ListCells(DelimitedTable table, string column, string patient) =>
+        RowsOf(table, patient).Select(row => table.Cell(row, column)).Where(cell => cell.Length > 0);
 
     /// <summary>Finds the patient of the first table to whom an id of one of the tables belongs; null for none.</summary>
     public string? FindPatient(DelimitedTable table, string id)
@@ -169,7 +176,8 @@ internal sealed class JoinedTables
         return condition;
     }
 
-    private DelimitedTable? TableWith(string column)
+    /// <summary>Finds the table from which a column is read; null for none.</summary>
+    public DelimitedTable? TableWith(string column)
     {
         var ofPatients = tables.FindAll(table => table != extraTable);
         if ((ofPatients.Find(table => table.HasAny(column)) ?? ofPatients.Find(table => table.Has(column))) is { } found)

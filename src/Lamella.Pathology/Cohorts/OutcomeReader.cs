@@ -45,6 +45,26 @@ internal sealed class OutcomeReader
         return (double.IsNaN(seen) ? seen : EventOf(seen), columns[0].Read(patient));
     }
 
+    /// <summary>Gets the cell of a patient's class or event as the table has it; empty for none.</summary>
+    public string ReadCell(string patient) => unsure?.FindEmptyForm(patient) ?? columns[^1].ReadCell(patient);
+
+    /// <inheritdoc cref="UnsureOutcomes.FindDoubt"/>
+    public DataDoubt? FindDoubt() => unsure?.FindDoubt();
+
+    /// <summary>Lists what is uncertain about the outcomes that were read, although the table has nothing better.</summary>
+    /// <returns>Each warning with counts, and without them for a report.</returns>
+    public IEnumerable<(string Words, string ForReport)> ListWarnings()
+    {
+        if (unsure?.WarnOfForms() is { } forms)
+            yield return (forms, "Some outcomes come from forms that are marked as incomplete.");
+        if (undatedEvents > 0)
+        {
+            var words = $"{columns[0].Fallback!.Place} gives the time of the event for {Readable.Counted(undatedEvents, "patient")}, "
+                + "whose event has no time of its own. These times may be too short.";
+            yield return (words, "Some events have only the time of the last contact, which may be too short.");
+        }
+    }
+
     /// <inheritdoc cref="VariableReader.HasUnlistedCode"/>
     public bool HasUnlistedCode(string patient) => columns.Exists(column => column.HasUnlistedCode(patient));
 
@@ -63,12 +83,11 @@ internal sealed class OutcomeReader
         };
     }
 
-    /// <summary>Reports invalid values, and notes events without a time of their own.</summary>
+    /// <summary>Reports invalid values, and notes what was decided.</summary>
     public void Report(CohortProblems problems, List<string> notes)
     {
         columns.ForEach(column => column.Report(problems, notes));
         unsure?.ReportGuesses(problems);
-        notes.AddRange(unsure?.ListWarnings() ?? []);
         if (wrongEvents > 0)
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "
                 + $"for {Readable.Counted(wrongEvents, "patient")}.",
@@ -80,9 +99,6 @@ internal sealed class OutcomeReader
                 "Times must be 0 or more. Correct them, or leave these patients out in the site's map: "
                     + $"missingIn: {{{DataDoubt.Quote(columns[0].Variable.Name)}: "
                     + $"[{string.Join(", ", lines.Select(t => t.Time).Distinct())}]}}");
-        if (undatedEvents > 0)
-            notes.Add($"{columns[0].Fallback!.Place} gives the time of the event for {Readable.Counted(undatedEvents, "patient")}, whose "
-                + "event has no time of its own. These times may be too short.");
     }
 
     private string CodeOf(double index) => columns[0].Variable.Codes[(int)index];

@@ -48,7 +48,9 @@ internal sealed class SelectedPatients
         }
 
         NoteSlides(protocol);
-        var ofValues = known.AreNew ? [] : CohortDoubts.Of(protocol, map, Patients);
+        var ofValues = known.AreNew
+            ? CohortDoubts.OfJoin(protocol, map, joined, Patients)
+            : CohortDoubts.Of(protocol, map, joined, Patients);
         Doubts = [.. eligible.Doubts.Concat(ofValues).DistinctBy(doubt => doubt.Variable)];
     }
 

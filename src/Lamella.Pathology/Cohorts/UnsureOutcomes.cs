@@ -72,19 +72,21 @@ internal sealed class UnsureOutcomes
             $"Mark the answered forms as complete. Or delete the empty ones, and remove '{RedcapNames.EmptyForm}' from the map.");
     }
 
-    public IEnumerable<string> ListWarnings()
-    {
-        if (isConfirmed)
-            yield break;
-        if (incompleteForms > 0)
-            yield return form.DescribeIncomplete(incompleteForms);
-        if (found.Count == 0)
-            yield break;
+    /// <summary>Gets the mark of an empty form, if a patient's outcome is only that; else null.</summary>
+    public string? FindEmptyForm(string patient) => form.IsUnanswered(joined.RowsOf(table, patient)) ? RedcapNames.EmptyForm : null;
 
-        var name = DataDoubt.Quote(variable);
-        var codes = string.Join(", ", found.Distinct().Order(StringComparer.Ordinal).Select(DataDoubt.Quote));
-        yield return $"Warning: the study counts {Readable.Counted(found.Count, "patient")} as {(isEvent ? "censored" : "negative")} "
-            + $"whose outcome seems unknown ({codes}). To exclude them, add to the site's map: missingIn: {{{name}: [{codes}]}} "
-            + $"If the outcome is right, add instead: confirmed: [{name}]";
+    /// <summary>Warns of the outcomes so far that come from unfinished forms; null for none.</summary>
+    public string? WarnOfForms() => incompleteForms == 0 || isConfirmed ? null : form.DescribeIncomplete(incompleteForms);
+
+    /// <summary>Gets the doubt about the patients so far whose outcome seems unknown; null for none.</summary>
+    public DataDoubt? FindDoubt()
+    {
+        if (found.Count == 0)
+            return null;
+
+        var codes = found.Distinct().Order(StringComparer.Ordinal).ToList();
+        var words = $"The study counts {Readable.Counted(found.Count, "patient")} as {(isEvent ? "censored" : "negative")} "
+            + $"whose outcome seems unknown ({string.Join(", ", codes)}). They may have to be excluded.";
+        return DataDoubt.OfUnknownCells(variable, words, codes);
     }
 }

@@ -63,6 +63,13 @@ internal sealed class VariableColumn
         return joined.RowsOf(reader.Table, patient).Select(row => reader.Read(reader.Table.Cell(row, reader.Column)));
     }
 
+    /// <summary>Gets the cell that gives a patient her value, or else her first one; empty for none.</summary>
+    public string ReadCell(string patient)
+    {
+        var cells = reader is null ? [] : joined.ListCells(reader.Table, reader.Column, patient);
+        return cells.OrderBy(cell => double.IsNaN(reader!.Read(cell).Value)).FirstOrDefault("");
+    }
+
     /// <summary>Finds a patient's first invalid cell; null for none.</summary>
     public string? FindInvalidCell(string patient)
     {
@@ -98,14 +105,8 @@ internal sealed class VariableColumn
             notes.Add($"{Place}: a mark before three digits is read as one between thousands. The map's 'decimal' can change that.");
         if (CellsOf(CellKind.Decimals).Count > 0)
             notes.Add($"{Place}: a point before three digits is read as decimal. If it marks thousands, write decimal: ',' in the map.");
-        if (CellsOf(CellKind.Fraction).Count > 0)
-            notes.Add($"{Place}: numbers up to 1 stand beside percentages, and are read as percentages too. If they are fractions, "
-                + "translate them with the map's 'codes'.");
         if (CellsOf(CellKind.Limit).Count > 0)
             notes.Add($"{Place}: a cell with < or > is read as the limit itself. The map's 'codes' can give it another number.");
-        if (reader?.Table.DistinctCells(reader.Column) is { } cells && cells.Contains("-") && reader.Read("-").Kind == CellKind.Missing
-            && !MissingValue.IsUsualMark("-", cells))
-            notes.Add($"{Place}: '-' is listed as missing, but beside these codes it probably means negative.");
     }
 
     private void ReportInvalid(CohortProblems problems)

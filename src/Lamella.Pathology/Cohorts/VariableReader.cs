@@ -29,7 +29,18 @@ internal sealed class VariableReader
         map.Times.GetValueOrDefault(name) ?? new TimeColumns([map.Columns.GetValueOrDefault(name, name)]);
 
     /// <summary>Reads a patient's number or the index of the code; NaN if missing.</summary>
-    public double Read(string patient) => Read(patient, out _);
+    public double Read(string patient)
+    {
+        var value = Read(patient, out _);
+        var notKnown = Variable.Codes.IndexOf(Variable.NotKnown);
+        return double.IsNaN(value) && notKnown >= 0 ? notKnown : value;
+    }
+
+    /// <summary>Lists a patient's value in each of the columns, of which the first known one counts.</summary>
+    public IEnumerable<double> ReadEach(string patient) => columns.Select(column => column.Read(patient, mayDiffer: true));
+
+    /// <inheritdoc cref="VariableColumn.ReadCell"/>
+    public string ReadCell(string patient) => columns[0].ReadCell(patient);
 
     /// <summary>Reads the first value of a column that may differ between a patient's rows.</summary>
     public double ReadFirst(string patient) => columns[0].Read(patient, mayDiffer: true);

@@ -96,7 +96,9 @@ internal sealed partial class ColumnClassifier
 
         if (!plan.KeepsAllColumns && RemarksGuess.HasRemarks(column, plan.Codes.Count(column)))
             return new(ColumnRole.Remarks, "it seems to contain remarks", IsDoubtful: true);
-        if (leak is { IsLikely: true })
+        if (!plan.KeepsDoubtfulValues && (Fold().IsMatch(ColumnName.ToWords(column.Name)) || SplitMarks.AreIn(column)))
+            return new(ColumnRole.LeftOut, "it assigns patients to folds or sets");
+        if (leak is { IsLikely: true } || (leak is { IsOfTime: true } && !plan.KeepsDoubtfulValues))
             return new(ColumnRole.Later, leak.Reason, IsDoubtful: true);
 
         // Models read single precision, so values that differ only beyond it are the same.
@@ -107,6 +109,8 @@ internal sealed partial class ColumnClassifier
         if (GetExclusionReason(words, known, tellsHospital) is { } reason)
             return new(ColumnRole.LeftOut, reason);
 
+        if (!plan.KeepsDoubtfulValues && type == "number" && 2 * known.Count < patients.Count)
+            return new(ColumnRole.LeftOut, "it is missing for most patients");
         var doubt = leak?.Reason ?? GetDoubt(words, known.Count, tellsHospital);
         return doubt is null ? new(ColumnRole.Predictor) : new(ColumnRole.Predictor, doubt, IsDoubtful: true);
     }
@@ -138,6 +142,9 @@ internal sealed partial class ColumnClassifier
     [GeneratedRegex(@"^((study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|cohort)|data ?set|study|trial|lab(oratory)?"
         + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
     private static partial Regex Hospital();
+
+    [GeneratedRegex(@"^((cv|k|outer|inner) ?)?(fold|split|partition)( ?(id|index|number|[0-9]+))?\z")]
+    private static partial Regex Fold();
 
     // A hospital, or a place in the body.
     [GeneratedRegex(@"^(site|source)( (id|name|code))?\z")]

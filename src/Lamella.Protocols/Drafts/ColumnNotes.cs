@@ -22,7 +22,8 @@ internal static class ColumnNotes
                 .. plan.Partial.Select(c => (c.Name, "not every table has it")),
             ]),
             ("Predictors to confirm:", With(ColumnRole.Predictor)),
-            ("Rare codes, which report and passport will quote (docs/reference/columns.md#codes):", ListRareCodes(plan)),
+            ($"Patients without a value get the code {Variable.NotKnown}:", plan.Variables.Where(plan.Codes.HasNotKnown)
+                .Select(c => (c.Name, "too many lack it to fill it in"))),
         ];
         foreach (var (heading, columns) in headings.Where(h => h.Item2.Any()))
         {
@@ -42,9 +43,6 @@ internal static class ColumnNotes
         if (plan.Event is { } seen && DraftGuess.Spellings(seen).Values.Any(value => CodeNormaliser.Of(value) is not ("0" or "1")))
             yield return $"Column {YamlText.Of(seen.Name)} has other values than 0 and 1. Name those that mean the event: "
                 + $"--event {YamlText.Of(seen.Name)}=VALUE --force";
-        foreach (var same in plan.Sites.SelectMany(s => plan.DoubtsOf(s.Table, s.Cell), (s, doubt) => (s.Id, doubt))
-            .GroupBy(d => d.doubt, d => d.Id))
-            yield return $"Warning for {string.Join(", ", same)}: {same.Key.Words} If so, remove the # before '{same.Key.Key}' in its map.";
         var merged = plan.Variables.Where(c => DraftGuess.TypeOf(c) is ("code", var codes)
             && c.Cells.Except([.. DraftGuess.Missing(c), ""]).Select(CodeNormaliser.Of).Distinct().Count() > codes.Length).ToList();
         if (merged.Count > 0)
@@ -75,27 +73,9 @@ internal static class ColumnNotes
                 + $"{YamlText.Of(plan.Time?.Name ?? "time")}: {List(decided.ImpossibleTimes.Distinct())}.";
         if (decided.Nameless > 0)
             yield return $"The study leaves out {Readable.Counted(decided.Nameless, "row")} of {table.File} without a patient's id.";
-        if (plan.Event is not null && CountUndatedEvents(table, plan, plan.Event) is > 0 and var undated)
-            yield return $"In {table.File}, {decided.Times.Values.First().To[^1]} gives the time of the event for "
-                + $"{Readable.Counted(undated, "patient")}, whose event has no time of its own. These times may be too short.";
         if (lines.Count > 0)
             yield return $"Read in {table.File} (the maps can change this):";
         foreach (var line in lines)
             yield return "  " + line;
-    }
-
-    private static IEnumerable<(string Name, string Reason)> ListRareCodes(DraftPlan plan)
-    {
-        foreach (var column in plan.Variables)
-        {
-            if (plan.Codes.DescribeRare(column) is { } rare)
-                yield return (column.Name, rare);
-        }
-    }
-
-    private static int CountUndatedEvents(DraftTable table, DraftPlan plan, DraftColumn events)
-    {
-        var (own, ids) = (CommonColumns.Named(table, events.Name)!.Cells, plan.PatientOf(table).Cells);
-        return table.Decisions.FallbackRows.Where(row => own[row] == "1").DistinctBy(row => ids[row]).Count();
     }
 }

@@ -15,7 +15,7 @@ internal static class DictionaryLine
             Type = Enum.Parse<VariableType>(type, ignoreCase: true),
             Unit = type == "number" && column != plan.Event ? FindUnit(column, plan) : "",
             Meaning = FindMeaning(column, plan),
-            Codes = type == "code" ? [.. plan.Codes.List(column)] : [],
+            Codes = type == "code" ? ListCodes(column, plan) : [],
             Typical = scale?.Typical,
             Spread = scale?.Spread,
             Missing = [.. DraftGuess.Missing(column)],
@@ -28,14 +28,18 @@ internal static class DictionaryLine
         var (use, v, remarks) = (plan.Uses[column], ToVariable(column, plan), new List<string>());
         if (use.Reason.Length > 0)
             remarks.Add(MarkOf(column, plan) + (use.IsDoubtful ? "CHECK: " : "") + use.Reason);
-        if (plan.IsVariable(column) && plan.Codes.DescribeRare(column) is { } rare)
-            remarks.Add($"CHECK: {rare}, which report and passport will quote");
         if (column.Cells.Count(c => c.Length == 0 || v.Missing.Contains(c)) is > 0 and var gaps)
             remarks.Add($"{gaps} missing");
         if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
         return $"  {(plan.IsVariable(column) ? "" : "# ")}- {PatientLines.Variable(v)}"
             + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
+    }
+
+    private static ImmutableArray<string> ListCodes(DraftColumn column, DraftPlan plan)
+    {
+        ImmutableArray<string> codes = [.. plan.Codes.List(column)];
+        return plan.Codes.HasNotKnown(column) ? codes.Add(Variable.NotKnown) : codes;
     }
 
     private static string MarkOf(DraftColumn column, DraftPlan plan)
@@ -59,15 +63,27 @@ internal static class DictionaryLine
         if (column == plan.Time)
             return VariableNames.FindEndpoint(column.Name) ?? "";
 
+        return column == plan.Event ? DescribeEvent(column, plan) : "";
+    }
+
+    private static string DescribeEvent(DraftColumn column, DraftPlan plan)
+    {
         // Among competing events, the column's name does not say which one is predicted.
-        if (column == plan.Event && plan.Task.Spec is SurvivalTask { CompetingEvents: true })
-        {
-            var named = plan.Tables.SelectMany(table => SurvivalColumns.ListEventNames(table, column)).ToList();
-            if (named.Count > 0)
-                return string.Join(" or ", named.DistinctBy(CodeNormaliser.KeyOf));
-        }
+        var cells = plan.Tables.SelectMany(table => SurvivalColumns.ListEventCells(table, column));
+        var statuses = cells.DistinctBy(CodeNormaliser.KeyOf).ToList();
+        var named = statuses.FindAll(status => status.Any(char.IsLetter));
+        if (plan.Task.Spec is SurvivalTask { CompetingEvents: true } && named.Count > 0)
+            return string.Join(" or ", named);
+
+        // A passport has no map, so its dictionary records what the table's numbers meant.
+        var isCensoring = DraftGuess.Censoring([column]) is not null;
+        var numbers = statuses.Except(named).Select(CodeNormaliser.Of).Order(StringComparer.Ordinal).ToList();
+        if (!plan.KeepsDoubtfulValues && numbers is not ([] or ["1"]))
+            return EventMeaning.Record(numbers);
+        if (!plan.KeepsDoubtfulValues && named.Count == 0 && EventMeaning.IsNamedLikeStatus(column.Name))
+            return EventMeaning.Plain;
 
         // The map turns such a column round, so the name alone would mislead a reader of the methods.
-        return column == plan.Event && DraftGuess.Censoring([column]) is not null ? "1 for an event, 0 if censored" : "";
+        return isCensoring ? EventMeaning.Plain : "";
     }
 }

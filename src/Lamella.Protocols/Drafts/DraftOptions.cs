@@ -68,7 +68,7 @@ internal sealed record DraftOptions
     /// <summary>Gets the columns that predict; null: all that seem to be known at diagnosis.</summary>
     internal IReadOnlyList<string>? Predictors { get; init; }
 
-    /// <summary>Gets the <see cref="DataChecks"/> that a person has settled, so that they only warn.</summary>
+    /// <summary>Gets the <see cref="DataChecks"/> and the columns that a person has found right, although they are doubted.</summary>
     internal IReadOnlyList<string> Confirmed { get; init; } = [];
 
     /// <summary>Gets whether the draft must run unedited. It then has a title, and excludes the patients without a slide.</summary>
@@ -79,4 +79,7 @@ internal sealed record DraftOptions
 
     /// <summary>Gets the variables of a begun study's criteria, so that the draft adds no other; null for a new study.</summary>
     internal IReadOnlyList<string>? BegunCriteria { get; init; }
+
+    /// <summary>Gets whether rare codes, zeros, gaps and doubtful predictors stay, as in the finished pilots of 0.6.0.</summary>
+    internal bool KeepsDoubtfulValues { get; init; }
 }

@@ -13,7 +13,7 @@ internal sealed class DraftPlan
     {
         Tables = tables;
         KeepsAllColumns = options.KeepsAllColumns;
-        Confirmed = options.Confirmed;
+        KeepsDoubtfulValues = options.KeepsDoubtfulValues;
         File = string.Join(", ", tables.Select(table => table.File));
 
         // 1. The patients, their hospitals, and who is included.
@@ -46,6 +46,7 @@ internal sealed class DraftPlan
             throw NoPredictor();
 
         // 4. What the draft says it has left out.
+        Confirmed = [.. options.Confirmed.Select(FindConfirmed).OfType<string>()];
         OfBags = candidates.FindAll(column => DraftGuess.IsOfBags(column.Name) && !Uses.ContainsKey(column));
         Empty = candidates.FindAll(IsEmpty);
     }
@@ -63,6 +64,9 @@ internal sealed class DraftPlan
 
     /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
     public bool KeepsAllColumns { get; }
+
+    /// <inheritdoc cref="DraftOptions.KeepsDoubtfulValues"/>
+    public bool KeepsDoubtfulValues { get; }
 
     /// <inheritdoc cref="DraftOptions.Confirmed"/>
     public IReadOnlyList<string> Confirmed { get; }
@@ -168,7 +172,7 @@ internal sealed class DraftPlan
     /// <summary>Gets how <see cref="Rows"/> name one of the <see cref="Sites"/>.</summary>
     public string HospitalOf(DraftTable table, string cell) => Site is null ? table.File : cell;
 
-    /// <summary>Gets the doubts about the units of a hospital's predictors, criteria and outcome, and about its events.</summary>
+    /// <summary>Gets the doubts about the units of a hospital's predictors, criteria and outcome.</summary>
     public IEnumerable<DataDoubt> DoubtsOf(DraftTable table, string cell)
     {
         var hospital = HospitalOf(table, cell);
@@ -177,12 +181,6 @@ internal sealed class DraftPlan
             if (ScaleOf(column).Doubts.GetValueOrDefault(hospital) is { } ofUnit)
                 yield return ofUnit;
         }
-
-        // The meaning of an event's codes may be decided already.
-        if (Event is null || table.Decisions.Codes.ContainsKey(CommonColumns.OwnName(table, Event)))
-            yield break;
-        if (EventMeaning.FindDoubt(Event.Name, Event.Name, [.. Survival[hospital]]) is { } ofEvents)
-            yield return ofEvents;
     }
 
     /// <summary>Gets the known events and times of each hospital in a survival study.</summary>
@@ -206,6 +204,16 @@ internal sealed class DraftPlan
             + $"order. {CommonColumns.Describe(table)}");
 
     private static bool IsEmpty(DraftColumn column) => column.Cells.All(cell => cell.Length == 0);
+
+    /// <returns>Null for a column that the study does not use.</returns>
+    private string? FindConfirmed(string name)
+    {
+        if (DataChecks.All.Contains(name))
+            return name;
+        var column = CommonColumns.Find(Tables[0], name) ?? throw new LamellaException(ErrorCodes.UsageWrong,
+            $"Invalid value: --confirm {name}.", $"Name a column, or one of these checks: {string.Join(", ", DataChecks.All)}.");
+        return Variables.Any(variable => variable.Name == column.Name) ? column.Name : null;
+    }
 
     private bool IsPatientId(string name) => patients.Values.Any(column => column.Name == name);
 

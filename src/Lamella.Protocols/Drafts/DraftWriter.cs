@@ -14,7 +14,7 @@ internal static class DraftWriter
     {
         var written = options;
         options = OutcomeBesideTime.Apply(options, tables[0]);
-        options = SurvivalColumns.WithGdcColumns(tables[0], options);
+        options = SurvivalColumns.WithUsualColumns(tables[0], options);
         var read = tables;
         tables = TableCleaner.Clean(read, options);
         List<string> specimens = [];
@@ -27,6 +27,12 @@ internal static class DraftWriter
 
         options = CodeSpellings.Respell(options, tables);
         var plan = new DraftPlan(tables, options);
+        if (!options.KeepsDoubtfulValues && SelectedCodes.MergeRare(plan, options.Positive) is { } merged)
+        {
+            tables = merged;
+            plan = new DraftPlan(tables, options);
+        }
+
         var eventNotes = OutcomeBesideTime.Confirm(written, plan);
         plan.Codes.ReadOthersAsMissing();
         var basis = options.IsPilot ? TableBasis.ReadForPilot(plan) : TableBasis.Read(plan);

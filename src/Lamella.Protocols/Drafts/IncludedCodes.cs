@@ -3,7 +3,13 @@ namespace Lamella.Protocols;
 /// <summary>Takes a draft's codes from its included patients, because protocol, report and passport quote each code.</summary>
 internal sealed class IncludedCodes
 {
+    /// <summary>The reader refuses to fill in half of the values. A draft stays below that, as its counts may differ.</summary>
+    private const double MaxFilledShare = 0.4;
+
     private readonly DraftPlan plan;
+
+    /// <summary>The rows of the patients who have a slide; all rows of a table that does not tell.</summary>
+    private readonly HashSet<int> hasSlide;
 
     /// <summary>The rows of the patients who meet the criteria, and have a hospital.</summary>
     private readonly List<int> eligible;
@@ -19,6 +25,7 @@ internal sealed class IncludedCodes
         var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>().ToList();
         eligible = [.. Enumerable.Range(0, plan.Rows.Count).Where(MayTakePart)];
         included = eligible.FindAll(HasOutcome);
+        hasSlide = [.. plan.Tables.SelectMany(MarkSlides).Index().Where(row => row.Item).Select(row => row.Index)];
 
         bool MayTakePart(int row)
         {
@@ -53,12 +60,32 @@ internal sealed class IncludedCodes
     /// <summary>Counts the included patients of each code that they have.</summary>
     public Dictionary<string, int> Count(DraftColumn column) => Count(column, included);
 
-    /// <summary>Names the codes that only a few included patients have; null for none.</summary>
-    public string? DescribeRare(DraftColumn column)
+    /// <summary>Lists the codes whose words may describe one of a few included patients.</summary>
+    public List<string> ListRare(DraftColumn column)
     {
-        var rare = Count(column).Where(code => code.Value < Variable.MinPatientsOfCode)
-            .Select(code => code.Key).Order(StringComparer.Ordinal).ToList();
-        return rare.Count == 0 ? null : $"fewer than {Variable.MinPatientsOfCode} patients have {YamlText.ListOf(rare)}";
+        var counts = Count(column, included.FindAll(hasSlide.Contains));
+        var unusual = GeneralKnowledge.ListUnusual([.. DraftGuess.TypeOf(column).Codes]).Intersect(Count(column).Keys);
+        return [.. unusual.Where(code => counts.GetValueOrDefault(code) < Variable.MinPatientsOfCode)];
+    }
+
+    /// <summary>Gets whether so many patients of a hospital lack a predictor that its most frequent code would be a false one.</summary>
+    public bool HasNotKnown(DraftColumn column)
+    {
+        var codes = DraftGuess.TypeOf(column).Codes;
+        if (plan.KeepsDoubtfulValues || codes.Length == 0 || !plan.IsPredictor(column) || plan.Criteria.Reads(column))
+            return false;
+
+        var values = DraftGuess.ValuesOf(column, codes);
+        var patients = included.Where(hasSlide.Contains).DistinctBy(row => plan.Rows[row]).ToList();
+        var hospitals = patients.GroupBy(row => plan.Rows[row].Hospital).Select(own => own.ToList());
+        return hospitals.Append(patients).Any(LacksOften);
+
+        // Nothing is filled in at a hospital that has no value at all.
+        bool LacksOften(List<int> rows)
+        {
+            var missing = rows.Count(row => double.IsNaN(values[row]));
+            return missing >= Variable.MinPatientsOfCode && missing < rows.Count && missing > MaxFilledShare * rows.Count;
+        }
     }
 
     /// <summary>Lets the maps read the other codes as missing, so that wider criteria or a prediction do not stop at them.</summary>
@@ -82,6 +109,15 @@ internal sealed class IncludedCodes
                 table.Decisions.OmittedCodes.UnionWith(cells);
             }
         }
+    }
+
+    private IEnumerable<bool> MarkSlides(DraftTable table)
+    {
+        var ids = plan.PatientOf(table).Cells;
+        var names = CommonColumns.Find(table, table.BagColumn ?? "")?.Cells ?? ids;
+        var marked = ids.Zip(names, (id, name) => table.LinkedPatients.Contains(id) || table.BagNames.Contains(name)).ToList();
+        var owners = ids.Where((_, row) => marked[row]).ToHashSet();
+        return ids.Select(id => owners.Count == 0 || owners.Contains(id));
     }
 
     private Dictionary<string, int> Count(DraftColumn column, List<int> rows)

@@ -21,6 +21,12 @@ internal sealed record OutcomeColumns(DraftColumn? Outcome, DraftColumn? Time, D
             return found with { Time = null, Event = null };
         }
 
+        if (found is { Time: null, Event: { } named } && options.Event.Length > 0)
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, $"No column looks like the time that belongs to '{named.Name}'.",
+                $"Add: --time COLUMN. The columns are: {string.Join(", ", candidates.Select(column => column.Name))}.");
+        }
+
         if (found.Time is null)
             return null;
 

@@ -105,7 +105,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     {
         var file = Path.Combine(CohortPredictions.FolderOf(results, name), WarningsName);
         var warnings = JsonFile.Read<Doubted>(file, JsonSerializerOptions.Web)?.Warnings ?? [];
-        return warnings.Select(warning => $"This is about the external cohort {ReportFormat.Quote(name.Value)}. {warning}");
+        return warnings.Select(warning => $"In the external cohort {ReportFormat.Quote(name.Value)}: {warning}");
     }
 
     private TalliedPatients Pool(string model)

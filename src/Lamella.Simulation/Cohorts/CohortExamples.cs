@@ -25,4 +25,14 @@ internal sealed class CohortExamples
     public SlideCautions Slides => field ??= new SlideCautions(Model, [.. Site.Test]);
 
     public int CountUnlike() => Site.Test.Count(patient => TrainedModel.IsUnlike(Model.Protocol, Slides.Judge(patient)) is true);
+
+    /// <summary>Measures the task's first metric; null if it is undefined.</summary>
+    public Estimate? Measure()
+    {
+        var patients = Site.Test.ToList();
+        var scores = Model.Predict(patients, CancellationToken.None);
+        var name = Protocol.Sites[0].Id;
+        var rows = patients.Select((patient, i) => ArmContext.Row(Protocol, name, PredictionTable.Test, patient, [.. scores[i].Scores]));
+        return PatientMetric.Measure(Protocol.Task, PredictionTable.Score([.. rows]));
+    }
 }

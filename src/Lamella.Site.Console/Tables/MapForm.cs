@@ -64,7 +64,7 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// </summary>
     public IReadOnlyList<string> AnswersOf(Variable variable, DataDoubt? doubt)
     {
-        var reversal = doubt?.Key == "codes" ? Reversed : null;
+        var reversal = doubt?.Change == DataDoubt.Reversal ? Reversed : null;
         string?[] answers = [doubt?.Conversion is { } conversion ? WriteConversion(conversion) : reversal, DoubtAnswerOf(variable)];
         return doubt is null && answers[1] is null ? [] : [.. answers.OfType<string>().Append(Confirmed).Distinct()];
     }

@@ -24,6 +24,10 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
 
     public ImmutableArray<InventoryDoubt> Doubts { get; init; } = [];
 
+    /// <summary>Gets how the outcome is read; null outside a study.</summary>
+    [JsonIgnore]
+    public OutcomeReading? Outcome { get; init; }
+
     /// <summary>Gets the first used row of each patient.</summary>
     [JsonIgnore]
     public IEnumerable<FoundRow> Patients => Rows.Where(row => row.IsUsed).DistinctBy(row => (row.Hospital, row.Patient));
@@ -57,7 +61,8 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
 
         var words = string.Join('\n', stops.Select(stop => stop.Words));
         var remedies = string.Join('\n', stops.Select(stop => stop.DescribeRemedy(hasMap)).Distinct());
-        return new LamellaException(ErrorCodes.InventoryDoubtful, words, remedies);
+        var code = stops[0].OfColumn is null ? ErrorCodes.InventoryDoubtful : ErrorCodes.DataDoubtful;
+        return new LamellaException(code, words, remedies);
     }
 
     /// <inheritdoc cref="InventoryDoubt.DescribeRemedy" path="/param"/>
@@ -70,6 +75,8 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
 
     /// <summary>Gets the inventory with every doubt as a warning, for work that has begun and so runs on.</summary>
     public Inventory WithoutStops() => this with { Doubts = [.. Doubts.Select(doubt => doubt with { IsStop = false })] };
+
+    public Inventory WithoutColumnDoubts() => this with { Doubts = Doubts.RemoveAll(doubt => doubt.OfColumn is not null) };
 
     /// <summary>Writes the whole list as a table that only its owner can read.</summary>
     public void Write(string path)

@@ -22,6 +22,10 @@ internal sealed record InventoryDoubt(string Words, bool IsStop)
     /// <summary>Gets the column that seems to name the patients; null for none.</summary>
     public string? PatientColumn { get; init; }
 
+    /// <summary>Gets the doubt about a column that it repeats; null for any other.</summary>
+    [JsonIgnore]
+    public DataDoubt? OfColumn { get; init; }
+
     /// <summary>Gets the values of <c>--include</c> of which each would settle it.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Criteria { get; init; } = [];
@@ -34,10 +38,12 @@ internal sealed record InventoryDoubt(string Words, bool IsStop)
     public string DescribeRemedy(bool hasMap)
     {
         var correction = hasMap ? ByMap ?? ByOption : ByOption;
-        if (!IsStop || Check is null)
+        if (OfColumn is null && (!IsStop || Check is null))
             return correction;
 
-        var confirmation = hasMap ? $"add to the site's map: confirmed: [{Check}]" : $"add: --confirm {Check}";
+        var inMap = OfColumn is null ? Check : DataDoubt.Quote(OfColumn.Variable);
+        var option = ShellWord.Quote(OfColumn?.Variable ?? Check!);
+        var confirmation = hasMap ? $"add to the site's map: confirmed: [{inMap}]" : $"add: --confirm {option}";
         return $"{correction}\nIf the data are right as they are, {confirmation}".TrimStart();
     }
 }

@@ -18,8 +18,7 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
         lines.Add($"Used: {CountUsed()}{DescribeMatching()}.");
         if (DescribeFolders() is { } folders)
             lines.Add(folders);
-        if (DescribeOutcomes() is { } outcomes)
-            lines.Add(outcomes);
+        lines.AddRange(inventory.Outcome?.ListLines() ?? []);
 
         lines.AddRange(ListLosses().DefaultIfEmpty("Nothing is left out."));
         if (file is not null)
@@ -70,18 +69,6 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
             .Select(folder => $"{(folder.Key.Length > 0 ? folder.Key : "the top folder")} ({folder.Value})");
         var rest = folders.Count > MaxFolders ? ", and others" : "";
         return $"The slides are in {folders.Count:N0} folders: {string.Join(", ", shown)}{rest}.";
-    }
-
-    private string? DescribeOutcomes()
-    {
-        var outcomes = patients.Select(patient => patient.Outcome).Where(outcome => outcome.Length > 0).ToList();
-        if (outcomes.Count == 0)
-            return null;
-
-        var classes = outcomes.CountBy(outcome => outcome).OrderBy(same => same.Value).ToList();
-        if (classes.Count > MaxReasons && outcomes.TrueForAll(outcome => double.TryParse(outcome, out _)))
-            return $"Outcomes: numbers from {outcomes.Min(double.Parse):G4} to {outcomes.Max(double.Parse):G4}.";
-        return $"Outcomes: {string.Join(", ", classes.Select(same => $"{same.Key} ({same.Value:N0})"))}.";
     }
 
     /// <summary>Counts whole patients as a report's flow chart does, and then the further rows.</summary>

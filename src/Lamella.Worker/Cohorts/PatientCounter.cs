@@ -11,13 +11,16 @@ internal static class PatientCounter
         var protocol = question.ToProtocol() with { RequireSlides = hasSlides };
         var cohort = CohortReader.ReadEligible(protocol, job.Site, job.Map, "/", isolatesPatients: true);
         var (slides, encoder) = hasSlides ? DescribeSlides(job.Map, question.Extraction) : default;
+
+        // The answer itself tells how many patients lack a variable.
+        var doubts = cohort.Doubts.RemoveAll(doubt => doubt.Key == DataDoubt.Absent);
         long CountWith(Func<CohortPatient, bool> has) => cohort.Train.Count(has);
         return new(new QuestionCounts(
             [.. question.Reasons.Select(reason => cohort.Excluded.Where(e => e.Reason == reason).Sum(e => (long)e.Patients))],
             [.. question.Outcomes.Select((_, outcome) => CountWith(p => question.Task is RegressionTask || p.OutcomeValue == outcome))],
             [.. question.Predictors.Select(ImmutableArray<long> (variable, i) =>
                 [CountWith(p => double.IsNaN(p.Values[i])), .. variable.Codes.Select((_, code) => CountWith(p => p.Values[i] == code))])],
-            slides), cohort.Doubts, AskedEncoder.WarnSteward(question, encoder));
+            slides), doubts, AskedEncoder.WarnSteward(question, encoder));
     }
 
     /// <summary>This leaves without noise, so it is read from the whole folder and does not depend on who is eligible.</summary>

@@ -51,7 +51,9 @@ internal static class StudyTrial
                 loader.OpenBags(patients);
             loader.RequireContract();
         });
-        Try(() => inventory?.RequireNoStop(hasMap: true));
+
+        // The doubts about columns are among the faults already.
+        Try(() => inventory?.WithoutColumnDoubts().RequireNoStop(hasMap: true));
         if (faults.Count == 0 && spec.Role == SiteRole.Train)
         {
             Try(() => steps.AddRange(protocol.EachModel().Select(model =>

@@ -88,10 +88,7 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
     {
         RetiredKeys.RequireReadableInputs(protocol);
 
-        // A finished model is tested as others will use it: nothing is learned from these patients. With noise, no patient's
-        // value may fill the gap of another.
-        var encoder = protocol.IsEvaluation || protocol.Plan.Guarantee is not null ? CovariateEncoder.ForOthers(protocol)
-            : CovariateEncoder.Fit(protocol, cohort);
+        var encoder = CovariateEncoder.FillsGaps(protocol) ? CovariateEncoder.Fit(protocol, cohort) : CovariateEncoder.ForOthers(protocol);
         var folds = cohort.DealFolds?.Invoke(seed);
         var (validation, validated) = (DrawValidation(cohort, seed), DrawValidatedFolds(folds, seed));
         var (clinical, tiles) = (protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise);

@@ -17,7 +17,12 @@ internal static class DraftInventory
         try
         {
             var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data));
-            return new StudyInventory(protocol, cohorts).Take(readsBags: false);
+            var inventory = new StudyInventory(protocol, cohorts).Take(readsBags: false);
+            return inventory with
+            {
+                Outcome = draft.OpenCodes.IsEmpty ? inventory.Outcome : inventory.Outcome?.WithoutSides(),
+                Doubts = [.. inventory.Doubts.Select(LeaveToMap)],
+            };
         }
         catch (LamellaException fault)
         {
@@ -25,6 +30,10 @@ internal static class DraftInventory
             return null;
         }
     }
+
+    /// <summary>What no option corrects needs the maps, so the draft is written. Its check and its study then stop.</summary>
+    private static InventoryDoubt LeaveToMap(InventoryDoubt doubt) =>
+        doubt.OfColumn is { Key: not "", Event: null, Times.IsEmpty: true } ? doubt with { IsStop = false } : doubt;
 
     private static (SiteSource Source, Cohort Cohort) Read(StudyProtocol protocol, SiteSpec site, string text, string data)
     {

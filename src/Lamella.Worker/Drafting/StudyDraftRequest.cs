@@ -41,6 +41,9 @@ internal sealed record StudyDraftRequest(
     /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
     internal bool KeepsAllColumns { get; init; }
 
+    /// <inheritdoc cref="DraftOptions.KeepsDoubtfulValues"/>
+    internal bool KeepsDoubtfulValues { get; init; }
+
     /// <summary>Gets the column that names the bags; null for the one that fits most of them.</summary>
     internal string? SlideColumn { get; init; }
 

@@ -59,6 +59,7 @@ internal static class StudyDrafter
             Predictors = request.Predictors,
             IsPilot = request.IsPilot,
             KeepsAllColumns = request.KeepsAllColumns,
+            KeepsDoubtfulValues = request.KeepsDoubtfulValues,
             Confirmed = request.Confirmed,
             BegunCriteria = request.BegunCriteria,
         };

@@ -157,6 +157,12 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
         string[] all = hadEvent ? [further, .. ends] : [.. ends, further];
         var missing = hadEvent ? "the time of their event" : "their last contact";
         var advice = found is null ? $"Add {missing} to the table" : $"If '{found.Name}' has {missing}";
+        if (!hasMap && protocol.IsEvaluation)
+        {
+            var match = $"{variable}={(start.Length > 0 ? $"{start}.." : "")}{string.Join(',', all)}";
+            return $"{advice}, {(found is null ? "and " : "")}use: --match {ShellWord.Quote(match)}";
+        }
+
         if (!hasMap)
             return $"{advice}, {(found is null ? "and " : "")}use: --time {string.Join(' ', all.Select(ShellWord.Quote))}";
 

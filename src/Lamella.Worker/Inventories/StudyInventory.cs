@@ -34,7 +34,9 @@ internal sealed class StudyInventory
     public Inventory Take(bool readsBags)
     {
         var files = ListFiles();
+        var columns = new ColumnCheck(protocol, sites);
         var doubts = ListFileDoubts(files);
+        doubts.AddRange(columns.ListDoubts());
         doubts.AddRange((extraction?.Doubts ?? []).Where(doubt => doubt is { Check: null, IsStop: false }));
         doubts.AddRange(ListMissingSlides());
         doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map))
@@ -43,7 +45,7 @@ internal sealed class StudyInventory
         doubts.AddRange(new ExclusionCheck(protocol, sites).ListDoubts());
         if (readsBags)
             doubts.AddRange(BagCheck.ListDoubts(sites.ConvertAll(site => site.Cohort)));
-        return Create(files, doubts);
+        return Create(files, doubts) with { Outcome = columns.Read() };
     }
 
     private List<InventoryDoubt> ListFileDoubts(ImmutableArray<FoundFile> files) =>

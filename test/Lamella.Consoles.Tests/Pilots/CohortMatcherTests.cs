@@ -64,21 +64,60 @@ public sealed class CohortMatcherTests : FolderTests
     }
 
     [Fact]
-    public async Task A_column_of_censoring_is_read_as_in_the_study_whatever_the_spelling_unless_a_person_differs()
+    public async Task A_column_of_censoring_is_read_as_in_the_study_only_if_the_new_table_supports_that()
     {
-        const string Table = "id,grade,months,censored\nA,G1,3,1.0\nB,G2,5,0.0";
+        const string Header = "grade,months,censored";
         study = MapReader.ParseOrThrow("""
             tables: [{file: first.csv, patient: id}]
             columns: {died: censored}
             codes: {died: {0: 1, 1: 0}}
             """, "the map");
+        var reversed = CreateTable(Header, i => i % 4 == 0 ? $"G1,{1 + i},1.0" : $"G2,{30 + i},0.0");
 
-        var asInStudy = await MatchAsync(Table, typed: null);
-        var corrected = await MatchAsync(Table, typed: null, "died:1.0=1", "died:0.0=0");
+        var alike = await MatchAsync(CreateTable(Header, i => i % 4 == 0 ? $"G1,{1 + i},0" : $"G2,{30 + i},1"), typed: null);
+        var byCause = await MatchAsync(CreateTable($"{Header},cause of death", i => i % 4 > 0 ? "G1,9,0,tumour" : "G2,9,1,"), typed: null);
+        var answered = await MatchAsync(reversed, typed: null, "died:1.0=1", "died:0.0=0");
 
-        Assert.Equal(study.Codes["died"], asInStudy.Codes["died"]);
-        Assert.Equal(["0.0=0", "1.0=1"], corrected.Codes["died"].Select(code => $"{code.Key}={code.Value}").Order());
+        Assert.All([alike, byCause], map => Assert.Equal(study.Codes["died"], map.Codes["died"]));
+        await Assert.ThrowsCodeAsync(ErrorCodes.ColumnUnknown, () => MatchAsync(reversed, typed: null), "'1.0' in column 'censored'");
+        Assert.Equal(["0.0=0", "1.0=1"], answered.Codes["died"].Select(code => $"{code.Key}={code.Value}").Order());
     }
+
+    [Fact]
+    public async Task A_status_says_nothing_about_its_numbers_and_a_column_of_the_living_does()
+    {
+        var ofLiving = await MatchAsync("id,grade,months,alive\nA,G1,3,1\nB,G2,5,0", typed: null, "died=alive");
+
+        Assert.Equal("1", ofLiving.Codes["died"]["0"]);
+        await Assert.ThrowsCodeAsync(ErrorCodes.ColumnUnknown,
+            () => MatchAsync("id,grade,months,status\nA,G1,3,1\nB,G2,5,0", typed: null, "died=status"), "'1' in column 'status'");
+    }
+
+    [Fact]
+    public async Task One_unknown_number_puts_all_of_its_column_in_doubt()
+    {
+        const string Table = "id,grade,months,died\nA,0,3,1\nB,1,5,0\nC,2,8,0";
+
+        var fault = await Assert.ThrowsAsync<LamellaException>(() => MatchAsync(Table, typed: null, "grade:0=G1"));
+
+        Assert.EndsWith("--match grade:1=CODE --match grade:2=CODE", fault.Remedy);
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(30, true)]
+    public async Task The_conversion_of_the_study_stays_only_if_the_values_need_it_and_many_zeros_are_missing(int factor, bool converts)
+    {
+        study = study with { Convert = study.Convert.Add("months", new UnitConversion { DivideBy = 30 }) };
+
+        var map = await MatchAsync(CreateTable("grade,months,died", i => $"G1,{(i < 6 ? 0 : factor * i)},{i % 2}"), typed: null);
+
+        Assert.Equal(converts, map.Convert.ContainsKey("months"));
+        Assert.Equal(["0"], map.MissingIn["months"]);
+    }
+
+    private static string CreateTable(string header, Func<int, string> row) =>
+        $"id,{header}\n{string.Concat(Enumerable.Range(0, 40).Select(i => $"p{i},{row(i)}\n"))}";
 
     private async Task<SiteMap> MatchAsync(string table, string? typed, params string[] given)
     {

@@ -91,7 +91,44 @@ public sealed class PilotInventoryTests : FolderTests
 
         Assert.Matches("(?s)32 of 32 censored patients have no time, against 0 of 16.*--time obito consulta", script);
         Assert.Contains("If 'obito' has the time of their event, use: --time obito consulta", reversed);
-        Assert.Contains("Outcomes: event (16), censored (32).", asked);
+        Assert.Matches(@"Event: dead \(16\)\s+Censored: alive \(32\)", asked);
+    }
+
+    [Fact]
+    public async Task Events_that_the_causes_of_death_contradict_stop_a_script_and_a_person_is_asked()
+    {
+        WriteTable("patient,months,status,Todesursache", i => $"K-{i:000},{5 + i},{(i % 3 == 0 ? "0,Tumor" : "1,")}");
+        WriteBags(i => $"K-{i:000}");
+        var survival = TableOptions.None with { Event = "status" };
+
+        var script = await CheckAsync(typed: null, survival);
+        var corrected = await CheckAsync(typed: null, survival with { Event = "status=0" });
+        var confirmed = await CheckAsync(typed: null, survival with { Confirmed = ["status"] });
+        var asked = await CheckAsync(typed: "\n\n", survival);
+
+        Assert.Matches("(?s)LML2008.*'Todesursache'.*--event \"?status=0.*--confirm status", script);
+        Assert.All([corrected, asked], said => Assert.Contains("Event: 0 (16)", said));
+        Assert.Contains("Event: 1 (32)", confirmed);
+        Assert.DoesNotContain("LML", corrected + confirmed + asked);
+    }
+
+    [Fact]
+    public async Task What_the_numbers_of_one_table_meant_is_asked_again_for_another()
+    {
+        WriteTable("patient,months,status", i => $"K-{i:000},{5 + i},{i % 2}");
+        File.Copy(Table, PathOf("first.csv"));
+        WriteTable("patient,months,status", i => $"K-{i:000},{9 + i},{1 - (i % 2)}");
+        var request = TableOptions.None with { Tables = [Table] };
+        var answers = request with { Tables = [PathOf("first.csv")], Patients = ["patient"], Time = "months", Event = "status=0" };
+        Task<StudyDraftRequest> RecallAsync(StudyDraftRequest earlier)
+        {
+            var script = new PilotTerminal(input: null, TextWriter.Null, default);
+            var interview = new PilotInterview(new PatientSheets(request), new() { Answers = earlier }, script);
+            return interview.CompleteAsync(request, external: null);
+        }
+
+        await Assert.ThrowsCodeAsync(ErrorCodes.UsageWrong, () => RecallAsync(answers), "Which value of status");
+        Assert.Equal("status=0", (await RecallAsync(answers with { Tables = [Table] })).Event);
     }
 
     [Fact]

@@ -85,7 +85,21 @@ public sealed class ValidationTests : ProjectTests
         var output = await RunAsync(typed: null, "validate", cohort);
 
         const string Unlike = "The slides of 30 of 30 patients are unlike";
-        Assert.All([output, ReadReport(moved), ReadReport(cohort)], text => Assert.Contains(Unlike, text));
+        Assert.Contains(Unlike, output);
+        Assert.All([moved, cohort], folder => Assert.Contains(Unlike, ReadReport(folder).Split("id=\"warnings\"")[0]));
+    }
+
+    [Fact]
+    public async Task A_cohort_on_which_the_model_is_far_worse_than_guessing_stops_until_its_outcome_is_confirmed()
+    {
+        await RunFirstStudyAsync();
+        WriteTable(Second, "patient,age,response", Others, i => $"{IdOf(i)},{i - 55},{Answer(i % 2 == 1)}");
+        WriteBags("second", Others);
+
+        Assert.Matches("(?s)may be reversed.*--confirm response", await ValidateAsync(typed: null, Pilot, Second));
+        await ValidateAsync(typed: null, Pilot, Second, "--confirm", "response");
+
+        Assert.Contains("check whether the codes of the outcome are reversed", ReadReport(Cohort));
     }
 
     [Fact]

@@ -46,7 +46,7 @@ public sealed class FollowUpTests : TableDraftTests
             ("b", i => i % 3 == 0 ? death[i] > 1825 ? 1 : 0 : Died(i)), ("e", i => stage[i])), "--time a --event b");
 
         Assert.Contains("e", Protocol.Inputs.Clinical);
-        Assert.Contains("Warning for h0: Column 'b' is 1 for the many patients", printed);
+        Assert.Contains("At h0: Column 'b' is 1 for the many patients", printed);
     }
 
     [Fact]

@@ -6,12 +6,12 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class OpenOutcomeTests : TableDraftTests
 {
     [Theory]
-    [InlineData("CR,SD,PD,N/E,awaiting scan", "--positive CR", 48, "Negative: SD (48), PD (48)")]
+    [InlineData("CR,SD,PD,N/E,awaiting scan", "--positive CR", 48, "Negative: PD (48), SD (48)")]
     [InlineData("yes,no,ASKU,NAVU", "", 40, "excluded: ASKU (60), NAVU (60)")]
-    [InlineData("1,0,moved away,88", "", 40, "excluded: moved away (60), 88 (60)")]
+    [InlineData("1,0,moved away,88", "", 40, "excluded: 88 (60), moved away (60)")]
     [InlineData("1,0,0,-1", "--positive 1", 60, "Negative: 0 (120)")]
     [InlineData("N1,N0,N2,NX", "--positive N1 N2", 60, "Positive: N1 (60), N2 (60)")]
-    [InlineData("CR,SD,PD,NE", "--positive CR --include outcome=CR,SD,PD,NE", 80, "Negative: SD (60), PD (60), NE (60)")]
+    [InlineData("CR,SD,PD,NE", "--positive CR --include outcome=CR,SD,PD,NE", 80, "Negative: NE (60), PD (60), SD (60)")]
     [InlineData("CR,SD,PD,see letter", "--positive CR", 80, "--include outcome=CR,PD,SD,\"see letter\"")]
     [InlineData("adeno,squamous,NE,NE", "", 80, "Classes: NE (120), adeno (60), squamous (60)")]
     [InlineData("6,7,8,9", "--positive 6", 80, "9 (60)")]
@@ -47,7 +47,7 @@ public sealed class OpenOutcomeTests : TableDraftTests
     }
 
     [Fact]
-    public void A_map_that_makes_an_open_outcome_negative_gets_a_warning()
+    public void A_map_that_makes_an_open_outcome_negative_is_stopped()
     {
         DraftFrom(Write(("outcome", Outcome)));
         Write(("outcome", i => i % 12 == 0 ? "not yet assessed" : Outcome(i)));
@@ -58,7 +58,8 @@ public sealed class OpenOutcomeTests : TableDraftTests
 
     private void AssertRemedyExcludes(int patients)
     {
-        var printed = Drafted.Check().Output;
+        var (exit, printed, _) = Drafted.Check();
+        Assert.Equal(1, exit);
         Assert.Contains($"counts {patients} patients as negative", printed);
         File.AppendAllText(MapOf("h0"), Regex.Match(printed, "missingIn: {.*?}").Value);
         Assert.Equal(80 - patients, CohortOf("h0").Train.Length);

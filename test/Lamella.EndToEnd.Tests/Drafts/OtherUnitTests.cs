@@ -18,26 +18,26 @@ public sealed class OtherUnitTests : TableDraftTests
         DraftFrom(Write((name, i => values[i]), ("outcome", Outcome)));
         Write((name, i => values[i] * (i % 3 == 1 ? factor : 1)), ("outcome", Outcome));
 
-        var warning = Assert.Single(Drafted.Check().Output.Split("Warning for ").Skip(1));
+        var warning = Assert.Single(Drafted.Check().Output.Split("LML2008: At ").Skip(1));
         File.AppendAllText(MapOf("h1"), Regex.Match(warning, "convert: .*").Value);
 
         Assert.StartsWith($"h1: The values of '{name}'", warning);
         Assert.Contains(change, warning);
         Assert.Equal(values[4], ValueOf(name, 4), 1e-6);
-        Assert.DoesNotContain("Warning for", Drafted.Check().Output);
+        Assert.DoesNotContain("LML2008", Drafted.Check().Output);
     }
 
     [Fact]
-    public async Task A_hospital_in_another_unit_leaves_the_draft_its_scale_and_stands_on_the_first_page()
+    public async Task A_hospital_in_another_unit_leaves_the_draft_its_scale_and_stops_the_study()
     {
         var values = Draw(u => 20 + (20 * u));
         var printed = DraftFrom(Write(("marker", i => values[i] * (i % 3 == 2 ? 100 : 1)), ("outcome", Outcome)));
-        var outcome = await SimulateAsync(Drafted, "baselines={local: false, ensemble: false, pooled: false}");
+        var stop = await Assert.ThrowsAsync<LamellaException>(() => SimulateAsync(Drafted));
         File.WriteAllText(MapOf("h2"), File.ReadAllText(MapOf("h2")).Replace("# convert", "convert"));
 
         Assert.Equal(30, Protocol.Dictionary.Single(v => v.Name == "marker").Typical!.Value, 1.0);
-        Assert.Contains("Warning for h2: The values of 'marker' are about 100 times too large", printed);
-        Assert.Contains("100 times too large", File.ReadAllText(Path.Combine(outcome.Folder, ReportWriter.FileName)).Split("<nav")[0]);
+        Assert.Contains("Warning: At h2: The values of 'marker' are about 100 times too large", printed);
+        Assert.Contains("100 times too large", stop.Fault);
         Assert.Equal(values[2], ValueOf("marker", 2), 1e-6);
     }
 

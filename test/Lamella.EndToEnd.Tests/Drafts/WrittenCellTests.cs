@@ -29,7 +29,7 @@ public sealed class WrittenCellTests : TableDraftTests
     [Fact]
     public void A_phrase_among_numbers_is_missing_and_none_is_zero()
     {
-        DraftFrom(Write(("cd8", i => i % 5 < 3 ? "block exhausted" : i % 20 == 3 ? "absent" : i % 37), ("outcome", Outcome)));
+        DraftFrom(Write(("cd8", i => i % 5 < 2 ? "block exhausted" : i % 20 == 3 ? "absent" : i % 37), ("outcome", Outcome)));
 
         Assert.Equal([double.NaN, 0, 4], [ValueOf("cd8", 1), ValueOf("cd8", 3), ValueOf("cd8", 4)]);
     }

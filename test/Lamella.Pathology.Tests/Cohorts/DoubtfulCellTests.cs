@@ -21,10 +21,10 @@ public sealed class DoubtfulCellTests : CohortTests
     }
 
     [Fact]
-    public void A_fraction_beside_percentages_is_noted()
+    public void A_fraction_beside_percentages_is_doubted()
     {
         Write("patients.csv", "id,age,grade,relapse\na,45%,G1,no\nb,0.45,G2,yes\n");
-        Assert.Contains(Read().Notes, n => n.Contains("beside percentages"));
+        Assert.Equal(["age:0.45=45"], Assert.Single(Read().Doubts).Matches);
     }
 
     [Fact]
@@ -34,7 +34,10 @@ public sealed class DoubtfulCellTests : CohortTests
             + "c;2020\u5e741\u67081\u65e5;31.01.2020;;1\n");
 
         Assert.Equal([10, 20, 30], ReadAll().Values.Select(p => p.OutcomeTime));
-        Assert.All(["missing: '01.01.1900', '31.12.9999'", "event for 1 patient,"], w => Assert.Contains(Read().Notes, n => n.Contains(w)));
+        Assert.Contains(Read().Notes, note => note.Contains("missing: '01.01.1900', '31.12.9999'"));
+        var reader = new OutcomeReader(Protocol, Map, Read().Tables!);
+        reader.Read("b");
+        Assert.Contains("event for 1 patient,", Assert.Single(reader.ListWarnings()).Words);
     }
 
     [Fact]

@@ -36,9 +36,9 @@ internal static class StudyWarnings
         if (results.Setting.WarnOfOverlap(results.Model) is { } overlap)
             yield return new(WarningKind.Data, overlap) { Brief = "Overlap with the training patients was not checked." };
         foreach (var warning in results.Model.InventoryWarnings)
-            yield return new(WarningKind.Data, warning) { Brief = "The choice of patients or slides may distort the result." };
+            yield return new(WarningKind.Data, warning) { Brief = GetFirstSentence(warning) };
         foreach (var doubt in results.Model.Doubts)
-            yield return new(WarningKind.Data, doubt) { Brief = results.Setting.UnusualValues };
+            yield return new(WarningKind.Data, doubt) { Brief = GetFirstSentence(doubt) };
         if (DescribeMissingHospitals(results) is { } missing)
             yield return new(WarningKind.MissingHospitals, missing) { Brief = LacksHospitals };
         foreach (var group in results.Model.ListGroups().Where(group => group.UnhiddenPatients > 0 && !group.HasOnlySize))
@@ -51,6 +51,12 @@ internal static class StudyWarnings
 
     private static IEnumerable<ReportWarning> ListModel(ResultIndex results, ImmutableArray<ReportedFigure> figures)
     {
+        if (results.Protocol.IsEvaluation && results.Protocol.Task is not RegressionTask && figures.Find(FigureKind.Overall)?.High < 0.5)
+        {
+            const string Reversed = "The model is worse than guessing, so check whether the codes of the outcome are reversed.";
+            yield return new(WarningKind.Model, Reversed);
+        }
+
         foreach (var group in results.Model.ListGroups().Where(group => group.HasOutliers))
         {
             var text = $"The R\u00B2 of the {GroupWords.Of(group).Name} is withheld, because the outcome "
@@ -81,6 +87,8 @@ internal static class StudyWarnings
         if (!isUnfinished && TrainingAdvice.IsOverfitted(results.Model, results.Main))
             yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(results.Protocol)) { Brief = "The model overfits." };
     }
+
+    private static string GetFirstSentence(string text) => text.Split(". ")[0].TrimEnd('.') + ".";
 
     /// <summary>Names the hospitals whose patients are not in the totals; null if there are none.</summary>
     private static string? DescribeMissingHospitals(ResultIndex results)

@@ -80,6 +80,8 @@ internal static class PredictorText
     {
         var p = view.Protocol;
         yield return "The protocol declares that all clinical predictors are known at diagnosis.";
+        if (view.Protocol.Dictionary.Any(variable => variable.Codes.Contains(Variable.NotKnown)))
+            yield return $"Where a variable has the code {Variable.NotKnown}, patients without a value were given that code.";
         yield return DescribeMissingValues(view.Model.Texts, view.Model.Patients);
         if (Variables(p).Any(v => v.Type == VariableType.Code))
             yield return "Codes were one-hot encoded.";

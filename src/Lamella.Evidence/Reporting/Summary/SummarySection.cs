@@ -40,7 +40,7 @@ internal static class SummarySection
         return El("div", Class(style), El("h3", answer.Question), El("p", Class("headline"), answer.Headline), draw());
     }
 
-    /// <summary>Names as many warnings as there are words left for. The next section has all of them in full.</summary>
+    /// <summary>Names the warnings about the data, and as many others as there are words left for. The next section has all.</summary>
     private static XElement? BuildWarnings(ReportView view, int room)
     {
         var warnings = WarningsSection.List(view);
@@ -49,10 +49,10 @@ internal static class SummarySection
 
         var link = El("a", At("href", $"#{WarningsSection.Id}"), ReportFormat.Count(warnings.Count, "warning"));
         var notice = El("p", Class("notice"), link);
-        foreach (var brief in warnings.Select(warning => warning.Brief).Distinct())
+        foreach (var warning in warnings.DistinctBy(warning => warning.Brief))
         {
-            var sentence = El("span", $" {brief}");
-            if (CountWords(notice) + CountWords(sentence) > room)
+            var sentence = El("span", $" {warning.Brief}");
+            if (warning.Kind is not (WarningKind.Leak or WarningKind.Data) && CountWords(notice) + CountWords(sentence) > room)
                 break;
             notice.Add(sentence);
         }

@@ -20,7 +20,7 @@ internal sealed class LeakSigns(bool isNumber, (double Value, float Outcome, flo
     public IEnumerable<OutcomeLeak> Find(TaskSpec task) => (task switch
     {
         RegressionTask => OfQuantity(p => p.Outcome, "the outcome"),
-        SurvivalTask => OfClasses().Concat(OfQuantity(p => p.Time, "the survival time")),
+        SurvivalTask => OfClasses().Concat(OfTime()),
         _ => OfClasses(),
     }).OfType<OutcomeLeak>();
 
@@ -45,6 +45,9 @@ internal sealed class LeakSigns(bool isNumber, (double Value, float Outcome, flo
             }
         }
     }
+
+    private IEnumerable<OutcomeLeak?> OfTime() =>
+        OfQuantity(p => p.Time, "the survival time").OfType<OutcomeLeak>().Select(leak => leak with { IsOfTime = true });
 
     private IEnumerable<OutcomeLeak?> OfQuantity(Func<(double Value, float Outcome, float Time), float> quantity, string name)
     {

@@ -5,6 +5,9 @@ namespace Lamella.Federation;
 /// <param name="IsLikely">False where an honest, strong predictor gives the same sign.</param>
 internal sealed record OutcomeLeak(string Reason, bool IsLikely)
 {
+    /// <summary>Gets whether the variable nearly restates the survival time. Censoring keeps an honest predictor far from that.</summary>
+    public bool IsOfTime { get; init; }
+
     /// <summary>Judges a variable by its values and its name; null without any sign.</summary>
     /// <param name="task">What is predicted.</param>
     /// <param name="variable">The variable.</param>
@@ -16,7 +19,7 @@ internal sealed record OutcomeLeak(string Reason, bool IsLikely)
         var signs = new LeakSigns(variable.Type == VariableType.Number, [.. patients]).Find(task).ToList();
         if (ColumnName.IsLater(variable.Name))
             signs.Add(new OutcomeLeak("its name suggests that it is recorded after treatment", IsLikely: true));
-        return signs.Find(s => s.IsLikely) ?? signs.FirstOrDefault();
+        return signs.Find(s => s.IsLikely) ?? signs.Find(s => s.IsOfTime) ?? signs.FirstOrDefault();
     }
 
     /// <summary>Judges all columns of a table, each as <see cref="Find"/> does and by what it shares with the others.</summary>

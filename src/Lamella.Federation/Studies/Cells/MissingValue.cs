@@ -19,6 +19,9 @@ internal static partial class MissingValue
     public static bool IsUsualNumber(double value, double min, double max) =>
         Numbers.Contains(value) && (value < 0 ? min >= 0 || min - value > max - min : value - max > max - min);
 
+    /// <summary>Gets whether tables often write a number for an unknown value.</summary>
+    public static bool IsUsualNumber(double value) => Numbers.Contains(value);
+
     private static bool HasScores(IEnumerable<string> column)
     {
         var others = column.Select(CodeNormaliser.KeyOf).Where(key => key is not ("" or "-") && !Mark().IsMatch(key)).Distinct().ToList();

@@ -46,7 +46,7 @@ internal sealed class RedcapForm<TRow>
     public bool IsIncomplete(IEnumerable<TRow> patient) => HoldsForOutcome(patient, IsIncomplete);
 
     public string DescribeIncomplete(int patients) =>
-        $"Warning: the outcome of {Readable.Counted(patients, "patient")} comes from a form that '{Status}' marks as incomplete, and is "
+        $"The outcome of {Readable.Counted(patients, "patient")} comes from a form that '{Status}' marks as incomplete, and is "
         + "used as it stands. Finish these forms, or select the complete ones under 'where' in the site's map.";
 
     private bool HoldsForOutcome(IEnumerable<TRow> patient, Predicate<TRow> holds)

@@ -5,16 +5,27 @@ namespace Lamella.Federation;
 /// <summary>Finds signs that 1 in an event column means that the patient was censored. Read so, a study runs reversed.</summary>
 internal static partial class EventMeaning
 {
+    /// <summary>The meaning of an event variable whose name alone does not tell it.</summary>
+    public const string Plain = "1 for an event, 0 if censored";
+
+    /// <summary>What stands before the numbers that meant the event in a study's own table.</summary>
+    private const string Recorded = "1 for an event, which the study's table wrote as ";
+
     /// <summary>So many events on the last day of follow-up are no chance.</summary>
     private const int MinAtEnd = 10;
 
     /// <summary>Gets whether a column is named like censoring. Tables use 1 in such a column for either.</summary>
     public static bool IsNamedLikeCensoring(string name) => CensoringName().IsMatch(ColumnName.ToWords(name));
 
-    /// <summary>Gets the doubt about a hospital's column for a variable; null without one.</summary>
-    public static DataDoubt? FindDoubt(string variable, string column, IReadOnlyCollection<(double Event, double Time)> patients) =>
-        FindSign(column, patients) is not { } sign ? null : new DataDoubt(variable,
-            $"Column '{column}' {sign}, but 1 is read as the event. It may mean that the patient was censored.", "codes", "{1: 0, 0: 1}");
+    /// <summary>Gets whether a column's name leaves open what 1 means, as "vital status" does.</summary>
+    public static bool IsNamedLikeStatus(string name) => StatusName().IsMatch(ColumnName.ToWords(name));
+
+    /// <summary>Writes a variable's meaning that records which numbers of the study's table meant the event.</summary>
+    public static string Record(IEnumerable<string> numbers) => Recorded + string.Join(" or ", numbers);
+
+    /// <summary>Lists the numbers of <see cref="Record"/>; empty for any other meaning.</summary>
+    public static string[] ListRecorded(string meaning) =>
+        meaning.StartsWith(Recorded, StringComparison.Ordinal) ? meaning[Recorded.Length..].Split(" or ") : [];
 
     /// <summary>Gets the sign, as a clause about the column; null without one.</summary>
     public static string? FindSign(string column, IReadOnlyCollection<(double Event, double Time)> patients)
@@ -29,4 +40,7 @@ internal static partial class EventMeaning
 
     [GeneratedRegex(@"censor|censur|zensi|\b(cens|cnsr)\b")]
     private static partial Regex CensoringName();
+
+    [GeneratedRegex(@"^(?!.*(event|dea[dt]|died|relaps|recur|progress|\b(os|[a-z]+fs|dss|[pd]fi)\b))(.*(status|state)|vital|outcome)\z")]
+    private static partial Regex StatusName();
 }

@@ -24,14 +24,8 @@ internal sealed class CellDecisions
     /// <summary>Gets the columns that are calculated from others.</summary>
     public Dictionary<string, TimeColumns> Times { get; } = [];
 
-    /// <summary>Gets the rows whose time comes from the last of several columns, such as the last contact.</summary>
-    public List<int> FallbackRows { get; } = [];
-
     /// <summary>Gets the survival times that cannot be right, one for each row.</summary>
     public List<string> ImpossibleTimes { get; } = [];
-
-    /// <summary>Gets or sets the warning about outcomes from unfinished forms; null for none.</summary>
-    public string? FormWarning { get; set; }
 
     /// <summary>Gets the columns that have several values for one patient.</summary>
     public HashSet<string> OfVisits { get; } = [];

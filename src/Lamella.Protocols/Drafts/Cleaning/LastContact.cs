@@ -43,6 +43,6 @@ internal static class LastContact
     private static bool[] MarkFilled(DraftColumn column)
     {
         var missing = DraftGuess.Missing(column);
-        return [.. column.Cells.Select(cell => cell.Length > 0 && !missing.Contains(cell))];
+        return [.. column.Cells.Select(cell => cell is not ("" or "0") && !missing.Contains(cell))];
     }
 }

@@ -49,16 +49,13 @@ internal static class MissingOutcomes
         return classes >= 2 ? open : [];
     }
 
-    /// <summary>Marks the checkboxes that nobody has answered, and notes the outcomes from other unfinished forms.</summary>
+    /// <summary>Marks the checkboxes that nobody has answered.</summary>
     private static DraftColumn MarkEmptyForms(DraftTable table, DraftColumn outcome, List<int[]> patients)
     {
         var columns = table.Columns.DistinctBy(column => column.Name).ToDictionary(column => column.Name, column => column.Cells);
         var form = new RedcapForm<int>([.. table.Columns.Select(column => column.Name)], outcome.Name, patients.SelectMany(rows => rows),
             (row, name) => columns[name][row]);
         var unanswered = patients.FindAll(form.IsUnanswered);
-        var incomplete = patients.Except(unanswered).Count(form.IsIncomplete);
-        if (incomplete > 0)
-            table.Decisions.FormWarning = form.DescribeIncomplete(incomplete);
         if (unanswered.Count == 0)
             return outcome;
 

@@ -23,6 +23,27 @@ internal static class SelectedCodes
         return ReduceEach(tables, ids, options, (column, values) => FindWithoutRare(column, values, owners));
     }
 
+    /// <summary>Merges the codes that only a few included patients have, unless the author has named them.</summary>
+    /// <returns>Null if there are none.</returns>
+    public static List<DraftTable>? MergeRare(DraftPlan plan, IEnumerable<string> named)
+    {
+        var keys = named.SelectMany(text => text.Split(',').Append(text)).Select(CodeNormaliser.KeyOf).ToHashSet();
+        List<DraftTable>? tables = null;
+        foreach (var column in plan.Variables.Where(column => !plan.Criteria.Reads(column)))
+        {
+            var rare = plan.Codes.ListRare(column).FindAll(code => column != plan.Outcome || !keys.Contains(CodeNormaliser.KeyOf(code)));
+            var kept = DraftGuess.TypeOf(column).Codes.Except(rare).ToList();
+            if (rare.Count == 0 || (column == plan.Outcome && kept.Count < 2))
+                continue;
+
+            var other = kept.Find(code => CodeNormaliser.KeyOf(code) == Other) ?? Other;
+            string[] codes = [.. kept.Except([other]), other];
+            tables = [.. (tables ?? plan.Tables).Select(table => Reduce(table, column.Name, codes))];
+        }
+
+        return tables;
+    }
+
     /// <summary>Names the code that stands for all but some codes.</summary>
     public static string NameOthers(IEnumerable<string> codes) =>
         codes.Contains(Other, StringComparer.OrdinalIgnoreCase) ? NotIncluded : Other;
@@ -38,11 +59,7 @@ internal static class SelectedCodes
             var column = common.Named(name)!;
             if (column == common.Named(options.Site) || ids.Contains(column.Name) || findCodes(column, values) is not { } codes)
                 continue;
-            tables = tables.ConvertAll(table =>
-            {
-                var own = CommonColumns.Named(table, name)!;
-                return table with { Columns = table.Columns.Replace(own, Reduce(table, own, codes)) };
-            });
+            tables = tables.ConvertAll(table => Reduce(table, name, codes));
         }
 
         return tables;
@@ -84,6 +101,12 @@ internal static class SelectedCodes
         return rare.Count == 0 ? null : [.. kept, NameOthers(kept)];
 
         bool IsRareAndExcluded(string key) => !selected.Contains(key) && patients.GetValueOrDefault(key) < Variable.MinPatientsOfCode;
+    }
+
+    private static DraftTable Reduce(DraftTable table, string name, string[] codes)
+    {
+        var own = CommonColumns.Named(table, name)!;
+        return table with { Columns = table.Columns.Replace(own, Reduce(table, own, codes)) };
     }
 
     private static DraftColumn Reduce(DraftTable table, DraftColumn column, string[] codes) => TableCleaner.Rewrite(column, cell =>

@@ -8,14 +8,22 @@ internal static partial class SurvivalColumns
     /// <summary>A time is impossible above 100 years, or at ten times the next longest of at least 20.</summary>
     private const int MaxDays = 36_525, MaxLead = 10, MinTimes = 20;
 
-    /// <summary>Names the survival columns of a GDC export, if neither the author nor another column names the outcome.</summary>
-    public static DraftOptions WithGdcColumns(DraftTable table, DraftOptions options)
+    /// <summary>Names the time of an event that the author has named alone, and the survival columns of a GDC export.</summary>
+    public static DraftOptions WithUsualColumns(DraftTable table, DraftOptions options)
     {
+        if (options is not { Outcome: "", Time: "" })
+            return options;
+        if (DraftGuess.Survival(table.Columns).Time is { } time)
+            return options.Event.Length > 0 ? options with { Time = time.Name } : options;
+        if (Find("days_to_death") is not { } death || Find("days_to_last_follow_up") is not { } contact)
+            return options;
+
+        if (options.Event.Length == 0 && DraftGuess.Outcomes(table.Columns).Any())
+            return options;
+        var status = options.Event.Length > 0 ? options.Event : Find("vital_status");
+        return status is null ? options : options with { Time = death, FurtherTimes = [contact], Event = status };
+
         string? Find(string name) => table.Columns.Select(c => c.Name).FirstOrDefault(own => own[(own.LastIndexOf('.') + 1)..] == name);
-        return options is { Outcome: "", Time: "", Event: "" } && Find("days_to_death") is { } death && Find("vital_status") is { } status
-            && Find("days_to_last_follow_up") is { } contact && DraftGuess.Survival(table.Columns).Time is null
-            && !DraftGuess.Outcomes(table.Columns).Any()
-            ? options with { Time = death, FurtherTimes = [contact], Event = status } : options;
     }
 
     /// <summary>Finds the column that says whether the event happened; null in a study of another kind.</summary>
@@ -54,18 +62,21 @@ internal static partial class SurvivalColumns
             start is null ? NumberCell.Parse(column.Cells[row], '.') : DateCell.Parse(column.Cells[row], order);
         if (start is not null)
             table.Decisions.ReadAsMissing(time.Name, ends.Append(start).SelectMany(c => c.Cells).Distinct().Where(DateCell.IsPlaceholder));
-        table.Decisions.FallbackRows.AddRange(Enumerable.Range(0, time.Cells.Length)
-            .Where(row => ends.FindIndex(end => double.IsFinite(Read(end, row))) is > 0 and var used && used == ends.Count - 1
-                && (start is null || double.IsFinite(Read(start, row)))));
-        var days = Enumerable.Range(0, time.Cells.Length).Select(row =>
-            ends.Select(end => Read(end, row)).FirstOrDefault(double.IsFinite, double.NaN) - (start is null ? 0 : Read(start, row)));
+        var rows = Enumerable.Range(0, time.Cells.Length).Select(row => ends.ConvertAll(end => Read(end, row))).ToList();
+        if (start is null && MayDropZeros(time, options) && Placeholders.DoZerosHideTimes(rows))
+        {
+            table.Decisions.ReadAsMissing(time.Name, ["0"]);
+            rows.ForEach(row => row.RemoveAll(value => value == 0));
+        }
+
+        var days = rows.Select((own, row) => own.FirstOrDefault(double.IsFinite, double.NaN) - (start is null ? 0 : Read(start, row)));
         return table with
         {
             Columns = table.Columns.Replace(time, time with { Cells = [.. days.Select(d => double.IsNaN(d) ? "" : d.ToString("R"))] }),
         };
     }
 
-    /// <summary>Reads times below 0, and those that no patient can have been followed for, as missing.</summary>
+    /// <summary>Reads as missing the times that are negative, too long for any patient, or 0 in place of an unknown one.</summary>
     public static DraftTable DropImpossibleTimes(DraftTable table, DraftOptions options)
     {
         if (options.Outcome.Length > 0 || (CommonColumns.Named(table, options.Time)
@@ -77,7 +88,11 @@ internal static partial class SurvivalColumns
         var impossible = time.Cells.Where(cell => NumberCell.Parse(cell, '.') is var value && (value < 0 || value > limit)).ToList();
 
         // Many negative times are a column with the other sign, which the check refuses.
-        if (impossible.Count == 0 || 5 * impossible.Count > values.Count)
+        if (5 * impossible.Count > values.Count)
+            return table;
+        if (MayDropZeros(time, options) && Placeholders.AreZeroTimesUnknown(values))
+            impossible.AddRange(time.Cells.Where(cell => NumberCell.Parse(cell, '.') == 0));
+        if (impossible.Count == 0)
             return table;
         table.Decisions.ImpossibleTimes.AddRange(impossible);
         return table with
@@ -121,12 +136,12 @@ internal static partial class SurvivalColumns
         bool IsPlain(string status) => status.StartsWith('0') || Censored().IsMatch(status) || YesNo.Of(status, [.. statuses]) is not null;
     }
 
-    /// <summary>Lists the statuses in words that count as the event.</summary>
-    public static IEnumerable<string> ListEventNames(DraftTable table, DraftColumn events)
+    /// <summary>Lists the cells that are translated to the event.</summary>
+    public static IEnumerable<string> ListEventCells(DraftTable table, DraftColumn events)
     {
         if (!table.Decisions.Codes.TryGetValue(CommonColumns.OwnName(table, events), out var translated))
             return [];
-        return translated.Where(cell => cell.Value == "1" && cell.Key.Any(char.IsLetter)).Select(cell => cell.Key);
+        return translated.Where(cell => cell.Value == "1").Select(cell => cell.Key);
     }
 
     /// <param name="sign">Why the column is in doubt, as a clause.</param>
@@ -135,6 +150,9 @@ internal static partial class SurvivalColumns
             + "patients.",
         $"If 1 or yes means that the patient was censored, write: --censored {YamlText.Of(column.Name)}\n"
             + $"If 1 means the event, write: --event {YamlText.Of(column.Name)}=1");
+
+    private static bool MayDropZeros(DraftColumn time, DraftOptions options) =>
+        !options.KeepsDoubtfulValues && !options.Confirmed.Contains(time.Name, StringComparer.OrdinalIgnoreCase);
 
     private static string Event(DraftTable table, DraftColumn column, string cell, DraftOptions options)
     {

@@ -37,7 +37,11 @@ internal static class TableCleaner
         {
             var isOutcome = column == common.Named(options.Outcome) || column == common.Named(options.Event)
                 || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
-            if (OddCells.Find(column, isOutcome) is { Count: > 0 } odd)
+            var odd = OddCells.Find(column, isOutcome);
+            var keepsZeros = options.KeepsDoubtfulValues || options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase);
+            if (!keepsZeros && Placeholders.IsZeroImpossible(column.Name, DraftGuess.ValuesOf(column, [])))
+                odd["0"] = "";
+            if (odd.Count > 0)
                 Change(column, (table, own) => Replace(table, own, odd));
         }
 

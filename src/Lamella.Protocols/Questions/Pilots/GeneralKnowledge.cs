@@ -26,11 +26,12 @@ internal static class GeneralKnowledge
     /// <summary>Lists those of a variable's codes whose words may come from a patient's record, unlike yes, 3 or pT2.</summary>
     public static List<string> ListUnusual(ImmutableArray<string> codes)
     {
-        if (!FindCodes(codes).IsEmpty)
+        if (!FindCodes(codes.Remove(Variable.NotKnown)).IsEmpty)
             return [];
 
-        var own = codes.Except([SelectedCodes.Other, SelectedCodes.NotIncluded]);
-        return [.. own.Where(code => code.Any(char.IsLetter) && !DraftGuess.IsNamedLikeClass(code, codes))];
+        var own = codes.Except([SelectedCodes.Other, SelectedCodes.NotIncluded, Variable.NotKnown], StringComparer.OrdinalIgnoreCase);
+        var words = own.Where(code => code.Any(char.IsLetter) && CodeOrder.FindPlace(code) is null);
+        return [.. words.Where(code => !DraftGuess.IsNamedLikeClass(code, codes))];
     }
 
     /// <summary>Gets three years with a spread of two in a unit; null unless that is a unit of time.</summary>

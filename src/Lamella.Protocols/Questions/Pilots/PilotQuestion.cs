@@ -99,16 +99,17 @@ internal static class PilotQuestion
 
         // Among competing events, a draft describes the event by the table's cells.
         var quotesCells = survival is { CompetingEvents: true } && drafted.Name == survival.Event;
+        var meaning = EventMeaning.ListRecorded(drafted.Meaning).Length > 0 ? EventMeaning.Plain : drafted.Meaning;
         return new Variable
         {
             Name = drafted.Name,
             Type = drafted.Type,
-            Meaning = quotesCells ? "" : drafted.Meaning,
+            Meaning = quotesCells ? "" : meaning,
             Unit = drafted.Unit,
             KnownAt = drafted.KnownAt,
             Typical = scale?.Typical,
             Spread = scale?.Spread,
-            Codes = drafted.Type == VariableType.Code ? GeneralKnowledge.FindCodes(drafted.Codes) : [],
+            Codes = drafted.Type == VariableType.Code ? GeneralKnowledge.FindCodes(drafted.Codes.Remove(Variable.NotKnown)) : [],
         };
     }
 }

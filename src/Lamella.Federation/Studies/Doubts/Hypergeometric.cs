@@ -1,4 +1,4 @@
-namespace Lamella.Worker;
+namespace Lamella.Federation;
 
 /// <summary>Counts the ways to draw patients without replacement.</summary>
 internal static class Hypergeometric
