@@ -97,7 +97,7 @@ public sealed class QuestionTests : ConsoleTests
         var contract =
             new FeatureContract { EncoderSha256 = "e", MicronsPerPixel = 1, TileSize = 8, Preprocessing = "none", Dimension = 2 };
         foreach (var i in Enumerable.Range(1, 44))
-            BagFile.Write(PathOf("data", "bags", $"F-{i:000}.h5"), new FeatureBag($"F-{i:000}", 1, new float[] { i % 5, i % 3 }, contract));
+            BagFile.Write(PathOf("data", "bags", $"F-{i:000}.h5"), new FeatureBag($"F-{i:000}", 1, new float[] { i % 5, i + 5 }, contract));
         await PutQuestionAsync(Question + "\nencoder: own");
         await AddCohortAsync(Map + "\nbags: bags");
 

@@ -124,18 +124,16 @@ public sealed class BagStudyTests : FolderTests
     }
 
     [Fact]
-    public async Task A_cut_off_bag_is_refused_with_its_code()
+    public async Task A_cut_off_bag_is_named_and_left_out()
     {
         var bag = PathOf("data", "south", "bags", "south3.h5");
         await File.WriteAllBytesAsync(bag, (await File.ReadAllBytesAsync(bag))[..300]);
-        var (exit, _, errors) = await SimulateAsync("out");
-        Assert.Equal(1, exit);
-        Assert.StartsWith("LML3001", errors);
-        Assert.Contains("south3.h5", errors.Replace("\n", ""));
+
+        await AssertLeftOutAsync("south3.h5");
     }
 
     [Fact]
-    public async Task A_feature_that_is_not_a_number_stops_the_study_with_its_code_and_no_results()
+    public async Task A_bag_with_a_feature_that_is_not_a_number_is_named_and_left_out()
     {
         // Our own writer refuses a NaN, so the file is written with a mark that is then overwritten.
         const float mark = 12345.5f;
@@ -144,10 +142,8 @@ public sealed class BagStudyTests : FolderTests
         var bytes = await File.ReadAllBytesAsync(bag);
         BitConverter.GetBytes(float.NaN).CopyTo(bytes, bytes.AsSpan().IndexOf(BitConverter.GetBytes(mark)));
         await File.WriteAllBytesAsync(bag, bytes);
-        var (exit, _, errors) = await SimulateAsync("out");
-        Assert.Equal(1, exit);
-        Assert.StartsWith("LML3003", errors);
-        Assert.False(File.Exists(PathOf("out", "results.json")));
+
+        await AssertLeftOutAsync("south3.h5");
     }
 
     [Fact]
@@ -200,5 +196,12 @@ public sealed class BagStudyTests : FolderTests
             features[i] = (float)random.NextGaussian();
         features[0] = first;
         BagFile.Write(PathOf("data", site, "bags", $"{site}{patient}.h5"), new FeatureBag($"{site}{patient}", 5, features, contract));
+    }
+
+    private async Task AssertLeftOutAsync(string bag)
+    {
+        Assert.Equal(0, (await SimulateAsync("out")).Exit);
+        var leftOut = File.ReadLines(PathOf("out", Inventory.FileName)).Where(line => line.StartsWith("file,") && line.Contains(",no,"));
+        Assert.Matches($"{bag}.*damaged", Assert.Single(leftOut));
     }
 }
