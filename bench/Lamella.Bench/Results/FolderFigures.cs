@@ -32,7 +32,7 @@ internal static class FolderFigures
         var summary = Path.Combine(results, "summary.csv");
         if (!File.Exists(summary))
             return [];
-        List<BenchmarkRow> rows = [.. ReadSummary(summary), .. ReadShortcuts(results)];
+        List<BenchmarkRow> rows = [.. ReadSummary(summary), .. ReadSeeds(results), .. ReadShortcuts(results)];
         var models = Path.Combine(results, StudyFiles.ByModelName);
         if (!Directory.Exists(models))
             return rows;
@@ -58,6 +58,28 @@ internal static class FolderFigures
             yield return BenchmarkRow.Plain($"{place}/SD of {arm}", deviation, metric);
             // The standard error of the mean over the seeds.
             yield return BenchmarkRow.Plain($"{place}/SE of {arm}", deviation / Math.Sqrt(seeds ?? 1), metric);
+        }
+    }
+
+    /// <summary>Averages each strategy over its seeds. The summary has only the first seed of the primary one.</summary>
+    private static IEnumerable<BenchmarkRow> ReadSeeds(string results)
+    {
+        var file = Path.Combine(results, ResultsFile.ResultsName);
+        if (!File.Exists(file))
+            yield break;
+
+        var values = from run in ResultsFile.ReadResults(file).Runs
+                     where run.Arm == ArmNames.Federated
+                     from metric in run.Metrics
+                     where metric is { Scope: ScopeNames.Pooled, Value: not null }
+                     group metric.Value!.Value by (metric.Name, run.Strategy);
+        foreach (var seeds in values.Where(own => own.Count() > 1))
+        {
+            var (metric, strategy) = seeds.Key;
+            var mean = seeds.Average();
+            var deviation = Math.Sqrt(seeds.Sum(value => Math.Pow(value - mean, 2)) / (seeds.Count() - 1));
+            yield return BenchmarkRow.Plain($"over seeds/{metric}/{strategy}", mean, metric);
+            yield return BenchmarkRow.Plain($"over seeds/{metric}/SD of {strategy}", deviation, metric);
         }
     }
 

@@ -28,6 +28,9 @@ public sealed class LatestPilotTests : IDisposable
     [Fact]
     public async Task Its_cohort_predicts_the_same_risks_and_adjusts_them()
     {
+        // The repeated validation records how far its slides are from the study's.
+        await DoAsync("validate", PathOf("pilot"), "--slides", PathOf("other"), "--table", PathOf("other.csv"), "--adjust",
+            LamellaCommand.Unconfined);
         await DoAsync("predict", PathOf("pilot", "cohorts", "other"), "--slides", PathOf("other"), "--table", PathOf("other.csv"),
             "--out", PathOf("now"), LamellaCommand.Unconfined);
 

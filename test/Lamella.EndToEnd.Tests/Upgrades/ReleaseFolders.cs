@@ -54,8 +54,9 @@ internal sealed class ReleaseFolders : IDisposable
     /// <summary>Checks a column of predictions, within what another processor than the recording one may round.</summary>
     public static void AssertSamePredictions(string recorded, string now, Index column)
     {
-        IEnumerable<double> Read(string file) =>
-            File.ReadLines(file).Skip(1).Select(row => double.Parse(row.Split(',')[column], CultureInfo.InvariantCulture));
+        // A patient without a slide has a row with the reason, where earlier releases wrote none.
+        IEnumerable<double> Read(string file) => File.ReadLines(file).Skip(1).Where(row => !row.Contains("No result: no usable slide"))
+            .Select(row => double.Parse(row.Split(',')[column], CultureInfo.InvariantCulture));
 
         Assert.NotEmpty(Read(recorded));
         Assert.Equal(Read(recorded), Read(now), (a, b) => Math.Abs(a - b) < 1e-5);
