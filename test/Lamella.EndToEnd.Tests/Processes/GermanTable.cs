@@ -67,7 +67,7 @@ internal sealed class GermanTable : IDisposable
     public void Dispose() => folder.Dispose();
 
     private static IEnumerable<Row> Rows(string site, int count) => Enumerable.Range(1, count).Select(i => new Row(
-        $"{site.Length:00}{i:0000}", 38.5 + (i * 7 % 41), 1 + (i % 3), i % 9 == 0 ? null : 2.25 + (i * 13 % 80),
+        $"{(site == "south" ? 6 : site.Length):00}{i:0000}", 38.5 + (i * 7 % 41), 1 + (i % 3), i % 9 == 0 ? null : 2.25 + (i * 13 % 80),
         (i * 5 % 7) > 3 ^ i % 4 == 0, i % 4 == 3));
 
     private static string Line(Row row) => $"{row.Id};{Comma(row.Age)};{row.Grade};{(row.Ki67 is { } ki67 ? Comma(ki67) : "k.A.")};"
