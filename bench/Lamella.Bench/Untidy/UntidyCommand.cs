@@ -1,6 +1,6 @@
 namespace Lamella.Bench;
 
-/// <summary><c>bench untidy</c>: saves known cohorts in untidy ways, and judges what a pilot's first step makes of them.</summary>
+/// <summary><c>bench untidy</c>: saves known cohorts in untidy ways, and judges their pilots, validations and predictions.</summary>
 internal static class UntidyCommand
 {
     public const string Name = "untidy";
@@ -18,41 +18,51 @@ internal static class UntidyCommand
         var folder = BenchCommand.CreateFolder(options.Output, Name);
         Console.WriteLine($"Seeds {seeds[0]} to {seeds[^1]}. A seed that is printed keeps its folder in {folder}");
 
-        var trials = new List<UntidyTrial>();
+        var cohorts = new List<JudgedCohort>();
         await Parallel.ForEachAsync(seeds, cancellation, async (seed, stop) =>
         {
             var own = Path.Combine(folder, $"{seed}");
-            var trial = await UntidyTrial.RunAsync(UntidyPlan.Draw(seed), own, stop);
-            if (options.IsReplay || trial.Findings.Count > 0 || trial.HasStoppedWithoutNeed)
-                Console.WriteLine(trial.Describe());
+            var judged = await new UntidyTrial(own, stop).RunAsync(UntidyPlan.Draw(seed));
+            if (options.IsReplay || !judged.TrueForAll(cohort => cohort.IsFaultless))
+                Console.WriteLine($"{seed}: {string.Join("\n  ", judged.Select(cohort => cohort.Describe()))}");
             else
                 Directory.Delete(own, recursive: true);
-            lock (trials)
-                trials.Add(trial);
+            lock (cohorts)
+                cohorts.AddRange(judged);
         });
 
-        var rows = Summarise(trials);
+        List<BenchmarkRow> rows = [.. CountStops(cohorts), .. CountErrors(cohorts), .. CountTraceless(cohorts)];
         Console.Write(RowWriter.Table(rows));
         return rows.TrueForAll(row => row.Met) ? 0 : 1;
     }
 
-    private static List<BenchmarkRow> Summarise(List<UntidyTrial> trials)
+    private static IEnumerable<BenchmarkRow> CountStops(List<JudgedCohort> cohorts)
     {
-        var harmless = trials.Count(trial => trial.Plan.IsHarmless);
-        var needlessStops = trials.Count(trial => trial.HasStoppedWithoutNeed);
-        List<BenchmarkRow> rows =
-        [
-            BenchmarkRow.Plain($"{Name}/cohorts", trials.Count, "cohorts"),
-            BenchmarkRow.Plain($"{Name}/harmless", harmless, "cohorts"),
-            BenchmarkRow.AtMost($"{Name}/harmless and stopped", 100.0 * needlessStops / Math.Max(1, harmless), "%", MaxNeedlessStops),
-            BenchmarkRow.Plain($"{Name}/others stopped", trials.Count(trial => trial.HasStopped) - needlessStops, "cohorts"),
-        ];
-        foreach (var error in Enum.GetValues<UntidyError>())
+        foreach (var group in cohorts.GroupBy(cohort => cohort.Plan.Kind.IsSecond ? "second" : "first"))
         {
-            var failed = trials.Count(trial => trial.Findings.Any(finding => finding.Error == error));
-            rows.Add(BenchmarkRow.AtMost($"{Name}/{error}", failed, "cohorts", 0));
+            var name = $"{Name}/{group.Key}";
+            var harmless = group.Count(cohort => cohort.Plan.IsHarmless);
+            var needless = group.Count(cohort => cohort.HasStoppedWithoutNeed);
+            yield return BenchmarkRow.Plain($"{name}/cohorts", group.Count(), "cohorts");
+            yield return BenchmarkRow.Plain($"{name}/harmless", harmless, "cohorts");
+            yield return BenchmarkRow.AtMost($"{name}/harmless and stopped", 100.0 * needless / Math.Max(1, harmless), "%", MaxNeedlessStops);
+            yield return BenchmarkRow.Plain($"{name}/others stopped", group.Count(cohort => cohort.HasStopped) - needless, "cohorts");
         }
+    }
 
-        return rows;
+    private static IEnumerable<BenchmarkRow> CountErrors(List<JudgedCohort> cohorts)
+    {
+        foreach (var error in Enum.GetValues<UntidyError>())
+            yield return BenchmarkRow.AtMost($"{Name}/{error}", cohorts.Count(cohort => cohort.Errors.Contains(error)), "cohorts", 0);
+    }
+
+    private static IEnumerable<BenchmarkRow> CountTraceless(List<JudgedCohort> cohorts)
+    {
+        foreach (var way in Enum.GetValues<UntidyWay>().Where(way => WayRules.Of(way).Effect == WayEffect.Traceless))
+        {
+            var changed = cohorts.FindAll(cohort => cohort.Plan.Has(way));
+            yield return BenchmarkRow.Plain($"{Name}/without a trace/{way}", changed.Count, "cohorts");
+            yield return BenchmarkRow.Plain($"{Name}/without a trace/{way}/wrong", changed.Count(cohort => cohort.Differs), "cohorts");
+        }
     }
 }

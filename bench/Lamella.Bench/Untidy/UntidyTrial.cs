@@ -1,32 +1,86 @@
+using static Lamella.Bench.UntidyWay;
+
 namespace Lamella.Bench;
 
-/// <summary>One seed: its cohort was saved, checked by a pilot, and judged.</summary>
-internal sealed record UntidyTrial(UntidyPlan Plan, PilotCheckResult Result, IReadOnlyList<UntidyFinding> Findings)
+/// <summary>
+/// Runs one seed: a pilot on its first cohort, and a validation and a prediction on its second. Each has a clean twin to compare with.
+/// </summary>
+/// <param name="folder">Receives the cohorts, the commands' folders and their log.</param>
+internal sealed class UntidyTrial(string folder, CancellationToken cancellation)
 {
-    private const int MaxFindingsShown = 3;
+    public const string Validate = "validate", Predict = "predict";
 
-    public bool HasStopped => Result.Stop is not null;
+    private const string Pilot = "pilot", CleanPilot = "clean-pilot";
 
-    /// <summary>Gets whether the command stopped, although the ways are unambiguous and lose nothing.</summary>
-    public bool HasStoppedWithoutNeed => HasStopped && Plan.IsHarmless;
+    private readonly UntidyUser user = new(folder, cancellation);
 
-    /// <param name="folder">Receives the cohort, the pilot's folder and the printed summary.</param>
-    public static async Task<UntidyTrial> RunAsync(UntidyPlan plan, string folder, CancellationToken cancellation)
+    /// <returns>The first cohort and the second one.</returns>
+    public async Task<List<JudgedCohort>> RunAsync(UntidyPlan plan)
     {
-        var cohort = SavedCohort.Write(plan, folder);
-        var result = await PilotCheck.RunAsync(cohort, Path.Combine(folder, "pilot"), cancellation);
-        await File.WriteAllTextAsync(Path.Combine(folder, "summary.txt"), result.Summary + result.Stop, cancellation);
-        return new UntidyTrial(plan, result, new UntidyJudge(cohort, result).Judge());
+        var cohort = SavedCohort.Write(plan, Path.Combine(folder, "first"));
+        var pilot = await user.PilotAsync(cohort, Pilot);
+
+        var keepsRows = pilot.Risks.Count > 0 && plan.Kind.Task != CohortTask.Binary;
+        var twin = cohort.WriteClean(ListTwins(cohort, keepsRows), Path.Combine(folder, "clean-first"));
+        var clean = await user.PilotAsync(twin, CleanPilot);
+        if (FindCleanFault(twin, clean) is { } fault)
+            return [new JudgedCohort(plan, [new JudgedCommand(Pilot, Stop: null, [fault])])];
+
+        var findings = new UntidyJudge(cohort, clean).JudgePilot(pilot);
+        var first = new JudgedCohort(plan, [new JudgedCommand(Pilot, pilot.Stop, findings)]);
+
+        // The untidy pilot's model remembers how its table was read, so it is the harder test.
+        var hasModel = pilot.Risks.Count > 0 && findings.Count == 0;
+        var second = (hasModel ? plan : twin.Plan).DrawSecond();
+        return [first, await ApplyAsync(hasModel ? Pilot : CleanPilot, second)];
     }
 
-    /// <summary>Describes the seed with its first findings, or else with its stop.</summary>
-    public string Describe()
+    /// <summary>Lists the patients of a pilot's twin, which lacks those who are lost.</summary>
+    /// <param name="keepsRows">
+    /// Whether a lost patient keeps a row that has a sound time. A survival model takes its unit of time from the whole table.
+    /// </param>
+    private static IEnumerable<TruePatient> ListTwins(SavedCohort cohort, bool keepsRows)
     {
-        var lines = Findings.Take(MaxFindingsShown).Select(finding => $"{finding.Error}: {finding.Words}").ToList();
-        if (Findings.Count > MaxFindingsShown)
-            lines.Add($"and {Findings.Count - MaxFindingsShown} more");
-        if (Findings.Count == 0 && HasStopped)
-            lines.Add($"Stopped: {Result.Stop}");
-        return string.Join("\n    ", lines.Prepend($"{Plan.Seed}: {Plan}"));
+        foreach (var patient in cohort.Patients)
+        {
+            // A cohort without its censored patients must stop. Its twin has them, because the second cohort needs a model.
+            if (patient.Loss is null or LivingWithoutContact)
+                yield return patient.ToClean();
+            else if (keepsRows && patient.Loss is PatientsWithoutFile or UnreadableFormat or UnusableBags)
+                yield return patient.ToClean(PatientsWithoutFile);
+            else if (keepsRows && patient.Loss is RowsWithoutOutcome)
+                yield return patient.ToClean(RowsWithoutOutcome);
+        }
+    }
+
+    /// <summary>A twin is only a measure if it has read the truth itself.</summary>
+    private static UntidyFinding? FindCleanFault(SavedCohort twin, UntidyResult result)
+    {
+        var fault = result.Stop ?? result.Crash ?? new InventoryJudge(twin, result).Judge().FirstOrDefault()?.Words;
+        var count = twin.Patients.Count(patient => patient.Loss is null);
+        if (fault is null && result.Risks.Count != count)
+            fault = $"It has {result.Risks.Count} risks for {count} patients.";
+        return fault is null ? null : new UntidyFinding(UntidyError.NoCleanResult, fault);
+    }
+
+    private async Task<JudgedCohort> ApplyAsync(string pilot, UntidyPlan plan)
+    {
+        var cohort = SavedCohort.Write(plan, Path.Combine(folder, "second"));
+        var validation = await user.ValidateAsync(pilot, cohort, "validation");
+        var twin = cohort.WriteClean(cohort.Patients.Select(patient => patient.ToClean()), Path.Combine(folder, "clean-second"));
+
+        // A table with an id for each slide asks for a risk of each slide, which the clean cohort does not have.
+        var prediction = plan.Has(IdsWithSuffixes) ? null : await user.PredictAsync(pilot, cohort, "prediction");
+
+        // The twin comes last, so that the untidy commands learn nothing from it.
+        var clean = await user.ValidateAsync(CleanPilot, twin, "clean-validation");
+        if (FindCleanFault(twin, clean) is { } fault)
+            return new JudgedCohort(plan, [new JudgedCommand(Validate, Stop: null, [fault])]);
+
+        var judge = new UntidyJudge(cohort, clean);
+        List<JudgedCommand> commands = [new(Validate, validation.Stop, judge.JudgeValidation(validation))];
+        if (prediction is not null)
+            commands.Add(new(Predict, prediction.Stop, judge.JudgePrediction(prediction)));
+        return new JudgedCohort(plan, commands);
     }
 }

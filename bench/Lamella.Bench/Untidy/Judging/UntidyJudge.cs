@@ -3,146 +3,121 @@ using static Lamella.Bench.UntidyError;
 
 namespace Lamella.Bench;
 
-/// <summary>Compares a pilot's inventory and summary with the truth about a saved cohort. It uses no code of the product.</summary>
-internal sealed class UntidyJudge(SavedCohort cohort, PilotCheckResult result)
+/// <summary>Judges a command on an untidy cohort, by the truth and by the results of the clean cohort. It uses no code of the product.</summary>
+/// <param name="clean">The result of the clean cohort.</param>
+internal sealed class UntidyJudge(SavedCohort cohort, UntidyResult clean)
 {
-    /// <summary>Times are stored in single precision.</summary>
-    private const double TimeTolerance = 1e-3;
+    /// <summary>Another order of columns changes the rounding in a fit. A risk that moves so little may still swap a pair.</summary>
+    private const double RiskTolerance = 2e-3, FigureTolerance = 5e-3;
 
-    private readonly List<UntidyFinding> findings = [];
+    private const string NoResult = "No result: ";
 
-    public List<UntidyFinding> Judge()
+    private readonly Dictionary<string, double> risks = clean.Risks.ToDictionary(risk => risk.Patient, risk => risk.Value!.Value);
+
+    private IEnumerable<TruePatient> Kept => cohort.Patients.Where(patient => patient.Loss is null);
+
+    /// <summary>Judges a pilot, whose clean twin has the patients who remain.</summary>
+    public List<UntidyFinding> JudgePilot(UntidyResult result) => JudgeStudy(result, clean.Figure);
+
+    /// <summary>Judges a validation. Its clean twin has all patients, so the figure of those who remain is computed here.</summary>
+    public List<UntidyFinding> JudgeValidation(UntidyResult result)
     {
-        if (result.Crash is { } crash)
-            return [new(Crash, crash)];
-        if (result.Stop is { } stop)
-            return NamesCause(stop) ? [] : [new(UnclearStop, stop)];
+        var isBinary = cohort.Plan.Kind.Task == CohortTask.Binary;
+        var tested = Kept.Select(one => new TestedPatient(one.IsPositive ? 1 : 0, isBinary ? null : one.Time, [risks[one.TableId]]));
+        return JudgeStudy(result, PlainMetrics.Concordance([[.. tested]], isStratified: false));
+    }
 
-        foreach (var way in cohort.Plan.Ways.Where(way => WayRules.Of(way).Effect == WayEffect.Danger))
-            findings.Add(new(SilentDifference, $"The command does not stop at {way}."));
+    /// <summary>Judges a prediction, to which nothing about the outcome may matter.</summary>
+    public List<UntidyFinding> JudgePrediction(UntidyResult result)
+    {
+        if (!result.IsFinished)
+            return JudgeFailure(result, cohort.Plan.Ways.Where(way => !WayRules.Of(way).IsAboutOutcome));
 
-        JudgeSheets();
-        JudgeFiles();
-        JudgeSummary();
+        var findings = ListWrongRisks(result).ToList();
+        var files = result.Inventory.Where(line => !line.IsRow).ToLookup(line => line.Place);
+        foreach (var file in cohort.Files)
+        {
+            if (files[file.Path].Count() != 1)
+                findings.Add(new(WrongListing, $"The inventory has file {file.Path} {files[file.Path].Count()} times."));
+            else if (file.Owner is null && files[file.Path].Single().IsUsed)
+                findings.Add(new(SilentDifference, $"The prediction uses file {file.Path}."));
+        }
+
+        findings.AddRange(cohort.Patients.Select(patient => JudgePredicted(patient, result)).OfType<UntidyFinding>());
         return findings;
     }
 
     private static bool Matches(string text, string pattern) => Regex.IsMatch(text, pattern, RegexOptions.IgnoreCase);
 
-    /// <summary>Gets a pattern for the reason of a lost patient's rows, or of her files.</summary>
-    private static string DescribeLoss(UntidyWay loss, bool isRow) => loss switch
-    {
-        UntidyWay.RowsWithoutId => isRow ? @"\bid\b" : @"\bid\b|no row",
-        UntidyWay.FilesInNoRow => "no row",
-        UntidyWay.PatientsWithoutFile => "slide|file|features",
-        UntidyWay.UnreadableFormat => isRow ? "slide|file|features" : @"\.(kfb|mat)\b",
-        _ => "outcome|time",
-    };
+    private static bool NamesCause(string text, IEnumerable<UntidyWay> ways) =>
+        ways.Any(way => WayRules.Of(way).Cause is { } cause && Matches(text, cause));
 
-    private bool NamesCause(string stop) => cohort.Plan.Ways.Any(way => WayRules.Of(way).Cause is { } cause && Matches(stop, cause));
-
-    /// <summary>The sheets of a workbook have each patient on the same lines.</summary>
-    private void JudgeSheets()
+    private static List<UntidyFinding> JudgeFailure(UntidyResult result, IEnumerable<UntidyWay> ways)
     {
-        var sheets = result.Inventory.Where(line => line.IsRow).GroupBy(line => line.Source).ToList();
-        var expected = cohort.Plan.Has(UntidyWay.OutcomeOnSecondSheet) ? 2 : 1;
-        if (sheets.Count != expected)
-            findings.Add(new(WrongListing, $"The inventory has {sheets.Count} tables, and not {expected}."));
-        sheets.ForEach(JudgeRows);
+        if (result.Crash is { } crash)
+            return [new(Crash, crash)];
+        return NamesCause(result.Stop!, ways) ? [] : [new(UnclearStop, result.Stop!)];
     }
 
-    private void JudgeRows(IEnumerable<InventoryLine> sheet)
+    private List<UntidyFinding> JudgeStudy(UntidyResult result, double? figure)
     {
-        var listed = sheet.ToLookup(line => line.Place);
-        foreach (var row in cohort.Rows)
+        if (!result.IsFinished)
+            return JudgeFailure(result, cohort.Plan.Ways);
+
+        var findings = new InventoryJudge(cohort, result).Judge();
+        if (cohort.Plan.Kind.HasSlides)
+            return findings;
+
+        if (!(Math.Abs((result.Figure - figure) ?? double.NaN) <= FigureTolerance))
+            findings.Add(new(WrongFigure, $"The figure is {result.Figure:0.000}, and the clean cohort's is {figure:0.000}."));
+        if (!result.Risks.Select(risk => risk.Patient).Order().SequenceEqual(Kept.Select(patient => patient.TableId).Order()))
+            findings.Add(new(SilentDifference, $"The {result.Risks.Count} tested patients are not the clean cohort's {Kept.Count()}."));
+        findings.AddRange(ListWrongRisks(result));
+        return findings;
+    }
+
+    private IEnumerable<UntidyFinding> ListWrongRisks(UntidyResult result)
+    {
+        foreach (var (patient, value, warnings) in result.Risks.Where(risk => risk.Value is not null))
         {
-            // A title or a total need not be listed.
-            var lines = listed[$"{row.Line}"].ToList();
-            if (row.Owner is not null || lines.Count > 0)
-                JudgeLine($"row {row.Line}", lines, row.Owner);
+            if (!risks.TryGetValue(patient, out var right))
+                yield return new(WrongRisk, $"'{patient}' has a risk, but is no patient of the clean cohort.");
+            else if (!(Math.Abs(value!.Value - right) <= RiskTolerance))
+                yield return new(WrongRisk, $"'{patient}' has the risk {value:0.000}, and not {right:0.000}. {warnings}");
+        }
+    }
+
+    private UntidyFinding? JudgePredicted(TruePatient patient, UntidyResult result)
+    {
+        var rows = result.Risks.Where(risk => risk.Patient == patient.TableId).ToList();
+        if (rows.Count > 1)
+            return new(WrongListing, $"The predictions have '{patient.TableId}' {rows.Count} times.");
+        if (rows is not [{ Value: not null } row])
+            return JudgeWithoutRisk(patient, rows.FirstOrDefault()?.Warnings);
+
+        var damaged = cohort.Plan.Has(UntidyWay.DamagedSlide) ? Path.GetFileNameWithoutExtension(patient.FurtherFile) : null;
+        if (damaged is not null && !row.Warnings.Contains(damaged, StringComparison.OrdinalIgnoreCase))
+            return new(UnnamedLoss, $"The risk of '{patient.TableId}' does not name her lost slide {damaged}: {row.Warnings}");
+        return null;
+    }
+
+    /// <param name="warnings">Null if she has no row.</param>
+    private UntidyFinding? JudgeWithoutRisk(TruePatient patient, string? warnings)
+    {
+        // Without an id in the table, only the inventory can list her files.
+        if (patient.Loss is UntidyWay.RowsWithoutId or UntidyWay.FilesInNoRow)
+            return null;
+        if (warnings is null || !warnings.StartsWith(NoResult, StringComparison.Ordinal))
+            return new(UnnamedLoss, $"'{patient.TableId}' has no risk, and no row gives the reason.");
+
+        if (patient.Loss is { } loss && !WayRules.Of(loss).IsAboutOutcome)
+        {
+            var isNamed = Matches(warnings, InventoryJudge.DescribeLoss(loss, isRow: true));
+            return isNamed ? null : new(UnnamedLoss, $"The cause for '{patient.TableId}' is {loss}, but her row says: {warnings}");
         }
 
-        ReportUnknown(listed, cohort.Rows.Select(row => $"{row.Line}"));
-    }
-
-    private void JudgeFiles()
-    {
-        var listed = result.Inventory.Where(line => !line.IsRow).ToLookup(line => line.Place);
-        foreach (var file in cohort.Files)
-            JudgeLine($"file {file.Path}", [.. listed[file.Path]], file.Owner);
-        ReportUnknown(listed, cohort.Files.Select(file => file.Path));
-    }
-
-    private void ReportUnknown(ILookup<string, InventoryLine> listed, IEnumerable<string> places)
-    {
-        foreach (var lines in listed.ExceptBy(places, lines => lines.Key))
-            findings.Add(new(WrongListing, $"The inventory has {lines.First()}, which does not exist."));
-    }
-
-    /// <param name="lines">The inventory's lines for one row or file.</param>
-    /// <param name="owner">Its patient; null if it is nobody's.</param>
-    private void JudgeLine(string place, List<InventoryLine> lines, TruePatient? owner)
-    {
-        if (lines is not [var line])
-        {
-            findings.Add(new(WrongListing, $"The inventory has {place} {lines.Count} times."));
-            return;
-        }
-
-        if (line.IsUsed != (line.Reason.Length == 0))
-            findings.Add(new(WrongListing, $"The reason of {line} contradicts its use: '{line.Reason}'."));
-        if (line.IsUsed)
-            JudgeUsed(line, owner);
-        else if (owner is not null)
-            JudgeLost(line, owner);
-    }
-
-    private void JudgeUsed(InventoryLine line, TruePatient? owner)
-    {
-        if (owner is not { Loss: null })
-            findings.Add(new(SilentDifference, $"The study uses {line} for '{line.Patient}'."));
-        else if (line.Patient != owner.TableId)
-            findings.Add(new(SilentDifference, $"The study gives {line} to '{line.Patient}', and not to '{owner.TableId}'."));
-        else if (line.IsRow && !HasOutcomeOf(line, owner))
-            findings.Add(new(SilentDifference, $"The study reads {line} as '{line.Outcome}' with the time '{line.Time}'."));
-    }
-
-    private bool HasOutcomeOf(InventoryLine line, TruePatient owner)
-    {
-        if (cohort.Plan.Kind.Task == CohortTask.Binary)
-        {
-            IEnumerable<string> names = owner.IsPositive ? cohort.PositiveWords : ["other"];
-            return names.Contains(line.Outcome, StringComparer.OrdinalIgnoreCase);
-        }
-
-        var hasTime = double.TryParse(line.Time, out var time) && Math.Abs(time - owner.Time) < TimeTolerance;
-        return hasTime && line.Outcome == (owner.IsPositive ? "event" : "censored");
-    }
-
-    private void JudgeLost(InventoryLine line, TruePatient owner)
-    {
-        if (owner.Loss is not { } loss)
-            findings.Add(new(NeedlessLoss, $"The study leaves out {line}: {line.Reason}"));
-        else if (!Matches(line.Reason, DescribeLoss(loss, line.IsRow)))
-            findings.Add(new(UnnamedLoss, $"The cause for {line} is {loss}, but its reason is: {line.Reason}"));
-    }
-
-    /// <summary>The summary must have the number of patients, and each reason for leaving something out beside its count.</summary>
-    private void JudgeSummary()
-    {
-        var patients = result.Inventory.Where(line => line.IsUsed).DistinctBy(line => line.Patient).Count();
-        if (!Matches(result.Summary, $@"\b{patients} patients"))
-            findings.Add(new(UnnamedLoss, $"The summary does not count {patients} patients."));
-
-        var printed = result.Summary.Split('\n');
-        foreach (var lost in result.Inventory.Where(line => !line.IsUsed).GroupBy(line => (line.IsRow, line.Reason)))
-        {
-            // Rows may be counted as the patients whom they describe.
-            var people = lost.DistinctBy(line => line.Patient).Count();
-            var count = lost.Key.IsRow ? $@"\b({lost.Count()} rows?|{people} patients?)\b" : $@"\b{lost.Count()} files?\b";
-            var mentions = printed.Where(text => text.Contains(lost.Key.Reason, StringComparison.OrdinalIgnoreCase));
-            if (!mentions.Any(text => Matches(text, count)))
-                findings.Add(new(UnnamedLoss, $"The summary does not count {lost.Count()} like {lost.First()}: {lost.Key.Reason}"));
-        }
+        var doubts = cohort.Plan.Ways.Where(way => WayRules.Of(way) is { Effect: not WayEffect.Harmless, IsAboutOutcome: false });
+        var isUnlike = cohort.Plan.Has(UntidyWay.BagsOfTwoScales) && Matches(warnings, "unlike");
+        return isUnlike || NamesCause(warnings, doubts) ? null : new(NeedlessLoss, $"'{patient.TableId}' has no risk. {warnings}");
     }
 }

@@ -1,3 +1,5 @@
+using static Lamella.Bench.UntidyWay;
+
 namespace Lamella.Bench;
 
 /// <summary>The spellings of a made-up table's outcome.</summary>
@@ -15,13 +17,23 @@ internal sealed record OutcomeWords(string[] Positive, string[] Negative)
 
     private static readonly string[] EventSpellings = ["dead,Dead,deceased,died:alive,Alive,living", "1,yes,Y:0,no,N", "Dead,D:Alive,A"];
 
-    public static OutcomeWords Choose(UntidyPlan plan, UntidyChance chance)
+    public static OutcomeWords Choose(UntidyPlan plan)
     {
+        var chance = new UntidyChance(plan.Seed, "words");
         var isBinary = plan.Kind.Task == CohortTask.Binary;
-        if (plan.Has(UntidyWay.OutcomeLanguage))
+        if (plan.Has(OutcomeLanguage))
             return Parse(chance.Pick(isBinary ? ClassLanguages : EventLanguages));
-        if (plan.Has(UntidyWay.OutcomeSpellings))
+        if (plan.Has(OutcomeSpellings))
             return Parse(chance.Pick(isBinary ? ClassSpellings : EventSpellings));
+        if (plan.HasAny(StatedEvent, ReversedEvent, ReversedEventAlone, ReversedClasses))
+            return Parse("0:1");
+        if (plan.HasAny(ShiftedEvent, ShiftedClasses))
+            return Parse("2:1");
+
+        // A second table has the words of the model's study. It may or may not share unusual numbers.
+        var hasUsualCodes = plan.Has(StudyWithOtherCodes) && chance.OneIn(2);
+        if (plan.Study is { } study && !hasUsualCodes)
+            return Choose(study);
         return Parse(isBinary ? "yes:no" : "1:0");
     }
 

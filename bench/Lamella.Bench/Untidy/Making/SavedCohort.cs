@@ -12,6 +12,9 @@ internal sealed record SavedRow(List<string> Cells, TruePatient? Owner = null)
     /// <summary>Gets whether its one cell is written without quotes and separators.</summary>
     public bool IsBare { get; init; }
 
+    /// <summary>Gets whether it describes a slide that the clean cohort lacks, so that a study can do without it.</summary>
+    public bool IsSpare { get; init; }
+
     /// <summary>Gets or sets the line on which the row begins, counted from 1.</summary>
     public int Line { get; set; }
 }
@@ -20,6 +23,8 @@ internal sealed record SavedRow(List<string> Cells, TruePatient? Owner = null)
 internal sealed record SavedCohort
 {
     public required UntidyPlan Plan { get; init; }
+
+    public required IReadOnlyList<TruePatient> Patients { get; init; }
 
     /// <summary>Gets the folder of the slides or features.</summary>
     public required string Folder { get; init; }
@@ -32,13 +37,23 @@ internal sealed record SavedCohort
 
     public required IReadOnlyList<SavedFile> Files { get; init; }
 
-    /// <summary>Gets the spellings of the positive class in the table.</summary>
+    /// <summary>Gets the spellings of the positive class, in the table and in the model's study.</summary>
     public required IReadOnlyList<string> PositiveWords { get; init; }
 
     /// <summary>Makes up the cohort of a plan, and saves it in the plan's ways.</summary>
-    public static SavedCohort Write(UntidyPlan plan, string folder)
+    public static SavedCohort Write(UntidyPlan plan, string folder) => Write(plan, new TruePatients(plan).Make(), folder);
+
+    /// <summary>Saves patients as the twin of this cohort: as features, and in a plain table.</summary>
+    public SavedCohort WriteClean(IEnumerable<TruePatient> patients, string folder)
     {
-        var patients = new TruePatients(plan).Make();
+        // The hospitals are no untidiness, because a pilot trains and tests by hospital.
+        UntidyWay[] kept = [UntidyWay.Hospitals];
+        var clean = new UntidyPlan(Plan.Seed, Plan.Kind with { HasSlides = false }, [.. Plan.Ways.Intersect(kept)]) { IsClean = true };
+        return Write(clean, [.. patients], folder);
+    }
+
+    private static SavedCohort Write(UntidyPlan plan, List<TruePatient> patients, string folder)
+    {
         var slides = Path.Combine(folder, "slides");
         var files = new UntidyFolder(plan, slides).Write(patients);
 
@@ -48,12 +63,13 @@ internal sealed record SavedCohort
         return new SavedCohort
         {
             Plan = plan,
+            Patients = patients,
             Folder = slides,
             Table = new UntidyTableFile(plan, header).Write(rows, folder),
             Header = header,
             Rows = rows,
             Files = files,
-            PositiveWords = cells.Words.Positive,
+            PositiveWords = [.. cells.Words.Positive, .. OutcomeWords.Choose(plan.Study ?? plan).Positive],
         };
     }
 }

@@ -21,6 +21,9 @@ internal enum TableField
     CaseNumber,
     RowNumber,
     Nothing,
+    Specimen,
+    Stain,
+    CauseOfDeath,
 }
 
 /// <summary>Chooses the columns of a made-up table, their order and their names.</summary>
@@ -28,7 +31,7 @@ internal sealed class UntidyHeader
 {
     /// <summary>The names of the fields, in their order, as far as a language has its own.</summary>
     private const string English = "patient_id,age,tumour_size,sex,response,time,status,surgery,death,last_contact,slide,hospital,"
-        + "comment,case_id,,ki67";
+        + "comment,case_id,,ki67,specimen,stain,cause_of_death";
 
     private static readonly string[] OtherLanguages =
     [
@@ -50,6 +53,8 @@ internal sealed class UntidyHeader
     public UntidyHeader(UntidyPlan plan)
     {
         var chance = new UntidyChance(plan.Seed, "header");
+        if (plan.Study is { } study)
+            names = new UntidyHeader(study).names;
         if (plan.Has(UntidyWay.HeaderLanguage))
             chance.Pick(OtherLanguages).Split(',').CopyTo(names, 0);
         if (plan.Has(UntidyWay.HeaderCapitals))
@@ -60,9 +65,14 @@ internal sealed class UntidyHeader
             Fields = chance.Shuffle(Fields);
         if (plan.Has(UntidyWay.RowNumbers))
             Fields.Insert(0, RowNumber);
+        if (plan.Has(UntidyWay.OutcomeOnSecondSheet))
+            OnSecondSheet = Fields.FindAll(field => field is >= Response and <= Contact);
     }
 
     public List<TableField> Fields { get; }
+
+    /// <summary>Gets the fields of a workbook's second sheet, besides the id; none without such a sheet.</summary>
+    public List<TableField> OnSecondSheet { get; } = [];
 
     public string NameOf(TableField field) => names[(int)field];
 
@@ -71,8 +81,12 @@ internal sealed class UntidyHeader
         List<TableField> fields = [PatientId, Age, Size, Sex];
         if (plan.Has(UntidyWay.CaseBeforePatient))
             fields.Insert(0, CaseNumber);
-        if (plan.Has(UntidyWay.FileNameColumn))
+        if (plan.HasSlideColumn)
             fields.Add(SlideFile);
+        if (plan.Has(UntidyWay.SpecimenInColumn))
+            fields.Add(Specimen);
+        if (plan.Has(UntidyWay.StainInColumn))
+            fields.Add(Stain);
         if (plan.Has(UntidyWay.Hospitals))
             fields.Add(Hospital);
         if (plan.Has(UntidyWay.EmptyColumn))
@@ -84,6 +98,10 @@ internal sealed class UntidyHeader
             CohortTask.SurvivalNumbers => [Time, Status],
             _ => [Surgery, Death, Contact, Status],
         });
+
+        // This column contradicts the reversed codes, as the date of death does in a table of dates.
+        if (plan.Has(UntidyWay.ReversedEvent) && plan.Kind.Task == CohortTask.SurvivalNumbers)
+            fields.Add(CauseOfDeath);
         if (plan.Has(UntidyWay.Remarks) || plan.Has(UntidyWay.RemarksInOtherScripts))
             fields.Add(Remark);
         return fields;

@@ -1,15 +1,28 @@
+using static Lamella.Bench.UntidyWay;
+
 namespace Lamella.Bench;
 
-/// <summary>The cohort of a seed, and the ways in which it is saved.</summary>
+/// <summary>A cohort of a seed, and the ways in which it is saved.</summary>
 internal sealed record UntidyPlan(ulong Seed, CohortKind Kind, IReadOnlyList<UntidyWay> Ways)
 {
-    private const int MinPatients = 40, MaxPatients = 120, MinWays = 3, MaxWays = 9;
+    private const int MinPatients = 40, MaxPatients = 120, MaxOfSecond = 80, MinWays = 3, MaxWays = 9;
+
+    /// <summary>Sets the seeds of second cohorts apart from all that a command line can name.</summary>
+    private const ulong SecondSeeds = 1UL << 40;
+
+    /// <summary>Gets the plan of the cohort that trained the model, whose columns a second cohort has; null for a first one.</summary>
+    public UntidyPlan? Study { get; private init; }
+
+    /// <summary>Gets whether it is the clean twin of a cohort.</summary>
+    public bool IsClean { get; init; }
 
     /// <summary>Gets whether all ways are unambiguous and lose nothing.</summary>
     public bool IsHarmless => Ways.All(way => WayRules.Of(way).Effect == WayEffect.Harmless);
 
+    public bool HasSlideColumn => HasAny(FileNameColumn, PathsOfAnotherMachine, SlidesInOneCell, SpecimenInColumn, StainInColumn);
+
     /// <summary>Gets whether the table has a row for each slide, and not for each patient.</summary>
-    public bool HasRowForEachSlide => Has(UntidyWay.FileNameColumn) || Has(UntidyWay.CaseBeforePatient);
+    public bool HasRowForEachSlide => (HasSlideColumn && !Has(SlidesInOneCell)) || HasAny(CaseBeforePatient, IdsWithSuffixes);
 
     public static UntidyPlan Draw(ulong seed)
     {
@@ -18,33 +31,58 @@ internal sealed record UntidyPlan(ulong Seed, CohortKind Kind, IReadOnlyList<Unt
             Task: chance.Pick(CohortTask.Binary, CohortTask.Binary, CohortTask.SurvivalNumbers, CohortTask.SurvivalDates),
             HasSlides: chance.OneIn(2),
             HasSeveralSlides: chance.OneIn(2),
-            PatientCount: chance.Between(MinPatients, MaxPatients));
-
-        // Half of the seeds begin with a way that has a cost. The others measure how often the command stops without need.
-        var candidates = chance.Shuffle(Enum.GetValues<UntidyWay>().Where(way => WayRules.Of(way).Fits(kind)));
-        var costly = candidates.FindAll(way => WayRules.Of(way).Effect != WayEffect.Harmless);
-        var ways = new List<UntidyWay>();
-        if (chance.OneIn(2))
-            ways.Add(costly[0]);
-        else
-            candidates.RemoveAll(costly.Contains);
-
-        var count = chance.Between(MinWays, MaxWays);
-        foreach (var way in candidates)
+            PatientCount: chance.Between(MinPatients, MaxPatients))
         {
-            if (ways.Count < count && !ways.Exists(other => other == way || WayRules.Exclude(way, other)))
-                ways.Add(way);
-        }
+            HasDays = chance.OneIn(2),
+            HasSexCodes = chance.OneIn(2),
+            TileCount = chance.OneIn(6) ? 8 : 1,
+        };
+        return new UntidyPlan(seed, kind, DrawWays(kind, chance));
+    }
 
-        return new UntidyPlan(seed, kind, [.. ways.Order()]);
+    /// <summary>Draws a cohort of features that meets the model of this one.</summary>
+    public UntidyPlan DrawSecond()
+    {
+        var seed = Seed + SecondSeeds;
+        var chance = new UntidyChance(seed, "plan");
+        var kind = Kind with { IsSecond = true, HasSlides = false, PatientCount = chance.Between(MinPatients, MaxOfSecond) };
+        var ways = DrawWays(kind, chance);
+        if (HasAny(StatedEvent, ReversedEvent, ShiftedEvent))
+            ways.Add(StudyWithOtherCodes);
+        return new UntidyPlan(seed, kind, ways) { Study = this };
     }
 
     public bool Has(UntidyWay way) => Ways.Contains(way);
+
+    public bool HasAny(params IEnumerable<UntidyWay> ways) => ways.Any(Has);
 
     public override string ToString()
     {
         var files = Kind.HasSlides ? "slides" : "features";
         var number = Kind.HasSeveralSlides ? "several" : "one";
         return $"{Kind.Task}, {Kind.PatientCount} patients, {files} ({number} each): {string.Join(", ", Ways)}";
+    }
+
+    private static List<UntidyWay> DrawWays(CohortKind kind, UntidyChance chance)
+    {
+        var candidates = chance.Shuffle(Enum.GetValues<UntidyWay>().Where(way => WayRules.Of(way).Fits(kind)));
+        var costly = candidates.FindAll(way => WayRules.Of(way).Effect != WayEffect.Harmless);
+        candidates.RemoveAll(costly.Contains);
+
+        // Half of the cohorts have no way with a cost, and measure how often a command stops without need.
+        // The others have few, because a stop for one cause hides what the command makes of the rest.
+        var first = costly[..chance.Pick(0, 0, 0, 1, 1, 2)];
+        if (first.Exists(way => WayRules.Of(way).Effect == WayEffect.Traceless))
+            first = first[..1];
+
+        var ways = new List<UntidyWay>();
+        var count = chance.Between(MinWays, MaxWays);
+        foreach (var way in first.Concat(candidates))
+        {
+            if (ways.Count < count && !ways.Exists(other => WayRules.Exclude(way, other)))
+                ways.Add(way);
+        }
+
+        return [.. ways.Order()];
     }
 }

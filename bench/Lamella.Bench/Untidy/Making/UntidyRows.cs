@@ -8,11 +8,12 @@ internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCel
     private const int FirstCaseNumber = 930_001, RepeatedRowCount = 3, EmptyRowCount = 4;
 
     private readonly UntidyChance chance = new(plan.Seed, "rows");
+    private readonly SlideCells slideCells = new(plan);
 
     public List<SavedRow> Arrange(List<TruePatient> patients)
     {
         var listed = patients.FindAll(patient => patient.Loss != FilesInNoRow);
-        var rows = ListData(listed).ConvertAll(row => ToRow(row.Cells, row.Owner));
+        var rows = ListData(listed).ConvertAll(row => ToRow(row.Cells, row.Owner) with { IsSpare = row.IsSpare });
         if (plan.Has(RepeatedHeader))
             rows.Insert(rows.Count / 2, WriteNames());
         for (var i = 0; plan.Has(EmptyRows) && i < EmptyRowCount; i++)
@@ -21,30 +22,43 @@ internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCel
         return [.. ListAbove(), .. rows, .. ListBelow(listed)];
     }
 
-    private List<(Dictionary<TableField, string> Cells, TruePatient Owner)> ListData(List<TruePatient> patients)
+    private List<DataRow> ListData(List<TruePatient> patients)
     {
-        var namesWithEnding = chance.OneIn(2);
-        var rows = new List<(Dictionary<TableField, string> Cells, TruePatient Owner)>();
-        foreach (var patient in patients)
-        {
-            var shared = cells.Write(patient);
-            foreach (var file in plan.HasRowForEachSlide ? patient.Files : patient.Files[..1])
-            {
-                var own = new Dictionary<TableField, string>(shared)
-                {
-                    [TableField.SlideFile] = namesWithEnding ? Path.GetFileName(file) : Path.GetFileNameWithoutExtension(file),
-                    [TableField.CaseNumber] = $"{FirstCaseNumber + rows.Count}",
-                };
-                rows.Add((own, patient));
-            }
-        }
-
+        var rows = patients.SelectMany(ListOwn).ToList();
+        foreach (var (index, row) in rows.Index())
+            row.Cells[TableField.CaseNumber] = $"{FirstCaseNumber + index}";
         if (plan.Has(RepeatedRows))
-            rows.AddRange(chance.Shuffle(rows).Take(RepeatedRowCount).Select(row => (row.Cells.ToDictionary(), row.Owner)));
+            rows.AddRange(chance.Shuffle(rows).Take(RepeatedRowCount).Select(row => row with { Cells = row.Cells.ToDictionary() }));
         if (plan.Has(RowOrder))
             rows = chance.Shuffle(rows);
         foreach (var (index, row) in rows.Index())
             row.Cells[TableField.RowNumber] = $"{index + 1}";
+        return rows;
+    }
+
+    private List<DataRow> ListOwn(TruePatient patient)
+    {
+        var shared = cells.Write(patient);
+        List<string> files = [.. patient.Files];
+        if (patient.FurtherFile is { } further)
+            files.Add(further);
+        if (!plan.HasRowForEachSlide)
+        {
+            shared[TableField.SlideFile] = slideCells.WriteFiles(files);
+            return [new DataRow(shared, patient, IsSpare: false)];
+        }
+
+        var rows = new List<DataRow>();
+        foreach (var (index, file) in files.Index())
+        {
+            var own = shared.ToDictionary();
+            var isFurther = file == patient.FurtherFile;
+            slideCells.Describe(own, file, isFurther);
+            if (plan.Has(IdsWithSuffixes) && patient.Loss != RowsWithoutId)
+                own[TableField.PatientId] += patient.Slides[index].Suffix;
+            rows.Add(new DataRow(own, patient, isFurther));
+        }
+
         return rows;
     }
 
@@ -61,8 +75,9 @@ internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCel
             rows.Add(Pad());
         }
 
+        var grouped = header.Fields.Except(header.OnSecondSheet).ToList();
         if (plan.Has(GroupHeader))
-            rows.Add(ToRow(new() { [header.Fields[0]] = "Clinical data", [header.Fields[^2]] = "Course" }));
+            rows.Add(ToRow(new() { [grouped[0]] = "Clinical data", [grouped[^2]] = "Course" }));
         rows.Add(WriteNames());
         if (plan.Has(UnitsRow))
             rows.Add(ToRow(new() { [TableField.Age] = "years", [TableField.Size] = "mm" }));
@@ -101,4 +116,6 @@ internal sealed class UntidyRows(UntidyPlan plan, UntidyHeader header, UntidyCel
         var width = chance.OneIn(2) ? header.Fields.Count : 1;
         return new SavedRow([.. texts, .. Enumerable.Repeat("", Math.Max(0, width - texts.Length))]);
     }
+
+    private sealed record DataRow(Dictionary<TableField, string> Cells, TruePatient Owner, bool IsSpare);
 }

@@ -44,7 +44,7 @@ internal sealed class UntidyTableFile(UntidyPlan plan, UntidyHeader header)
             return;
         }
 
-        var outcomes = header.Fields.FindAll(field => field is >= TableField.Response and <= TableField.Contact);
+        var outcomes = header.OnSecondSheet;
         var others = header.Fields.Except(outcomes);
         WorkbookFile.Write(path, ("Patients", ToSheet(others)), ("Course", ToSheet(outcomes.Prepend(TableField.PatientId))));
 

@@ -65,20 +65,56 @@ internal enum UntidyWay
     UnpaddedIds,
     LostLeadingZeros,
     DecomposedAccents,
+    Barcodes,
+    IdsWithSuffixes,
 
     // The files.
     LetterCase,
     TextAroundId,
     FileNameColumn,
+    PathsOfAnotherMachine,
+    SlidesInOneCell,
+    FolderForEachSlide,
     Subfolders,
     Bins,
     Snapshots,
     HiddenFiles,
     Thumbnails,
     StrayFiles,
+    StrayModel,
     UnreadableFormat,
     FilesInNoRow,
     PatientsWithoutFile,
     FileOfTwoPatients,
     BagsOfTwoScales,
+    UnusableBags,
+
+    // A further file of some patients, which the clean cohort lacks.
+    DamagedSlide,
+    SpecimenInName,
+    SpecimenInColumn,
+    StainInName,
+    StainInColumn,
+
+    // The meaning of codes and numbers.
+    StatedEvent,
+    ReversedEvent,
+    ShiftedEvent,
+    ShiftedClasses,
+    ShiftedSex,
+    OtherUnit,
+    OtherTimeUnit,
+    TwoUnitsInCells,
+    ZerosForMissing,
+    ZerosForUnknownTime,
+    ZerosForNoDeath,
+
+    // Changes of meaning that no other cell contradicts.
+    ReversedEventAlone,
+    ReversedClasses,
+    ReversedSex,
+
+    // The model that a second cohort meets.
+    Passport,
+    StudyWithOtherCodes,
 }

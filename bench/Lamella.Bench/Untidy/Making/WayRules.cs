@@ -10,25 +10,81 @@ internal static class WayRules
 
     private static readonly WayRule Plain = new();
 
+    private static readonly WayRule OfEvent = new(WayEffect.Ambiguity)
+    {
+        Cause = "--event|--censored|--match '?[^=]*(stat|estado)",
+        IsAboutOutcome = true,
+        Fits = IsSurvival,
+    };
+
+    private static readonly WayRule OfClasses = OfEvent with
+    {
+        Cause = "--match '?(r.{1,2}s?p|ansprechen)",
+        Fits = kind => kind is { IsSecond: true, Task: CohortTask.Binary },
+    };
+
+    private static readonly WayRule OfSex = new(WayEffect.Ambiguity)
+    {
+        Cause = "--match '?(se[xs]|gesc?hl|geslacht)",
+        Fits = kind => kind is { IsSecond: true, HasSexCodes: true },
+    };
+
+    private static readonly WayRule OfUnit = new(WayEffect.Ambiguity) { Cause = @"\b(units?|cm|days|months|years)\b" };
+    private static readonly WayRule OfZeros = new(WayEffect.Ambiguity) { Cause = @"(?<![\d.,])0(?![\d.,])|\bzeros?\b" };
+    private static readonly WayRule OfSpecimen = new(WayEffect.Ambiguity) { Cause = "specimen" };
+    private static readonly WayRule OfStain = new(WayEffect.Ambiguity) { Cause = "stain" };
+
     private static readonly Dictionary<UntidyWay, WayRule> Rules = new()
     {
         [OutcomeOnSecondSheet] = Plain with { Cause = "--join" },
-        [HeaderLanguage] = Plain with { Cause = "named like a patient's id" },
+        [HeaderLanguage] = Plain with { Cause = "named like a patient's id", Fits = kind => !kind.IsSecond },
         [CaseBeforePatient] = new(WayEffect.Ambiguity) { Cause = "patient.id", Fits = kind => kind.HasSeveralSlides },
-        [ThousandsMarks] = new(WayEffect.Ambiguity) { Cause = "thousands", Fits = kind => kind.Task == CohortTask.SurvivalNumbers },
-        [EventAsOutcome] = Plain with { Fits = kind => kind.Task != CohortTask.Binary },
+        [ThousandsMarks] = OfEvent with { Cause = "thousands", Fits = kind => HasTimes(kind) && kind.HasDays },
+        [OutcomeLanguage] = Plain with { Cause = $"{OfEvent.Cause}|{OfClasses.Cause}", IsAboutOutcome = true },
+        [OutcomeSpellings] = Plain with { Cause = $"{OfEvent.Cause}|{OfClasses.Cause}", IsAboutOutcome = true },
+        [EventAsOutcome] = Plain with { Fits = kind => IsSurvival(kind) && !kind.IsSecond },
         [DateFormat] = Plain with { Fits = HasDates },
-        [AmbiguousDates] = new(WayEffect.Ambiguity) { Cause = "the day or the month", Fits = HasDates },
+        [AmbiguousDates] = OfEvent with { Cause = "the day or the month", Fits = HasDates },
         [RowsWithoutId] = Loses,
-        [RowsWithoutOutcome] = Loses,
-        [NegativeTime] = Loses with { Fits = kind => kind.Task != CohortTask.Binary },
-        [LivingWithoutContact] = new(WayEffect.Danger) { Cause = "censored|--confirm exclusions", Fits = HasDates },
+        [RowsWithoutOutcome] = Loses with { IsAboutOutcome = true },
+        [NegativeTime] = Loses with { IsAboutOutcome = true, Fits = IsSurvival },
+        [LivingWithoutContact] = OfEvent with { Effect = WayEffect.Danger, Cause = "censored|--confirm exclusions", Fits = HasDates },
+        [IdsWithSuffixes] = new(WayEffect.Ambiguity) { Cause = "one person", Fits = kind => kind.HasSeveralSlides },
+        [SlidesInOneCell] = Plain with { Fits = kind => kind.HasSeveralSlides },
+        [FolderForEachSlide] = Plain with { Fits = HasFeatures },
+        [StrayModel] = Plain with { Fits = HasFeatures },
         [Subfolders] = Plain with { Fits = kind => kind.HasSlides },
         [UnreadableFormat] = Loses,
         [FilesInNoRow] = Loses,
         [PatientsWithoutFile] = Loses,
         [FileOfTwoPatients] = new(WayEffect.Danger) { Cause = "--owner" },
-        [BagsOfTwoScales] = new(WayEffect.Danger) { Cause = "--confirm bags", Fits = kind => !kind.HasSlides },
+        [BagsOfTwoScales] = new(WayEffect.Danger) { Cause = "--confirm bags", Fits = HasFeatures },
+        [UnusableBags] = Loses with { Cause = "--confirm (exclusions|bags)", Fits = HasFeatures },
+        [DamagedSlide] = Loses with { Cause = "--confirm bags", Fits = HasFeatures },
+        [SpecimenInName] = OfSpecimen,
+        [SpecimenInColumn] = OfSpecimen,
+        [StainInName] = OfStain,
+        [StainInColumn] = OfStain,
+        [StatedEvent] = Plain with { Fits = kind => IsSurvival(kind) && !kind.IsSecond },
+        [ReversedEvent] = OfEvent,
+        [ShiftedEvent] = OfEvent,
+        [ShiftedClasses] = OfClasses,
+        [ShiftedSex] = OfSex,
+        [OtherUnit] = OfUnit with { Fits = kind => kind.IsSecond },
+        [OtherTimeUnit] = OfUnit with { IsAboutOutcome = true, Fits = kind => HasTimes(kind) && kind.IsSecond },
+        [TwoUnitsInCells] = OfUnit,
+        [ZerosForMissing] = OfZeros,
+        [ZerosForUnknownTime] = Loses with { Cause = $"{OfZeros.Cause}|{Loses.Cause}", IsAboutOutcome = true, Fits = HasTimes },
+        [ZerosForNoDeath] = OfZeros with { IsAboutOutcome = true, Fits = HasDates },
+        [ReversedEventAlone] = OfEvent with { Effect = WayEffect.Traceless, Fits = HasTimes },
+        [ReversedClasses] = OfClasses with { Effect = WayEffect.Traceless },
+        [ReversedSex] = OfSex with { Effect = WayEffect.Traceless },
+
+        // A passport does not say from which dates its study took the times.
+        [UntidyWay.Passport] = Plain with { Cause = "--match|--id", Fits = kind => kind.IsSecond && !HasDates(kind) },
+
+        // It is never drawn, because it follows from the first cohort.
+        [StudyWithOtherCodes] = OfEvent with { Fits = _ => false },
     };
 
     private static readonly UntidyWay[] Workbooks = [UntidyWay.Workbook, OutcomeOnSecondSheet];
@@ -50,15 +106,29 @@ internal static class WayRules
         [ColumnOrder, CaseBeforePatient],
         [Exponents, DecimalCommas],
         [Exponents, ThousandsMarks],
-        [OutcomeLanguage, OutcomeSpellings],
+        [OutcomeLanguage, OutcomeSpellings, StatedEvent, ReversedEvent, ReversedEventAlone, ShiftedEvent, ShiftedClasses, ReversedClasses],
+        [EventAsOutcome, StatedEvent],
+        [OtherTimeUnit, ThousandsMarks],
+        [UnitsInCells, TwoUnitsInCells, OtherUnit],
         [DateFormat, AmbiguousDates],
-        [UnpaddedIds, LostLeadingZeros, DecomposedAccents],
-        [FileNameColumn, FileOfTwoPatients],
+        [UnpaddedIds, LostLeadingZeros, DecomposedAccents, Barcodes],
+        [Barcodes, TextAroundId],
+        [IdsWithSuffixes, CaseBeforePatient, SlidesInOneCell],
+        [IdsWithSuffixes, FileOfTwoPatients],
+        [FileNameColumn, PathsOfAnotherMachine, SlidesInOneCell, FileOfTwoPatients],
+        [SpecimenInColumn, StainInColumn, SlidesInOneCell, FileOfTwoPatients],
+        [SpecimenInColumn, StainInColumn, SpecimenInName, StainInName, DamagedSlide, IdsWithSuffixes],
     ];
 
     public static WayRule Of(UntidyWay way) => Rules.GetValueOrDefault(way, Plain);
 
     public static bool Exclude(UntidyWay one, UntidyWay other) => Alternatives.Any(ways => ways.Contains(one) && ways.Contains(other));
+
+    private static bool HasFeatures(CohortKind kind) => !kind.HasSlides;
+
+    private static bool IsSurvival(CohortKind kind) => kind.Task != CohortTask.Binary;
+
+    private static bool HasTimes(CohortKind kind) => kind.Task == CohortTask.SurvivalNumbers;
 
     private static bool HasDates(CohortKind kind) => kind.Task == CohortTask.SurvivalDates;
 }

@@ -1,6 +1,6 @@
 namespace Lamella.Bench;
 
-/// <summary>A line of a pilot's inventory.</summary>
+/// <summary>A line of an inventory.</summary>
 internal sealed record InventoryLine(IReadOnlyDictionary<string, string> Cells)
 {
     public bool IsRow => Cells["kind"] == "row";
@@ -24,18 +24,4 @@ internal sealed record InventoryLine(IReadOnlyDictionary<string, string> Cells)
 
     /// <summary>An apostrophe keeps a spreadsheet from reading a text such as @Recycle as a formula.</summary>
     private string ReadText(string column) => Cells[column] is ['\'', '@' or '+' or '-' or '=', ..] ? Cells[column][1..] : Cells[column];
-}
-
-/// <summary>What a user sees of a pilot's first step.</summary>
-/// <param name="Summary">The printed text.</param>
-internal sealed record PilotCheckResult(string Summary)
-{
-    /// <summary>Gets the inventory; empty if the command stopped.</summary>
-    public IReadOnlyList<InventoryLine> Inventory { get; init; } = [];
-
-    /// <summary>Gets the error and the remedy with which the command stopped; null if it did not.</summary>
-    public string? Stop { get; init; }
-
-    /// <summary>Gets the unexpected exception; null for none.</summary>
-    public string? Crash { get; init; }
 }
