@@ -23,6 +23,9 @@ internal sealed class NumberMatcher(TaskSpec task, List<DelimitedTable> tables, 
         if (source.From.Length > 0 || tables.Find(one => source.To.All(one.Has)) is not { } table)
             return own.Apply(map, "0", own.Find("0"));
 
+        foreach (var column in source.To)
+            map = StatedUnits.Translate(map, variable, table, column, terminal);
+
         var unconverted = map with { Convert = map.Convert.Remove(variable.Name) };
         CellReader Open(string column) => new(table, column, variable, unconverted, holdsDates: false, isolatesPatients: false);
         var readers = source.To.Select(Open).ToList();
