@@ -43,9 +43,10 @@ internal static class UntidyCommand
             var name = $"{Name}/{group.Key}";
             var harmless = group.Count(cohort => cohort.Plan.IsHarmless);
             var needless = group.Count(cohort => cohort.HasStoppedWithoutNeed);
+            var percent = 100.0 * needless / Math.Max(1, harmless);
             yield return BenchmarkRow.Plain($"{name}/cohorts", group.Count(), "cohorts");
             yield return BenchmarkRow.Plain($"{name}/harmless", harmless, "cohorts");
-            yield return BenchmarkRow.AtMost($"{name}/harmless and stopped", 100.0 * needless / Math.Max(1, harmless), "%", MaxNeedlessStops);
+            yield return BenchmarkRow.AtMost($"{name}/harmless and stopped", percent, "%", MaxNeedlessStops);
             yield return BenchmarkRow.Plain($"{name}/others stopped", group.Count(cohort => cohort.HasStopped) - needless, "cohorts");
         }
     }

@@ -82,6 +82,7 @@ internal sealed class PilotPatients
     {
         if (source.Trained is { } trained)
             known = known with { IsTrained = trained.Contains, TrainedSlides = trained.Slides ?? [] };
-        return CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known with { Begun = source.Begun });
+        known = known with { Begun = source.Begun };
+        return CohortReader.ReadWith(protocol, site, source.Map, source.Folder, protocol.Seeds[0], site, known);
     }
 }

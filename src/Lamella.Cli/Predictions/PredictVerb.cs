@@ -22,18 +22,6 @@ internal sealed class PredictVerb
 
     public static Command Create() => new PredictVerb().command;
 
-    /// <summary>Gets the protocol whose variables a new table must have: the predictors, and the criteria about which it speaks.</summary>
-    private static StudyProtocol Narrow(StudyProtocol protocol, SiteMap map, string[] matches)
-    {
-        var tables = map.Tables.Select(table => DelimitedTable.Read(folder: "/", table)).ToList();
-        var criteria = (protocol.Include ?? []).Where(criterion => IsMatched(criterion.Variable) || HasColumn(criterion.Variable));
-        return protocol with { Analyses = null, Include = [.. criteria] };
-
-        bool IsMatched(string name) => matches.Any(match => match.StartsWith($"{name}=", StringComparison.OrdinalIgnoreCase));
-
-        bool HasColumn(string name) => tables.Exists(table => table.Has(VariableReader.SourceOf(map, name).To[0]));
-    }
-
     private async Task RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
         var terminal = patients.OpenTerminal(parsed, person: null, cancellation);
@@ -81,7 +69,6 @@ internal sealed class PredictVerb
         var output = parsed.GetRequiredValue(arguments.Output);
         CaseBook.RequireFolder(output);
         var confirmed = arguments.Confirmed.Read(parsed, passport);
-        var protocol = PassportFolder.Open(passport).ReadProtocol();
         var workers = ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined));
         Inventory? slides = null;
         var map = await JobProgressBar.ShowAsync("slides", progress =>
@@ -89,7 +76,7 @@ internal sealed class PredictVerb
             var mapper = new NewPatientMapper(passport, output, workers, progress)
             {
                 Terminal = terminal,
-                Match = files.Table is null ? null : MatchAsync,
+                Match = new PredictionMatcher(passport, terminal, matches).MatchAsync,
                 BeforeEncoding = inventory => slides = inventory,
             };
             return mapper.MapAsync(files with { Slides = files.Slides ?? bags }, cancellation);
@@ -99,8 +86,5 @@ internal sealed class PredictVerb
         map = map with { Confirmed = confirmed };
         var job = new ExplainJobBuilder(new PassportModel(Path.GetFullPath(passport)), map, NewPatientMapper.MapName, output).Build();
         return (job with { SiteColumn = files.SiteColumn, HasDerivedMap = true }, slides);
-
-        Task<SiteMap> MatchAsync(SiteMap unmatched) =>
-            new CohortMatcher(Narrow(protocol, unmatched, matches), terminal, matches) { NeedsOutcome = false }.MatchAsync(unmatched);
     }
 }

@@ -60,7 +60,10 @@ internal sealed class MatchAnswers(PilotTerminal terminal, IEnumerable<string> g
 
         var named = open.Take(MaxNamed).ToList();
         var fault = $"The table does not match the model's variables.\n{string.Join('\n', named.Select(one => one.Question))}";
-        throw new LamellaException(ErrorCodes.ColumnUnknown, EventDescriber.PlainLines(fault),
-            $"Add, each with its answer: {string.Join(' ', named.Select(one => one.Option))}");
+        var step = new NextStep($"Add, each with its answer: {string.Join(' ', named.Select(one => one.Option))}")
+        {
+            OnPage = "Write the model's names and codes in the table, and leave an unknown value empty.",
+        };
+        throw new LamellaException(ErrorCodes.ColumnUnknown, EventDescriber.PlainLines(fault), step);
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Numerics.Tensors;
 using PureHDF;
 
 namespace Lamella.Pathology;

@@ -97,6 +97,12 @@ internal sealed record RegionScores(int Tiles, double[]? Without, double[] Alone
 internal sealed record CaseSlide(string? Folder, int Width, int Height, int Levels, double Side, double? MicronsPerPixel, double[] X,
     double[] Y, ImmutableArray<double[]> Contributions, int[]? Truth)
 {
+    /// <summary>Gets the width of a tile in the same pixels. It differs from the side if the scanner's pixels are no squares.</summary>
+    public double Across { get; init; } = Side;
+
+    /// <summary>Gets the height of a tile.</summary>
+    public double Down { get; init; } = Side;
+
     /// <summary>Gets, for each model, the attention to each tile as a multiple of the average tile's; null without any.</summary>
     public ImmutableArray<double[]?> Attention { get; init; } = [];
 

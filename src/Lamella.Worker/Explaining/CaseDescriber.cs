@@ -25,6 +25,7 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
         {
             int[] own = [.. Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == s)];
             var (record, side) = (files.Find(slideNames[s]), files.SideOf(tiles, s));
+            var extent = files.ExtentOf(tiles, s);
             var places = PlacesOf(tiles, own, side);
             var pictures = record is null ? null : AddSlide(record, slideNames[s], isFullSize, ref notice, cancellation);
             var pyramid = pictures?.Pyramid ?? Grid(places, side);
@@ -35,6 +36,8 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
                 tiles.TileLabels is { } truth ? [.. own.Index().Where(t => truth[t.Item] > 0).Select(t => t.Index)] : null)
             {
                 Name = record is null ? slideNames[s] : files.NameOf(record),
+                Across = extent.Across / pyramid.Scale,
+                Down = extent.Down / pyramid.Scale,
                 HasPlaces = tiles.Places is not null,
                 Unread = Math.Max(0, (record?.Measures.TilesFound ?? 0) - own.Length),
                 Drawn = [.. drawn?.OutlinesOf(slideNames[s], pyramid.Scale) ?? []],
@@ -55,7 +58,7 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
 
             var corner = files.ScannedAreaOf(slideNames[s]) is { } area ? (area.X, area.Y) : default;
             if (record is not null && own.Length > 0 && tiles.Coordinates is not null)
-                book.AddMap(record, new QuPathMap(side, outcome.Output,
+                book.AddMap(record, new QuPathMap(extent, outcome.Output,
                     [.. own.Zip(places, (t, p) => (p.X - corner.X, p.Y - corner.Y, (double)contributions[0][t] * tiles.Count))],
                     [.. top[0].Where(t => t.Slide == s).Select(t => t.Tile)]));
 

@@ -6,12 +6,12 @@ namespace Lamella.Worker;
 /// Writes a slide's whole map as a picture for QuPath, and its decisive tiles as annotations. A world file says where the picture lies: six
 /// lines with the width of its pixels, two zeros, their height, and the centre of the first one, in level-0 pixels.
 /// </summary>
-/// <param name="side">Side of a tile.</param>
+/// <param name="extent">Width and height of a tile.</param>
 /// <param name="output">What a positive contribution speaks for.</param>
 /// <param name="tiles">Contribution of each tile, and its place from the corner of the scanned area, as QuPath counts.</param>
 /// <param name="decisive">Numbers of the decisive tiles.</param>
-internal sealed class QuPathMap(double side, string output, IReadOnlyList<(double X, double Y, double Contribution)> tiles,
-    IReadOnlyList<int> decisive)
+internal sealed class QuPathMap((double Across, double Down) extent, string output,
+    IReadOnlyList<(double X, double Y, double Contribution)> tiles, IReadOnlyList<int> decisive)
 {
     /// <summary>Pixels on each side of a tile, because tiles need not lie on one grid.</summary>
     private const int Detail = 4;
@@ -24,9 +24,11 @@ internal sealed class QuPathMap(double side, string output, IReadOnlyList<(doubl
     /// <param name="range">Contribution at which colours end.</param>
     public void Write(string path, double range)
     {
-        var (left, top, pixel) = (tiles.Min(t => t.X), tiles.Min(t => t.Y), side / Detail);
-        int Place(double value, double start) => (int)Math.Round((value - start) / pixel);
-        var (width, height) = (Place(tiles.Max(t => t.X), left) + Detail, Place(tiles.Max(t => t.Y), top) + Detail);
+        var (left, top) = (tiles.Min(t => t.X), tiles.Min(t => t.Y));
+        var (across, down) = (extent.Across / Detail, extent.Down / Detail);
+        int Column(double x) => (int)Math.Round((x - left) / across);
+        int Row(double y) => (int)Math.Round((y - top) / down);
+        var (width, height) = (Column(tiles.Max(t => t.X)) + Detail, Row(tiles.Max(t => t.Y)) + Detail);
         var pixels = new byte[checked(width * height * 4)];
         foreach (var (x, y, contribution) in tiles)
         {
@@ -34,15 +36,15 @@ internal sealed class QuPathMap(double side, string output, IReadOnlyList<(doubl
             var opacity = (byte)Math.Ceiling(MaxOpacity * Math.Pow(Math.Min(1, Math.Abs(contribution) / range), 0.7));
             byte[] pixelOfTile = [(byte)color[0], (byte)color[1], (byte)color[2], opacity];
             for (var i = 0; i < Detail * Detail; i++)
-                pixelOfTile.CopyTo(pixels.AsSpan(4 * (((Place(y, top) + (i / Detail)) * width) + Place(x, left) + (i % Detail))));
+                pixelOfTile.CopyTo(pixels.AsSpan(4 * (((Row(y) + (i / Detail)) * width) + Column(x) + (i % Detail))));
         }
 
         using var raw = Image.NewFromMemory(pixels, width, height, 4, Enums.BandFormat.Uchar);
         using var image = raw.Copy(interpretation: Enums.Interpretation.Srgb);
         var png = image.PngsaveBuffer(keep: Enums.ForeignKeep.None);
         DurableFile.ReplaceText(path + CaseBookFiles.WorldFile,
-            string.Concat(new[] { pixel, 0, 0, pixel, left + (pixel / 2), top + (pixel / 2) }.Select(value => $"{value:R}\n")));
+            string.Concat(new[] { across, 0, 0, down, left + (across / 2), top + (down / 2) }.Select(value => $"{value:R}\n")));
         DurableFile.Replace(path + ".png", stream => stream.Write(png));
-        QuPathTiles.Write(path + ".geojson", side, output, decisive.Select(tile => tiles[tile]));
+        QuPathTiles.Write(path + ".geojson", extent, output, decisive.Select(tile => tiles[tile]));
     }
 }

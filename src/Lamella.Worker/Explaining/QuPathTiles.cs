@@ -7,10 +7,11 @@ internal static class QuPathTiles
     public static readonly int[] ForColor = [213, 94, 0], AgainstColor = [0, 114, 178];
 
     /// <summary>Writes the file.</summary>
-    /// <param name="side">Side of a tile.</param>
+    /// <param name="extent">Width and height of a tile.</param>
     /// <param name="output">What a positive contribution speaks for.</param>
     /// <param name="tiles">Place and contribution of each tile.</param>
-    public static void Write(string path, double side, string output, IEnumerable<(double X, double Y, double Contribution)> tiles)
+    public static void Write(string path, (double Across, double Down) extent, string output,
+        IEnumerable<(double X, double Y, double Contribution)> tiles)
     {
         var features = tiles.Select(t => new
         {
@@ -18,7 +19,7 @@ internal static class QuPathTiles
             geometry = new
             {
                 type = "Polygon",
-                coordinates = new double[][][] { [[t.X, t.Y], [t.X + side, t.Y], [t.X + side, t.Y + side], [t.X, t.Y + side], [t.X, t.Y]] },
+                coordinates = new[] { ListCorners(t.X, t.Y, t.X + extent.Across, t.Y + extent.Down) },
             },
             properties = new
             {
@@ -33,4 +34,7 @@ internal static class QuPathTiles
         });
         DurableFile.Replace(path, stream => JsonSerializer.Serialize(stream, new { type = "FeatureCollection", features }));
     }
+
+    private static double[][] ListCorners(double left, double top, double right, double bottom) =>
+        [[left, top], [right, top], [right, bottom], [left, bottom], [left, top]];
 }

@@ -35,11 +35,11 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     /// <param name="regions">The regions of each slide; null for none.</param>
     public static int[] FindInside(FeatureBag tiles, int[]? places, IReadOnlyList<Regions?> regions, SlideFiles files)
     {
-        var sides = regions.Select((_, slide) => files.SideOf(tiles, slide)).ToList();
+        var extents = regions.Select((_, slide) => files.ExtentOf(tiles, slide)).ToList();
         return places is null ? [] : [.. Enumerable.Range(0, tiles.Count).Where(t =>
         {
             var (slide, x, y) = (tiles.SlideIndex?[t] ?? 0, places[2 * t], places[(2 * t) + 1]);
-            return regions[slide]?.Coverage(null, x, y, x + sides[slide], y + sides[slide]) > InsideShare;
+            return regions[slide]?.Coverage(null, x, y, x + extents[slide].Across, y + extents[slide].Down) > InsideShare;
         })];
     }
 

@@ -88,6 +88,16 @@ internal sealed class SlideFiles
             .Select(line => line.Distinct().Order().ToList()).SelectMany(line => line.Zip(line.Skip(1), (a, b) => b - a));
     }
 
+    /// <summary>Gets the part of a slide that a tile covers, in level-0 pixels. It is no square where the pixels are none.</summary>
+    /// <inheritdoc cref="SideOf(FeatureBag, int)" path="/param"/>
+    public (double Across, double Down) ExtentOf(FeatureBag tiles, int slide)
+    {
+        // The side counts pixels of the mean size, and a pixel is 'aspect' times as wide as it is high.
+        var aspect = Find(tiles.SlideNames[slide])?.Measures.PixelAspect ?? 1;
+        var down = SideOf(tiles, slide) * (1 + aspect) / 2;
+        return (down / aspect, down);
+    }
+
     /// <summary>
     /// Gets the path for files about a slide: that of the slide in the folder of all slides, with more folders if another slide's path ends
     /// in the same.

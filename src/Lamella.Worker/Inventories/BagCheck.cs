@@ -8,8 +8,8 @@ internal static class BagCheck
 {
     private const int MaxNamed = 100;
 
-    /// <summary>The factors between the two parts' sizes from which a study warns, and from which it stops.</summary>
-    private const double WarningFactor = 1.5, StopFactor = 3;
+    /// <summary>The factor between the two parts' sizes from which a study stops.</summary>
+    private const double MinFactor = 1.5;
 
     /// <summary>A gap must be so many times the scatter within the larger part, both as logarithms.</summary>
     private const double MinGapInScatters = 4;
@@ -54,7 +54,7 @@ internal static class BagCheck
             return null;
 
         // One very odd bag can have the widest gap, and must not hide a whole part. So each gap is tried, the most central first.
-        var cuts = Enumerable.Range(1, bags.Count - 1).Where(cut => bags[cut].Size - bags[cut - 1].Size >= Math.Log(WarningFactor));
+        var cuts = Enumerable.Range(1, bags.Count - 1).Where(cut => bags[cut].Size - bags[cut - 1].Size >= Math.Log(MinFactor));
         foreach (var cut in cuts.OrderBy(cut => Math.Abs((2 * cut) - bags.Count)))
         {
             var isLowerUsual = 2 * cut > bags.Count;
@@ -104,7 +104,7 @@ internal static class BagCheck
         var words = $"{odd.Count:N0} of {all:N0} bags are on another scale: their values are about {factor:N1} times "
             + $"{(difference > 0 ? "larger" : "smaller")} than the others'. "
             + $"They may be normalised, or be from another encoder: {Name(odd.ConvertAll(bag => bag.Slide))}.";
-        return new InventoryDoubt(words, IsStop: factor >= StopFactor)
+        return new InventoryDoubt(words, IsStop: true)
         {
             Check = DataChecks.Bags,
             ForReport = "The features of some slides are on another scale than the others. The model may have learned this difference "

@@ -15,7 +15,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
     /// <summary>Fewer patients with a time, but without an event, may be mere gaps.</summary>
     private const int MinUnmarked = 3;
 
-    /// <summary>With fewer such patients, or below a quarter of all, a hospital may well have nothing but events and gaps.</summary>
+    /// <summary>With fewer such patients, a hospital may well have nothing but events and gaps.</summary>
     private const int ManyUnmarked = 10;
 
     private const string NoSlide = "no usable slide", NoTime = "no time";
@@ -111,7 +111,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
         var words = $"Leaving out depends on the outcome{NameHospital(scope)}: nobody is censored, and {unmarked:N0} patients have no "
             + $"value of '{task.Event}'. If they had no event, the study would contain only those who had one.";
 
-        return new InventoryDoubt(words, IsStop: unmarked >= ManyUnmarked && 4 * unmarked >= scope.Count)
+        return new InventoryDoubt(words, IsStop: unmarked >= ManyUnmarked)
         {
             Check = DataChecks.Exclusions,
             ForReport = "Patients without a known event are left out, and nobody among the others is censored. The risks and curves may "

@@ -71,7 +71,10 @@ internal sealed partial class SamePersonCheck
         // Of equal signs, the most likely kind is named, and then the one with most groups.
         var (best, sign) = judged.OrderByDescending(found => found.Sign).ThenBy(found => found.Grouping.Kind)
             .ThenByDescending(found => found.Grouping.Groups.Count).FirstOrDefault();
-        return sign == Sign.None ? null : check.Describe(idColumn, best, isStop: sign == Sign.Clear);
+
+        // An extraction has no outcome and gives no figure, so it leaves a weak sign to the study.
+        var isStop = sign == Sign.Clear || check.outcomes is not null;
+        return sign == Sign.None ? null : check.Describe(idColumn, best, isStop);
     }
 
     private Sign Judge(Grouping grouping)

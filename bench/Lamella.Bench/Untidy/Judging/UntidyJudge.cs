@@ -3,7 +3,7 @@ using static Lamella.Bench.UntidyError;
 
 namespace Lamella.Bench;
 
-/// <summary>Judges a command on an untidy cohort, by the truth and by the results of the clean cohort. It uses no code of the product.</summary>
+/// <summary>Judges a command on an untidy cohort by the truth and the clean results. It uses no code of the product.</summary>
 /// <param name="clean">The result of the clean cohort.</param>
 internal sealed class UntidyJudge(SavedCohort cohort, UntidyResult clean)
 {

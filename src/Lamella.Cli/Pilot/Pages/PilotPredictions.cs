@@ -71,11 +71,13 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
     private async Task<ViewerJob> CreateJobAsync(string place, PredictionForm form, Action<JobProgress> progress)
     {
         var files = form.Patient is null ? new NewPatientFiles(form.Slides, form.Table) : WriteTable(place, form.Patient, form.Values);
+        var passport = ResultsPassport.Find(pilot.Folder.Results);
+        var nobody = new PilotTerminal(input: null, TextWriter.Null, stop);
         var mapper = new NewPatientMapper(pilot.Folder.Results, place, ConfinedWorker.CreateJobs(pilot.IsUnconfined), progress)
         {
             IsInStudyTerms = form.Patient is not null,
+            Match = form.Patient is null ? new PredictionMatcher(passport, nobody, matches: []).MatchAsync : null,
         };
-        var passport = ResultsPassport.Find(pilot.Folder.Results);
         var use = new StudyUse(CohortService.JsonOf(pilot.Protocol), pilot.Hospitals[0], Secret: null, TriesLeak: false);
         var job = new ViewerJob
         {

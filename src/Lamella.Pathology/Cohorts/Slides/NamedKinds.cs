@@ -69,7 +69,7 @@ internal static partial class NamedKinds
     private static bool IsMixed(IEnumerable<SlideName> names, SpecimenKind kind) => names.DistinctBy(name => name.States(kind)).Count() > 1;
 
     /// <summary>Lists the slides with an N, if the names tell only N from T. Among more letters, these two name blocks.</summary>
-    private static IEnumerable<SlideName> ListNormalByLetter(List<SlideName> names)
+    private static List<SlideName> ListNormalByLetter(List<SlideName> names)
     {
         var normal = names.FindAll(name => LetterN().IsMatch(name.Words) && name.Slide.ChosenAs.Length == 0);
         var tumours = names.Except(normal).Where(name => LetterT().IsMatch(name.Words)).ToList();

@@ -119,9 +119,9 @@ class SlideView {
       context.setTransform(scale, 0, 0, scale, -bounds.x * slide.width * scale, -bounds.y * slide.width * scale);
       return context;
     });
-    const { left, top, side, picture } = this.#map;
+    const { left, top, across, down, picture } = this.#map;
     Object.assign(colors, { imageSmoothingEnabled: false, globalAlpha: this.#look.opacity });
-    colors.drawImage(picture, left, top, picture.width * side, picture.height * side);
+    colors.drawImage(picture, left, top, picture.width * across, picture.height * down);
     if (slide.unread > 0 && this.#look.opacity > 0) this.#hatchUnread(marks, zoom);
 
     const line = (path, color, thickness) => {
@@ -140,21 +140,21 @@ class SlideView {
     }
     if (this.#look.tile === null) return;
     const chosen = new Path2D();
-    chosen.rect(slide.x[this.#look.tile], slide.y[this.#look.tile], slide.side, slide.side);
+    chosen.rect(slide.x[this.#look.tile], slide.y[this.#look.tile], slide.across, slide.down);
     line(chosen, '#fff', 6);
     line(chosen, '#111', 3);
   }
 
   // Hatches the whole slide in white, which shows on tissue and not on glass, and then clears the tiles that were read.
   #hatchUnread(context, zoom) {
-    const { left, top, side, picture } = this.#map;
+    const { left, top, across, down, picture } = this.#map;
     const pattern = context.createPattern(SlideView.#stripes, 'repeat');
     pattern.setTransform(new DOMMatrix().scale(1 / zoom));
     context.save();
     Object.assign(context, { fillStyle: pattern, globalAlpha: this.#look.opacity, imageSmoothingEnabled: false });
     context.fillRect(0, 0, this.#slide.width, this.#slide.height);
     Object.assign(context, { globalCompositeOperation: 'destination-out', globalAlpha: 1 });
-    context.drawImage(picture, left, top, picture.width * side, picture.height * side);
+    context.drawImage(picture, left, top, picture.width * across, picture.height * down);
     context.restore();
   }
 
@@ -192,12 +192,12 @@ class SlideView {
   }
 
   // Where each tile lies on the map's picture: a pixel for each tile where the tiles lie on one grid, a few where they do not.
-  static #grid({ width, height, side, x, y }) {
+  static #grid({ width, height, across, down, x, y }) {
     const least = values => values.reduce((a, b) => Math.min(a, b), Infinity), left = least(x), top = least(y);
-    const isOn = (value, start) => Math.abs((value - start) / side - Math.round((value - start) / side)) < 0.05;
-    const detail = x.every(value => isOn(value, left)) && y.every(value => isOn(value, top)) ? 1 : 4;
-    const columns = Math.ceil((width - left) / side + 1) * detail, rows = Math.ceil((height - top) / side + 1) * detail;
-    const places = x.map((value, i) => Math.round((y[i] - top) / side * detail) * columns + Math.round((value - left) / side * detail));
+    const isOn = (value, start, side) => Math.abs((value - start) / side - Math.round((value - start) / side)) < 0.05;
+    const detail = x.every(value => isOn(value, left, across)) && y.every(value => isOn(value, top, down)) ? 1 : 4;
+    const columns = Math.ceil((width - left) / across + 1) * detail, rows = Math.ceil((height - top) / down + 1) * detail;
+    const places = x.map((value, i) => Math.round((y[i] - top) / down * detail) * columns + Math.round((value - left) / across * detail));
     return { left, top, detail, columns, rows, places };
   }
 
@@ -214,7 +214,7 @@ class SlideView {
     });
     const picture = element('canvas', { width: columns, height: rows });
     picture.getContext('2d').putImageData(pixels, 0, 0);
-    return { left, top, side: slide.side / detail, picture };
+    return { left, top, across: slide.across / detail, down: slide.down / detail, picture };
   }
 
   // The regions that were drawn, each given as x, y, x, y, ...
@@ -228,14 +228,14 @@ class SlideView {
   }
 
   // The border of the marked tiles.
-  static #trace({ truth, side, grid: { left, top, detail, columns, places } }) {
+  static #trace({ truth, across, down, grid: { left, top, detail, columns, places } }) {
     const marked = new Set(truth.map(i => [places[i] % columns, Math.floor(places[i] / columns)].map(p => Math.round(p / detail)).join()));
     const path = new Path2D();
     for (const [x, y] of [...marked].map(place => place.split(',').map(Number))) {
       const edge = (dx, dy, fromX, fromY, toX, toY) => {
         if (marked.has(`${x + dx},${y + dy}`)) return;
-        path.moveTo(left + (x + fromX) * side, top + (y + fromY) * side);
-        path.lineTo(left + (x + toX) * side, top + (y + toY) * side);
+        path.moveTo(left + (x + fromX) * across, top + (y + fromY) * down);
+        path.lineTo(left + (x + toX) * across, top + (y + toY) * down);
       };
       edge(0, -1, 0, 0, 1, 0);
       edge(0, 1, 0, 1, 1, 1);
