@@ -173,6 +173,8 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         }
 
         request = await AskForLastContactAsync(request, candidates);
+        if (candidates.Find(column => column.Name == request.Event && column.Cells.Contains("2")) is { } numbered)
+            return request with { Event = await AskForEventAsync(numbered) };
         if (request.Event + request.Censored != "")
             return request;
 

@@ -28,7 +28,7 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
         var tables = map.Tables.Select(table => DelimitedTable.Read(folder: "/", table)).ToList();
         var study = map;
         map = WithoutAbsentColumns(map, tables);
-        var columns = new ColumnMatcher(model.Task, tables, answers, terminal);
+        var columns = new ColumnMatcher(model, tables, answers, terminal);
         foreach (var variable in variables)
             map = await columns.MatchAsync(map, variable);
         answers.RequireAll();
@@ -49,7 +49,22 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
         }
 
         answers.RequireAll();
-        return map;
+        return NeedsOutcome && model.Task is SurvivalTask survival ? DropNegativeTimes(map, survival.Time) : map;
+    }
+
+    /// <summary>Reads a few negative times as missing, as a draft does. Many are a column with the other sign, which is refused.</summary>
+    private SiteMap DropNegativeTimes(SiteMap map, string time)
+    {
+        var joined = new JoinedTables(folder: "/", map, new CohortProblems(null), notes: []);
+        var reader = new VariableReader(model, map with { Convert = map.Convert.Remove(time) }, joined, time);
+        var times = joined.Patients.Select(reader.Read).Where(double.IsFinite).ToList();
+        var negative = times.FindAll(value => value < 0);
+        if (negative.Count == 0 || !SurvivalColumns.AreSlips(negative.Count, times.Count))
+            return map;
+
+        terminal.Say($"'{time}' is negative for {Readable.Counted(negative.Count, "patient")}, and is read as missing.");
+        var missing = map.MissingIn.GetValueOrDefault(time, []).Union(negative.Select(value => $"{value}"));
+        return map with { MissingIn = map.MissingIn.SetItem(time, [.. missing]) };
     }
 
     /// <summary>Drops what the study's map says about further columns that these tables lack, and finds the order of their dates.</summary>

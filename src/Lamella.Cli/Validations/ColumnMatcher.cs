@@ -1,10 +1,12 @@
 namespace Lamella.Cli;
 
 /// <summary>Finds the columns of a new table from which a model's variable is read.</summary>
-internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, MatchAnswers answers, PilotTerminal terminal)
+internal sealed class ColumnMatcher(StudyProtocol model, List<DelimitedTable> tables, MatchAnswers answers, PilotTerminal terminal)
 {
     /// <summary>Stands between the first date and the last ones in an answer, as in START..DEATH,CONTACT.</summary>
     private const string Until = "..";
+
+    private readonly TaskSpec task = model.Task;
 
     private readonly List<DraftColumn> columns =
         [.. tables.SelectMany(table => DraftTables.ColumnsOf(table).Columns).DistinctBy(column => column.Name)];
@@ -20,6 +22,13 @@ internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, 
         answer ??= await AskAsync(variable, usual);
         if (answer is null)
             return map;
+        if (answer == PilotInterview.None && FindCriterion(variable) is { } criterion)
+        {
+            terminal.Say($"All patients count as meeting the study's criterion: {criterion.Describe()}.");
+            var met = criterion.Codes?[0] ?? $"{criterion.Min ?? criterion.Max}";
+            return WithoutSource(map, variable) with { Always = (map.Always ?? []).SetItem(variable.Name, met) };
+        }
+
         if (answer == PilotInterview.None && !IsOutcome(variable))
         {
             terminal.Say($"Warning: '{variable.Name}' is missing for all patients, so the model works with less than in its study.");
@@ -69,6 +78,15 @@ internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, 
 
     private bool IsOutcome(Variable variable) => task.OutcomeVariables.Contains(variable.Name);
 
+    /// <summary>Finds the criterion on a variable that only selects patients, so that any value which meets it will do.</summary>
+    private Criterion? FindCriterion(Variable variable)
+    {
+        var isAnalysed = model.Analyses?.ListVariables().Contains(variable.Name) is true;
+        if (IsOutcome(variable) || isAnalysed || model.Inputs.Clinical.Contains(variable.Name))
+            return null;
+        return model.Include?.FirstOrDefault(criterion => criterion.Variable == variable.Name);
+    }
+
     private bool IsTime(Variable variable) => (task as SurvivalTask)?.Time == variable.Name;
 
     private DraftColumn? Find(string name) => columns.Find(column => column.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
@@ -79,7 +97,12 @@ internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, 
         var hasStart = source.From.Length > 0;
         if (source.To.Any(name => Find(name) is null) || (hasStart && Find(source.From) is null))
             return false;
-        return !IsTime(variable) || DraftGuess.HoldsDates(Find(source.To[0])!) == hasStart;
+        if (!IsTime(variable))
+            return true;
+
+        // Where a spreadsheet has saved the dates as numbers, neither column looks like dates.
+        var endsWithDates = DraftGuess.HoldsDates(Find(source.To[0])!);
+        return hasStart ? endsWithDates || !DraftGuess.HoldsDates(Find(source.From)!) : !endsWithDates;
     }
 
     /// <returns>Null if the question stays open.</returns>
@@ -88,6 +111,9 @@ internal sealed class ColumnMatcher(TaskSpec task, List<DelimitedTable> tables, 
         List<string> names = [.. columns.Select(column => column.Name)];
         var guess = Find(usual.To[0])?.Name ?? TableMatching.SuggestColumn(variable, names);
         var question = $"Which column has '{variable.Name}'?";
+        if (FindCriterion(variable) is { } criterion)
+            question += $" The study took only {criterion.Describe()}. Answer '{PilotInterview.None}' if that holds for all of this table.";
+
         var choices = IsOutcome(variable) ? names : [.. names, PilotInterview.None];
         var answer = await answers.AskAsync(variable.Name, question, choices, guess, "COLUMN");
         if (answer is not null && IsTime(variable))

@@ -34,7 +34,7 @@ internal sealed class EventMatcher(SurvivalTask task, List<DelimitedTable> table
             if (code is null && !numbers.Contains(cell) && reader.Read(cell).Kind != CellKind.Invalid)
                 continue;
 
-            var suggestion = numbers.Contains(cell) ? Translate(cell, events) : SuggestForWord(variable, column, cell);
+            var suggestion = numbers.Contains(cell) ? Translate(cell, events) : SuggestForWord(variable, reader, cell);
             if (code is null && suggestion == CodeNormaliser.Of(cell) && !EventMeaning.IsNamedLikeCensoring(column))
                 continue;
 
@@ -52,13 +52,20 @@ internal sealed class EventMatcher(SurvivalTask task, List<DelimitedTable> table
         return events.Contains(CodeNormaliser.Of(number)) ? Event : NoEvent;
     }
 
-    private string? SuggestForWord(Variable variable, string column, string cell)
+    private string? SuggestForWord(Variable variable, CellReader reader, string cell)
     {
         var key = CodeNormaliser.KeyOf(cell);
         if (variable.Meaning.Split(" or ").Any(name => CodeNormaliser.KeyOf(name) == key))
             return Event;
 
-        var isAboutLiving = EventMeaning.IsNamedLikeCensoring(column) || DraftGuess.IsNamedLikeAlive(column);
+        var cells = reader.Table.DistinctCells(reader.Column);
+        if (OpenOutcomes.Find(cells, isEvent: true).Contains(cell))
+            return PilotInterview.None;
+
+        var isAboutLiving = EventMeaning.IsNamedLikeCensoring(reader.Column) || DraftGuess.IsNamedLikeAlive(reader.Column);
+        if (YesNo.Of(cell, cells) is { } isYes)
+            return isYes == isAboutLiving ? NoEvent : Event;
+
         return CodeWords.MeaningOf(key) switch
         {
             "alive" => NoEvent,

@@ -40,9 +40,9 @@ internal static class ColumnNotes
         if (plan.Variables.Where(c => c.Unit.Length > 0 && plan.Uses[c].Role != ColumnRole.Text)
             .Select(c => $"{YamlText.Of(c.Name)} in {c.Unit}").ToList() is [_, ..] units)
             yield return $"Cells with a unit are read as numbers: {string.Join(", ", units)}";
-        if (plan.Event is { } seen && DraftGuess.Spellings(seen).Values.Any(value => CodeNormaliser.Of(value) is not ("0" or "1")))
-            yield return $"Column {YamlText.Of(seen.Name)} has other values than 0 and 1. Name those that mean the event: "
-                + $"--event {YamlText.Of(seen.Name)}=VALUE --force";
+        if (plan.Event is { } seen && SurvivalColumns.HasOtherValues(seen))
+            yield return $"Column {YamlText.Of(seen.Name)} has other values than 0 and 1. Translate them in each hospital's map, or name "
+                + $"those that mean the event: --event {YamlText.Of(seen.Name)}=VALUE --force";
         var merged = plan.Variables.Where(c => DraftGuess.TypeOf(c) is ("code", var codes)
             && c.Cells.Except([.. DraftGuess.Missing(c), ""]).Select(CodeNormaliser.Of).Distinct().Count() > codes.Length).ToList();
         if (merged.Count > 0)

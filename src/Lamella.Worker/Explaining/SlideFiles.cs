@@ -88,7 +88,7 @@ internal sealed class SlideFiles
             .Select(line => line.Distinct().Order().ToList()).SelectMany(line => line.Zip(line.Skip(1), (a, b) => b - a));
     }
 
-    /// <summary>Gets the part of a slide that a tile covers, in level-0 pixels. It is no square where the pixels are none.</summary>
+    /// <summary>Gets the part of a slide that a tile covers, in level-0 pixels. Oblong pixels make it oblong.</summary>
     /// <inheritdoc cref="SideOf(FeatureBag, int)" path="/param"/>
     public (double Across, double Down) ExtentOf(FeatureBag tiles, int slide)
     {

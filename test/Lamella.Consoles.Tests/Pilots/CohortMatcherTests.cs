@@ -52,6 +52,16 @@ public sealed class CohortMatcherTests : FolderTests
     }
 
     [Fact]
+    public async Task Letters_open_outcomes_and_a_negative_time_are_read_as_a_draft_reads_them()
+    {
+        var map = await MatchAsync("id,grade,months,died\nA,G1,3,Y\nB,G2,5,N\nC,G3,8,pending\nD,G1,-2,N\nE,G1,9,N", typed: null);
+
+        Assert.Equal(("1", "0"), (map.Codes["died"]["Y"], map.Codes["died"]["N"]));
+        Assert.Equal(["pending"], map.MissingIn["died"]);
+        Assert.Equal(["-2"], map.MissingIn["months"]);
+    }
+
+    [Fact]
     public async Task A_person_is_asked_for_a_code_and_may_leave_out_a_predictor_but_no_outcome()
     {
         const string Table = "id,months,died\nA,3,DOD\nB,5,0";

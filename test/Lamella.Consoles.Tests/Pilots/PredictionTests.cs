@@ -21,7 +21,7 @@ public sealed class PredictionTests : ProjectTests
         NpyFile.Write(PathOf("second", "K-100.npy"), dimension: 6, new float[24]);
         await File.WriteAllTextAsync(PathOf("second", "K-101_2.npy"), "cut off");
         File.Delete(PathOf("second", "K-102.npy"));
-        WriteTable(Second, "patient,age,type", Others, i => $"{IdOf(i)},{(i == 103 ? 999 : i - 60)},{(i == 104 ? "mucinous" : "serous")}");
+        WriteTable(Second, "patient,age,type", Others, i => $"{IdOf(i)},{(i == 103 ? 470 : i - 60)},{(i == 104 ? "mucinous" : "serous")}");
         var odd = await PredictAsync("--confirm", DataChecks.UnlikeSlides);
 
         Assert.All(clean.Values, row => Assert.NotEmpty(row.Risk));
@@ -64,6 +64,23 @@ public sealed class PredictionTests : ProjectTests
         Assert.Equal(28, ReadFigure(Pilot, "external").GetProperty("patients").GetInt32());
         Assert.Equal([new("h0"), new SiteId("h1")], ValidationFolder.Find(Path.Combine(Pilot, "cohorts", "second"))!.Hospitals);
         Assert.All(after.Values, row => Assert.NotEmpty(row.Risk));
+    }
+
+    [Fact]
+    public async Task A_cohort_without_the_column_of_a_criterion_is_tested_once_a_person_vouches_for_it()
+    {
+        var trained = Enumerable.Range(0, Patients + 8).ToList();
+        WriteTable(Table, "patient,age,response,type", trained, i => $"{DescribePatient(i)},{(i < Patients ? "serous" : "mucinous")}");
+        WriteBags("features", trained);
+        await RunPilotAsync("features", "--outcome", "response", "--include", "type=serous");
+        WriteBags("second", Others);
+        WriteTable(Second, "patient,age,response", Others, DescribePatient);
+        string[] validate = ["validate", Pilot, "--slides", PathOf("second"), "--table", Second];
+
+        var asked = await RunAsync(typed: "none\n", validate);
+
+        Assert.Contains("The study took only type serous.", asked);
+        Assert.Equal(Others.Length, ReadFigure(Pilot, "external").GetProperty("patients").GetInt32());
     }
 
     private async Task<Dictionary<string, (string Risk, string Text)>> PredictAsync(params string[] options)

@@ -3,7 +3,8 @@ namespace Lamella.Fuzz;
 /// <summary>The TIFF slides that Lamella decodes itself.</summary>
 internal sealed class TiffTarget : SlideTarget
 {
-    private static readonly TiffPage Scene = new(32, 32, (x, y, colour) => x + y + colour) { Tile = 16 };
+    private static readonly int[] Eosin = [190, 90, 160];
+    private static readonly TiffPage Scene = new(32, 32, (x, y, colour) => Eosin[colour] + x + y) { Tile = 16 };
 
     public override IEnumerable<byte[]> CreateExamples(ScratchFile scratch) =>
     [

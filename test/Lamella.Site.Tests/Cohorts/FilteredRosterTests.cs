@@ -1,3 +1,4 @@
+using Lamella.Pathology;
 using Lamella.Protocols;
 
 namespace Lamella.Site.Tests;
@@ -26,6 +27,9 @@ public sealed class FilteredRosterTests : FolderTests
     {
         var rows = Enumerable.Range(0, 16).Select(i => $"p{i / 2},s{i},{(i % 2 == 0 ? "core" : "excision")},{(i < 8 ? "no" : "yes")}");
         await File.WriteAllLinesAsync(PathOf("t.csv"), rows.Prepend("id,slide,taken,response"));
+        var contract = new FeatureContract { EncoderSha256 = "e", MicronsPerPixel = 1, TileSize = 224, Preprocessing = "p", Dimension = 4 };
+        foreach (var i in Enumerable.Range(0, 16))
+            BagFile.Write(PathOf($"s{i}.h5"), new FeatureBag($"s{i}", 2, new float[] { i, 1, 2, 3, 4, 5, 6, i }, contract));
         await File.WriteAllTextAsync(PathOf("map.yaml"), $$"""
             tables: [{file: t.csv, patient: id}]
             slides: {file: t.csv, slide: slide, patient: id}

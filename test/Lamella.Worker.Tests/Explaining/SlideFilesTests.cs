@@ -47,6 +47,20 @@ public sealed class SlideFilesTests : FolderTests
         Assert.Equal(side, new SlideFiles(Records("slides/A1.tif")).SideOf(bag, 0));
     }
 
+    [Fact]
+    public void A_tile_is_oblong_on_a_slide_with_oblong_pixels()
+    {
+        var contract = new FeatureContract { EncoderSha256 = "", MicronsPerPixel = 0.5, TileSize = 224, Preprocessing = "", Dimension = 2 };
+        var bag = new FeatureBag("P1", 1, new float[2], contract, [0, 0]);
+        var measures = new SlideMeasures { MicronsPerPixel = (0.25 + 0.5) / 2, PixelAspect = 0.25 / 0.5 };
+        var slide = new SlideRecord { File = PathOf("A1.tif"), Slide = bag.SlideNames[0], Measures = measures };
+
+        var (across, down) = new SlideFiles(new Dictionary<string, SlideRecord> { [slide.Slide] = slide }).ExtentOf(bag, 0);
+
+        Assert.Equal(448, across, 1e-9);
+        Assert.Equal(224, down, 1e-9);
+    }
+
     private Dictionary<string, SlideRecord> Records(string slides) => slides.Split(' ').Index().ToDictionary(s => $"slide-{s.Index}",
         s => new SlideRecord { File = Path.GetFullPath(PathOf(s.Item)), Slide = $"slide-{s.Index}" });
 }

@@ -44,13 +44,7 @@ internal sealed record SavedCohort
     public static SavedCohort Write(UntidyPlan plan, string folder) => Write(plan, new TruePatients(plan).Make(), folder);
 
     /// <summary>Saves patients as the twin of this cohort: as features, and in a plain table.</summary>
-    public SavedCohort WriteClean(IEnumerable<TruePatient> patients, string folder)
-    {
-        // The hospitals are no untidiness, because a pilot trains and tests by hospital.
-        UntidyWay[] kept = [UntidyWay.Hospitals];
-        var clean = new UntidyPlan(Plan.Seed, Plan.Kind with { HasSlides = false }, [.. Plan.Ways.Intersect(kept)]) { IsClean = true };
-        return Write(clean, [.. patients], folder);
-    }
+    public SavedCohort WriteClean(IEnumerable<TruePatient> patients, string folder) => Write(Plan.ToClean(), [.. patients], folder);
 
     private static SavedCohort Write(UntidyPlan plan, List<TruePatient> patients, string folder)
     {

@@ -56,7 +56,13 @@ internal sealed class UntidyHeader
         if (plan.Study is { } study)
             names = new UntidyHeader(study).names;
         if (plan.Has(UntidyWay.HeaderLanguage))
-            chance.Pick(OtherLanguages).Split(',').CopyTo(names, 0);
+        {
+            // A clean twin translates only the numbers, whose names decide on their scales.
+            var words = chance.Pick(OtherLanguages).Split(',');
+            var (first, end) = plan.IsClean ? ((int)Age, (int)Sex) : (0, words.Length);
+            words[first..end].CopyTo(names, first);
+        }
+
         if (plan.Has(UntidyWay.HeaderCapitals))
             names = Array.ConvertAll(names, name => name.ToUpperInvariant());
 

@@ -14,7 +14,7 @@ internal sealed record UntidyPlan(ulong Seed, CohortKind Kind, IReadOnlyList<Unt
     public UntidyPlan? Study { get; private init; }
 
     /// <summary>Gets whether it is the clean twin of a cohort.</summary>
-    public bool IsClean { get; init; }
+    public bool IsClean { get; private init; }
 
     /// <summary>Gets whether all ways are unambiguous and lose nothing.</summary>
     public bool IsHarmless => Ways.All(way => WayRules.Of(way).Effect == WayEffect.Harmless);
@@ -49,7 +49,18 @@ internal sealed record UntidyPlan(ulong Seed, CohortKind Kind, IReadOnlyList<Unt
         var ways = DrawWays(kind, chance);
         if (HasAny(StatedEvent, ReversedEvent, ShiftedEvent))
             ways.Add(StudyWithOtherCodes);
+        if (Has(SpecimenInColumn) && !ways.Contains(SpecimenInColumn))
+            ways.Add(StudyWithCriterion);
         return new UntidyPlan(seed, kind, ways) { Study = this };
+    }
+
+    /// <summary>Gets the plan of the clean twin, which has features and a plain table.</summary>
+    public UntidyPlan ToClean()
+    {
+        // These are no untidiness: a pilot trains by hospital, and takes the scale of a number from its name if it knows that.
+        UntidyWay[] kept = [Hospitals, HeaderLanguage];
+        var kind = Kind with { HasSlides = false };
+        return this with { Kind = kind, Ways = [.. Ways.Intersect(kept)], IsClean = true, Study = Study?.ToClean() };
     }
 
     public bool Has(UntidyWay way) => Ways.Contains(way);

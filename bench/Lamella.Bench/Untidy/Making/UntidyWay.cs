@@ -117,4 +117,5 @@ internal enum UntidyWay
     // The model that a second cohort meets.
     Passport,
     StudyWithOtherCodes,
+    StudyWithCriterion,
 }

@@ -83,8 +83,9 @@ internal static class WayRules
         // A passport does not say from which dates its study took the times.
         [UntidyWay.Passport] = Plain with { Cause = "--match|--id", Fits = kind => kind.IsSecond && !HasDates(kind) },
 
-        // It is never drawn, because it follows from the first cohort.
+        // These are never drawn, because they follow from the first cohort.
         [StudyWithOtherCodes] = OfEvent with { Fits = _ => false },
+        [StudyWithCriterion] = OfSpecimen with { Fits = _ => false },
     };
 
     private static readonly UntidyWay[] Workbooks = [UntidyWay.Workbook, OutcomeOnSecondSheet];

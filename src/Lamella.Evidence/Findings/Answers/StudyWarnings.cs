@@ -51,7 +51,9 @@ internal static class StudyWarnings
 
     private static IEnumerable<ReportWarning> ListModel(ResultIndex results, ImmutableArray<ReportedFigure> figures)
     {
-        if (results.Protocol.IsEvaluation && results.Protocol.Task is not RegressionTask && figures.Find(FigureKind.Overall)?.High < 0.5)
+        // A model that was trained on reversed codes learns them, so only other patients can show a reversal.
+        var tested = figures.Find(FigureKind.External) ?? figures.Find(FigureKind.Overall);
+        if (results.Protocol.Task is not RegressionTask && tested?.High < 0.5 && results.Setting.WasTestedElsewhere(results))
         {
             const string Reversed = "The model is worse than guessing, so check whether the codes of the outcome are reversed.";
             yield return new(WarningKind.Model, Reversed);

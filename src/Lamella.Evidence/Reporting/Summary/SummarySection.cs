@@ -8,6 +8,9 @@ internal static class SummarySection
     /// <summary>The usual limit of an abstract. Headings, captions and warnings count; the labels within a picture do not.</summary>
     public const int MaxWords = 250;
 
+    /// <summary>Doubts about the data decide whether the answers hold, so they may exceed that limit by so many words.</summary>
+    private const int WordsForData = 100;
+
     public static XElement Build(ReportView view)
     {
         var findings = view.Findings;
@@ -52,7 +55,8 @@ internal static class SummarySection
         foreach (var warning in warnings.DistinctBy(warning => warning.Brief))
         {
             var sentence = El("span", $" {warning.Brief}");
-            if (warning.Kind is not (WarningKind.Leak or WarningKind.Data) && CountWords(notice) + CountWords(sentence) > room)
+            var limit = warning.Kind is WarningKind.Leak or WarningKind.Data ? Math.Max(room, 0) + WordsForData : room;
+            if (CountWords(notice) + CountWords(sentence) > limit)
                 break;
             notice.Add(sentence);
         }

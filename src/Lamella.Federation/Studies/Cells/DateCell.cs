@@ -27,6 +27,9 @@ internal static partial class DateCell
         ["0001-1-1", "1753-1-1", "1899-12-30", "1899-12-31", "1900-1-1", "2099-12-31", "2999-12-31", "9999-1-1", "9999-9-9", "9999-12-31"],
         text => DayOf(text, Formats));
 
+    /// <summary>MySQL writes these, which are no days at all.</summary>
+    private static readonly string[] ZeroDates = ["0000-00-00", "0000-00-00 00:00:00", "00.00.0000", "00/00/0000"];
+
     /// <summary>Gets a date's day since the year 1; NaN for a placeholder or no date. A spreadsheet's serial number is a date.</summary>
     /// <param name="order">How to read <c>03/04/2020</c>; empty: such a cell is no date.</param>
     public static double Parse(string cell, string order) => DayOf(cell, order) is var day && Placeholders.Contains(day) ? double.NaN : day;
@@ -34,7 +37,7 @@ internal static partial class DateCell
     /// <summary>Gets whether a cell is a date that stands for none, such as 31.12.9999.</summary>
     public static bool IsPlaceholder(string cell) => cell.Length is >= 8 and <= 40 && char.IsAsciiDigit(cell[0])
         && (cell.Length == 8 || double.IsNaN(NumberCell.Parse(cell, '.')))
-        && Array.Exists(Orders, order => Placeholders.Contains(DayOf(cell, order)));
+        && (ZeroDates.Contains(cell) || Array.Exists(Orders, order => Placeholders.Contains(DayOf(cell, order))));
 
     /// <summary>Gets whether a cell is a date in either order, and not just a number.</summary>
     public static bool IsWritten(string cell) => cell.Length is >= 6 and <= 40 && char.IsAsciiDigit(cell[0])

@@ -55,6 +55,7 @@ internal static partial class UnitCell
             ? ($"{part.Kind}/{whole.Kind}", part.Size / whole.Size, unit)
             : Array.Find(Known, known => known.Names.Split(' ').Contains(CodeNormaliser.KeyOf(unit).TrimEnd('.')));
 
-    [GeneratedRegex(@"^([<>\u2264\u2265]?=?\s?[+-]?[0-9][0-9.,']*)\s*([\p{L}\u00b0/][\p{L}\u00b0/^.\u00b2\u00b3]{0,11}[23]?)\z")]
+    [GeneratedRegex(@"^([<>\u2264\u2265]?=?\s?[+-]?[0-9][0-9.,']*(?:[eE][+-]?[0-9]+)?)\s*"
+        + @"([\p{L}\u00b0/][\p{L}\u00b0/^.\u00b2\u00b3]{0,11}[23]?)\z")]
     private static partial Regex Written();
 }

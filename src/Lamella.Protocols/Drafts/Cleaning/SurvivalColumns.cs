@@ -88,7 +88,7 @@ internal static partial class SurvivalColumns
         var impossible = time.Cells.Where(cell => NumberCell.Parse(cell, '.') is var value && (value < 0 || value > limit)).ToList();
 
         // Many negative times are a column with the other sign, which the check refuses.
-        if (5 * impossible.Count > values.Count)
+        if (!AreSlips(impossible.Count, values.Count))
             return table;
         if (MayDropZeros(time, options) && Placeholders.AreZeroTimesUnknown(values))
             impossible.AddRange(time.Cells.Where(cell => NumberCell.Parse(cell, '.') == 0));
@@ -102,6 +102,9 @@ internal static partial class SurvivalColumns
         };
     }
 
+    /// <summary>Gets whether so few of all times are impossible that each is a slip.</summary>
+    public static bool AreSlips(int impossible, int all) => 5 * impossible <= all;
+
     /// <summary>Checks that it is clear which value of the event column means the event.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>.</exception>
     public static void RequireMeaning(DraftPlan plan, DraftColumn seen, DraftOptions options)
@@ -112,11 +115,24 @@ internal static partial class SurvivalColumns
                 "Behind the = of --event, write one of its values: " + string.Join(", ", plan.Tables
                     .SelectMany(t => t.Decisions.Codes.GetValueOrDefault(CommonColumns.OwnName(t, seen))?.Keys.ToList() ?? []).Distinct()
                     .Take(MinTimes)));
+
+        // The tables of several hospitals may each have their own codes, which only their maps can translate.
+        if (plan.Tables.Count == 1 && HasOtherValues(seen))
+        {
+            var values = DraftGuess.Spellings(seen).Values.Order(StringComparer.Ordinal).Take(MinTimes);
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                $"Column '{seen.Name}' has other values than 0 and 1, so it is unclear which mean the event: {string.Join(", ", values)}.",
+                $"Name them, with commas between several: --event {YamlText.Of(seen.Name)}=VALUE");
+        }
+
         if (plan.Tables.Any(t => !t.Decisions.Codes.ContainsKey(CommonColumns.OwnName(t, seen)))
             && EventMeaning.FindSign(seen.Name, [.. plan.Survival.SelectMany(patients => patients)]) is { } sign
             && plan.Survival.All(own => own.Count() < MinTimes || EventMeaning.FindSign(seen.Name, [.. own]) is not null))
             throw Undecided(seen, sign);
     }
+
+    public static bool HasOtherValues(DraftColumn events) =>
+        DraftGuess.Spellings(events).Values.Any(value => CodeNormaliser.Of(value) is not ("0" or "1"));
 
     /// <summary>Gets whether a table's censored patients have a status besides the one that means "no event so far".</summary>
     public static bool CensorsFurtherStatus(DraftTable table, DraftColumn events)
