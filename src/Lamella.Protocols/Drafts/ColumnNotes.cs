@@ -32,6 +32,8 @@ internal static class ColumnNotes
                 yield return $"  {string.Join(", ", names)}: {names.Key}";
         }
 
+        foreach (var note in DoubtfulUnits.ListNotes(plan))
+            yield return note;
         foreach (var note in plan.Split is null ? [] : SplitMarks.Describe(plan.Split))
             yield return note;
         if (plan.Site?.Cells.Count(cell => !plan.Sites.Any(s => s.Cell == cell)) is > 0 and var rows)

@@ -12,8 +12,7 @@ internal static class DraftMap
         text.AppendJoin("", table.Joined.Select(joined => $"  - {Entry(joined.Table, joined.Patient, table, plan)}\n"));
         text.Append(Columns(table, plan));
         text.AppendJoin("", Decisions(table, plan).Select(line => line + "\n"));
-        foreach (var line in DataDoubt.ListChanges(plan.DoubtsOf(table, cell)))
-            text.Append($"# {line}   # CHECK: these columns seem to have another unit or meaning than the study's\n");
+        text.AppendJoin("", DoubtfulUnits.ListLines(plan, plan.HospitalOf(table, cell)).Select(line => line + "\n"));
         text.Append(WriteFilter(table, plan, cell));
         if (plan.Split is not null)
             text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, "

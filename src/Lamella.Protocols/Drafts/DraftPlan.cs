@@ -172,17 +172,6 @@ internal sealed class DraftPlan
     /// <summary>Gets how <see cref="Rows"/> name one of the <see cref="Sites"/>.</summary>
     public string HospitalOf(DraftTable table, string cell) => Site is null ? table.File : cell;
 
-    /// <summary>Gets the doubts about the units of a hospital's predictors, criteria and outcome.</summary>
-    public IEnumerable<DataDoubt> DoubtsOf(DraftTable table, string cell)
-    {
-        var hospital = HospitalOf(table, cell);
-        foreach (var column in Variables.Where(IsUsedNumber))
-        {
-            if (ScaleOf(column).Doubts.GetValueOrDefault(hospital) is { } ofUnit)
-                yield return ofUnit;
-        }
-    }
-
     /// <summary>Gets the known events and times of each hospital in a survival study.</summary>
     public ILookup<string, (double Event, double Time)> Survival => field ??= ReadSurvival();
 
@@ -194,6 +183,13 @@ internal sealed class DraftPlan
 
     /// <summary>Gets whether the study reads one of the columns in <see cref="Uses"/>.</summary>
     public bool IsUsed(DraftColumn column) => IsPredictor(column) || IsOutcome(column) || Criteria.Reads(column);
+
+    public bool IsUsedNumber(DraftColumn column)
+    {
+        if (!IsUsed(column) || column == Event)
+            return false;
+        return column == Time || DraftGuess.TypeOf(column).Type == "number";
+    }
 
     /// <summary>Gets whether one of the columns in <see cref="Uses"/> is in the dictionary. The others are only comments.</summary>
     public bool IsVariable(DraftColumn column) => KeepsAllColumns ? Uses[column].Role != ColumnRole.LeftOut : IsUsed(column);
@@ -220,13 +216,6 @@ internal sealed class DraftPlan
     private bool HasPurpose(DraftColumn column) => column == Split || IsOutcome(column) || Criteria.Reads(column);
 
     private bool DescribesPatients(DraftColumn column) => column != Split && !DraftGuess.IsOfBags(column.Name) && !IsEmpty(column);
-
-    private bool IsUsedNumber(DraftColumn column)
-    {
-        if (!IsUsed(column) || column == Event)
-            return false;
-        return column == Time || DraftGuess.TypeOf(column).Type == "number";
-    }
 
     private IEnumerable<(string Patient, string Hospital, bool IsIncluded)> ListRows(DraftTable table)
     {

@@ -132,6 +132,7 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
     private string? OtherCodes(List<(SiteId Site, List<double> Known)> clean)
     {
         var codes = IsNumber ? [] : clean.Select(s => (s.Site, Codes: s.Known.Distinct().ToList())).ToList();
+        codes.RemoveAll(s => s.Codes is [var only] && Words(only) == Variable.NotKnown);
         var apart = codes.FindAll(s => codes.Exists(o => !o.Codes.Intersect(s.Codes).Any()));
         if (apart.Count == 0)
             return null;

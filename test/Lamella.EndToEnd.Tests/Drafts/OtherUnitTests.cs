@@ -42,6 +42,21 @@ public sealed class OtherUnitTests : TableDraftTests
     }
 
     [Fact]
+    public void A_small_hospital_in_another_unit_goes_without_that_predictor()
+    {
+        var values = Draw(u => 20 + (20 * u));
+        var table = Write(("hospital", i => i < 20 ? "tiny" : $"h{i % 2}"), ("marker", i => values[i] * (i < 20 ? 100 : 1)),
+            ("outcome", Outcome));
+
+        var printed = DraftFrom(table);
+
+        var marker = Protocol.Inputs.Clinical.IndexOf("marker");
+        Assert.Contains("Left out at tiny, until its map converts them: The values of 'marker' are about 100 times", printed);
+        Assert.All(CohortOf("tiny").Patients, patient => Assert.Equal(double.NaN, patient.Values[marker]));
+        Assert.Empty(CohortOf("tiny").Doubts);
+    }
+
+    [Fact]
     public void Standardised_values_and_a_wrong_conversion_are_doubted_until_they_are_confirmed()
     {
         DraftFrom(Write(("outcome", Outcome)));
