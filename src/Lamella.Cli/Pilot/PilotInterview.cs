@@ -1,9 +1,7 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.Cli;
 
 /// <summary>Finds out what a table's columns mean: from the options, then from the pilot's earlier answers, then by asking.</summary>
-internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord earlier, PilotTerminal terminal)
+internal sealed class PilotInterview(PatientSheets sheets, PilotRecord earlier, PilotTerminal terminal)
 {
     /// <summary>The answer for no predictor, or no column of hospitals.</summary>
     public const string None = "none";
@@ -28,7 +26,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
 
         var namesEvent = request.Event + request.Censored != "";
         request = Recall(request);
-        if (!namesEvent && IsOtherTable(request))
+        if (!namesEvent && (IsOtherTable(request) || HaveEventsChanged(request)))
             request = await AskForEventAgainAsync(request);
         var patient = await sheets.AskForPatientColumnAsync(request.Patients.FirstOrDefault(""), terminal);
         var site = request.Site.Length == 0 && earlier.IsPooled ? None : request.Site;
@@ -53,6 +51,18 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
 
     public static bool NamesOutcome(StudyDraftRequest request) =>
         $"{request.Outcome}{request.Time}{request.Event}{request.Censored}" != "";
+
+    /// <summary>Gets the hash of each patient's cell in the column of the event; null if the request names none.</summary>
+    public static string? HashEvents(DraftTable table, StudyDraftRequest request)
+    {
+        var events = CommonColumns.Find(table, (request.Event + request.Censored).Split('=')[0]);
+        var ids = CommonColumns.Find(table, request.Patients.FirstOrDefault(""));
+        if (events is null || ids is null)
+            return null;
+
+        var cells = ids.Cells.Zip(events.Cells, (id, cell) => $"{id}={cell}").Distinct().Order(StringComparer.Ordinal);
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', cells))));
+    }
 
     private static List<string> Names(IEnumerable<DraftColumn> some) => [.. some.Select(column => column.Name)];
 
@@ -96,6 +106,10 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
             return false;
         return !File.ReadAllBytes(before).AsSpan().SequenceEqual(File.ReadAllBytes(request.Tables[0]));
     }
+
+    /// <summary>Whoever corrects reversed codes in her table must not get them reversed again.</summary>
+    private bool HaveEventsChanged(StudyDraftRequest request) =>
+        earlier.EventsSha256 is { } before && before != HashEvents(sheets.Table, request);
 
     /// <summary>What the numbers of one table meant says nothing about another. Words keep their meaning.</summary>
     private async Task<StudyDraftRequest> AskForEventAgainAsync(StudyDraftRequest request)
@@ -154,7 +168,7 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         if (named.Length > 0)
             return named == None ? "" : named;
 
-        var found = columns.Find(column => HospitalName().IsMatch(ColumnName.ToWords(column.Name)));
+        var found = columns.Find(column => ColumnName.IsOfHospital(column.Name));
         var external = found?.Name == heldOut?.Column ? heldOut?.Values.Length ?? 0 : 0;
         if (found is null || DraftGuess.Spellings(found).Count - external < 2 || !DraftGuess.HasFewPatients(found))
             return "";
@@ -196,8 +210,4 @@ internal sealed partial class PilotInterview(PatientSheets sheets, PilotRecord e
         var answer = await terminal.ChooseAsync(question, "--time COLUMN COLUMN", [.. Names(others), None], usual);
         return answer == None ? request : request with { FurtherTimes = [answer] };
     }
-
-    /// <summary>A column "site" may name a place in the body, and a "cohort" may be a period.</summary>
-    [GeneratedRegex(@"^(study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
-    private static partial Regex HospitalName();
 }

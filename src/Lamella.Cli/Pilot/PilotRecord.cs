@@ -6,6 +6,9 @@ internal sealed record PilotRecord
     /// <summary>Gets the options and answers of the last confirmed study; null before the first.</summary>
     public StudyDraftRequest? Answers { get; init; }
 
+    /// <summary>Gets the hash of the event's cells, which these answers were about; null if they name no event.</summary>
+    public string? EventsSha256 { get; init; }
+
     /// <summary>Gets the predictors that were confirmed with them.</summary>
     public ImmutableArray<string> Predictors { get; init; } = [];
 

@@ -218,7 +218,12 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
     /// <summary>Stops a pilot whose data would give a false result, or too few patients.</summary>
     private void RequireSound(PilotPatients patients)
     {
-        patients.Inventory.RequireNoStop(hasMap: drafter.IsEdited);
+        if (patients.Inventory.FindStop(hasMap: drafter.IsEdited) is { } stop)
+        {
+            var place = stop.Remedy.Contains("site's map") ? $"\nThe maps are in {folder.Maps}" : "";
+            throw new LamellaException(stop.Code, stop.Fault, stop.Remedy + place);
+        }
+
         patients.RequireEnough();
     }
 
@@ -243,6 +248,7 @@ internal sealed class PilotRun(PilotRequest request, PilotFolder folder, PilotTe
         folder.Save(earlier with
         {
             Answers = draft,
+            EventsSha256 = PilotInterview.HashEvents(new PatientSheets(draft).Table, draft),
             Owners = draft.Owners,
             Confirmed = [.. draft.Confirmed],
             HeldOut = draft.HeldOut,

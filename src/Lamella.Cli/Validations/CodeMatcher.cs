@@ -12,6 +12,8 @@ internal sealed class CodeMatcher(List<DelimitedTable> tables, MatchAnswers answ
         var column = VariableReader.SourceOf(map, variable.Name).To[0];
         if (tables.Find(one => one.Has(column)) is not { } table)
             return map;
+
+        var earlier = new CellReader(table, column, variable, map, holdsDates: false, isolatesPatients: false);
         if (!IsOfStudyTable)
             map = CellAnswers.ForgetNumbers(map, variable.Name);
 
@@ -22,6 +24,9 @@ internal sealed class CodeMatcher(List<DelimitedTable> tables, MatchAnswers answ
 
         // One unknown number shows that the table counts in its own way, as 1 and 2 for 0 and 1.
         var isShifted = unknown.Exists(cell => CellAnswers.IsNumber(cell) && suggestions[cell] is null);
+
+        // So may a table that has no unknown number, if the model's own table meant something else by one of its numbers.
+        isShifted |= cells.Exists(cell => CellAnswers.IsNumber(cell) && Differs(earlier.Read(cell).Value, reader.Read(cell).Value));
         var own = new CellAnswers(variable, variable.Codes, answers, terminal);
         foreach (var cell in cells)
         {
@@ -34,6 +39,8 @@ internal sealed class CodeMatcher(List<DelimitedTable> tables, MatchAnswers answ
 
         return map;
     }
+
+    private static bool Differs(double one, double other) => double.IsFinite(one + other) && one != other;
 
     /// <returns>Null without a suggestion, or if two codes could be meant.</returns>
     private string? Suggest(Variable variable, string cell, List<string> cells)

@@ -11,6 +11,9 @@ internal sealed class MatchAnswers(PilotTerminal terminal, IEnumerable<string> g
 
     public IEnumerable<string> All => all;
 
+    /// <summary>Gets whether a match says what a number in a cell means.</summary>
+    public static bool IsAboutNumber(string match) => match.Split('=')[0].Split(':') is [_, .., var cell] && CellAnswers.IsNumber(cell);
+
     /// <param name="subject">A variable, or a variable and a cell with a colon between them.</param>
     /// <returns>Null if nobody has answered.</returns>
     public string? Find(string subject) =>

@@ -18,6 +18,9 @@ internal sealed record ValidationRequest(string Model, SiteId Name, NewPatientFi
     /// <summary>Gets the columns and codes that a person has matched, as <c>--match</c> names them.</summary>
     public ImmutableArray<string> Matches { get; init; } = [];
 
+    /// <summary>Gets the hash of the table that these answers were about; null for none.</summary>
+    public string? TableSha256 { get; init; }
+
     /// <summary>Gets whether an id that the pilot has too is the same person; null until a person has said so.</summary>
     public bool? AreEqualIdsSame { get; init; }
 
@@ -30,14 +33,19 @@ internal sealed record ValidationRequest(string Model, SiteId Name, NewPatientFi
     /// <summary>Adds the answers of an earlier run on the same table, unless this one gives others.</summary>
     public ValidationRequest Recall(ValidationRequest? earlier)
     {
+        var table = File.Exists(Files?.Table) ? Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(Files.Table))) : null;
         if (earlier is null || earlier.Files?.Table != Files?.Table)
-            return this with { Data = earlier?.Data };
+            return this with { Data = earlier?.Data, TableSha256 = table };
 
+        // Whoever corrects the codes in her table must not get them translated again.
+        var isChanged = earlier.TableSha256 is { } before && before != table;
+        var kept = earlier.Matches.RemoveAll(match => isChanged && MatchAnswers.IsAboutNumber(match));
         return this with
         {
             Data = earlier.Data,
+            TableSha256 = table,
             Files = Files?.Recall(earlier.Files!),
-            Matches = [.. earlier.Matches.Except(Matches), .. Matches],
+            Matches = [.. kept.Except(Matches), .. Matches],
             AreEqualIdsSame = AreEqualIdsSame ?? earlier.AreEqualIdsSame,
             Confirmed = [.. earlier.Confirmed.Union(Confirmed)],
             Adjusts = Adjusts || earlier.Adjusts,

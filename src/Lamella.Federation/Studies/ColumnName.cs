@@ -12,6 +12,12 @@ internal static partial class ColumnName
     internal static bool IsLater(string name) => ToWords(name) is var words && !Earlier().IsMatch(words)
         && Later().IsMatch(Measurement().Replace(words, "measurement"));
 
+    /// <summary>Gets whether a column names hospitals. A "site" may be a place in the body, and a "cohort" a period.</summary>
+    internal static bool IsOfHospital(string name) => Hospital().IsMatch(ToWords(name));
+
+    [GeneratedRegex(@"^(study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
+    private static partial Regex Hospital();
+
     // A single small letter belongs to the capitals after it, as in pCR.
     [GeneratedRegex(@"[^\p{L}\p{N}]+|(?<=\p{Ll}{2})(?=\p{Lu})")]
     private static partial Regex Boundary();
@@ -31,7 +37,8 @@ internal static partial class ColumnName
     [GeneratedRegex(@"death|dead|died|deceased|mortality|censor|event|surviv|follow|recur|relapse|progress|vital|respon(se|der)|outcome"
         + @"|remission|\b(os|pfs|dfs|efs|d?rfs|dmfs|dss|pfi|dfi|time|alive|resp|recist|trg|mandard|dworak|after|post)\b|^status\z"
         + @"|^(t|b|is |non )?pcr\b|\brcb|\byp ?([tnm]([0-4x]\w*|is)?|tnm|stage)\b|\bpost(op|nac|neoadj|treat|therap|chemo|surg)"
-        + @"|\b(days|weeks|months|years) (to|until)\b|residual (cancer|disease|tumou?r)|regression grade|miller payne|last contact"
+        + @"|\b(days|weeks|months|years) (to|until)\b|residual (cancer|disease|tumou?r)|regression grade|miller payne"
+        + @"|last (contact|seen|visit|known|alive)"
         + @"|^(tumou?r|cancer|disease) status\z|neoplasm (cancer )?status|new tumou?r"
         + @"|sataloff|chevallier|cycles (completed|received|given)|(completed|received) cycles"
         + @"|chemo ?(sensitiv|resist)|(disease|metastasis) free"

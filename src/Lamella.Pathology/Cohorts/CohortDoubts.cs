@@ -5,8 +5,16 @@ internal static class CohortDoubts
 {
     /// <summary>Finds the doubts about the predictors that the map does not settle.</summary>
     /// <param name="inputs">The clinical inputs in the protocol's order, with the scale to compare with.</param>
-    public static IEnumerable<DataDoubt> OfInputs(IEnumerable<Variable> inputs, SiteMap map, IReadOnlyList<CohortPatient> patients) =>
-        inputs.Select((variable, i) => OfUnit(variable, map, patients.Select(p => p.Values[i]))).OfType<DataDoubt>();
+    public static IEnumerable<DataDoubt> OfInputs(IEnumerable<Variable> inputs, SiteMap map, Cohort cohort)
+    {
+        foreach (var (i, variable) in inputs.Index())
+        {
+            var values = cohort.Test.Select(patient => patient.Values[i]).ToList();
+            var doubt = OfUnit(variable, map, values) ?? OfOneHospital(variable, map, cohort.Tables!, cohort.Test, values, isTime: false);
+            if (doubt is not null)
+                yield return doubt;
+        }
+    }
 
     /// <summary>Finds the predictors on which the joined tables disagree.</summary>
     public static IEnumerable<DataDoubt> OfJoin(StudyProtocol protocol, SiteMap map, JoinedTables joined, List<CohortPatient> patients)
@@ -35,7 +43,12 @@ internal static class CohortDoubts
             if (protocol.Task is RegressionTask || !protocol.Task.OutcomeVariables.Contains(variable.Name))
                 doubts.Add(cells.FindMisread(values));
             if (!criteria.Contains(variable.Name) && variable.Name != (protocol.Task as SurvivalTask)?.Event)
+            {
                 doubts.Add(OfUnit(variable, map, values, isTime: variable.Name == time));
+                if (protocol.IsEvaluation)
+                    doubts.Add(OfOneHospital(variable, map, joined, patients, values, isTime: variable.Name == time));
+            }
+
             if (CovariateEncoder.FillsGaps(protocol) && protocol.Inputs.Clinical.Contains(variable.Name))
                 doubts.Add(cells.FindGaps(values));
         }
@@ -61,6 +74,24 @@ internal static class CohortDoubts
             {
                 Conversion = new(),
             };
+    }
+
+    /// <summary>Finds another unit in the rows of one hospital, which the others' rows would hide.</summary>
+    private static DataDoubt? OfOneHospital(Variable variable, SiteMap map, JoinedTables joined, IReadOnlyList<CohortPatient> patients,
+        List<double> values, bool isTime)
+    {
+        var table = joined.Tables[0];
+        if (table.Columns.FirstOrDefault(name => table.Has(name) && ColumnName.IsOfHospital(name)) is not { } column)
+            return null;
+
+        var names = patients.Select(patient => joined.ListCells(table, column, patient.Id).FirstOrDefault(""));
+        foreach (var hospital in names.Zip(values).GroupBy(own => own.First, own => own.Second, StringComparer.OrdinalIgnoreCase))
+        {
+            if (OfUnit(variable, map, hospital, isTime) is { } doubt)
+                return new DataDoubt(variable.Name, $"Where '{column}' is {hospital.Key}: {doubt.Words}", Key: "", Change: "");
+        }
+
+        return null;
     }
 
     /// <returns>Null for a variable that is no predictor, no outcome, and in no analysis.</returns>

@@ -117,7 +117,7 @@ internal sealed partial class ColumnClassifier
 
     private string? GetExclusionReason(string words, List<(string Hospital, float Value)> known, double tellsHospital) =>
         5 * known.Count < patients.Count ? "it is missing for more than 80 % of the patients"
-        : known.TrueForAll(p => p.Value == known[0].Value) ? "it is the same for all patients"
+        : known.TrueForAll(p => p.Value == known[0].Value) ? "it is the same for all patients who have a value"
         : Hospital().IsMatch(words) || (Place().IsMatch(words) && tellsHospital > 0.5) || AvoidedErrors(known) >= Determined
             ? "it only tells the hospital or cohort"
         : Equipment().IsMatch(words) ? "it describes how images were made"
@@ -143,7 +143,7 @@ internal sealed partial class ColumnClassifier
         + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
     private static partial Regex Hospital();
 
-    [GeneratedRegex(@"^((cv|k|outer|inner) ?)?(fold|split|partition)( ?(id|index|number|[0-9]+))?\z")]
+    [GeneratedRegex(@"^((cv|k|outer|inner) ?)?(fold|split|partition)( ?(id|index|number|[0-9]+))?\z|^(is|in) (train|test|val)\w*\z")]
     private static partial Regex Fold();
 
     // A hospital, or a place in the body.

@@ -73,7 +73,11 @@ internal static class DictionaryLine
         var statuses = cells.DistinctBy(CodeNormaliser.KeyOf).ToList();
         var named = statuses.FindAll(status => status.Any(char.IsLetter));
         if (plan.Task.Spec is SurvivalTask { CompetingEvents: true } && named.Count > 0)
-            return string.Join(" or ", named);
+        {
+            var frequent = plan.Tables.SelectMany(own => SurvivalColumns.ListEventCells(own, column).Except(own.Decisions.RareEvents));
+            var quoted = plan.KeepsDoubtfulValues ? named : [.. named.Intersect(frequent)];
+            return string.Join(" or ", quoted.Count < named.Count ? [.. quoted, "a rarer event"] : quoted);
+        }
 
         // A passport has no map, so its dictionary records what the table's numbers meant.
         var isCensoring = DraftGuess.Censoring([column]) is not null;

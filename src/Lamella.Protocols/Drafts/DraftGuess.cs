@@ -83,9 +83,16 @@ internal static partial class DraftGuess
             .SelectMany(name => columns.Where(c => name.IsMatch(ColumnName.ToWords(c.Name)) && TypeOf(c).Type != "text"));
 
     /// <summary>Time and event columns by name, or nulls.</summary>
-    public static (DraftColumn? Time, DraftColumn? Event) Survival(IReadOnlyList<DraftColumn> columns) => (
-        columns.FirstOrDefault(c => TimeName().IsMatch(c.Name) && TypeOf(c).Type == "number"),
-        columns.FirstOrDefault(c => EventName().IsMatch(c.Name) && Spellings(c).Keys.All(key => key is "0" or "1")));
+    public static (DraftColumn? Time, DraftColumn? Event) Survival(IReadOnlyList<DraftColumn> columns)
+    {
+        var time = columns.FirstOrDefault(c => TimeName().IsMatch(c.Name) && TypeOf(c).Type == "number");
+        var events = columns.Where(c => EventName().IsMatch(c.Name) && Spellings(c).Keys.All(key => key is "0" or "1")).ToList();
+
+        // Among several endpoints, the names of a time and its event begin alike, as in pfs_months and pfs_event.
+        var endpoint = Endpoint().Match(time?.Name ?? "");
+        var ofTime = events.Find(c => endpoint.Success && c.Name.StartsWith(endpoint.Value, StringComparison.OrdinalIgnoreCase));
+        return (time, ofTime ?? events.FirstOrDefault());
+    }
 
     /// <summary>The column that by its name is 1 where the event did not happen, or null.</summary>
     public static DraftColumn? Censoring(IEnumerable<DraftColumn> columns) =>
@@ -163,6 +170,9 @@ internal static partial class DraftGuess
 
     [GeneratedRegex("^(e|event|dead|death|died|(os|pfs|dfs|vital)_?(event|status))\\z", RegexOptions.IgnoreCase)]
     private static partial Regex EventName();
+
+    [GeneratedRegex("^(os|pfs|dfs)", RegexOptions.IgnoreCase)]
+    private static partial Regex Endpoint();
 
     [GeneratedRegex(@"^((is|still|patient) )?(alive|living|survived|survivor|lebt|lebend|am leben|vivante?|en vie|viv[oa]|\u751f\u5b58"
         + @"|(disease|event|relapse|recurrence|progression) free)( (at .*|flag|yn|y n|noch))?\z")]

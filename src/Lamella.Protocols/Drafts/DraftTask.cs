@@ -13,6 +13,13 @@ internal sealed class DraftTask
         var (type, all) = plan.Outcome is null ? ("", []) : DraftGuess.TypeOf(plan.Outcome);
         if (type != "code")
         {
+            if (plan.Outcome is { } number && DraftGuess.Spellings(number).Count < 2)
+            {
+                throw new LamellaException(ErrorCodes.UsageWrong,
+                    $"All patients who have a value of {number.Name} have the same, so nothing can be predicted.",
+                    "If an empty cell means no, write that into the table. Or name another column with --outcome.");
+            }
+
             Spec = positive.Count > 0 ? throw new LamellaException(ErrorCodes.UsageWrong, "--positive needs an outcome with codes.",
                     "Leave it out, or name such a column with --outcome.")
                 : plan.Outcome is null ? BuildSurvival(plan) : new RegressionTask(plan.Outcome.Name);

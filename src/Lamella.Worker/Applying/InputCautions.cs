@@ -6,6 +6,9 @@ internal sealed class InputCautions
     /// <summary>Standard deviations from the study's mean, above which a single number may be a mistake.</summary>
     private const double MaxDistance = 6;
 
+    /// <summary>The factor by which an age or a size may lie below the study's mean.</summary>
+    private const double MaxRatio = 30;
+
     private readonly StudyProtocol protocol;
     private readonly SiteMap map;
     private readonly ImmutableArray<CohortPatient> patients;
@@ -19,7 +22,7 @@ internal sealed class InputCautions
         this.map = map;
         patients = cohort.Test;
         inputs = [.. protocol.Inputs.Clinical.Select(name => WithScale(protocol.Dictionary.First(v => v.Name == name)))];
-        doubts = [.. CohortDoubts.OfInputs(inputs, map, patients).UnionBy(cohort.Doubts, doubt => doubt.Variable)];
+        doubts = [.. CohortDoubts.OfInputs(inputs, map, cohort).UnionBy(cohort.Doubts, doubt => doubt.Variable)];
 
         Variable WithScale(Variable input)
         {
@@ -80,6 +83,13 @@ internal sealed class InputCautions
         return options.Count == 0 ? [] : [$"Correct these values in the table. If they are right, add: {string.Join(' ', options)}"];
     }
 
-    private bool IsFar(Variable input, double value) => !map.Confirmed.Contains(input.Name)
-        && input is { Typical: { } typical, Spread: { } spread } && Math.Abs(value - typical) > MaxDistance * spread;
+    private bool IsFar(Variable input, double value)
+    {
+        if (map.Confirmed.Contains(input.Name) || input is not { Typical: { } typical, Spread: { } spread })
+            return false;
+
+        // A measurement that cannot be 0 has little room below its mean, so there the ratio tells.
+        var isNearZero = Placeholders.IsZeroImpossible(input) && value < typical / MaxRatio;
+        return isNearZero || Math.Abs(value - typical) > MaxDistance * spread;
+    }
 }

@@ -105,18 +105,19 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
         var unmarked = scope.Count(patient => double.IsNaN(patient.Outcome));
         var events = scope.Count(patient => patient.Outcome == 1);
         var isOnlyEvents = events >= MinUnmarked && events + unmarked == scope.Count;
-        if (protocol.Task is not SurvivalTask task || !isOnlyEvents || unmarked < Math.Max(MinUnmarked, scope.Count / 10))
+        if (protocol.Task is not (SurvivalTask or BinaryTask) || !isOnlyEvents || unmarked < Math.Max(MinUnmarked, scope.Count / 10))
             return null;
 
-        var words = $"Leaving out depends on the outcome{NameHospital(scope)}: nobody is censored, and {unmarked:N0} patients have no "
-            + $"value of '{task.Event}'. If they had no event, the study would contain only those who had one.";
+        var others = protocol.Task is SurvivalTask ? "censored" : "negative";
+        var words = $"Leaving out depends on the outcome{NameHospital(scope)}: nobody is {others}, and {unmarked:N0} patients have no "
+            + $"value of '{protocol.Task.OutcomeVariables[^1]}'. If they had no event, the study would contain only those who had one.";
 
         return new InventoryDoubt(words, IsStop: unmarked >= ManyUnmarked)
         {
             Check = DataChecks.Exclusions,
-            ForReport = "Patients without a known event are left out, and nobody among the others is censored. The risks and curves may "
+            ForReport = $"Patients without a known event are left out, and nobody among the others is {others}. The risks and curves may "
                 + "be far too high.",
-            ByOption = "Write 0 or 'censored' into the empty cells of those who had no event.",
+            ByOption = $"Write 0 or '{others}' into the empty cells of those who had no event.",
         };
     }
 

@@ -37,6 +37,7 @@ internal sealed class StudyInventory
         var columns = new ColumnCheck(protocol, sites);
         var doubts = ListFileDoubts(files);
         doubts.AddRange(columns.ListDoubts());
+        doubts.AddRange(new ShiftedCodes(protocol, sites).ListDoubts());
         doubts.AddRange((extraction?.Doubts ?? []).Where(doubt => doubt is { Check: null, IsStop: false }));
         doubts.AddRange(ListMissingSlides());
         doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map))

@@ -5,8 +5,8 @@ namespace Lamella.Federation;
 /// <summary>Finds numbers that stand for an unknown value: 999 far from all others, and 0 where nobody can have it.</summary>
 internal static partial class Placeholders
 {
-    /// <summary>Fewer zeros in a column of times may all be true.</summary>
-    public const int MinZeroTimes = 3;
+    /// <summary>Fewer zeros in a column of times, or fewer equal extremes, may all be true.</summary>
+    public const int MinRepeats = 3;
 
     /// <summary>Fewer values say nothing about what is possible.</summary>
     private const int MinValues = 20;
@@ -30,25 +30,33 @@ internal static partial class Placeholders
 
         var min = ordinary.Min();
         var max = ordinary.Max();
-        List<double> found = [.. known.Distinct().Where(value => MissingValue.IsUsualNumber(value, min, max)).Order()];
-        if (IsZeroImpossible(name, ordinary))
-            found.Insert(0, 0);
-        return found;
+        var far = known.Distinct().Where(value => MissingValue.IsUsualNumber(value, min, max));
+        return [.. FindImpossible(name, known).Union(far.Order())];
     }
 
-    /// <summary>Gets whether a measurement has zeros, although its name and its other values rule them out.</summary>
-    public static bool IsZeroImpossible(string name, IEnumerable<double> values)
+    /// <summary>Lists the values that the name of a measurement and its other values rule out, such as 0 or -1 for a size.</summary>
+    public static List<double> FindImpossible(string name, IEnumerable<double> values)
     {
-        if (!IsPositiveQuantity(name))
-            return false;
+        var known = values.Where(double.IsFinite).ToList();
+        var distinct = known.Distinct().Order().ToList();
+        if (!IsPositiveQuantity(name) || distinct.Count <= Neighbours)
+            return [];
 
-        var lowest = values.Where(double.IsFinite).Distinct().Order().Take(Neighbours + 1).ToList();
-        if (lowest.Count <= Neighbours || lowest[0] != 0)
-            return false;
+        // Standardised values have many negative ones.
+        List<double> found = distinct is [< 0 and var only, >= 0, ..] ? [only] : [];
+        var lowest = distinct[found.Count..];
 
         // Among children, an age of 0 is only one step below the next. No tumour has a size of 0.
-        var step = (lowest[^1] - lowest[1]) / (Neighbours - 1);
-        return !IsAge(name) || lowest[1] >= MinContrast * step;
+        var step = (lowest[Math.Min(Neighbours, lowest.Count - 1)] - lowest[1]) / (Neighbours - 1);
+        if (lowest[0] == 0 && (!IsAge(name) || lowest[1] >= MinContrast * step))
+            found.Add(0);
+
+        // A true largest value is rare, or near the next.
+        var largest = distinct[^1];
+        var isApart = MinContrast * (largest - distinct[^2]) > distinct[^2] - lowest[0];
+        if (MissingValue.IsUsualNumber(largest) && isApart && known.Count(largest.Equals) >= MinRepeats)
+            found.Add(largest);
+        return found;
     }
 
     /// <summary>Gets whether a model's variable cannot be 0, which a single new patient's value does not show.</summary>
@@ -70,7 +78,7 @@ internal static partial class Placeholders
     /// <summary>Gets whether zeros hide the times in a later column, as 0 days to death hide the follow-up of the living.</summary>
     /// <param name="rows">Each patient's numbers, of which the first known one counts.</param>
     public static bool DoZerosHideTimes(IEnumerable<IEnumerable<double>> rows) =>
-        rows.Count(row => row.FirstOrDefault(double.IsFinite, double.NaN) == 0 && row.Any(time => time > 0)) >= MinZeroTimes;
+        rows.Count(row => row.FirstOrDefault(double.IsFinite, double.NaN) == 0 && row.Any(time => time > 0)) >= MinRepeats;
 
     private static bool IsAge(string name) => ColumnName.ToWords(name).Split(' ').Intersect(["age", "alter"]).Any();
 

@@ -24,6 +24,9 @@ internal sealed class CellDecisions
     /// <summary>Gets the columns that are calculated from others.</summary>
     public Dictionary<string, TimeColumns> Times { get; } = [];
 
+    /// <summary>Gets the cells that mean the event for so few patients that no protocol may quote them.</summary>
+    public HashSet<string> RareEvents { get; } = [];
+
     /// <summary>Gets the survival times that cannot be right, one for each row.</summary>
     public List<string> ImpossibleTimes { get; } = [];
 

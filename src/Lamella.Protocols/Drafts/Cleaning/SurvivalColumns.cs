@@ -119,7 +119,9 @@ internal static partial class SurvivalColumns
         // The tables of several hospitals may each have their own codes, which only their maps can translate.
         if (plan.Tables.Count == 1 && HasOtherValues(seen))
         {
-            var values = DraftGuess.Spellings(seen).Values.Order(StringComparer.Ordinal).Take(MinTimes);
+            var translated = plan.Tables[0].Decisions.Codes.GetValueOrDefault(seen.Name) ?? [];
+            var cells = DraftGuess.Spellings(seen).Values.Except(translated.Values).Concat(translated.Keys);
+            var values = cells.Order(StringComparer.Ordinal).Take(MinTimes);
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"Column '{seen.Name}' has other values than 0 and 1, so it is unclear which mean the event: {string.Join(", ", values)}.",
                 $"Name them, with commas between several: --event {YamlText.Of(seen.Name)}=VALUE");
@@ -177,6 +179,8 @@ internal static partial class SurvivalColumns
             : cell.Length == 0 || DraftGuess.Missing(column).Contains(cell) ? null : "0";
         if (value is null)
             return cell;
+        if (value == "1" && column.Cells.Count(cell.Equals) < Variable.MinPatientsOfCode)
+            table.Decisions.RareEvents.Add(cell);
         table.Decisions.Translate(column.Name, cell, value);
         return value;
     }

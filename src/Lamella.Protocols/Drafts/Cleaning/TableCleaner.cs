@@ -39,8 +39,8 @@ internal static class TableCleaner
                 || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
             var odd = OddCells.Find(column, isOutcome);
             var keepsZeros = options.KeepsDoubtfulValues || options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase);
-            if (!keepsZeros && Placeholders.IsZeroImpossible(column.Name, DraftGuess.ValuesOf(column, [])))
-                odd["0"] = "";
+            foreach (var value in keepsZeros ? [] : Placeholders.FindImpossible(column.Name, DraftGuess.ValuesOf(column, [])))
+                odd[$"{value}"] = "";
             if (odd.Count > 0)
                 Change(column, (table, own) => Replace(table, own, odd));
         }
