@@ -73,7 +73,11 @@ internal static partial class BagFiles
     private static bool IsSearched(string folder) =>
         SkippedNames.OfFolder(Path.GetFileName(folder)) is null && !SkippedNames.IsUndecodable(folder);
 
-    private static bool IsVisible(string file) => SkippedNames.OfFile(Path.GetFileName(file)) is null;
+    private static bool IsVisible(string file) =>
+        SkippedNames.OfFile(Path.GetFileName(file)) is null && !CoordinatesName().IsMatch(Path.GetFileNameWithoutExtension(file));
+
+    [GeneratedRegex(@"[._-]coord(inate)?s\z", RegexOptions.IgnoreCase)]
+    private static partial Regex CoordinatesName();
 
     [GeneratedRegex(@"^((tile|patch)[_-]?)?(feat(ure)?|embedding)s?\z", RegexOptions.IgnoreCase)]
     private static partial Regex FeaturesName();

@@ -41,7 +41,10 @@ internal sealed class PredictVerb
         var file = Path.Combine(job.Output, CaseBookFolder.ExtractedName, Inventory.FileName);
         DurableFile.CreatePrivateFolder(Path.GetDirectoryName(file)!);
         inventory.Write(file);
-        InventoryWriter.Write(inventory, file, hasMap: !job.HasDerivedMap, terminal.Output);
+
+        // That of slides was shown before their extraction, and the summary names those who then got no result.
+        if (slides is null)
+            InventoryWriter.Write(inventory, file, hasMap: !job.HasDerivedMap, terminal.Output);
 
         ModelSummary.Write(applied, job.Output, terminal.Output);
         if (ValidationFolder.Find(parsed.GetRequiredValue(model))?.WarnOfNewerModel() is { } warning)

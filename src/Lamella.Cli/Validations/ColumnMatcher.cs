@@ -25,8 +25,7 @@ internal sealed class ColumnMatcher(StudyProtocol model, List<DelimitedTable> ta
         if (answer == PilotInterview.None && FindCriterion(variable) is { } criterion)
         {
             terminal.Say($"All patients count as meeting the study's criterion: {criterion.Describe()}.");
-            var met = criterion.Codes?[0] ?? $"{criterion.Min ?? criterion.Max}";
-            return WithoutSource(map, variable) with { Always = (map.Always ?? []).SetItem(variable.Name, met) };
+            return WithoutSource(map, variable) with { Always = (map.Always ?? []).SetItem(variable.Name, criterion.Codes!.Value[0]) };
         }
 
         if (answer == PilotInterview.None && !IsOutcome(variable))
@@ -78,13 +77,13 @@ internal sealed class ColumnMatcher(StudyProtocol model, List<DelimitedTable> ta
 
     private bool IsOutcome(Variable variable) => task.OutcomeVariables.Contains(variable.Name);
 
-    /// <summary>Finds the criterion on a variable that only selects patients, so that any value which meets it will do.</summary>
+    /// <summary>Finds the criterion on a variable that only selects patients, so that any code which meets it will do.</summary>
     private Criterion? FindCriterion(Variable variable)
     {
         var isAnalysed = model.Analyses?.ListVariables().Contains(variable.Name) is true;
         if (IsOutcome(variable) || isAnalysed || model.Inputs.Clinical.Contains(variable.Name))
             return null;
-        return model.Include?.FirstOrDefault(criterion => criterion.Variable == variable.Name);
+        return model.Include?.FirstOrDefault(criterion => criterion.Variable == variable.Name && criterion.Codes is not null);
     }
 
     private bool IsTime(Variable variable) => (task as SurvivalTask)?.Time == variable.Name;

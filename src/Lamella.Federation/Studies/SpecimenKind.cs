@@ -7,9 +7,16 @@ namespace Lamella.Federation;
 /// <param name="Words">Matches the words that state it, as <see cref="ColumnName.ToWords"/> writes them.</param>
 internal sealed partial record SpecimenKind(string Name, Regex Words)
 {
+    /// <summary>The name under which a map says that all slides are of one kind.</summary>
+    public const string Column = "specimen";
+
     public static SpecimenKind Normal { get; } = new("normal tissue", NormalWords());
 
     public static SpecimenKind Frozen { get; } = new("frozen or cytological preparations", FrozenWords());
+
+    public static SpecimenKind Treated { get; } = new("tissue from after the treatment", TreatedWords());
+
+    public static SpecimenKind Resection { get; } = new("resections", ResectionWords());
 
     /// <summary>Gets all kinds. Resections come last, because a study of resections leaves out the other kinds too.</summary>
     public static ImmutableArray<SpecimenKind> All { get; } =
@@ -17,9 +24,11 @@ internal sealed partial record SpecimenKind(string Name, Regex Words)
         Normal,
         Frozen,
         new("lymph nodes, metastases or recurrences", SpreadWords()),
-        new("tissue from after the treatment", TreatedWords()),
-        new("resections", ResectionWords()),
+        Treated,
+        Resection,
     ];
+
+    public bool IsStatedBy(string text) => Words.IsMatch(ColumnName.ToWords(text));
 
     [GeneratedRegex(@"\b(normal|adjacent|healthy|non ?(tumou?r\w*|neoplastic))(\b|[0-9])")]
     private static partial Regex NormalWords();

@@ -11,6 +11,9 @@ internal sealed record BagProfile(float[] Mean, double Magnitude, bool IsConstan
     /// <summary>Gets why the bag cannot be used; null if it can.</summary>
     public LamellaException? Fault { get; private init; }
 
+    /// <summary>Gets whether the bag has several tiles, and all have the same features.</summary>
+    public bool HasEqualTiles { get; private init; }
+
     /// <inheritdoc cref="BagSignature.Hash"/>
     public string? Hash { get; private init; }
 
@@ -50,6 +53,11 @@ internal sealed record BagProfile(float[] Mean, double Magnitude, bool IsConstan
         sizes.Sort();
         var median = sizes.Count == 0 ? 0 : BitConverter.Int32BitsToSingle(sizes[sizes.Count / 2]);
         var isConstant = dimension > 1 && features.Length > 0 && !features.ContainsAnyExcept(features[0]);
-        return new BagProfile(mean, median, isConstant) { Hash = BagSignature.ComputeHash(features, dimension) };
+        return new BagProfile(mean, median, isConstant)
+        {
+            // Shifted by one tile, only such a bag equals itself.
+            HasEqualTiles = tiles > 1 && features[dimension..].SequenceEqual(features[..^dimension]),
+            Hash = BagSignature.ComputeHash(features, dimension),
+        };
     }
 }

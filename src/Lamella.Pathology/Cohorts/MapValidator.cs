@@ -14,7 +14,7 @@ internal static class MapValidator
             .Union(map.Absent).Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
             problems.Add(ErrorCodes.MapInvalid, $"The map contains the variable '{name}', which is not in the "
                 + $"study.{Spelling.Suggest(name, variables.Keys)}", Remedy);
-        foreach (var (name, code) in map.Always ?? [])
+        foreach (var (name, code) in (map.Always ?? []).Where(own => own.Key != SpecimenKind.Column || variables.ContainsKey(own.Key)))
         {
             if (protocol.Task.OutcomeVariables.Contains(name) || variables.GetValueOrDefault(name)?.Codes.Contains(code) is not true)
                 problems.Add(ErrorCodes.MapInvalid, $"'{name}' cannot always be '{code}': it is the outcome, or has no such code.", Remedy);

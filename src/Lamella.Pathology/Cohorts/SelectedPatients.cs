@@ -47,7 +47,9 @@ internal sealed class SelectedPatients
             Patients.RemoveAll(patient => candidates.LeftOut.ContainsKey(patient.Id));
         }
 
-        NoteSlides(protocol);
+        // A prediction names each loss in its patient's row.
+        if (!known.AreNew)
+            NoteSlides(protocol);
         var ofValues = known.AreNew
             ? CohortDoubts.OfJoin(protocol, map, joined, Patients)
             : CohortDoubts.Of(protocol, map, joined, Patients);

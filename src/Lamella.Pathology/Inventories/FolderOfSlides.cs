@@ -67,7 +67,13 @@ internal sealed class FolderOfSlides
         // Namesakes with different contents get no patient, so a stored slide that has one here was moved or copied.
         var arrived = files.Where(file => file.IsUsedSlide && file.Patient.Length > 0 && !rows.ContainsKey(Job.GetFullName(file.Path)))
             .Select(file => (file.Patient, Path.GetFileName(file.Path))).ToHashSet();
-        files.AddRange(elsewhere.Where(row => !arrived.Contains((row.Patient, Path.GetFileName(row.File)))).Select(StoredFiles.Describe));
+        var deleted = (Job.SkipsUnlinked ? DeletedSlides.List(stored, Job.SlideFolder) : []).Select(row => row.File).ToHashSet();
+        foreach (var row in elsewhere.Where(row => !arrived.Contains((row.Patient, Path.GetFileName(row.File)))))
+        {
+            var file = StoredFiles.Describe(row);
+            files.Add(deleted.Contains(row.File) ? file with { Reason = DeletedSlides.Reason, Slide = null } : file);
+        }
+
         return FoundFile.CompleteParts(files);
     }
 

@@ -38,7 +38,7 @@ internal static class StoredFiles
         if (row.Has(FindingCodes.Excluded))
             return InventoryReasons.Excluded;
         if (row.Has(FindingCodes.Deleted))
-            return "deleted from the folder";
+            return DeletedSlides.Reason;
 
         var cause = row.Findings.FirstOrDefault(finding => finding.Verdict == SlideVerdict.Refused)
             ?? row.Findings.LastOrDefault(SlideComparison.IsOwn);

@@ -11,13 +11,13 @@ internal static class SlideColumnChoice
 
     /// <param name="sheets">The tables, of which one names the slides.</param>
     /// <param name="stored">The patients that a store has, by the full paths of its slides. The way that keeps most of them wins.</param>
-    /// <exception cref="LamellaException">The ids and a column fit equally well, and give the files to different patients.</exception>
+    /// <exception cref="LamellaException">Two ways fit equally well, and give the patients different files.</exception>
     public static SlidePatients ForSlides(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files,
         IReadOnlyDictionary<string, string> stored)
     {
         var ways = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: false));
         if (stored.Count == 0)
-            ways = ways.Where(way => !IsOverruledByIds(way, sheets, files));
+            return ChooseBest([.. ways], sheets, files);
         return ways.MaxBy(way => (CountKept(way), Rate(way, files)))!;
 
         int CountKept(SlidePatients way) =>
@@ -29,7 +29,7 @@ internal static class SlideColumnChoice
     public static SlidePatients ForBags(IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files)
     {
         var ways = sheets.SelectMany(sheet => ListWays(sheet, files, acceptsSmallNumbers: true));
-        var best = ways.Where(way => !IsOverruledByIds(way, sheets, files)).MaxBy(way => Rate(way, files))!;
+        var best = ChooseBest([.. ways], sheets, files);
         if (!sheets[0].IsSlideColumnOpen)
             return best;
 
@@ -66,6 +66,29 @@ internal static class SlideColumnChoice
             return true;
         }
     }
+
+    /// <exception cref="LamellaException">Two columns name different files, and neither has a usual name for slides.</exception>
+    private static SlidePatients ChooseBest(List<SlidePatients> ways, IReadOnlyList<SlidePatients> sheets, IReadOnlyList<NamedFile> files)
+    {
+        ways.RemoveAll(way => IsOverruledByIds(way, sheets, files));
+        var best = ways.MaxBy(way => Rate(way, files))!;
+        if (best.SlideColumn is not { } column || sheets.Any(sheet => sheet.SlideColumn == column))
+            return best;
+
+        var unnamed = files.Where(file => !best.IsListed(file)).ToList();
+        var rival = ways.Find(way => way.SlideColumn is not null && 2 * unnamed.Count(way.IsListed) > files.Count - unnamed.Count);
+        if (rival?.SlideColumn is not { } other)
+            return best;
+
+        var step = new NextStep($"Choose one: {WriteOption(column)}, or: {WriteOption(other)}\n"
+            + "To use both, write the names into one cell, with ; between them.")
+        {
+            OnPage = $"Choose the column that names the files under “{FieldLabels.SlideColumn}”.",
+        };
+        throw new LamellaException(ErrorCodes.InventoryDoubtful, $"The columns '{column}' and '{other}' name different slides.", step);
+    }
+
+    private static string WriteOption(string column) => $"{SlideTableAdvice.SlideOption} {ShellWord.Quote(column)}";
 
     /// <summary>Lists the ways of one table, the most likely first.</summary>
     /// <param name="acceptsSmallNumbers">
@@ -110,7 +133,6 @@ internal static class SlideColumnChoice
         if (named < withId || CountsRows(way.Table, column) || sheets.Any(sheet => sheet.SlideColumn is not null))
             return true;
 
-        string WriteOption(string name) => $"{SlideTableAdvice.SlideOption} {ShellWord.Quote(name)}";
         var step = new NextStep($"If '{column}' names the files, add: {WriteOption(column)}\n"
             + $"If the ids do, add: {WriteOption(way.PatientColumn)}")
         {

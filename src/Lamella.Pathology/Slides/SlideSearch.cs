@@ -85,8 +85,15 @@ internal static class SlideSearch
         }
 
         var bags = files.Where(file => BagFiles.Endings.Contains(Path.GetExtension(file.Path)));
-        if (bags.FirstOrDefault(file => file.Reason == InventoryReasons.NoSlide && file.Path.Contains('/')) is { } bag)
-            return $"If you mean the features, give their own folder: {Path.GetDirectoryName(Path.Combine(folder, bag.Path))}";
+        var inner = bags.Where(file => file.Reason == InventoryReasons.NoSlide && file.Path.Contains('/'))
+            .Select(bag => Path.GetDirectoryName(Path.Combine(folder, bag.Path))).Distinct().ToList();
+        if (inner is [var only])
+            return $"If you mean the features, give their own folder: {only}";
+        if (inner is [var first, var second, ..])
+        {
+            return $"There are features in {inner.Count:N0} folders, such as {first} and {second}. Give the one that you mean. "
+                + "If the study needs several, copy their files into one folder.";
+        }
 
         var skipped = new InventorySummary(new Inventory([], [.. files])).ListLosses();
         var usual = $"Check the path. Slides are DICOM files, or have one of these extensions: {string.Join(' ', Extensions.Order())}";

@@ -23,6 +23,8 @@ internal static class DraftMap
             text.Append(WriteSlides(PartWith(table, slides.Name, plan), slides.Name));
         if (table.Bags.Length > 0)
             text.Append($"bags: {YamlText.Of(table.Bags)}\n");
+        if (table.NamedSpecimen is { } specimen && CommonColumns.Find(table, SpecimenKind.Column) is null)
+            text.Append($"always: {{{SpecimenKind.Column}: {YamlText.Of(specimen)}}}   # by the slides' names\n");
         if (!table.Owners.IsEmpty)
             text.Append($"{MapWriter.WriteOwners(table.Owners)}\n");
         if (plan.Confirmed.Count > 0)

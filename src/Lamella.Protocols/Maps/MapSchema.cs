@@ -28,7 +28,8 @@ internal static class MapSchema
             "Numbers in another unit than the study's."),
         new("absent", Texts, "Variables that the hospital has not recorded; they are missing for every patient."),
         new("always", new DictionarySchema(Text, "variable: study's code"),
-            "Variables that have the same code for all patients and slides, and so need no column."),
+            "Variables that have the same code for all patients and slides, and so need no column. "
+            + "With 'specimen', it may also name the kind of all slides."),
         new("confirmed", Texts, "Variables whose unit or meaning is right, although the checks doubt it. Also the checks of the data that "
             + $"should only warn: {string.Join(", ", DataChecks.All)}."),
         new("split", SplitSchema(), "The column that assigns patients to the training set or the test set."),

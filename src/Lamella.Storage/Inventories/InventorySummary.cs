@@ -43,7 +43,7 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
 
         var people = Readable.Counted(patients.Count, "patient");
         var rows = inventory.Rows.Count(row => row.IsUsed);
-        if (rows != patients.Count)
+        if (rows != inventory.Rows.Where(row => row.IsUsed).DistinctBy(row => (row.Table, row.Hospital, row.Patient)).Count())
             people += $" in {Readable.Counted(rows, "row")}";
         return inventory.Files.IsEmpty ? people : $"{Readable.Counted(slides.Count, "slide")} of {people}";
     }
@@ -62,7 +62,8 @@ internal sealed class InventorySummary(Inventory inventory, bool withNames = tru
     private string? DescribeFolders()
     {
         var folders = slides.CountBy(slide => Path.GetDirectoryName(slide.Path) ?? "").OrderByDescending(folder => folder.Value).ToList();
-        if (!withNames || folders.Count < 2)
+        var isOneForEach = folders.Count > MaxFolders && folders.Count >= patients.Count && patients.Count > 0;
+        if (!withNames || folders.Count < 2 || isOneForEach)
             return null;
 
         var shown = folders.Take(MaxFolders)

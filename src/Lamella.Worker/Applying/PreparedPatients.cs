@@ -43,9 +43,10 @@ internal sealed class PreparedPatients
         var examples = ExtractionCautions.AddTo(Prepare(features?.Open(cohort), scales, lost), Source.Map.Bags, Cautions);
         var slides = new SlideCautions(model, examples);
         Cautions.AddRange(slides.ListForAll());
+        var covered = tested.SelectMany(slides.ListCovered).ToHashSet();
         foreach (var (patient, example) in cohort.Test.Zip(examples.Select(slides.Judge)))
         {
-            var isAccepted = Source.Map.Confirmed.Contains(DataChecks.UnlikeSlides) || tested.Any(own => slides.IsCovered(example, own));
+            var isAccepted = Source.Map.Confirmed.Contains(DataChecks.UnlikeSlides) || covered.Contains(patient.Id);
             if ((inputs.FindRefusal(patient) ?? (isAccepted ? null : FindUnlike(example))) is { } refusal)
                 Refusals[patient.Id] = refusal;
             else

@@ -69,6 +69,22 @@ internal sealed class SlideDistance
         return total / rows.Count / columns.Length;
     }
 
+    /// <summary>Gets the mean z-score of each column, which tells in what way a patient's slides differ.</summary>
+    public double[] Locate(PatientBag bag)
+    {
+        var rows = GetSummedRows(bag);
+        var scores = new double[columns.Length];
+        rows.ForEachBlock(block =>
+        {
+            for (var start = 0; start < block.Length; start += rows.Dimension)
+            {
+                foreach (var (i, column) in columns.Index())
+                    scores[i] += (block[start + column] - scale.Mean[column]) / scale.Deviation[column] / rows.Count;
+            }
+        });
+        return scores;
+    }
+
     /// <summary>Gets a patient's rows as the study summed them. A regression's own row is reused, since sorting tiles is slow.</summary>
     private IBagSource GetSummedRows(PatientBag bag)
     {

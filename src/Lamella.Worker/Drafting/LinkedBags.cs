@@ -67,6 +67,8 @@ internal sealed class LinkedBags
             part.Length < name.Length && name.Contains(part, StringComparison.OrdinalIgnoreCase);
     }
 
+    public IEnumerable<(string Patient, string Name)> ListNames() => bags.Where(bag => bag.IsUsed).Select(bag => (bag.Patient, bag.Slide!));
+
     public Inventory TakeInventory() => TableInventory.Take(Links, folder.AddOthers(bags), withdrawn: ImmutableHashSet<string>.Empty);
 
     /// <exception cref="LamellaException">No row has a bag.</exception>

@@ -104,7 +104,29 @@ internal static class StudyDrafter
                 own.LeaveTo(other);
         }
 
-        return [.. tables.Select((table, place) => linked.TryGetValue(place, out var bags) ? WithLinks(table, bags) : table)];
+        return [.. tables.Select(Complete)];
+
+        DraftTable Complete(DraftTable table, int place)
+        {
+            var bags = linked.GetValueOrDefault(place);
+            table = bags is null ? table : WithLinks(table, bags);
+            return request.KeepsDoubtfulValues ? table : WithKinds(table, bags?.ListNames() ?? ListStoredNames(table.Store));
+        }
+    }
+
+    /// <summary>Records what the names say of all slides, so that a validation or a prediction takes the same kind.</summary>
+    private static DraftTable WithKinds(DraftTable table, IEnumerable<(string Patient, string Name)> slides)
+    {
+        var reading = new BagReadOptions();
+        var names = slides.Select(own => new SlideName(new(own.Patient, own.Name, BagFile: "", reading) { FileName = own.Name })).ToList();
+        return table with { NamedStain = StudyKinds.FindStain(names), NamedSpecimen = StudyKinds.FindSpecimen(names)?.Name };
+    }
+
+    private static IEnumerable<(string Patient, string Name)> ListStoredNames(DraftTable? store)
+    {
+        if (store is null || CommonColumns.Find(store, SlideTableFile.NameColumn) is not { } names)
+            return [];
+        return CommonColumns.Named(store, "patient")!.Cells.Zip(names.Cells);
     }
 
     private static DraftTable WithLinks(DraftTable table, LinkedBags bags) => table with

@@ -43,6 +43,7 @@ internal sealed class StudyInventory
         doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map))
             .SelectMany(sharing => CheckIds(sharing, readsBags)));
         doubts.AddRange(CohortOverlap.ListDoubts(sites.ConvertAll(site => site.Cohort)));
+        doubts.AddRange(new SpecimenCheck(protocol, sites).ListDoubts());
         doubts.AddRange(new ExclusionCheck(protocol, sites).ListDoubts());
         if (readsBags)
             doubts.AddRange(BagCheck.ListDoubts(sites.ConvertAll(site => site.Cohort)));

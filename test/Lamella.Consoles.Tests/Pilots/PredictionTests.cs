@@ -57,9 +57,12 @@ public sealed class PredictionTests : ProjectTests
         var after = await PredictAsync(options);
         WriteBags("second", Others, name: i => $"scan{i * 37}", shift: 6);
         var farther = await PredictAsync(options);
+        WriteBags("second", Others, name: i => $"scan{i * 37}", shift: -2);
+        var opposite = await PredictAsync(options);
 
         Assert.Equal(Others[2..].Select(IdOf), before.Keys.Order());
         Assert.All(before.Values.Concat(farther.Values), row => Assert.StartsWith("yes,No result: the slides are unlike", row.Text));
+        Assert.All(opposite.Values, row => Assert.Empty(row.Risk));
         Assert.Contains("The slides of 28 of 28 patients are unlike", output);
         Assert.Equal(28, ReadFigure(Pilot, "external").GetProperty("patients").GetInt32());
         Assert.Equal([new("h0"), new SiteId("h1")], ValidationFolder.Find(Path.Combine(Pilot, "cohorts", "second"))!.Hospitals);

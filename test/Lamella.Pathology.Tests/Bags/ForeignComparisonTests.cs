@@ -91,7 +91,7 @@ public sealed class ForeignComparisonTests : FolderTests
     {
         var slides = new[] { one, other }.Select(ending => new StudySlide("P", ending, "", new()) { FileName = $"TCGA-ZZ-0001-{ending}" });
 
-        var unwanted = NamedKinds.ListUnwanted(slides, Stains.Routine).Values;
+        var unwanted = NamedKinds.ListUnwanted(slides, Stains.Routine, wanted: []).Values;
 
         Assert.Equal(words is null ? [] : [(other, words)], unwanted.Select(slide => (slide.Slide, slide.Reason)));
     }

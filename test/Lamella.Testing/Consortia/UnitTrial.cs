@@ -33,9 +33,11 @@ internal sealed record UnitTrial(int Hospitals, int Doubted, int Changed, int Na
             2 * hospitals.Count * positive.Count, (from hospital in hospitals
                                                    from times in new[] { factor, 1 / factor }
                                                    from doubt in CohortDoubts.OfInputs(inputs, hospital.Map,
-                                                       [.. hospital.Cohort.Patients.Select(p =>
-                                                           p with { Values = [.. p.Values.Select(v => v * times)] })])
+                                                       hospital.Cohort with { Test = Scale(hospital.Cohort, times) })
                                                    select doubt.Variable).Count(positive.Contains)));
+
+        static ImmutableArray<CohortPatient> Scale(Cohort cohort, double times) =>
+            [.. cohort.Patients.Select(p => p with { Values = [.. p.Values.Select(v => v * times)] })];
     }
 
     /// <summary>Each hospital's level differs by a third of the deviation between patients, on a logarithmic scale.</summary>

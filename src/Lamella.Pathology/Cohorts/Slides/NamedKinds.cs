@@ -7,7 +7,8 @@ internal static partial class NamedKinds
 {
     /// <summary>Lists the slides to leave out, each with its mark.</summary>
     /// <param name="stain">The protocol's stain.</param>
-    public static Dictionary<StudySlide, StudySlide> ListUnwanted(IEnumerable<StudySlide> used, string? stain)
+    /// <param name="wanted">The kinds that the study is about.</param>
+    public static Dictionary<StudySlide, StudySlide> ListUnwanted(IEnumerable<StudySlide> used, string? stain, List<SpecimenKind> wanted)
     {
         var names = used.Select(slide => new SlideName(slide)).ToList();
         var marks = new Dictionary<StudySlide, StudySlide>();
@@ -15,10 +16,12 @@ internal static partial class NamedKinds
         LeaveOut(ListNormalByLetter(names), SlideUse.NotSelected, $"{SpecimenKind.Normal.Name}, by the name");
         foreach (var kind in SpecimenKind.All)
         {
+            var isWanted = wanted.Contains(kind);
+            var others = names.Where(name => isWanted ? IsNeitherNamedNorChosen(name, kind) : name.States(kind)).ToHashSet();
             var patients = names.GroupBy(name => name.Slide.Patient).ToList();
-            var withOwnKind = patients.Count(own => own.Any(name => !name.States(kind)));
+            var withOwnKind = patients.Count(own => !own.All(others.Contains));
             if (patients.Exists(own => IsMixed(own, kind)) && SlideColumns.IsUsualKind(withOwnKind, patients.Count))
-                LeaveOut(names.Where(name => name.States(kind)), SlideUse.NotSelected, $"{kind.Name}, by the name");
+                LeaveOut(others, SlideUse.NotSelected, $"{(isWanted ? "other than " : "")}{kind.Name}, by the name");
         }
 
         return marks;
@@ -65,6 +68,8 @@ internal static partial class NamedKinds
             ByMap = "Name one of them behind 'stain' in the protocol, or remove the unwanted slides.",
         };
     }
+
+    private static bool IsNeitherNamedNorChosen(SlideName name, SpecimenKind kind) => !name.States(kind) && name.Slide.ChosenAs.Length == 0;
 
     private static bool IsMixed(IEnumerable<SlideName> names, SpecimenKind kind) => names.DistinctBy(name => name.States(kind)).Count() > 1;
 

@@ -36,6 +36,24 @@ internal sealed class SlideMixtures(List<List<StudySlide>> patients)
         }
     }
 
+    /// <summary>Stops for a cell that lists the stains or specimens of several slides, since nothing says which is whose.</summary>
+    public IEnumerable<InventoryDoubt> ListListed(SlideRows rows)
+    {
+        const StringSplitOptions Tidy = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+        var table = rows.Table;
+        var own = patients.SelectMany(slides => slides.SelectMany(rows.Of)).Distinct().ToList();
+        foreach (var column in table.Columns.Where(column => table.Has(column) && SlideColumns.DescribesSlides(column.TrimEnd('s'))))
+        {
+            if (!rows.ListValues(column, own).Exists(ListsSeveral))
+                continue;
+
+            var stop = Stop($"Cells of '{column}' list the kinds of several slides.", $"several values of '{column}' for one patient");
+            yield return stop with { ByOption = $"Give the table a row for each slide, with its own '{column}'." };
+        }
+
+        static bool ListsSeveral(string cell) => cell.Split([';', '|'], Tidy).DistinctBy(CodeNormaliser.KeyOf).Count() > 1;
+    }
+
     /// <summary>Reports the conditions on tables whose rows cannot be joined with single slides.</summary>
     /// <returns>The warnings. Errors go to <paramref name="problems"/>.</returns>
     public List<InventoryDoubt> ReportUnnamed(List<SlideRows> tables, CohortProblems problems)

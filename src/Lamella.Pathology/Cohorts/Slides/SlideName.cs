@@ -5,6 +5,9 @@ namespace Lamella.Pathology;
 /// <summary>What a slide's name says about it, apart from its patient.</summary>
 internal sealed partial class SlideName
 {
+    /// <summary>Stands in the id's place, so that the next word does not become the name's start.</summary>
+    private const string IdMark = "0";
+
     public SlideName(StudySlide slide)
     {
         Slide = slide;
@@ -44,6 +47,14 @@ internal sealed partial class SlideName
         return stains;
     }
 
+    /// <summary>Finds the one marker that the name states; null for none. Before the patient's id, it may be a trial's name.</summary>
+    public string? FindMarker()
+    {
+        var behindId = string.Join(' ', Words.Split(' ').SkipWhile(word => word != IdMark));
+        var markers = StainColumns.ListMarkers(behindId).Select(Stains.KeyOf).Distinct().ToList();
+        return markers is [var only] && !Stains.IsRoutine(Words) ? only : null;
+    }
+
     /// <summary>Lists the words that could name a stain, unlike those of a block or a scan.</summary>
     public IEnumerable<string> ListOwnWords() =>
         Words.Split(' ').Where(word => !SlideColumns.IsTechnical(word.TrimEnd("0123456789".ToCharArray())) && StainLike().IsMatch(word));
@@ -52,10 +63,8 @@ internal sealed partial class SlideName
     {
         var name = Uuid().Replace(SlidePaths.NameWithoutEnding(slide.FileName), " ");
         var id = name.IndexOf(slide.Patient, StringComparison.OrdinalIgnoreCase);
-
-        // A digit stays in the id's place, so that the next word does not become the name's start.
         if (id >= 0)
-            name = $"{name[..id]} 0 {name[(id + slide.Patient.Length)..]}";
+            name = $"{name[..id]} {IdMark} {name[(id + slide.Patient.Length)..]}";
         return ColumnName.ToWords(name);
     }
 

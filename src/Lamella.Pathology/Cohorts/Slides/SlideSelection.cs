@@ -6,6 +6,7 @@ internal sealed class SlideSelection
     private readonly StudyProtocol protocol;
     private readonly SiteMap map;
     private readonly JoinedTables joined;
+    private readonly List<SpecimenKind> wanted;
 
     /// <summary>The rules that all rows suggest. If patients are isolated, they only give doubts.</summary>
     private readonly SlideRules overall;
@@ -15,6 +16,7 @@ internal sealed class SlideSelection
         this.protocol = protocol;
         this.map = map;
         this.joined = joined;
+        wanted = StudyKinds.ListWanted(protocol, map);
         var listed = all.ToLookup(slide => slide.Patient, ComposedText.Comparer);
         var slides = joined.Patients.SelectMany(id => listed[id], (id, slide) => slide with { Patient = id }).ToList();
         overall = new SlideRules(protocol, map, joined, slides, patient: null);
@@ -49,8 +51,10 @@ internal sealed class SlideSelection
         var asked = patients.ToHashSet();
         var selected = ListUsed();
         var compared = selected.GroupBy(slide => joined.IsolatesPatients ? slide.Patient : "");
-        Mark(compared.SelectMany(some => NamedKinds.ListUnwanted(some, protocol.Stain)).ToDictionary());
+        Mark(compared.SelectMany(some => NamedKinds.ListUnwanted(some, protocol.Stain, wanted)).ToDictionary());
         Mark(UnusableSlides.List(ListUsed(), readsValues, problems));
+        if (readsValues && !joined.IsolatesPatients)
+            Mark(UnusableSlides.ListWithEqualTiles(ListUsed()));
 
         var used = ListUsed();
         List<InventoryDoubt> doubts = [.. ListMixtures(used, problems), .. NamedKinds.ListDoubts(used), .. ListKept(used)];
@@ -108,6 +112,7 @@ internal sealed class SlideSelection
 
         var mixtures = new SlideMixtures(withSeveral);
         var doubts = mixtures.ReportUnnamed(overall.Tables, problems);
+        doubts.AddRange(overall.Tables.SelectMany(mixtures.ListListed));
         foreach (var rows in overall.Tables)
         {
             if (!withSeveral.Exists(own => joined.AllRowsOf(rows.Table, own[0].Patient).Count > 1))
@@ -136,7 +141,7 @@ internal sealed class SlideSelection
             yield return Describe(count, reason, remedy);
         }
 
-        var byNames = NamedKinds.ListUnwanted(selected, protocol.Stain);
+        var byNames = NamedKinds.ListUnwanted(selected, protocol.Stain, wanted);
         foreach (var (reason, count) in used.Where(byNames.ContainsKey).CountBy(slide => byNames[slide].Reason))
             yield return Describe(count, reason, "remove these slides, or the rows of patients who have no other.");
 

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>Finds the slides whose features are empty, damaged or constant. Each is judged by its own file alone.</summary>
+/// <summary>Finds the slides whose features are empty, damaged or constant.</summary>
 internal static class UnusableSlides
 {
     private const string Damaged = "empty or damaged features", Constant = "constant features, as after a failed extraction";
@@ -21,6 +21,13 @@ internal static class UnusableSlides
         if (used.Count > 0 && used.TrueForAll(marks.ContainsKey))
             problems.Add(DescribeNoneLeft(used[0], readsValues));
         return marks;
+    }
+
+    /// <summary>Lists the few slides whose tiles are all the same. If most are so, one vector was repeated on purpose.</summary>
+    public static Dictionary<StudySlide, StudySlide> ListWithEqualTiles(List<StudySlide> used)
+    {
+        var equal = used.FindAll(slide => slide.ReadSignature().Profile is { HasEqualTiles: true });
+        return 2 * equal.Count < used.Count ? equal.ToDictionary(slide => slide, slide => slide.Mark(SlideUse.Unusable, Constant)) : [];
     }
 
     private static string? FindReason(BagSignature bag, bool readsValues)

@@ -54,6 +54,10 @@ internal sealed class DraftSelection
         // A criterion on the stain is the author's own choice.
         if (hospitals.Exists(hospital => hospital.included.Contains(hospital.slides.StainColumn?.Name ?? Stains.Column)))
             return Stains.Any;
+
+        var named = hospitals.Select(hospital => hospital.table.NamedStain).Distinct().ToList();
+        if (named is [{ } marker] && hospitals.TrueForAll(hospital => !hospital.slides.StatedStains.Exists(Stains.IsStated)))
+            return marker;
         return DraftStain.Choose([.. hospitals.SelectMany(hospital => hospital.patients, (hospital, rows) =>
             hospital.ListSlides(rows).ConvertAll(row => hospital.slides.StatedStains[row])).Where(stains => stains.Count > 0)]);
     }

@@ -10,7 +10,7 @@ internal static class SlideNotes
             yield return $"The study takes {plan.Stain} slides. It leaves out those of another stain: {CodeCounts.Describe(others)}. "
                 + "To use others, change 'stain' in the protocol.";
         else if (Stains.Selects(plan.Stain) && plan.Stain != Stains.Routine)
-            yield return $"The study takes {YamlText.OneLine(plan.Stain!)} slides, because the tables state no other stain.";
+            yield return $"The study takes {YamlText.OneLine(plan.Stain!)} slides, because most patients have no other stain.";
 
         var excluded = plan.Tables.Sum(table =>
             table.Selection.RowsWithoutSlide.DistinctBy(row => plan.PatientOf(table).Cells[row]).Count());
