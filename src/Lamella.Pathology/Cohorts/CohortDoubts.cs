@@ -10,7 +10,7 @@ internal static class CohortDoubts
         foreach (var (i, variable) in inputs.Index())
         {
             var values = cohort.Test.Select(patient => patient.Values[i]).ToList();
-            var doubt = OfUnit(variable, map, values) ?? OfOneHospital(variable, map, cohort.Tables!, cohort.Test, values, isTime: false);
+            var doubt = OfUnit(variable, map, values) ?? OfOneHospital(variable, map, cohort.Tables, cohort.Test, values, isTime: false);
             if (doubt is not null)
                 yield return doubt;
         }
@@ -77,9 +77,12 @@ internal static class CohortDoubts
     }
 
     /// <summary>Finds another unit in the rows of one hospital, which the others' rows would hide.</summary>
-    private static DataDoubt? OfOneHospital(Variable variable, SiteMap map, JoinedTables joined, IReadOnlyList<CohortPatient> patients,
+    private static DataDoubt? OfOneHospital(Variable variable, SiteMap map, JoinedTables? joined, IReadOnlyList<CohortPatient> patients,
         List<double> values, bool isTime)
     {
+        if (joined is null)
+            return null;
+
         var table = joined.Tables[0];
         if (table.Columns.FirstOrDefault(name => table.Has(name) && ColumnName.IsOfHospital(name)) is not { } column)
             return null;

@@ -34,6 +34,7 @@ internal static class DraftWriter
         }
 
         var eventNotes = OutcomeBesideTime.Confirm(written, plan);
+        SurvivalColumns.RequireKnownValues(plan);
         plan.Codes.ReadOthersAsMissing();
         var basis = options.IsPilot ? TableBasis.ReadForPilot(plan) : TableBasis.Read(plan);
         var sizes = new DraftSizes(basis, options);

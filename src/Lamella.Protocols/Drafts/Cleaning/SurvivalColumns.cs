@@ -115,22 +115,25 @@ internal static partial class SurvivalColumns
                 "Behind the = of --event, write one of its values: " + string.Join(", ", plan.Tables
                     .SelectMany(t => t.Decisions.Codes.GetValueOrDefault(CommonColumns.OwnName(t, seen))?.Keys.ToList() ?? []).Distinct()
                     .Take(MinTimes)));
-
-        // The tables of several hospitals may each have their own codes, which only their maps can translate.
-        if (plan.Tables.Count == 1 && HasOtherValues(seen))
-        {
-            var translated = plan.Tables[0].Decisions.Codes.GetValueOrDefault(seen.Name) ?? [];
-            var cells = DraftGuess.Spellings(seen).Values.Except(translated.Values).Concat(translated.Keys);
-            var values = cells.Order(StringComparer.Ordinal).Take(MinTimes);
-            throw new LamellaException(ErrorCodes.UsageWrong,
-                $"Column '{seen.Name}' has other values than 0 and 1, so it is unclear which mean the event: {string.Join(", ", values)}.",
-                $"Name them, with commas between several: --event {YamlText.Of(seen.Name)}=VALUE");
-        }
-
         if (plan.Tables.Any(t => !t.Decisions.Codes.ContainsKey(CommonColumns.OwnName(t, seen)))
             && EventMeaning.FindSign(seen.Name, [.. plan.Survival.SelectMany(patients => patients)]) is { } sign
             && plan.Survival.All(own => own.Count() < MinTimes || EventMeaning.FindSign(seen.Name, [.. own]) is not null))
             throw Undecided(seen, sign);
+    }
+
+    /// <exception cref="LamellaException">The one table's column of events has values that nothing explains.</exception>
+    public static void RequireKnownValues(DraftPlan plan)
+    {
+        // The tables of several hospitals may each have their own codes, which only their maps can translate.
+        if (plan is not { Tables: [var table], Event: { } seen } || !HasOtherValues(seen))
+            return;
+
+        var translated = table.Decisions.Codes.GetValueOrDefault(seen.Name) ?? [];
+        var cells = DraftGuess.Spellings(seen).Values.Except(translated.Values).Concat(translated.Keys);
+        var values = cells.Order(StringComparer.Ordinal).Take(MinTimes);
+        throw new LamellaException(ErrorCodes.UsageWrong,
+            $"Column '{seen.Name}' has other values than 0 and 1, so it is unclear which mean the event: {string.Join(", ", values)}.",
+            $"Name them, with commas between several: --event {YamlText.Of(seen.Name)}=VALUE");
     }
 
     public static bool HasOtherValues(DraftColumn events) =>
