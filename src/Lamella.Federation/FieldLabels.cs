@@ -9,4 +9,6 @@ internal static class FieldLabels
     public const string StoreName = "Name of the result";
     public const string Network = "Network on the slides";
     public const string Masks = "Check the slides";
+    public const string UnlikeSlides = "Also predict from slides that are unlike the study's";
+    public const string UnlikeSlidesHint = "Only if you know that they are of the study's tissue and stain.";
 }

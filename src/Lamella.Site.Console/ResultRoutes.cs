@@ -70,6 +70,7 @@ internal static class ResultRoutes
             Contract = act.Find("contract"),
             MicronsPerPixel = act.Parse<double>("mpp", "a number, such as 0.5"),
             Adjusts = act.Find("adjust") is not null,
+            Confirmed = act.Find("unlike") is null ? [] : [DataChecks.UnlikeSlides],
         };
         await act.Client.PredictAsync(request, CancellationToken.None);
         return Started;

@@ -32,6 +32,7 @@ public sealed partial class JourneyTests
         await Birch.ClickAsync(Title);
         await Birch.ChooseAsync("Folder of slides", "new-slides");
         await Birch.ChooseAsync("Table of patients", "new.csv");
+        await Birch.Page.GetByLabel(FieldLabels.UnlikeSlides).CheckAsync();
         await Birch.InspectAsync("predict");
         await Birch.ClickAsync("Start the prediction");
         await Birch.SeeAsync("Predict 'new-slides' and 'new.csv'");
@@ -41,28 +42,29 @@ public sealed partial class JourneyTests
         await Birch.ClickAsync("Slides and jobs");
         await Birch.SeeAsync("30 slides ready");
         await Birch.ClickAsync("Use a model");
-        await Birch.SeeAsync("Predicted 3 patients");
+        await Birch.SeeAsync("Predicted 2 patients");
         await Birch.InspectAsync("predictions");
 
         await Birch.ClickAsync("Open the results");
         await Birch.SeeAsync("This is research");
-        await Birch.SeeAsync("No usable slide was found");
+        await Birch.SeeAsync("No result: no usable slide");
         await Birch.InspectAsync("prediction-results");
         Assert.Equal(5, File.ReadLines(await Birch.DownloadAsync("Download as CSV")).Count());
         var row = Birch.Page.Locator("tr", new() { HasText = Unusual });
-        Assert.Contains("'age' is 610, far from the study's typical 60", await row.InnerTextAsync());
+        Assert.Contains("'age' is missing", await row.InnerTextAsync());
+        await Birch.SeeAsync("No result: 'age' is far from the study's typical 60");
         var score = await row.Locator("b").InnerTextAsync();
         await row.GetByText("Heatmap").ClickAsync();
         await Birch.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").WaitForAsync();
         await Assertions.Expect(Birch.Page.Locator("#case")).ToHaveTextAsync(Unusual);
-        Assert.Matches($"{score}.*'age' is 610", await Birch.Page.Locator("#verdict").InnerTextAsync());
+        Assert.Matches($"{score}.*'age' is missing", await Birch.Page.Locator("#verdict").InnerTextAsync());
         await Birch.InspectAsync("prediction-heatmap");
         await Birch.ClickAsync("Console");
         await Birch.ClickAsync("Tokens");
         await Birch.InspectAsync("hospital-tokens");
     }
 
-    /// <summary>Paints three more slides for Birch. Their table has no outcome, a mistyped age, and a patient without a slide.</summary>
+    /// <summary>Paints three more slides for Birch. Their table has a missing and a mistyped age, and a patient without a slide.</summary>
     private void WriteNewPatients()
     {
         var painted = SyntheticConsortium.Write(PathOf("later"), new SyntheticOptions { Seed = 2, PatientsPerSite = 3, SlideWidth = 800 })
@@ -72,8 +74,8 @@ public sealed partial class JourneyTests
         File.WriteAllText(PathOf("data", "birch", "new.csv"), $"""
             {painted.PatientColumn},slide,{MapReader.ReadOrThrow(Path.Combine(painted.Folder, "map.yaml")).Columns["age"]}
             New 1,{slides[0]},58
-            {CsvCell.Write(Unusual)},{slides[1]},610
-            New 3,{slides[2]},66
+            {CsvCell.Write(Unusual)},{slides[1]},
+            New 3,{slides[2]},660
             New 4,,47
             """);
     }

@@ -63,15 +63,15 @@ public sealed partial class ResultTests : ConsoleTests
         await StopSiteAsync();
         await StartSiteAsync();
 
-        Assert.Contains("Predicted 5 patients, 2 with a warning.", await ReadEndedAsync());
+        Assert.Contains("Predicted 4 patients, 1 with a warning. No result for 1 other patient", await ReadEndedAsync());
         var results = $"/predictions/{(await SiteAsync("predictions"))[..12]}/results";
-        Assert.Matches("(?s)This is research.*F-001.*No warning.*N-gap.*'age' is missing.*N-old.*'age' is 610, far from",
+        Assert.Matches("(?s)This is research.*F-001.*No warning.*N-gap.*'age' is missing.*N-old.*no result.*'age' is far from",
             await pathologist.ReadAsync(results));
         Assert.DoesNotMatch("N-gap|N-old", await ReadEndedAsync() + await steward.ReadAsync(results) + console.ReadActs()
             + File.ReadAllText(Directory.GetFiles(Site.Studies, "*.prediction").Single()));
 
         await WithdrawAsync("F-001");
-        Assert.Matches("(?s)^(?!.*F-001).*Predicted 4 patients", await pathologist.ReadAsync(results));
+        Assert.Matches("(?s)^(?!.*F-001).*Predicted 3 patients", await pathologist.ReadAsync(results));
         Assert.Contains("are deleted here", (await steward.SendAsync(Study, $"{Study}/purge")).Page);
         Assert.Contains("There is no prediction", await pathologist.ReadAsync(results));
         Assert.DoesNotContain("new.csv' with", await steward.ReadAsync("/jobs"));

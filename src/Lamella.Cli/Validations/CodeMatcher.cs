@@ -1,7 +1,8 @@
 namespace Lamella.Cli;
 
 /// <summary>Translates the cells of a new table into the codes of a model's variable.</summary>
-internal sealed class CodeMatcher(List<DelimitedTable> tables, MatchAnswers answers, PilotTerminal terminal)
+/// <param name="outcomes">The variables of the model's outcome.</param>
+internal sealed class CodeMatcher(IEnumerable<string> outcomes, List<DelimitedTable> tables, MatchAnswers answers, PilotTerminal terminal)
 {
     /// <inheritdoc cref="CohortMatcher.IsOfStudyTable"/>
     public bool IsOfStudyTable { get; init; }
@@ -47,6 +48,9 @@ internal sealed class CodeMatcher(List<DelimitedTable> tables, MatchAnswers answ
     {
         if (TableMatching.SuggestCode(variable, cell, cells) is { } code)
             return code.Length == 0 ? PilotInterview.None : code;
+
+        if (outcomes.Contains(variable.Name) && OpenOutcomes.Find(cells, isEvent: false).Contains(cell))
+            return PilotInterview.None;
 
         var meanings = new CodeMeanings([.. cells.Union(variable.Codes)], isOneYes: true);
         if (variable.Codes.Where(known => meanings.Of(known) == meanings.Of(cell)).ToList() is [var only])

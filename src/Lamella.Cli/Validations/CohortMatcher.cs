@@ -33,7 +33,7 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
             map = await columns.MatchAsync(map, variable);
         answers.RequireAll();
 
-        var codes = new CodeMatcher(tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable };
+        var codes = new CodeMatcher(model.Task.OutcomeVariables, tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable };
         var numbers = new NumberMatcher(model.Task, tables, answers, terminal) { IsOfStudyTable = IsOfStudyTable, Study = study };
         foreach (var variable in variables.Where(variable => !map.HasNoColumnFor(variable.Name)))
         {

@@ -66,7 +66,10 @@ internal sealed class EventMatcher(SurvivalTask task, List<DelimitedTable> table
         if (YesNo.Of(cell, cells) is { } isYes)
             return isYes == isAboutLiving ? NoEvent : Event;
 
-        return CodeWords.MeaningOf(key) switch
+        if (SurvivalColumns.ReadNumbered(cell) is { } number && !isAboutLiving && task.CompetingEvents is not true)
+            return number;
+
+        return new CodeMeanings([.. cells, "alive", "dead"], isOneYes: false).Of(cell) switch
         {
             "alive" => NoEvent,
             "dead" when task.CompetingEvents is not true => Event,

@@ -11,7 +11,12 @@ internal static class NewCohortReader
     public static Cohort Read(StudyProtocol protocol, SiteId site, SiteMap map)
     {
         if (map.Tables.IsEmpty && map.Slides is { } slides)
-            map = map with { Tables = [new TableMap(slides.File, slides.Patient)] };
+        {
+            // A store that was extracted without a table names no patients.
+            var table = new TableMap(slides.File, slides.Patient);
+            map = DelimitedTable.Read(folder: "/", table).Rows.Count > 0 ? map with { Tables = [table] } : map with { Slides = null };
+        }
+
         if (map.Tables.IsEmpty)
             return ReadFolder(protocol, site, map);
 

@@ -74,7 +74,7 @@ internal sealed class FolderOfBags(string folder)
         if ((SkippedNames.OfFolder(subfolder) ?? SkippedNames.OfPath(path)) is { } skipped)
             return skipped;
         var isBag = BagFiles.Endings.Contains(BagFiles.EndingOf(path));
-        return isBag && !hasFolders ? InventoryReasons.InSubfolder : InventoryReasons.NoBag;
+        return isBag && !hasFolders ? InventoryReasons.InSubfolder : DescribeOther(path);
     }
 
     private static string DescribeOther(string file)

@@ -20,9 +20,13 @@ internal static class SitePredictVerb
         {
             Description = $"Adjust the risks to this hospital, by the outcomes of {RiskAdjustment.MinPatients} or more new patients.",
         };
+        var confirm = new Option<string[]>("--confirm")
+        {
+            Description = "A check or a variable that has cost a result, although the data are right as they are.",
+        };
         var command = new Command("predict", "Apply a finished study's model to new patients. Research only; nothing leaves the hospital.")
         {
-            folder, study, model, table, slides, column, contract, resolution, adjust,
+            folder, study, model, table, slides, column, contract, resolution, adjust, confirm,
         };
         command.SetAction(async (parsed, cancellation) =>
         {
@@ -36,6 +40,7 @@ internal static class SitePredictVerb
                 Contract = parsed.GetValue(contract),
                 MicronsPerPixel = parsed.GetValue(resolution),
                 Adjusts = parsed.GetValue(adjust),
+                Confirmed = parsed.GetValue(confirm) ?? [],
             };
             var job = await client.PredictAsync(request, cancellation);
             await FollowAsync(client, job.Id, parsed.InvocationConfiguration.Output, cancellation);

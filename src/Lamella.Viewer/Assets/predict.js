@@ -41,6 +41,7 @@ class PredictionForm {
       slides: fields.get('slides'),
       table: fields.get('table'),
       mpp: Number(fields.get('mpp')) || null,
+      acceptsUnlike: fields.has('unlike'),
     };
     const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(question) };
     for (;;) {

@@ -61,6 +61,16 @@ public sealed class CohortMatcherTests : FolderTests
         Assert.Equal(["-2"], map.MissingIn["months"]);
     }
 
+    [Theory]
+    [InlineData("1:DECEASED", "0:LIVING")]
+    [InlineData("D", "A")]
+    public async Task A_status_in_a_registrys_words_needs_no_answer(string dead, string living)
+    {
+        var map = await MatchAsync($"id,grade,months,died\nA,G1,3,{dead}\nB,G2,5,{living}", typed: null);
+
+        Assert.Equal(("1", "0"), (map.Codes["died"][dead], map.Codes["died"][living]));
+    }
+
     [Fact]
     public async Task A_person_is_asked_for_a_code_and_may_leave_out_a_predictor_but_no_outcome()
     {

@@ -171,6 +171,7 @@ public sealed class PilotJourneyTests : PilotTests
     private static Dictionary<string, double> ReadColumn(string file, string column)
     {
         var rows = File.ReadLines(file).Select(line => line.Split(',')).ToList();
-        return rows.Skip(1).ToDictionary(row => row[0], row => double.Parse(row[rows[0].IndexOf(column)]));
+        var place = rows[0].IndexOf(column);
+        return rows.Skip(1).Where(row => row[place].Length > 0).ToDictionary(row => row[0], row => double.Parse(row[place]));
     }
 }

@@ -109,7 +109,8 @@ public sealed class WrittenCellTests : TableDraftTests
         var check = study.Check();
 
         AssertPasses(check);
-        string[] ofInventory = ["Patients are named", "Used:", "Outcomes:", "Left out:", "Nothing is left out", "Every row and file"];
+        string[] ofInventory =
+            ["Patients are named", "Used:", "The outcome is read", "Positive:", "Negative:", "Left out:", "Every row and file"];
         var lines = check.Output.TrimEnd().Split('\n').ToLookup(line => ofInventory.Any(line.StartsWith));
         Assert.InRange(lines[true].Count(), 1, 12);
         Assert.InRange(lines[false].Count(), 10, 30);

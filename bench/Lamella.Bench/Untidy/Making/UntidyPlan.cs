@@ -49,6 +49,8 @@ internal sealed record UntidyPlan(ulong Seed, CohortKind Kind, IReadOnlyList<Unt
         var ways = DrawWays(kind, chance);
         if (HasAny(StatedEvent, ReversedEvent, ShiftedEvent))
             ways.Add(StudyWithOtherCodes);
+        if (HasAny(OutcomeSpellings, OutcomeLanguage))
+            ways.Add(StudyWithWords);
         if (Has(SpecimenInColumn) && !ways.Contains(SpecimenInColumn))
             ways.Add(StudyWithCriterion);
         return new UntidyPlan(seed, kind, ways) { Study = this };

@@ -118,4 +118,5 @@ internal enum UntidyWay
     Passport,
     StudyWithOtherCodes,
     StudyWithCriterion,
+    StudyWithWords,
 }

@@ -37,6 +37,7 @@ internal static class WayRules
     private static readonly Dictionary<UntidyWay, WayRule> Rules = new()
     {
         [OutcomeOnSecondSheet] = Plain with { Cause = "--join" },
+        [TotalRow] = Plain with { Cause = @"What is '\d+' in column" },
         [HeaderLanguage] = Plain with { Cause = "named like a patient's id", Fits = kind => !kind.IsSecond },
         [CaseBeforePatient] = new(WayEffect.Ambiguity) { Cause = "patient.id", Fits = kind => kind.HasSeveralSlides },
         [ThousandsMarks] = OfEvent with { Cause = "thousands", Fits = kind => HasTimes(kind) && kind.HasDays },
@@ -86,6 +87,7 @@ internal static class WayRules
         // These are never drawn, because they follow from the first cohort.
         [StudyWithOtherCodes] = OfEvent with { Fits = _ => false },
         [StudyWithCriterion] = OfSpecimen with { Fits = _ => false },
+        [StudyWithWords] = OfEvent with { Effect = WayEffect.Harmless, Fits = _ => false },
     };
 
     private static readonly UntidyWay[] Workbooks = [UntidyWay.Workbook, OutcomeOnSecondSheet];
@@ -104,6 +106,7 @@ internal static class WayRules
         [Windows1252, RemarksInOtherScripts],
         [Remarks, RemarksInOtherScripts],
         [HeaderLanguage, CaseBeforePatient],
+        [HeaderLanguage, UnusableBags],
         [ColumnOrder, CaseBeforePatient],
         [Exponents, DecimalCommas],
         [Exponents, ThousandsMarks],

@@ -32,6 +32,12 @@ internal sealed class PilotPredictPage(PilotStudy pilot)
     private static XElement Form(XElement button, params XElement?[] fields) =>
         El("form", fields, button, El("p", At("role", "status"), ""));
 
+    private static XElement BuildConfirmation() => El(
+        "label",
+        Class("tick"),
+        El("input", At("type", "checkbox"), At("name", "unlike")),
+        El("span", FieldLabels.UnlikeSlides, El("small", FieldLabels.UnlikeSlidesHint)));
+
     private static XElement BuildList(List<PilotPrediction> earlier)
     {
         var links = earlier.Select(prediction => El("li", El("a", At("href", prediction.GetPage()), prediction.Name)));
@@ -46,7 +52,8 @@ internal sealed class PilotPredictPage(PilotStudy pilot)
             Field("patient", "Patient's id", Input("patient")),
             Field("files", pilot.Store is null ? "File of features" : "Slide", files, "You can choose several files of this patient."),
             variables.IsEmpty ? null : El("div", Class("fields"), variables.Select(BuildValue)),
-            BuildResolution("mpp"));
+            BuildResolution("mpp"),
+            BuildConfirmation());
     }
 
     private XElement BuildValue(string name, int index)
@@ -77,6 +84,7 @@ internal sealed class PilotPredictPage(PilotStudy pilot)
             El("button", "Predict all"),
             Field("slides", "Path of their folder", Input("slides"), "Use this also for a MIRAX slide, which has a folder of its own."),
             variables.IsEmpty ? null : table,
-            BuildResolution("mpp-of-all"));
+            BuildResolution("mpp-of-all"),
+            BuildConfirmation());
     }
 }

@@ -79,13 +79,14 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
             Match = form.Patient is null ? new PredictionMatcher(passport, nobody, matches: []).MatchAsync : null,
         };
         var use = new StudyUse(CohortService.JsonOf(pilot.Protocol), pilot.Hospitals[0], Secret: null, TriesLeak: false);
+        var map = await mapper.MapAsync(files with { MicronsPerPixel = SlideArguments.RequireResolution(form.Mpp) }, stop);
         var job = new ViewerJob
         {
             Study = use with { Model = StudyFiles.ModelOf(pilot.Folder.Results, pilot.Protocol) },
             Passport = passport,
             Model = Path.Combine(passport, StartSpec.ModelName),
             Seed = pilot.Protocol.Seeds[0],
-            Map = await mapper.MapAsync(files with { MicronsPerPixel = SlideArguments.RequireResolution(form.Mpp) }, stop),
+            Map = map with { Confirmed = form.AcceptsUnlike ? [DataChecks.UnlikeSlides] : [] },
             MapFile = NewPatientMapper.MapName,
             Output = place,
             Edition = "1",
@@ -115,7 +116,11 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
 }
 
 /// <summary>Names one patient, whose slides were uploaded, or the paths of a folder and a table.</summary>
-internal sealed record PredictionForm(string? Patient, IReadOnlyList<string> Values, string? Slides, string? Table, double? Mpp);
+internal sealed record PredictionForm(string? Patient, IReadOnlyList<string> Values, string? Slides, string? Table, double? Mpp)
+{
+    /// <summary>Gets whether slides that are unlike the study's get a result too.</summary>
+    public bool AcceptsUnlike { get; init; }
+}
 
 /// <param name="Name">The patient, or the folder of slides.</param>
 internal sealed record PilotPrediction(Guid Id, string Name, ViewerJob Job)

@@ -136,6 +136,10 @@ internal static partial class SurvivalColumns
             $"Name them, with commas between several: --event {YamlText.Of(seen.Name)}=VALUE");
     }
 
+    /// <summary>Reads the number of a cell such as 1:DECEASED; null for any other.</summary>
+    public static string? ReadNumbered(string cell) =>
+        Numbered().Match(CodeNormaliser.KeyOf(cell)) is { Success: true } both ? both.Groups[1].Value : null;
+
     public static bool HasOtherValues(DraftColumn events) =>
         DraftGuess.Spellings(events).Values.Any(value => CodeNormaliser.Of(value) is not ("0" or "1"));
 
@@ -198,8 +202,7 @@ internal static partial class SurvivalColumns
         var answer = key is "0" or "1" && (isCensoring || DraftGuess.IsNamedLikeAlive(column.Name)) ? key == "1"
             : YesNo.Of(cell, column.Cells);
         return answer is { } isYes ? isYes == (!isCensoring && DraftGuess.Censoring([column]) is null) ? "1" : "0"
-            : Numbered().Match(key) is { Success: true } both ? both.Groups[1].Value
-            : Happened().IsMatch(key) ? "1" : Censored().IsMatch(key) ? "0" : null;
+            : ReadNumbered(cell) ?? (Happened().IsMatch(key) ? "1" : Censored().IsMatch(key) ? "0" : null);
     }
 
     private static DraftColumn GuessStart(DraftTable table, List<DraftColumn> ends)

@@ -22,6 +22,9 @@ internal sealed record PredictionRequest(string Study)
     /// <summary>Gets the resolution of slides that do not state theirs; null: they are refused.</summary>
     public double? MicronsPerPixel { get; init; }
 
+    /// <summary>Gets the checks and variables that would cost results, although a person says that the data are right.</summary>
+    public string[] Confirmed { get; init; } = [];
+
     /// <summary>Gets whether the model's risks are adjusted to the outcomes in the table, also for later predictions.</summary>
     public bool Adjusts { get; init; }
 }

@@ -85,6 +85,7 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
     {
         var table = request.Table is null ? null : data.Require(request.Table, choices => choices.Tables);
         var map = PredictionMap.Create(study, table is null ? [] : [new TableMap(table, study.Tables[0].Patient)]);
+        map = map with { Confirmed = [.. map.Confirmed.Union(request.Confirmed)] };
         if (request.Slides is not { } slides)
             return map;
         var bags = store ?? data.Require(slides, choices => choices.Bags);
