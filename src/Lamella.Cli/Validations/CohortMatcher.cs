@@ -57,13 +57,15 @@ internal sealed class CohortMatcher(StudyProtocol model, PilotTerminal terminal,
     {
         var joined = new JoinedTables(folder: "/", map, new CohortProblems(null), notes: []);
         var reader = new VariableReader(model, map with { Convert = map.Convert.Remove(time) }, joined, time);
-        var times = joined.Patients.Select(reader.Read).Where(double.IsFinite).ToList();
-        var negative = times.FindAll(value => value < 0);
-        if (negative.Count == 0 || !SurvivalColumns.AreSlips(negative.Count, times.Count))
+        var negative = joined.Patients.Where(id => reader.Read(id) < 0).ToList();
+        if (negative.Count == 0 || !SurvivalColumns.AreSlips(negative.Count, joined.Patients.Count(id => double.IsFinite(reader.Read(id)))))
             return map;
 
+        // A map lists the days between two dates, and otherwise the cell as it is written.
         terminal.Say($"'{time}' is negative for {Readable.Counted(negative.Count, "patient")}, and is read as missing.");
-        var missing = map.MissingIn.GetValueOrDefault(time, []).Union(negative.Select(value => $"{value}"));
+        var isOneCell = VariableReader.SourceOf(map, time) is { From: "", To.Length: 1 };
+        var cells = negative.Select(id => isOneCell ? reader.ReadCell(id) : $"{reader.Read(id)}");
+        var missing = map.MissingIn.GetValueOrDefault(time, []).Union(cells);
         return map with { MissingIn = map.MissingIn.SetItem(time, [.. missing]) };
     }
 

@@ -141,7 +141,7 @@ public sealed class PilotJourneyTests : PilotTests
         await person.ClickAsync("Predict all");
         await person.SeeAsync("does not exist");
         await person.TypeAsync("Patient's id", "P031");
-        await person.Page.GetByLabel("Slide").SetInputFilesAsync(slide);
+        await person.Page.GetByLabel("Slide", new() { Exact = true }).SetInputFilesAsync(slide);
         await person.Page.GetByLabel("Age").FillAsync("52");
         await person.Page.GetByLabel("Ki67").FillAsync("51");
         await person.InspectAsync("pilot-predict");

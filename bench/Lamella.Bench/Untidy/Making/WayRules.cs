@@ -106,7 +106,7 @@ internal static class WayRules
         [Windows1252, RemarksInOtherScripts],
         [Remarks, RemarksInOtherScripts],
         [HeaderLanguage, CaseBeforePatient],
-        [HeaderLanguage, UnusableBags],
+        [ColumnOrder, Hospitals],
         [ColumnOrder, CaseBeforePatient],
         [Exponents, DecimalCommas],
         [Exponents, ThousandsMarks],
@@ -126,7 +126,11 @@ internal static class WayRules
 
     public static WayRule Of(UntidyWay way) => Rules.GetValueOrDefault(way, Plain);
 
-    public static bool Exclude(UntidyWay one, UntidyWay other) => Alternatives.Any(ways => ways.Contains(one) && ways.Contains(other));
+    public static bool Exclude(UntidyWay one, UntidyWay other) =>
+        Alternatives.Any(ways => ways.Contains(one) && ways.Contains(other)) || ChangesScale(one, other) || ChangesScale(other, one);
+
+    /// <summary>Under a name that a draft does not know, lost patients count towards the scale, which their twin cannot repeat.</summary>
+    private static bool ChangesScale(UntidyWay one, UntidyWay other) => one == HeaderLanguage && Of(other).Effect == WayEffect.Loss;
 
     private static bool HasFeatures(CohortKind kind) => !kind.HasSlides;
 

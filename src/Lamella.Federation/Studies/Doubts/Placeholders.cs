@@ -20,6 +20,8 @@ internal static partial class Placeholders
     /// <summary>The number of different values with which a 0 is compared.</summary>
     private const int Neighbours = 6;
 
+    private const int AdultAge = 18;
+
     /// <summary>Lists the placeholders among the values of a measurement; NaN is missing.</summary>
     public static List<double> Find(string name, IEnumerable<double> values)
     {
@@ -48,7 +50,8 @@ internal static partial class Placeholders
 
         // Among children, an age of 0 is only one step below the next. No tumour has a size of 0.
         var step = (lowest[Math.Min(Neighbours, lowest.Count - 1)] - lowest[1]) / (Neighbours - 1);
-        if (lowest[0] == 0 && (!IsAge(name) || lowest[1] >= MinContrast * step))
+        var areAdults = 10 * known.Count(value => value is > 0 and < AdultAge) < known.Count(value => value > 0);
+        if (lowest[0] == 0 && (!IsAge(name) || areAdults || lowest[1] >= MinContrast * step))
             found.Add(0);
 
         // A true largest value is rare, or near the next.
@@ -80,16 +83,21 @@ internal static partial class Placeholders
     public static bool DoZerosHideTimes(IEnumerable<IEnumerable<double>> rows) =>
         rows.Count(row => row.FirstOrDefault(double.IsFinite, double.NaN) == 0 && row.Any(time => time > 0)) >= MinRepeats;
 
-    private static bool IsAge(string name) => ColumnName.ToWords(name).Split(' ').Intersect(["age", "alter"]).Any();
+    private static bool IsAge(string name) => Age().IsMatch(ColumnName.ToWords(name));
 
     private static bool IsPositiveQuantity(string name)
     {
         var words = ColumnName.ToWords(name);
-        return PositiveQuantity().IsMatch(words) && !MayBeAbsent().IsMatch(words);
+        return (IsAge(name) || PositiveQuantity().IsMatch(words)) && !MayBeAbsent().IsMatch(words);
     }
 
-    [GeneratedRegex(@"\b(age|alter|size|diameter|thickness|breslow|weight|height|bmi|systolic|diastolic|trestbps|chol(esterol)?|hb|hgb"
-        + @"|ha?emoglobin|creatinine?|albumin|glucose|ldh|platelets?|leu[ck]ocytes|wbc|sodium|calcium)\b|tumou?r ?size")]
+    // Also in German, French, Spanish, Portuguese, Italian and Dutch.
+    [GeneratedRegex(@"\b([a\u00e2]ge|alter|edad|idade|et\u00e0|leeftijd)\b")]
+    private static partial Regex Age();
+
+    [GeneratedRegex(@"\b(size|diameter|thickness|breslow|weight|height|bmi|systolic|diastolic|trestbps|chol(esterol)?|hb|hgb"
+        + @"|ha?emoglobin|creatinine?|albumin|glucose|ldh|platelets?|leu[ck]ocytes|wbc|sodium|calcium)\b|tumou?r ?size"
+        + @"|gr(\u00f6|oe)(\u00df|ss)e\b|\b(durchmesser|gewicht|taille|poids|tama(\u00f1|nh)o|peso|dimension[ei]|grootte)\b")]
     private static partial Regex PositiveQuantity();
 
     [GeneratedRegex(@"\b(nodes?|nodal|ln|metasta\w*|residual|situ|dcis|invasi\w*|margin|necro\w*|loss|gain|change|post\w*|after|yp\w*"
