@@ -68,7 +68,9 @@ internal sealed class UntidyJudge(SavedCohort cohort, UntidyResult clean)
         if (cohort.Plan.Kind.HasSlides)
             return findings;
 
-        if (!(Math.Abs((result.Figure - figure) ?? double.NaN) <= FigureTolerance))
+        // In binary, 0.523 - 0.518 is a little more than 0.005.
+        var difference = Math.Round((result.Figure - figure) ?? double.NaN, 9);
+        if (!(Math.Abs(difference) <= FigureTolerance))
             findings.Add(new(WrongFigure, $"The figure is {result.Figure:0.000}, and the clean cohort's is {figure:0.000}."));
         if (!result.Risks.Select(risk => risk.Patient).Order().SequenceEqual(Kept.Select(patient => patient.TableId).Order()))
             findings.Add(new(SilentDifference, $"The {result.Risks.Count} tested patients are not the clean cohort's {Kept.Count()}."));
