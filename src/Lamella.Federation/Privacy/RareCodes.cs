@@ -55,9 +55,6 @@ internal sealed class RareCodes
     /// <summary>Gets the format of a hospital's counts.</summary>
     public VectorFormat Format { get; }
 
-    /// <summary>Gets whether a model's runs count codes.</summary>
-    public static bool AreCounted(StudyProtocol model) => model.Plan.CountsCodes;
-
     /// <summary>Counts a hospital's patients: who has each code and who has not, then where two columns agree and differ.</summary>
     /// <param name="rows">The columns of each patient, not scaled.</param>
     /// <param name="weights">The secret weight of each patient.</param>

@@ -15,9 +15,6 @@ internal static class RunLength
     public static long RoundsOfSite(StudyProtocol protocol, StrategySpec spec) =>
         (long)Visits(protocol, spec) + ValidationRounds(protocol, spec);
 
-    /// <summary>Gets the number of exact gradients that all regressions of a study send over one training set.</summary>
-    public static long GradientsOfSite(StudyProtocol protocol) => protocol.Plan.ExactGradients;
-
     /// <summary>Gets the maximum size of all updates and sums that a site sends in a study, in bytes; never overflows.</summary>
     public static long BytesOfSite(StudyProtocol protocol) => (long)Int128.Min(long.MaxValue, protocol.Plan.Methods
         .SelectMany(m => m.Releases.Select(r => (Int128)m.TrainedRuns * r.Count * r.Bytes)).Aggregate(Int128.Zero, (a, b) => a + b));

@@ -44,7 +44,7 @@ internal static class CohortDoubts
                 doubts.Add(cells.FindMisread(values));
             if (!criteria.Contains(variable.Name) && variable.Name != (protocol.Task as SurvivalTask)?.Event)
             {
-                doubts.Add(OfUnit(variable, map, values, isTime: variable.Name == time));
+                doubts.Add(variable.Name == time ? OfTime(variable, map, patients) : OfUnit(variable, map, values));
                 if (protocol.IsEvaluation)
                     doubts.Add(OfOneHospital(variable, map, joined, patients, values, isTime: variable.Name == time));
             }
@@ -76,6 +76,13 @@ internal static class CohortDoubts
             };
     }
 
+    /// <summary>Short times without any event are those of a hospital that has hardly followed its patients.</summary>
+    private static DataDoubt? OfTime(Variable variable, SiteMap map, IEnumerable<CohortPatient> patients)
+    {
+        var doubt = OfUnit(variable, map, patients.Select(patient => (double)patient.OutcomeTime), isTime: true);
+        return doubt?.Conversion?.MultiplyBy > 1 && !patients.Any(patient => patient.OutcomeValue == 1) ? null : doubt;
+    }
+
     /// <summary>Finds another unit in the rows of one hospital, which the others' rows would hide.</summary>
     private static DataDoubt? OfOneHospital(Variable variable, SiteMap map, JoinedTables? joined, IReadOnlyList<CohortPatient> patients,
         List<double> values, bool isTime)
@@ -87,10 +94,13 @@ internal static class CohortDoubts
         if (table.Columns.FirstOrDefault(name => table.Has(name) && ColumnName.IsOfHospital(name)) is not { } column)
             return null;
 
-        var names = patients.Select(patient => joined.ListCells(table, column, patient.Id).FirstOrDefault(""));
-        foreach (var hospital in names.Zip(values).GroupBy(own => own.First, own => own.Second, StringComparer.OrdinalIgnoreCase))
+        string NameHospital(int patient) => joined.ListCells(table, column, patients[patient].Id).FirstOrDefault("");
+        foreach (var hospital in Enumerable.Range(0, patients.Count).GroupBy(NameHospital, StringComparer.OrdinalIgnoreCase))
         {
-            if (OfUnit(variable, map, hospital, isTime) is { } doubt)
+            var doubt = isTime
+                ? OfTime(variable, map, hospital.Select(i => patients[i]))
+                : OfUnit(variable, map, hospital.Select(i => values[i]));
+            if (doubt is not null)
                 return new DataDoubt(variable.Name, $"Where '{column}' is {hospital.Key}: {doubt.Words}", Key: "", Change: "");
         }
 

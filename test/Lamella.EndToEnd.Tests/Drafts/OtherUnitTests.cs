@@ -102,6 +102,18 @@ public sealed class OtherUnitTests : TableDraftTests
         Assert.Empty(CohortOf("h0").Doubts);
     }
 
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(1, 1)]
+    public void Very_short_times_are_a_sign_of_another_unit_only_with_events(int died, int doubts)
+    {
+        var months = Draw(u => 6 + (60 * u));
+
+        DraftFrom(Write(("months", i => months[i] / (i % 3 == 2 ? 100 : 1)), ("death", i => (i % 3 == 2 ? died : 1) * (i % 2))));
+
+        Assert.Equal(doubts, CohortOf("h2").Doubts.Length);
+    }
+
     [Fact]
     public void Survival_in_days_beside_months_is_named_and_a_short_follow_up_is_not()
     {
