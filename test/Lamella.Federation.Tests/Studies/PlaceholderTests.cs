@@ -8,6 +8,8 @@ public sealed class PlaceholderTests
     [InlineData("tumour size", new[] { -1.0, 0 }, new[] { -1.0, 0 })]
     [InlineData("tumour size", new[] { -1.0, -2 }, new double[0])]
     [InlineData("Tumorgr\u00f6\u00dfe", new[] { 0.0 }, new[] { 0.0 })]
+    [InlineData("tumour size", new[] { 0.0, 1, 2, 3 }, new double[0])]
+    [InlineData("tumour size", new[] { 0.0, 0, 0, 0, 1, 2, 3 }, new[] { 0.0 })]
     [InlineData("weight change", new[] { -1.0, 0 }, new double[0])]
     public void A_name_rules_out_some_values(string name, double[] odd, double[] expected)
     {

@@ -11,7 +11,7 @@ internal static partial class Placeholders
     /// <summary>Fewer values say nothing about what is possible.</summary>
     private const int MinValues = 20;
 
-    /// <summary>True times of 0 are rarer than this share, unless times are rounded coarsely.</summary>
+    /// <summary>True times or sizes of 0 are rarer than this share, unless they are rounded coarsely.</summary>
     private const double MinZeroShare = 0.05;
 
     /// <summary>A 0 stands out if it is so many times as frequent, or as far away, as the lowest other values are.</summary>
@@ -48,10 +48,11 @@ internal static partial class Placeholders
         List<double> found = distinct is [< 0 and var only, >= 0, ..] ? [only] : [];
         var lowest = distinct[found.Count..];
 
-        // Among children, an age of 0 is only one step below the next. No tumour has a size of 0.
+        // Among children, an age of 0 is only one step below the next. So is a rare size that was rounded down.
         var step = (lowest[Math.Min(Neighbours, lowest.Count - 1)] - lowest[1]) / (Neighbours - 1);
         var areAdults = 10 * known.Count(value => value is > 0 and < AdultAge) < known.Count(value => value > 0);
-        if (lowest[0] == 0 && (!IsAge(name) || areAdults || lowest[1] >= MinContrast * step))
+        var areMany = known.Count(value => value == 0) > MinZeroShare * known.Count;
+        if (lowest[0] == 0 && (lowest[1] >= MinContrast * step || (IsAge(name) ? areAdults : areMany)))
             found.Add(0);
 
         // A true largest value is rare, or near the next.
