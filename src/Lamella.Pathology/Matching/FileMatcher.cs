@@ -96,7 +96,11 @@ internal sealed class FileMatcher
     {
         if (cells is null)
             return true;
-        if (claim.Name.Contains('/') && file.Folders.Count > 0 && Path.HasExtension(claim.Name))
+
+        // A name with the patient's own id is hers in any folder, as after a move from another computer.
+        var hasId = NameSearch.IsDistinctive(claim.Patient)
+            && ids.FindEach(file.Stem).Any(id => id.IsPlain && id.Patient == claim.Patient);
+        if (claim.Name.Contains('/') && file.Folders.Count > 0 && Path.HasExtension(claim.Name) && !(hasId && claim.IsWhole))
             return false;
         return claim.IsWhole || !Path.GetExtension(claim.Name).Equals(Path.GetExtension(file.Path), StringComparison.OrdinalIgnoreCase);
     }

@@ -57,6 +57,16 @@ public sealed class OtherUnitTests : TableDraftTests
     }
 
     [Fact]
+    public void A_hospital_with_high_but_possible_values_is_not_doubted()
+    {
+        var values = Draw(u => 35 + (15 * u));
+
+        DraftFrom(Write(("ki67", i => values[i] + (i % 3 * 12)), ("outcome", Outcome)));
+
+        Assert.Empty(CohortOf("h2").Doubts);
+    }
+
+    [Fact]
     public void Standardised_values_and_a_wrong_conversion_are_doubted_until_they_are_confirmed()
     {
         DraftFrom(Write(("outcome", Outcome)));

@@ -50,7 +50,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         if (!Cli.ConfinedWorker.HasSandbox)
             model = [.. model, "--unconfined"];
         string[] byMap = ["--map", draft.GetMap(hospital)];
-        await terminal.TypeAsync(["predict", .. model, .. byMap, "--out", trail.Predicted]);
+        await terminal.TypeAsync(["predict", .. model, .. byMap, "--confirm", "unlike-slides", "--out", trail.Predicted]);
         if (trail.Shape.Has(Trait.TableOnly))
             return;
 

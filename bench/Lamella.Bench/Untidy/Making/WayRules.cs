@@ -60,7 +60,7 @@ internal static class WayRules
         [PatientsWithoutFile] = Loses,
         [FileOfTwoPatients] = new(WayEffect.Danger) { Cause = "--owner" },
         [BagsOfTwoScales] = new(WayEffect.Danger) { Cause = "--confirm bags", Fits = HasFeatures },
-        [UnusableBags] = Loses with { Cause = "--confirm (exclusions|bags)", Fits = HasFeatures },
+        [UnusableBags] = Loses with { Cause = "--confirm (exclusions|bags)", Fits = kind => HasFeatures(kind) && !FitsTime(kind) },
         [DamagedSlide] = Loses with { Cause = "--confirm bags", Fits = HasFeatures },
         [SpecimenInName] = OfSpecimen,
         [SpecimenInColumn] = OfSpecimen,
@@ -135,6 +135,9 @@ internal static class WayRules
     private static bool HasFeatures(CohortKind kind) => !kind.HasSlides;
 
     private static bool IsSurvival(CohortKind kind) => kind.Task != CohortTask.Binary;
+
+    /// <summary>A draft takes its unit of time before it reads the features, which a twin without those patients cannot repeat.</summary>
+    private static bool FitsTime(CohortKind kind) => IsSurvival(kind) && !kind.IsSecond;
 
     private static bool HasTimes(CohortKind kind) => kind.Task == CohortTask.SurvivalNumbers;
 

@@ -63,7 +63,12 @@ internal static partial class UnitComparison
         var limit = (MaxDistance + (6.0 / known.Length)) * Math.Clamp(variation, 1, 10 / MaxDistance) * spread;
         if (!isOff && (isTime || At([.. known.Select(v => Math.Abs(v - typical)).Order()], 0.5) <= limit))
             return null;
-        return Describe(variable, hasRatio ? Round(variable, At(positive, 0.5) / median, sigma, isTime) : null);
+
+        // Values that are high by a factor which no unit has, and that the study's own patients reach, are a mix of sicker patients.
+        (double Factor, bool IsUsual)? found = hasRatio ? Round(variable, At(positive, 0.5) / median, sigma, isTime) : null;
+        if (!isTime && found is { Factor: > 1, IsUsual: false } && At(positive, UpperShare) <= typical + (MaxDistance * spread))
+            return null;
+        return Describe(variable, found);
     }
 
     /// <summary>

@@ -52,14 +52,18 @@ internal sealed class ExactRule : IShapeRule
 
     private static IEnumerable<string> JudgeTable(StatedGroup group, List<KnownPatient> members)
     {
-        foreach (var row in group.Group["countedCharacteristics"]!.AsArray().Where(row => row!["patients"] is not null))
+        var rows = group.Group["countedCharacteristics"]!.AsArray();
+        var labels = rows.Select(row => $"{row!["summary"]!["label"]}").ToHashSet();
+        foreach (var row in rows.Where(row => row!["patients"] is not null))
         {
             var label = $"{row!["summary"]!["label"]}";
             var parts = label.Replace(", missing", ": ").Split(": ");
             if (parts[0] == "outcome" || !members[0].Cells.ContainsKey(parts[0]))
                 continue;
 
-            var count = members.Count(patient => patient.Cells[parts[0]] == parts[1]);
+            // A draft merges the rare codes, which have no row of their own.
+            bool IsMerged(string cell) => parts[1] == "other" && cell.Length > 0 && !labels.Contains($"{parts[0]}: {cell}");
+            var count = members.Select(patient => patient.Cells[parts[0]]).Count(cell => cell == parts[1] || IsMerged(cell));
             if (count < (int)row["patients"]!["low"]! || count > (int)row["patients"]!["high"]!)
                 yield return $"'{label}' is given as {row["patients"]!.ToJsonString()}, but is {count}.";
         }

@@ -11,6 +11,7 @@ internal sealed class ModelUseRule : IShapeRule
         if (!HasRun("predict") || trail.ReadResults() is not { } results)
             yield break;
         var scores = PlainCsv.Read(Path.Combine(trail.Predicted, "predictions.csv"))
+            .Where(row => row.GetAt(1).Value.Length > 0)
             .ToDictionary(row => row["patient"], row => double.Parse(row.GetAt(1).Value));
         var hospital = trail.Patients.First(patient => scores.ContainsKey(patient.Id)).Hospital;
         var patients = trail.Patients.Where(patient => patient.Hospital == hospital && patient.IsEligible).ToList();
