@@ -68,7 +68,9 @@ public class PurgeTests
         Assert.Empty(remains.Names.Except(found.Keys));
         Assert.True(remains.Weights.Count > 20, $"{remains.Weights.Count}");
         Assert.Empty(remains.Weights.Except(found.Keys));
-        Assert.Equal(["worker.log"], found[planted]);
+
+        // The worker's own state may name her too.
+        Assert.Contains("worker.log", found[planted]);
     }
 
     private static void After(SiteRemains remains, string study)
