@@ -109,6 +109,7 @@ join() {
 
 approve() {
   local site=$1 dossier
+  lamella "$site" site policy site --agreement "Agreement of the check" >/dev/null
   eventually "the study reaches $site" prints "Study check" lamella "$site" site status site
   lamella "$site" site cohort add site all --map /srv/data/map.yaml
   dossier=$(lamella "$site" site review site check --cohort all --out dossier | sed -n 1p)

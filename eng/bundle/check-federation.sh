@@ -291,7 +291,7 @@ join_birch() {
   section install birch "Install without setting up"
   inside birch root chown lamella /srv/data
   section credential birch "The key as a systemd credential"
-  will_answer "" "" "" "" none
+  will_answer "" "" "" "" "" none
   section install birch "Set up"
   admit birch
   is_joined birch
@@ -311,6 +311,7 @@ dials_with() {
 }
 
 is_joined() {
+  inside "$1" lamella lamella site policy /var/lib/lamella/site --agreement "Agreement of the check" >/dev/null
   eventually 30 "$1 has a line" is_connected "$1"
   inside "$1" lamella lamella site status /var/lib/lamella/site >"$check/said"
   grep -qF "(bubblewrap)" "$check/said" || { cat "$check/said" >&2; return 1; }

@@ -47,7 +47,7 @@ set_up_coordinator() {
 read_code() { grep -o 'lamella-join-\S*'; }
 
 set_up_alder() {
-  will_answer "$code" "" "" steward@alder.test "" "" site.example.org ""
+  will_answer "$code" "" "" "Agreement of the check" steward@alder.test "" "" site.example.org ""
   section install alder "Set up"
   trust_own_certificate
   enter_console alder "$said"

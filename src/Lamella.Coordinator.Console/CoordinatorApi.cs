@@ -99,13 +99,11 @@ internal static class CoordinatorApi
             .WithSummary("Get a study as a line of JSON after each change, until it has ended. Without a change, the line is repeated.");
         api.MapGet("/studies/{study}/result", async (string study, HttpContext call, FetchedResults results) =>
             (await results.RequireAsync(call, study)).Answers).WithSummary("Get the answers with which an ended study's report opens.");
-        api.MapGet("/studies/{study}/passport", (string study, string? model, HttpContext call) =>
-            CopyAsync(call, to =>
-                call.GetClient().CopyPassportAsync(study, model, to, call.RequestAborted))).Produces<Stream>(contentType: Bytes)
-            .WithSummary("Download a model with its passport as a zip file; empty before it was tested.");
-        api.MapGet("/models/{sha256}", (string sha256, HttpContext call) =>
-            CopyAsync(call, to => call.GetClient().CopyModelAsync(sha256, to, call.RequestAborted))).Produces<Stream>(contentType: Bytes)
-            .WithSummary("Download the weights of a run.");
+        api.MapGet("/studies/{study}/passport", DownloadPassportAsync).Produces<Stream>(contentType: Bytes)
+            .WithSummary("Download a model with its passport as a zip file; empty before it was tested. Without differential privacy, "
+                + "only its proposer may.");
+        api.MapGet("/models/{sha256}", DownloadModelAsync).Produces<Stream>(contentType: Bytes)
+            .WithSummary("Download the weights of a run. Without differential privacy, only its proposer may.");
         api.MapGet("/ledger", (HttpContext call, CancellationToken stop) =>
             CopyAsync(call, to => call.GetClient().CopyLedgerAsync(to, stop)))
             .Produces<Stream>(contentType: Bytes).WithSummary("Download the ledger as text.");
@@ -115,6 +113,23 @@ internal static class CoordinatorApi
         api.MapPost("/ledger/verification", (HttpContext call, CancellationToken _) =>
             ActAsync(call, "Verify the ledger", _ => LedgerCopies.VerifyAsync(call), verified => verified.Describe()))
             .WithSummary("Verify chain, signatures and rules of the ledger.");
+    }
+
+    private static async Task DownloadPassportAsync(string study, string? model, HttpContext call)
+    {
+        var found = await call.GetClient().GetStudyAsync(study, call.RequestAborted);
+        await ModelDownloads.RecordAsync(call, found);
+        await CopyAsync(call, to => call.GetClient().CopyPassportAsync(found.Study, model, to, call.RequestAborted));
+    }
+
+    private static async Task DownloadModelAsync(string sha256, HttpContext call)
+    {
+        var studies = (await call.GetClient().GetFederationAsync(call.RequestAborted)).Studies;
+        var having = studies.Where(study => study.Runs.Any(run => run.Model == sha256 || run.Scaling == sha256)).ToList();
+        if (having.Count == 0)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"No run has a model {sha256}.", "The study's status lists its models.");
+        await ModelDownloads.RecordAsync(call, having.Find(study => ModelDownloads.IsAllowed(call, study)) ?? having[0]);
+        await CopyAsync(call, to => call.GetClient().CopyModelAsync(sha256, to, call.RequestAborted));
     }
 
     private static Task CopyAsync(HttpContext call, Func<Stream, Task> copy)

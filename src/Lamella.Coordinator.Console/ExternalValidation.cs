@@ -27,6 +27,7 @@ internal static class ExternalValidation
     {
         var client = call.GetClient();
         var results = await call.RequestServices.GetRequiredService<FetchedResults>().RequireAsync(call, study);
+        ModelDownloads.Require(call, results.Study);
         var federation = await client.GetFederationAsync(CancellationToken.None);
         RequireMembers(request.Sites, ListMembers(federation));
         var folder = Path.Combine(results.Folder, results.FindPassport(request.Model) ?? throw new LamellaException(

@@ -35,7 +35,7 @@ internal sealed class FetchedResults : IDisposable
         try
         {
             var folder = CreatePath();
-            var (report, _) = await StudyDownload.FetchAsync(client, progress.Study, folder, CancellationToken.None);
+            var (report, _, _) = await StudyDownload.FetchAsync(client, progress.Study, folder, CancellationToken.None);
             if (progress.Study.Retired is { } notice)
                 return new FetchedStudy(progress.Study, folder, new ReportAnswers([], [notice])) { Summary = "" };
 
@@ -67,22 +67,46 @@ internal sealed class FetchedResults : IDisposable
     public async Task<IResult> OpenAsync(HttpContext call, string study, string name)
     {
         var (view, folder, _) = await RequireAsync(call, study);
-        var isArchive = name.EndsWith(Archive, StringComparison.Ordinal);
-        var path = name == "all" + Archive ? folder : Directory.EnumerateFileSystemEntries(folder, "*", SearchOption.AllDirectories)
-            .FirstOrDefault(found =>
-                Path.GetRelativePath(folder, found).Replace('\\', '/') == (isArchive ? name[..^Archive.Length] : name));
-        if (isArchive && Directory.Exists(path))
+        var files = Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(folder, file).Replace('\\', '/')).ToList();
+        if (name.EndsWith(Archive, StringComparison.Ordinal))
         {
-            var zip = File.Create(CreatePath(), 1 << 16, FileOptions.DeleteOnClose);
-            await ZipFile.CreateFromDirectoryAsync(path, zip, call.RequestAborted);
-            zip.Position = 0;
-            return Results.File(zip, "application/zip", $"{view.Name}-{name.Replace('/', '-')}");
+            var prefix = name == "all" + Archive ? "" : name[..^Archive.Length] + "/";
+            var packed = files.FindAll(file => file.StartsWith(prefix, StringComparison.Ordinal));
+            if (packed.Count == 0)
+                throw Problems.CreateNotFound();
+
+            // Others than the proposer get the results without the models.
+            if (!ModelDownloads.IsAllowed(call, view) && !ModelDownloads.HasModel(prefix))
+                packed.RemoveAll(ModelDownloads.HasModel);
+            if (packed.Exists(ModelDownloads.HasModel))
+                await ModelDownloads.RecordAsync(call, view);
+            return Results.File(await PackAsync(folder, prefix, packed), "application/zip", $"{view.Name}-{name.Replace('/', '-')}");
         }
 
-        return !File.Exists(path) ? throw Problems.CreateNotFound()
-            : Path.GetExtension(path) == ".html" ? DocumentResult.Read(path, StudyPage.AddressOf(view.Study))
-            : Results.File(path, "application/octet-stream", Path.GetFileName(path));
+        if (!files.Contains(name))
+            throw Problems.CreateNotFound();
+        if (ModelDownloads.HasModel(name))
+            await ModelDownloads.RecordAsync(call, view);
+        var path = Path.Combine(folder, name);
+        if (Path.GetExtension(path) == ".html")
+            return DocumentResult.Read(path, StudyPage.AddressOf(view.Study));
+        return Results.File(path, "application/octet-stream", Path.GetFileName(path));
     }
 
     public void Dispose() => turn.Dispose();
+
+    /// <param name="prefix">What the files' paths lose in the archive.</param>
+    private async Task<Stream> PackAsync(string folder, string prefix, List<string> files)
+    {
+        var packed = File.Create(CreatePath(), 1 << 16, FileOptions.DeleteOnClose);
+        await using (var zip = new ZipArchive(packed, ZipArchiveMode.Create, leaveOpen: true))
+        {
+            foreach (var file in files)
+                await zip.CreateEntryFromFileAsync(Path.Combine(folder, file), file[prefix.Length..]);
+        }
+
+        packed.Position = 0;
+        return packed;
+    }
 }

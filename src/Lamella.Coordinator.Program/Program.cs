@@ -1,5 +1,6 @@
 using System.CommandLine;
 
+Lamella.Storage.Disk.KeepNewFilesPrivate();
 return await CommandRunner.RunAsync(new RootCommand("Lamella's coordinator.")
 {
     CoordinatorVerb.Create(CoordinatorConsole.CreateVerb()),

@@ -13,7 +13,7 @@ internal sealed class ScratchSpace(FetchFolder folder, FileStream held) : IDispo
     {
         foreach (var inner in new[] { folder.FullName, folder.Wanted, folder.Fetched })
         {
-            DurableFile.CreatePrivateFolder(inner);
+            DurableFile.CreateFolder(inner);
             if (new DirectoryInfo(inner).LinkTarget is not null)
                 throw new IOException($"'{inner}' is a link.");
         }

@@ -59,6 +59,7 @@ internal static class PolicyReader
             CountsConfirmedSites = updates?["confirmedSites"]?.Flag is true,
             AllowsExactSums = updates?["exactSums"]?.Flag is true,
             MaxEpsilon = root["privacy"]?["epsilon"]?.Number,
+            Agreement = root["privacy"]?["agreement"]?.Text,
             Budget = root["privacy"]?["budget"]?.Number ?? defaults.Budget,
             SharesPatientCounts = root["tellCounts"]?.Flag is true,
             WorkFrom = TimeOf(root["hours"]?["from"]),

@@ -119,8 +119,8 @@ internal static class ProtocolReader
         if (study.Privacy is not null)
             return GuaranteeSettings.Apply(study);
 
-        // Only the guarantee counts outliers.
-        var analyses = study.Analyses! with { CountOutliers = null };
+        // Only the guarantee counts outliers and measures a scale.
+        var analyses = study.Analyses! with { CountOutliers = null, MeasureScale = null };
         var isIdle = analyses.Exact is true && !study.Plan.Recipe.PermitsExactTotals;
         return study with { Analyses = isIdle ? analyses with { Exact = null } : analyses };
     }

@@ -16,6 +16,7 @@ internal static class HospitalRoutes
             new RazorComponentResult<ColumnFields>(new { Table = table, AsksPatient = patient })).Allow(Kind.Everyone);
         staff.MapLive<RunningJobs>("/jobs/live");
         staff.MapPage<EgressPage>("/egress");
+        staff.MapGet("/egress.csv", EgressTable.DownloadAsync);
         staff.MapPage<RollCallPage>("/roll-call");
         app.MapPolicy();
         staff.MapPage<HealthPage>("/health");
@@ -35,7 +36,7 @@ internal static class HospitalRoutes
                 throw new LamellaException(ErrorCodes.UsageWrong, "The two ids differ. Nobody was excluded.",
                     "Type the id in both fields.").InField("again");
             await act.Client.WithdrawAsync(new Withdrawal(act["patient"], act.By, act["reason"]), CancellationToken.None);
-            return new Done("/patients", "The patient is excluded from the next round on, in every study and from the viewer's cases.");
+            return new Done("/patients", "The patient is excluded from every further update, in every study, and from the viewer's cases.");
         }).Allow(Steward).RequireSignature();
         app.MapAct<HealthPage>("/health/pause", "Set work to {state}", async act => new Done("/health",
             await act.Client.PauseAsync(new PauseRequest(act["state"] == "paused"), CancellationToken.None)
@@ -66,6 +67,6 @@ internal static class HospitalRoutes
                 "Do not change the site's folder. Ask the administrator to investigate: ./lamella site egress verify FOLDER")
             : new Done("/egress",
                 $"The log is valid and matches the ledger: {audit.Lines:N0} lines, {audit.Statements:N0} signed statements, "
-                + $"{Readable.Bytes(audit.UpdateBytes)} of updates.");
+                + $"{Readable.Bytes(audit.UpdateBytes)} of updates. {string.Join(' ', audit.Notes)}".TrimEnd());
     }
 }

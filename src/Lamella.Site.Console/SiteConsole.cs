@@ -44,7 +44,7 @@ internal static class SiteConsole
     /// <summary>Builds the console from a host of <see cref="ConsoleProgram.CreateBuilder"/>.</summary>
     public static WebApplication Build(WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<SavedForms>();
+        builder.Services.AddSingleton<SavedForms>().AddSingleton<ISessionListener, ViewerEntrance>();
         var app = builder.BuildConsole(typeof(SiteConsole).Assembly);
         app.MapQuestions();
         app.MapStudies();

@@ -1,8 +1,20 @@
 namespace Lamella.Site.Console;
 
-/// <summary>Records that a person enters the viewer, and sends them there with a ticket.</summary>
-internal static class ViewerEntrance
+/// <summary>Records that a person enters the viewer, sends them there with a ticket, and ends the visit with their session.</summary>
+internal sealed class ViewerEntrance(LocalClient site) : ISessionListener
 {
+    public async Task OnEndedAsync(string account)
+    {
+        try
+        {
+            await site.CloseVisitsAsync(account, CancellationToken.None);
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.NotRunning)
+        {
+            // No visit outlasts the site's process.
+        }
+    }
+
     /// <param name="what">The act for the log.</param>
     /// <param name="page">The viewer's page.</param>
     /// <param name="back">The console's page to return to.</param>

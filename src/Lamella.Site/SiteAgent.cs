@@ -17,6 +17,9 @@ internal sealed class SiteAgent
     private readonly WorkResults results;
     private readonly AttemptFollower attempts;
 
+    /// <summary>The number of exclusions that are entered, but not yet stored.</summary>
+    private int openExclusions;
+
     /// <summary>Opens and verifies the stored data. Call <see cref="Tick"/> to start work.</summary>
     public SiteAgent(SiteAgentDependencies setup)
     {
@@ -117,9 +120,10 @@ internal sealed class SiteAgent
         var statement = new TilesReviewed(setup.Site, Number: 0, Head, run, new TileCounts(0, 0, null, []));
         if (rules.GetBlockingReason(View, statement) is not { } refusal)
             return;
-        var allow = new NextStep("Change the site's policy.yaml; it must list tile-counts under metrics.")
+        var allow = new NextStep("The policy must list tile-counts under metrics, and record the consortium's agreement. To record it",
+            "site policy", "FOLDER --agreement TITLE")
         {
-            OnPage = "An administrator can allow them on the page Policy.",
+            OnPage = "They leave only if the page Policy allows them, and records the consortium's agreement.",
         };
         var approve = new NextStep("Approve the study again, with these counts", "site approve", "--help")
         {
@@ -148,6 +152,30 @@ internal sealed class SiteAgent
     /// <summary>Revokes the approval of a study. Its work stops before this method returns, even without a connection.</summary>
     public void Revoke(string study, string person, string reason) =>
         Answer((number, seen) => new ApprovalRevoked(setup.Site, number, seen, study, person, reason));
+
+    /// <summary>Holds back all that rests on patients, while the site looks for a patient who is to be excluded.</summary>
+    public void BeginExclusion() => openExclusions++;
+
+    /// <summary>Lets work go on after <see cref="BeginExclusion"/>.</summary>
+    /// <param name="isStored">Whether a patient was excluded. Work that began with her is then dropped.</param>
+    public void EndExclusion(bool isStored)
+    {
+        try
+        {
+            if (isStored)
+            {
+                training.Stop();
+                scoring.Stop();
+                results.WithdrawUpdates();
+            }
+        }
+        finally
+        {
+            openExclusions--;
+        }
+
+        Advance();
+    }
 
     /// <summary>Accepts entries from the coordinator.</summary>
     public void Receive(IReadOnlyList<LedgerEntry> entries)
@@ -240,8 +268,11 @@ internal sealed class SiteAgent
     /// <summary>Sends the first statement that is not in the ledger yet, unless it is being sent.</summary>
     public void SendNextStatement()
     {
-        if (StopReason is null && Unsent.Count > 0 && !attempts.IsObsolete(Unsent[0]))
-            setup.Connection.Send(Unsent[0]);
+        if (StopReason is not null || Unsent is not [var next, ..] || attempts.IsObsolete(next))
+            return;
+        if (openExclusions > 0 && next.Statement is UpdateSubmitted or ModelScored)
+            return;
+        setup.Connection.Send(next);
     }
 
     /// <summary>Appends a person's decision.</summary>
@@ -278,7 +309,8 @@ internal sealed class SiteAgent
             return;
         if (!copy.IsBehind)
             attempts.Respond();
-        var (now, mayBegin) = (setup.Now(), !IsPaused && !copy.IsBehind);
+        var now = setup.Now();
+        var mayBegin = !IsPaused && !copy.IsBehind && openExclusions == 0;
         if (training.ChooseNext(View, mayBegin, now) is { } next)
         {
             scoring.Stop();

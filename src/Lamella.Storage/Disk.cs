@@ -42,6 +42,15 @@ internal static class Disk
         _ => "Free some space. Sites and coordinators then continue by themselves; repeat any other command.",
     };
 
+    /// <summary>Lets only this user open what the process and its children create from now on, also through native libraries.</summary>
+    internal static void KeepNewFilesPrivate()
+    {
+        // The mask 077: nothing for the group, and nothing for others.
+        const int GroupAndOthers = 0b000_111_111;
+        if (!OperatingSystem.IsWindows())
+            _ = SetCreationMask(GroupAndOthers);
+    }
+
     /// <summary>Lets only the owner open an existing folder.</summary>
     /// <param name="role">What the folder is for, such as "output folder".</param>
     /// <param name="remedy">What to do if its permissions cannot be changed.</param>
@@ -74,16 +83,15 @@ internal static class Disk
         }
     }
 
-    /// <summary>Creates a folder and its missing parents durably.</summary>
-    /// <param name="isPrivate">Whether only their owner can open them.</param>
-    internal static void CreateFolder(string folder, bool isPrivate = false)
+    /// <summary>Creates a folder and its missing parents durably. Only their owner can open them.</summary>
+    internal static void CreateFolder(string folder)
     {
         if (Directory.Exists(folder))
             return;
         var parent = Path.GetDirectoryName(folder);
         if (parent is not null)
-            CreateFolder(parent, isPrivate);
-        if (isPrivate && !OperatingSystem.IsWindows())
+            CreateFolder(parent);
+        if (!OperatingSystem.IsWindows())
             Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         else
             Directory.CreateDirectory(folder);
@@ -139,6 +147,9 @@ internal static class Disk
     [DllImport("libc", EntryPoint = "open", SetLastError = true, CharSet = CharSet.Ansi, BestFitMapping = false,
         ThrowOnUnmappableChar = true)]
     private static extern int OpenFile([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
+
+    [DllImport("libc", EntryPoint = "umask")]
+    private static extern int SetCreationMask(int mask);
 
     [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static extern int FlushFile(int descriptor);

@@ -2,7 +2,8 @@ namespace Lamella.Storage;
 
 /// <summary>
 /// Writes files completely or not at all, even when the power fails: writes a temporary file, flushes it, renames it and flushes the
-/// folder. A full or read-only disk is reported as <see cref="ErrorCodes.DiskFull"/> and leaves the old file.
+/// folder. A full or read-only disk is reported as <see cref="ErrorCodes.DiskFull"/> and leaves the old file. Only their owner can open
+/// the files and folders that it creates.
 /// </summary>
 internal static class DurableFile
 {
@@ -12,12 +13,7 @@ internal static class DurableFile
     /// <summary>Replaces a file; overwrites a temporary file that a crash left.</summary>
     /// <param name="path">The file; missing folders are created. Only one writer at a time.</param>
     /// <param name="write">Writes the content.</param>
-    public static void Replace(string path, Action<Stream> write) => Replace(path, write, isPrivate: false);
-
-    /// <summary>Replaces a file that only its owner can read, from its first byte on.</summary>
-    /// <param name="path">The file; missing folders are created. Only one writer at a time.</param>
-    /// <param name="write">Writes the content.</param>
-    public static void ReplacePrivate(string path, Action<Stream> write) => Replace(path, write, isPrivate: true);
+    public static void Replace(string path, Action<Stream> write) => Replace(path, write, getPlace: null);
 
     /// <summary>Writes a file whose name is the SHA-256 of its content, and returns that.</summary>
     /// <param name="folder">Its folder, which is created if missing. Only one writer at a time.</param>
@@ -30,12 +26,12 @@ internal static class DurableFile
             using var hashed = new HashingStream(file);
             write(hashed);
             sha256 = hashed.Sha256;
-        }, isPrivate: false, () => Path.GetFullPath(Path.Combine(folder, sha256)));
+        }, () => Path.GetFullPath(Path.Combine(folder, sha256)));
         return sha256;
     }
 
     /// <param name="getPlace">Gets the file's path after it was written; null: <paramref name="path"/>.</param>
-    private static void Replace(string path, Action<Stream> write, bool isPrivate, Func<string>? getPlace = null)
+    private static void Replace(string path, Action<Stream> write, Func<string>? getPlace)
     {
         var full = Path.GetFullPath(path);
         var temporary = full + TemporaryExtension;
@@ -45,7 +41,7 @@ internal static class DurableFile
             {
                 Disk.CreateFolder(Path.GetDirectoryName(full)!);
                 File.Delete(temporary);
-                WriteFlushed(temporary, write, isPrivate);
+                WriteFlushed(temporary, write);
                 Disk.RenameDurably(temporary, getPlace?.Invoke() ?? full);
             });
         }
@@ -66,7 +62,7 @@ internal static class DurableFile
     /// <summary>Writes and flushes a file in a folder that <see cref="PlaceFolder"/> will rename when it is complete.</summary>
     /// <param name="path">The file; its folder exists.</param>
     /// <param name="write">Writes the content.</param>
-    public static void Write(string path, Action<Stream> write) => Disk.RunGuarded(path, () => WriteFlushed(path, write, isPrivate: false));
+    public static void Write(string path, Action<Stream> write) => Disk.RunGuarded(path, () => WriteFlushed(path, write));
 
     /// <summary>Writes a file that a power failure may damage, so its reader checks it.</summary>
     /// <param name="path">The file; missing folders are created.</param>
@@ -99,10 +95,6 @@ internal static class DurableFile
     /// <summary>Creates a folder and its parents if they do not exist.</summary>
     public static void CreateFolder(string path) => Disk.RunGuarded(path, () => Disk.CreateFolder(Path.GetFullPath(path)));
 
-    /// <summary>Creates a folder and its missing parents, which only their owner can open; existing ones stay as they are.</summary>
-    public static void CreatePrivateFolder(string path) =>
-        Disk.RunGuarded(path, () => Disk.CreateFolder(Path.GetFullPath(path), isPrivate: true));
-
     /// <summary>Renames a folder of flushed files.</summary>
     /// <param name="temporary">The complete folder.</param>
     /// <param name="place">Its new name, on the same disk; must not exist.</param>
@@ -125,7 +117,7 @@ internal static class DurableFile
         Disk.FlushFolder(above);
     });
 
-    private static void WriteFlushed(string path, Action<Stream> write, bool isPrivate)
+    private static void WriteFlushed(string path, Action<Stream> write)
     {
         var options = new FileStreamOptions
         {
@@ -134,7 +126,7 @@ internal static class DurableFile
             Share = FileShare.None,
             BufferSize = 1 << 16,
         };
-        if (isPrivate && !OperatingSystem.IsWindows())
+        if (!OperatingSystem.IsWindows())
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         using var file = new FileStream(path, options);
         write(file);

@@ -79,7 +79,7 @@ internal sealed class BlindReviews(ViewerWorkers workers, IViewerSource source)
     private async Task DrawAsync(ViewerWork work, Action<JobProgress> progress)
     {
         var place = work.Review;
-        DurableFile.CreatePrivateFolder(place);
+        DurableFile.CreateFolder(place);
         try
         {
             var job = await source.CreateTilesJobAsync(work.Study) with { Scratch = work.Job.Scratch };

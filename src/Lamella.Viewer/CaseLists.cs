@@ -25,7 +25,7 @@ internal sealed class CaseLists(ViewerWorkers workers)
                 return file;
             work.DeleteOutdatedLists();
             var list = await workers.AskAsync(work, question, CancellationToken.None, progress);
-            DurableFile.ReplacePrivate(file, stream => JsonSerializer.Serialize(stream, list));
+            DurableFile.Replace(file, stream => JsonSerializer.Serialize(stream, list));
             return file;
         });
     }

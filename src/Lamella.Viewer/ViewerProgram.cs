@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.Extensions.Logging;
 
 namespace Lamella.Viewer;
@@ -43,6 +44,8 @@ internal static class ViewerProgram
         var builder = WebProgram.CreateBuilder(address, socket, $"./lamella site run {ShellWord.Quote(site)}",
             Path.Combine(socket.Folder, "state"), Session);
         builder.Services.AddSingleton(socket).AddSingleton(_ => WorkerSandbox.Detect()).AddSingleton<IViewerSource, SiteViewerSource>();
+        builder.Services.Configure<CookieAuthenticationOptions>(CookieAuthenticationDefaults.AuthenticationScheme,
+            cookies => cookies.Events.OnValidatePrincipal = ViewerRoutes.RequireOpenVisitAsync);
         AddWorkers(builder.Services, site);
         return builder;
     }

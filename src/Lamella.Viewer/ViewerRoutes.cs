@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
 
 namespace Lamella.Viewer;
 
@@ -10,7 +11,7 @@ internal static class ViewerRoutes
 {
     public const string Jpeg = "image/jpeg";
 
-    private const string ConsoleClaim = "console";
+    private const string ConsoleClaim = "console", TicketClaim = "ticket";
 
     /// <summary>Maximum number of coordinates in a region's outline.</summary>
     private const int MaxOutline = 4000;
@@ -23,6 +24,15 @@ internal static class ViewerRoutes
         app.MapGroup("/studies/{study}").Allow(ViewerVisit.Steward).MapRoster();
         app.MapGet("/stores/{store}/report", ShowSlideReportAsync).Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
         app.MapPathology();
+    }
+
+    /// <summary>Ends a session whose person has signed out of the console, or has lost a role there.</summary>
+    public static async Task RequireOpenVisitAsync(CookieValidatePrincipalContext context)
+    {
+        var call = context.HttpContext;
+        var ticket = context.Principal!.FindFirstValue(TicketClaim) ?? "";
+        if (!await call.RequestServices.GetRequiredService<LocalClient>().IsVisitOpenAsync(ticket, call.RequestAborted))
+            context.RejectPrincipal();
     }
 
     /// <summary>Maps the pages that need only an <see cref="IViewerSource"/>.</summary>
@@ -90,7 +100,7 @@ internal static class ViewerRoutes
     {
         var visit = await site.RedeemTicketAsync(ticket, call.RequestAborted);
         await call.SignInAsync(Visit.CreatePrincipal(visit.Account, visit.Name, visit.Roles,
-            new Claim(ConsoleClaim, visit.Console.AbsoluteUri)));
+            new Claim(ConsoleClaim, visit.Console.AbsoluteUri), new Claim(TicketClaim, ticket)));
         return Results.LocalRedirect(visit.Page);
     }
 

@@ -238,7 +238,7 @@ public sealed class HospitalTests : ConsoleTests
     public async Task A_refused_policy_keeps_its_text_and_changes_nothing()
     {
         var manager = await (await StartAsync(SiteConsole.Kind)).EnterAsync("administrator");
-        var (open, strict) = (File.ReadAllText(Site.Policy), DefaultPolicy.CreateText("*"));
+        var (open, strict) = (File.ReadAllText(Site.Policy), OpenPolicy.Agreed);
         var stale = await manager.ReadFormAsync("/policy", "/policy");
 
         var (_, invalid) = await manager.SendAsync("/policy", "/policy", ("policy", open + "colour: </textarea>\n"));

@@ -318,7 +318,7 @@ public sealed partial class JourneyTests : Journey
         await Birch.ClickAsync("What left");
         await Birch.ClickAsync("Compare the whole log");
         await Birch.SeeAsync("The log is valid");
-        await Birch.ClickAsync("The latest messages");
+        await Birch.ClickAsync("All messages");
         await Birch.SeeAsync(", L-BFGS");
         await Birch.InspectAsync("egress");
         await Birch.ClickAsync("Health");

@@ -34,6 +34,8 @@ public sealed class PolicyFormTests
         "approval":{"names":["*"],"accounts":["*"]},"updates":{"minBatch":8}}
         """;
 
+    private static readonly PolicyChoice[] Choices = [.. PolicyChoice.All, PolicyChoice.Budget, PolicyChoice.Agreement];
+
     public static TheoryData<string> Policies => [DefaultPolicy.CreateText("*"), Blocks, Blocks.ReplaceLineEndings("\r\n"), Json];
 
     [Theory]
@@ -52,15 +54,17 @@ public sealed class PolicyFormTests
             MaxEpsilon = 2.5,
             Budget = 8,
             RetentionDays = 90,
+            Agreement = "Agreement of 1 March: \"lung\"",
             WorkFrom = new TimeOnly(18, 0),
             WorkUntil = new TimeOnly(6, 30),
         };
         var cleared = wanted with { Metrics = [], MaxEpsilon = null, RetentionDays = null, WorkFrom = null, WorkUntil = null };
+        cleared = cleared with { Agreement = null };
 
-        var changed = PolicyForm.Apply(text, Fill(wanted));
-        var changedAgain = PolicyForm.Apply(changed, Fill(cleared));
+        var changed = Apply(text, Fill(wanted));
+        var changedAgain = Apply(changed, Fill(cleared));
 
-        Assert.Equal(text, PolicyForm.Apply(text, Fill(before)));
+        Assert.Equal(text, Apply(text, Fill(before)));
         Assert.Equal(JsonSerializer.Serialize(wanted), JsonSerializer.Serialize(Parse(changed)));
         Assert.Equal(JsonSerializer.Serialize(cleared), JsonSerializer.Serialize(Parse(changedAgain)));
         Assert.All(Regex.Matches(text, "# [^\r\n]*"), comment => Assert.Contains(comment.Value, changedAgain));
@@ -70,13 +74,16 @@ public sealed class PolicyFormTests
     [InlineData("retention", "0", "Days until")]
     [InlineData("retention", "1\nconfinement: optional", "Days until")]
     [InlineData("privacy.epsilon", "2,5", "Highest epsilon")]
+    [InlineData("privacy.agreement", "false", "Title and date")]
+    [InlineData("privacy.agreement", "none yet", "Title and date")]
+    [InlineData("privacy.budget", "", "Privacy budget")]
     [InlineData("hours", "18:00", "Hours in which")]
     public void An_invalid_choice_is_refused_by_the_label_of_its_field(string key, string typed, string label)
     {
         var fields = Fill(DefaultPolicy.Starting).ToDictionary();
         fields[key] = typed;
 
-        var fault = Assert.Throws<LamellaException>(() => PolicyForm.Apply(DefaultPolicy.CreateText("*"), new FormCollection(fields)));
+        var fault = Assert.Throws<LamellaException>(() => Apply(DefaultPolicy.CreateText("*"), new FormCollection(fields)));
 
         Assert.Matches($"{label}.* is invalid", fault.Fault);
     }
@@ -89,7 +96,9 @@ public sealed class PolicyFormTests
     }
 
     internal static FormCollection Fill(SitePolicy policy) =>
-        new(PolicyChoice.All.ToDictionary(choice => choice.Key, choice => choice.Show(policy)));
+        new(Choices.ToDictionary(choice => choice.Key, choice => choice.Show(policy)));
+
+    private static string Apply(string text, IFormCollection sent) => PolicyForm.Apply(text, sent, Choices);
 
     private static SitePolicy Parse(string text) => PolicyReader.ParseOrThrow(text, "the policy");
 }

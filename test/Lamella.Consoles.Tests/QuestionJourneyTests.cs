@@ -226,6 +226,8 @@ public sealed partial class QuestionJourneyTests : Journey
         await Operator.InspectAsync("answers");
         await Operator.ClickAsync("Draft the study");
         await Operator.SeeAsync("Training: alder, birch, cedar, elm.");
+        await Operator.InspectAsync("draft-private");
+        await Operator.ClickAsync("Choose the agreement");
         await Operator.ClickAsync("Change the choices");
         await Operator.InspectAsync("draft");
         await Operator.ChooseAsync("Network on the slides", "none: one regression only");

@@ -225,10 +225,10 @@ public sealed class QuestionTests : ConsoleTests
         await ReadAnswerAsync("first");
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
 
-        var usual = await researcher.ReadAsync($"{Draft}&epsilon=3&protection=masks");
+        var usual = await researcher.ReadAsync($"{Draft}&epsilon=3&protection=agreement");
         Assert.Contains("Choose differential privacy", usual);
-        Assert.Contains("too few for differential privacy", usual);
-        await researcher.SendAsync($"{Draft}&protection=guarantee", Proposal);
+        Assert.Contains("are few for differential privacy", usual);
+        await researcher.SendAsync(Draft, Proposal);
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
 
         var check = await Terminal.DoAsync("site", "check", Site.FullName, "chosen", "--cohort", "all");
@@ -236,8 +236,8 @@ public sealed class QuestionTests : ConsoleTests
         var summary = await Terminal.DoAsync("site", "approve", Site.FullName, "chosen", "--cohort", "all", "--by", "test",
             "--role", "steward", "--yes", "--dossier", review.Split('\n')[0]);
         Assert.Contains("policy: allows this study", check);
-        Assert.Contains("The study has epsilon 5", summary);
-        Assert.All(["too few for differential privacy", "Secure aggregation", "adds all the noise itself"],
+        Assert.Contains("The study has epsilon 8", summary);
+        Assert.All(["are few for differential privacy", "The consortium's agreement", "adds all the noise itself"],
             words => Assert.Contains(words, summary));
         Assert.DoesNotMatch("fit on others|trial split|cross-validation|exact", check + summary);
     }
@@ -251,7 +251,7 @@ public sealed class QuestionTests : ConsoleTests
         await AnswerAsync("first");
         await ReadAnswerAsync("first");
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
-        await researcher.SendAsync("/questions/first/draft?study=chosen&predictor=age", "/questions/first/proposal");
+        await researcher.SendAsync("/questions/first/draft?study=chosen&predictor=age&chosen=agreement", "/questions/first/proposal");
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
         var chosen = Coordinator.State.Studies.Values.Single(study => study.Protocol.Study == "chosen");
         var options = new ConsoleOptions(Site.FullName, Terminal.ChooseAddress());
@@ -289,11 +289,15 @@ public sealed class QuestionTests : ConsoleTests
         await person.ClickAsync("Continue");
         await person.Page.GotoAsync($"{new Uri(new Uri(person.Page.Url), "/questions/first/draft")}");
 
-        await person.ClickAsync("Choose differential privacy");
         await person.SeeAsync("is tested without her own outcome");
         await person.InspectAsync("draft-guarantee");
-        await person.ClickAsync("Choose secure aggregation");
+        await person.ClickAsync("Choose the agreement");
         await person.SeeAsync("Cross-validation in 5 folds");
+        await person.ClickAsync("Change the choices");
+        await person.ClickAsync("Apply the choices");
+        await person.SeeAsync("Cross-validation in 5 folds");
+        await person.ClickAsync("Choose differential privacy");
+        await person.SeeAsync("is tested without her own outcome");
 
         Assert.Empty(await person.LeaveAsync());
     }

@@ -35,7 +35,7 @@ public sealed partial class CurrentExampleTests
     {
         var sample = ProtocolReader.ReadOrThrow(Locate("samples/pcam-slides.yaml"), ["training.batch=16"]);
 
-        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, sample));
+        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Agreed, sample));
     }
 
     private static void AssertIsDraft(StudyProtocol example)
@@ -60,7 +60,7 @@ public sealed partial class CurrentExampleTests
             },
         };
         Assert.Equal(Encoding.UTF8.GetString(ProtocolEncoding.Encode(expected)), Encoding.UTF8.GetString(ProtocolEncoding.Encode(example)));
-        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, example));
+        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Agreed, example));
     }
 
     private static StudyProtocol DraftLike(StudyProtocol example)

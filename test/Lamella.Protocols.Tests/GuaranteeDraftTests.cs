@@ -11,7 +11,7 @@ public sealed class GuaranteeDraftTests
     public void The_option_drafts_what_the_line_of_a_usual_draft_gives_and_names_no_other_model(string outcome, int features)
     {
         var options = Choose(outcome) with { BagDimension = features };
-        var draft = Draft(options with { Epsilon = 5 }, small: 60);
+        var draft = Draft(options with { Epsilon = 8 }, small: 60);
         var switchedOn = Draft(options, small: 60).Protocol.Replace("# privacy:", "privacy:");
 
         Assert.Equal(ProtocolEncoding.EncodeText(Read(switchedOn)), ProtocolEncoding.EncodeText(Read(draft.Protocol)));

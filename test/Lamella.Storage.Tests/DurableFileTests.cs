@@ -18,14 +18,14 @@ public class DurableFileTests : FolderTests
     {
         const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         File.WriteAllText(PathOf("file.part"), "left by a crash");
-        DurableFile.ReplacePrivate(PathOf("file"), stream =>
+        DurableFile.Replace(PathOf("file"), stream =>
         {
             stream.Write("secret"u8);
             stream.Flush();
             AssertMode(Owner, PathOf("file.part"));
         });
         AssertMode(Owner, PathOf("file"));
-        DurableFile.CreatePrivateFolder(PathOf("a", "b"));
+        DurableFile.CreateFolder(PathOf("a", "b"));
         AssertMode(Owner | UnixFileMode.UserExecute, PathOf("a"));
         AssertMode(Owner | UnixFileMode.UserExecute, PathOf("a", "b"));
 

@@ -9,7 +9,8 @@ internal sealed class MadeUpPrivateStudy
 
     /// <param name="task">One of <see cref="Tasks"/>.</param>
     /// <param name="hospitals">Those that train. One more only tests.</param>
-    public MadeUpPrivateStudy(string task, ulong seed, int hospitals = 4, double epsilon = 5)
+    /// <param name="declared">The dictionary's typical time, or its spread of a number, over the true one.</param>
+    public MadeUpPrivateStudy(string task, ulong seed, int hospitals = 4, double epsilon = 5, double declared = 1)
     {
         random = new RandomStream(seed, task, "patients", 0);
         var sample = SampleStudy.Of("private", Enumerable.Range(0, hospitals).Select(number => new SiteId($"h{number}")));
@@ -17,7 +18,7 @@ internal sealed class MadeUpPrivateStudy
         {
             Sites = sample.Sites.Add(new SiteSpec(new SiteId("external"), SiteRole.External)),
             Dictionary = [.. sample.Dictionary.Remove(SampleStudy.Outcome).SelectMany(x => new[] { x, x with { Name = "y" } })
-                .Select(v => v with { Typical = 1, Spread = 1.5 })],
+                .Select(v => v with { Typical = 1, Spread = 1.5 }).Select(v => v.Name == "y" ? Misjudge(v, task, declared) : v)],
             Inputs = sample.Inputs with { Bags = new BagInput { Dimension = Features } },
             Task = task switch
             {
@@ -27,7 +28,12 @@ internal sealed class MadeUpPrivateStudy
                 _ => sample.Task,
             },
             Split = new CrossValidation(),
-            Analyses = new AnalysesSpec { Version = 2, CountOutliers = task == "number" ? true : null },
+            Analyses = new AnalysesSpec
+            {
+                Version = 2,
+                CountOutliers = task == "number" ? true : null,
+                MeasureScale = task is "number" or "survival" ? true : null,
+            },
             Privacy = new PrivacySpec { Epsilon = epsilon },
         });
     }
@@ -73,6 +79,9 @@ internal sealed class MadeUpPrivateStudy
 
         return Protocol.Plan.Methods[0].Tally!.ReadFigures(new StudyTally(totals, sites.Length, [new(sites[0], 0)]), group);
     }
+
+    private static Variable Misjudge(Variable outcome, string task, double factor) =>
+        task == "survival" ? outcome with { Typical = factor } : outcome with { Spread = factor * outcome.Spread };
 
     private FitPatient DrawPatient()
     {

@@ -63,8 +63,16 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
         var joined = await lamella.RunAsync(["site", "join", hospital], invitation);
         var words = joined.Split('\n').First(line => line.StartsWith("  ", StringComparison.Ordinal));
         await lamella.RunAsync(["coordinator", "admit", Hub, hospital, .. words.Trim().Split(' ')]);
+        await RecordAgreementAsync(hospital);
         await lamella.StartAsync(["site", "run", hospital], "Connected to the coordinator");
         await AwaitAsync(hospital, "site.sock");
+    }
+
+    /// <summary>The release that is timed beside this one needs no agreement, and has no option for it.</summary>
+    private async Task RecordAgreementAsync(string hospital)
+    {
+        if ((await lamella.RunAsync(["site", "policy", "--help"])).Contains("--agreement"))
+            await lamella.RunAsync(["site", "policy", hospital, "--agreement", "Made-up agreement"]);
     }
 
     /// <summary>Waits until a service takes commands.</summary>

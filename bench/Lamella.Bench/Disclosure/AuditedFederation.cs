@@ -22,7 +22,7 @@ internal sealed class AuditedFederation(string folder, string data, RunningCoord
 
     public static Task<string> TypeAsync(params string[] words) => DemoTerminal.DoAsync(CancellationToken.None, words);
 
-    /// <summary>Starts a site with the starting policy, except that its worker needs no sandbox.</summary>
+    /// <summary>Starts a site with the starting policy and an agreement, except that its worker needs no sandbox.</summary>
     public async Task AddSiteAsync(string name)
     {
         var id = new SiteId(name);
@@ -31,6 +31,7 @@ internal sealed class AuditedFederation(string folder, string data, RunningCoord
         await File.WriteAllTextAsync(code, coordinator.Invite(id).Code);
         var joined = await TypeAsync("site", "join", site.FullName, "--code-file", code);
         await coordinator.AdmitAsync(id, Regex.Match(joined, "(?m)^  [a-z]+( [a-z]+){5}$").Value.Trim());
+        await TypeAsync("site", "policy", site.FullName, "--agreement", "Made-up agreement");
         await File.WriteAllTextAsync(site.Policy, (await File.ReadAllTextAsync(site.Policy)).Replace("required", "optional"));
         sites[name] = await InProcessSiteHost.StartAsync(site, data);
     }

@@ -15,15 +15,16 @@ internal sealed class CoverageBenchmark : IBenchmark
     private static IEnumerable<(PatientGroup Group, Estimate Figure, double Truth, double Exact)> TryStudy(string task, int seed)
     {
         var random = new RandomStream((ulong)seed, task, "shape", 0);
-        var study = new MadeUpPrivateStudy(task, (ulong)seed, hospitals: 2 + random.NextInt(6)) { Strength = 0.75 * random.NextInt(5) };
-        var training = study.Draw(200 + random.NextInt(800));
+        var study = new MadeUpPrivateStudy(task, (ulong)seed, hospitals: 2 + random.NextInt(6), PrivacySpec.UsualEpsilon,
+            declared: Math.Pow(2, random.NextInt(3) - 1))
+        { Strength = 0.75 * random.NextInt(5) };
+        var training = study.Draw(60 + random.NextInt(600));
         var state = new PrivateFit(study.Method).Try(training, (ulong)seed);
         var truth = PrivateTrial.Test(study.Method, state, study.Draw(Population, isHeldOut: true))!.Value;
         foreach (var patients in new[] { training, study.Draw(60 + random.NextInt(300), isHeldOut: true) })
         {
             var report = study.Report(state, patients);
-            if (report.Overall is { } figure)
-                yield return (report.Group, figure, truth, PrivateTrial.Test(study.Method, state, patients)!.Value);
+            yield return (report.Group, report.Overall!, truth, PrivateTrial.Test(study.Method, state, patients)!.Value);
         }
     }
 

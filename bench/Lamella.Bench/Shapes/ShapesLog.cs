@@ -11,6 +11,7 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<SlideClaim> slideClaims = [];
     private readonly List<FigureError> errors = [];
     private readonly List<ExactError> exactErrors = [];
+    private readonly List<PrivateCoverage> intervals = [];
     private readonly WarningRates warnings = new();
 
     public static string DescribeCoverage(IReadOnlyList<StudyShape> shapes)
@@ -33,6 +34,7 @@ internal sealed class ShapesLog(TextWriter output)
             errors.AddRange(FigureError.Read(trail));
             exactErrors.AddRange(ExactRule.Measure(trail));
             warnings.Add(trail);
+            intervals.AddRange(PrivateCoverage.Read(trail));
         }
 
         var nullAnswers = NullAnswer.Read(trail).ToList();
@@ -62,6 +64,8 @@ internal sealed class ShapesLog(TextWriter output)
         foreach (var claim in answers.GroupBy(answer => answer.Claim))
             output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
         output.WriteLine($"False warnings of the inventory: {warned.Count} of {shapes.Count} {string.Join(' ', warned)}");
+        foreach (var missed in intervals.Where(interval => !interval.IsCovered))
+            output.WriteLine($"Seed {missed.Shape.Seed}: {missed.Low:0.000} to {missed.High:0.000} misses {missed.Truth:0.000}.");
         var ofWarnings = warnings.Summarise().ToList();
         foreach (var (row, seeds) in ofWarnings)
             output.WriteLine($"{row.Name}: {row.Value} {row.Unit} {string.Join(' ', seeds)}");
@@ -86,6 +90,7 @@ internal sealed class ShapesLog(TextWriter output)
             .. ofWarnings.Select(count => count.Row),
             .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
+            .. PrivateCoverage.Summarise(intervals),
             .. ErrorPercentiles.Summarise(ShapesCommand.Name, exactErrors),
             BenchmarkRow.Plain("shapes/median time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
             BenchmarkRow.Plain("shapes/total processor time", processorSeconds, "s"),

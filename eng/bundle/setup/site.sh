@@ -9,6 +9,7 @@ addresses_pattern='^$|@'
 offer "code-file FILE" "A file with the join code."
 offer "proxy URL" "The hospital's proxy for the connection to the coordinator, as http://HOST:PORT."
 offer "data FOLDER" "The folder of tables and slides that the console offers."
+offer "agreement TEXT" "The title and date of the consortium's signed agreement, which admits studies without differential privacy."
 offer "steward ADDRESSES" "Who gets an e-mail when a question or a study waits."
 offer "pathologist ADDRESSES" "Who gets one when a tissue review waits."
 offer "administrator ADDRESSES" "Who gets one when the site has stopped."
@@ -31,6 +32,7 @@ set_up() {
     join
   fi
   choose_data
+  record_agreement
   start_service "$service" has_status "$folder"
   name_contacts
   set_up_console "$(hostname -f 2>/dev/null || uname -n)" console:7481 viewer:7482
@@ -84,6 +86,21 @@ choose_data() {
   require_readable "$data"
   others=$(sed -nE 's/^OPTIONS=//p' "$file" 2>/dev/null | sed -E 's/ *--data \S+//') || true
   write_private "$file" <<<"OPTIONS=--data $data${others:+ $others}"
+}
+
+record_agreement() {
+  if is_open agreement; then
+    heading "The protection of patients"
+    echo "This hospital admits only studies with differential privacy, unless the consortium has signed an agreement."
+    echo "Under one, a member who holds a patient's slides can usually read her outcome. Only the contract forbids it."
+    echo "The data steward decides this, and can also record it later in the console."
+    ask agreement "The agreement's title and date" none
+  fi
+  if is_given agreement; then
+    [[ ! ${given[agreement],,} =~ ^(none|no|n)$ ]] || given[agreement]=
+    lamella site policy "$folder" --agreement "${given[agreement]}" | grep 'differential privacy: '
+  fi
+  settle agreement
 }
 
 require_readable() {

@@ -10,6 +10,9 @@ namespace Lamella.Cli;
 /// </summary>
 internal sealed class DemoFederation : IAsyncDisposable
 {
+    /// <summary>What the made-up hospitals record, so that the demo shows all models and analyses.</summary>
+    public const string Agreement = "Made-up agreement of the demo";
+
     /// <summary>Name of each hospital's cohort.</summary>
     private const string Cohort = "all";
 
@@ -34,6 +37,8 @@ internal sealed class DemoFederation : IAsyncDisposable
             await federation.StartCoordinatorAsync(cancellation);
             foreach (var site in protocol.Sites)
                 await federation.JoinAsync(site.Id, cancellation);
+            terminal.Show("Each hospital has recorded the consortium's agreement, so this study has no differential privacy. "
+                + "Without one, a hospital refuses such a study.");
             await Parallel.ForEachAsync(protocol.Sites.Select(site => site.Id), cancellation, federation.StartSiteAsync);
             return federation;
         }
@@ -165,6 +170,7 @@ internal sealed class DemoFederation : IAsyncDisposable
                     (await File.ReadAllTextAsync(place.Policy, cancellation)).Replace("confinement: required", "confinement: optional"));
         }
 
+        await DemoTerminal.DoAsync(cancellation, "site", "policy", place.FullName, "--agreement", Agreement);
         using var client = CoordinatorVerb.CreateClient(CoordinatorPlace);
         if (!(await client.GetAsync<FederationView>("status", cancellation)).Waiting.Contains(site.Value))
             return;

@@ -57,7 +57,7 @@ internal sealed class DemoFolder
         if (!isBegun)
             DurableFile.ReplaceText(folder.Protocol, text);
         Directory.CreateDirectory(folder.Logs);
-        DurableFile.ReplaceText(folder.Policy, DefaultPolicy.CreateText("127.0.0.1:*"));
+        DurableFile.ReplaceText(folder.Policy, DefaultPolicy.CreateText("127.0.0.1:*", DemoFederation.Agreement));
         return folder;
     }
 

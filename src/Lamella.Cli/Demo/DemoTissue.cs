@@ -48,7 +48,7 @@ internal sealed class DemoTissue(DemoFolder folder, DemoFederation federation, S
         var site = federation.PlaceOf(new SiteId(hospital.Id));
         var place = Path.Combine(folder.Hosts, $"tiles-{hospital.Id}");
         DurableFile.Delete(place);
-        DurableFile.CreatePrivateFolder(place);
+        DurableFile.CreateFolder(place);
         var job = await new StudyTiles(results, Data: null, Site: null, site).CreateJobAsync(place, cancellation);
         job = job with
         {

@@ -123,7 +123,7 @@ internal sealed class PilotFolder : IDisposable
         if (File.Exists(FullName) || (Directory.Exists(FullName) && Directory.EnumerateFileSystemEntries(FullName).Any()))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{FullName}' contains other files.", "Choose a new folder with --out.");
 
-        DurableFile.CreatePrivateFolder(FullName);
+        DurableFile.CreateFolder(FullName);
         Disk.MakePrivate(FullName, "output folder", "It will contain patients' data. Name a new folder, which then belongs to you: "
             + $"--out {ShellWord.Quote(PathOf("pilot"))}");
         Save(new PilotRecord());

@@ -89,7 +89,7 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     private void Show(Inventory inventory)
     {
         inventory = inventory with { Doubts = inventory.Doubts.RemoveAll(doubt => doubt.Check is not null) };
-        DurableFile.CreatePrivateFolder(extracted);
+        DurableFile.CreateFolder(extracted);
         var file = Path.Combine(extracted, Inventory.FileName);
         inventory.Write(file);
         if (Terminal is not null)
@@ -130,7 +130,7 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
 
         var folder = Path.Combine(extracted, "slides");
         DurableFile.Delete(folder);
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         File.Copy(slides, Path.Combine(folder, Path.GetFileName(slides)));
         return folder;
     }

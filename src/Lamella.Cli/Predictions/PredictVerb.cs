@@ -39,7 +39,7 @@ internal sealed class PredictVerb
         if (slides is not null)
             inventory = inventory with { Files = [.. inventory.Files, .. slides.Files.Where(file => !file.IsUsed)] };
         var file = Path.Combine(job.Output, CaseBookFolder.ExtractedName, Inventory.FileName);
-        DurableFile.CreatePrivateFolder(Path.GetDirectoryName(file)!);
+        DurableFile.CreateFolder(Path.GetDirectoryName(file)!);
         inventory.Write(file);
 
         // That of slides was shown before their extraction, and the summary names those who then got no result.

@@ -67,7 +67,7 @@ internal sealed class ValidationFolder
         if (earlier is null && (File.Exists(path) || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any())))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{path}' contains other files.", "Choose a new folder with --out.");
 
-        DurableFile.CreatePrivateFolder(path);
+        DurableFile.CreateFolder(path);
         var folder = new ValidationFolder(path);
         folder.Save(request.Recall(earlier?.Request));
         return folder;

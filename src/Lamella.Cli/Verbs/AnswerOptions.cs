@@ -11,6 +11,12 @@ internal sealed class AnswerOptions
     private readonly Option<string[]> without = CreateList("--without", "hospitals to leave out");
     private readonly Option<string[]> predictors = CreateList("--predictors", "the variables to predict from");
     private readonly Option<string[]> terms = CreateList("--adjust-for", "the variables to adjust for");
+    private readonly Option<bool> agreement = new("--agreement")
+    {
+        Description = "With --answers: draft all models and analyses, without differential privacy. Every hospital must have recorded "
+            + "the consortium's agreement.",
+    };
+
     private readonly Option<double?> epsilon;
     private readonly (Option<string> Output, Option<string[]> External, Option<string> Head, Option<bool> Force) shared;
 
@@ -20,7 +26,7 @@ internal sealed class AnswerOptions
     {
         this.epsilon = epsilon;
         (at.Required, shared) = (false, (output, external, head, force));
-        List<Option> ofAnswers = [question, at, without, predictors, terms];
+        List<Option> ofAnswers = [question, at, without, predictors, terms, agreement];
         var ofTables = command.Options.Except([output, external, head, epsilon, force]).ToList();
         ofAnswers.ForEach(command.Add);
         command.Validators.Add(result =>
@@ -56,10 +62,14 @@ internal sealed class AnswerOptions
             AdjustFor = Read(terms),
             Head = parsed.GetValue(shared.Head),
             Epsilon = parsed.GetValue(epsilon),
+            Agreement = parsed.GetValue(agreement),
         }, cancellation);
         var output = parsed.InvocationConfiguration.Output;
         var forecast = ProtectionForecast.Of(new Feasibility(asked, Read(without) ?? []), draft.Read());
-        var notes = draft.Notes.Concat(forecast?.ListLines() ?? []).Select(note => ("Note", note.TrimStart()));
+        List<string> lines = [.. draft.Notes, .. forecast?.ListLines() ?? []];
+        if (!parsed.GetValue(agreement))
+            lines.Add($"--agreement drafts all models and analyses without differential privacy. {PrivacyLimits.AgreementNeeded}");
+        var notes = lines.Select(note => ("Note", note.TrimStart()));
         if (file is null)
         {
             output.Write(draft.Protocol);

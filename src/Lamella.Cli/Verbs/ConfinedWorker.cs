@@ -41,7 +41,7 @@ internal static class ConfinedWorker
     public static Task<ModelApplied> ApplyAsync(ExplainJob job, string? policy, bool isUnconfined, CancellationToken cancellation)
     {
         CaseBook.RequireFolder(job.Output);
-        DurableFile.CreatePrivateFolder(job.Output);
+        DurableFile.CreateFolder(job.Output);
         return FetcherProcess.RunAsync(policy, job with { Slides = job.Cases > 0 ? SlideFolders.Find(job) : [] },
             (asked, stop) => RunAsync(asked, result => result.Applied, "patients", isUnconfined, stop), cancellation);
     }

@@ -9,11 +9,14 @@ internal static class PolicyFindingsWriter
         TextWriter output)
     {
         var refusals = found.Refusals;
-        var name = policyFile is null or DefaultPolicy.Name ? "the starting policy" : $"the policy {policyFile}";
+        var isStarting = policyFile is null or DefaultPolicy.Name;
+        var name = isStarting ? "the starting policy" : $"the policy {policyFile}";
         output.WriteLine(refusals.Count > 0 ? $"{(found.IsBinding ? "REFUSED" : "WARNING")}: hospitals under {name} cannot run this study."
             : sites.Count == 0 ? $"Hospitals under {name} allow this protocol. To check their patients too, add --data FOLDER."
             : sites.Any(s => s.Fault is not null) ? $"Hospitals under {name} allow this protocol, but its data have errors."
             : $"Hospitals under {name} can run this study.");
+        if (isStarting && PrivacyLimits.NeedsAgreement(protocol))
+            output.WriteLine($"  {PrivacyLimits.AgreementNeeded} This check assumes that.");
         foreach (var refusal in refusals)
             output.WriteLine($"  {refusal.Reason}\n    {refusal.Remedy}");
         if (found.LeavesNoTraining)

@@ -44,7 +44,7 @@ internal static class ReviewTilesVerb
                 Patients = parsed.GetValue(patients),
                 TilesPerPatient = parsed.GetValue(tiles),
             };
-            DurableFile.CreatePrivateFolder(job.Output);
+            DurableFile.CreateFolder(job.Output);
             var drawn = await FetcherProcess.RunAsync(policy.Read(parsed), job,
                 (asked, stop) => RunAsync((TilesJob)asked, parsed.GetValue(unconfined), stop), cancellation);
             source.Save(job.Output);

@@ -39,8 +39,8 @@ internal static class StudyDraftVerbs
         };
         var epsilon = new Option<double?>("--epsilon")
         {
-            Description = "Use differential privacy with this epsilon, for example 5. One regression then replaces "
-                + "all models and analyses. Default: only secure aggregation."
+            Description = "The epsilon of differential privacy, with which one regression replaces all models and analyses. "
+                + $"Default: {PrivacySpec.UsualEpsilon} with --answers, and none with --table."
         };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table, or from the hospitals' answers to a question.")

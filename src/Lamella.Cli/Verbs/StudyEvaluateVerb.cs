@@ -49,6 +49,7 @@ internal static class StudyEvaluateVerb
         output.WriteLine($"Wrote {file}, with the model in {folder}. It is tested at {string.Join(", ", sites)}, and nothing is trained.");
         if (warning.Length > 0)
             output.WriteLine($"{warning} Leave these hospitals out, or test new patients there.");
+        output.WriteLine($"A validation has no differential privacy. {PrivacyLimits.AgreementNeeded}");
         output.WriteLine($"Try it:      ./lamella simulate {ShellWord.Quote(file)} --data DATA --out RESULTS");
         output.WriteLine($"Propose it:  ./lamella study propose {ShellWord.Quote(file)} --at COORDINATOR --purpose TEXT --by NAME");
     }

@@ -14,7 +14,10 @@ internal static class DraftForm
     public const string Role = "role-";
 
     /// <summary>The buttons that change the protection, and their values.</summary>
-    public const string Protection = "protection", Masks = "masks", Guarantee = "guarantee";
+    public const string Protection = "protection", Agreement = "agreement", Guarantee = "guarantee";
+
+    /// <summary>The hidden field with the protection of the draft that is shown.</summary>
+    public const string Chosen = "chosen";
 
     /// <summary>The field of the research question. The route has a value "question" of its own.</summary>
     public const string Question = "research-question";
@@ -29,7 +32,12 @@ internal static class DraftForm
         List<string> All(string name) => [.. sent.GetValueOrDefault(name).OfType<string>().Where(value => value.Length > 0)];
         List<string> With(string role) =>
             [.. sent.Where(f => f.Key.StartsWith(Role, StringComparison.Ordinal) && f.Value == role).Select(f => f.Key[Role.Length..])];
-        return !sent.ContainsKey("study") ? new DraftChoices() : new DraftChoices
+        if (!sent.ContainsKey("study"))
+            return new DraftChoices();
+
+        // The hidden field keeps the protection, unless a button changes it.
+        var protection = All(Protection).FirstOrDefault() ?? All(Chosen).FirstOrDefault();
+        var choices = new DraftChoices
         {
             Study = All("study").FirstOrDefault()?.Trim(),
             Title = All("title").FirstOrDefault()?.Trim(),
@@ -37,14 +45,14 @@ internal static class DraftForm
             External = With(Tests),
             Without = With(LeftOut),
             Predictors = All("predictor"),
+        };
+        if (protection != Agreement)
+            return choices with { Epsilon = VariableForm.ParseNumber(All("epsilon").FirstOrDefault(""), "epsilon") };
+        return choices with
+        {
+            Agreement = true,
             AdjustFor = sent.ContainsKey("adjust") ? All("adjust") : null,
             Head = All("head").FirstOrDefault(),
-            Epsilon = All(Protection) switch
-            {
-                [Masks] => null,
-                [Guarantee] => PrivacySpec.UsualEpsilon,
-                _ => VariableForm.ParseNumber(All("epsilon").FirstOrDefault(""), "epsilon"),
-            },
         };
     }
 }

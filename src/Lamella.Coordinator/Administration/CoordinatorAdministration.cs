@@ -93,6 +93,7 @@ internal sealed class CoordinatorAdministration(
             if (!coordinator.State.Studies.ContainsKey(study))
             {
                 StartModel.Require(protocol, blobs);
+                ModelRelease.RequireOwnStart(coordinator.State, protocol, by, account);
                 if (protocol.Updates is { } earlier)
                     _ = FederationViews.Find(coordinator.State, earlier);
                 StudyUpdates.RequireEarlierModel(coordinator.State, protocol);

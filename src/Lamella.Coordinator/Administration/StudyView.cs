@@ -17,6 +17,9 @@ internal sealed record StudyView(string Study, string Name, string Purpose, stri
     /// <summary>Gets what the coordinator sees of the hospitals' updates.</summary>
     public string Disclosure { get; init; } = "";
 
+    /// <summary>Gets whether differential privacy covers its models. Others go only to the proposer and the study's hospitals.</summary>
+    public bool HasGuarantee { get; init; }
+
     /// <summary>Says what remains of a study with a retired recipe; null for any other.</summary>
     public string? Retired { get; init; }
 
@@ -46,6 +49,9 @@ internal sealed record StudyView(string Study, string Name, string Purpose, stri
 
     /// <summary>Gets whether every connected site has sent its scores.</summary>
     public bool IsScored => Sites.All(s => !s.IsConnected || s.ScoresDue == 0);
+
+    /// <summary>Gets whether a person has the proposer's name.</summary>
+    internal bool IsBy(string name) => By.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Lists the hospitals that wait for a change to the study.</summary>
     internal List<StudySiteView> ListAskingSites() => IsOver ? [] : [.. Sites.Where(site => site.RequestedChange is not null)];

@@ -43,6 +43,7 @@ internal sealed class StudyViewFactory(
     {
         Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
         Disclosure = study.IsRetired ? RetiredStudies.Refusal : Disclosure.Describe(study.Protocol),
+        HasGuarantee = ModelRelease.HasGuarantee(study),
         Retired = study.IsRetired ? RetiredStudies.Describe(study.Protocol) : null,
         Attempt = AttemptRules.Describe(study, study.SummingSites),
         Warning = WithheldAnalyses.GetWarning(study, now),

@@ -72,10 +72,17 @@ internal static class CoordinatorExtensions
         routes.OnGet("/ledger",
             async (CoordinatorAdministration people) => Results.Stream(await people.ExportLedgerAsync()));
         routes.OnGet("/studies/{study}/passport",
-            async (string study, string? model, CoordinatorAdministration people) =>
-                Results.Stream(await people.ExportPassportAsync(study, model)));
+            async (string study, string? model, CoordinatorAdministration people, ModelRelease release, HttpContext call) =>
+            {
+                release.Record(LocalCaller.AccountOf(call), $"a passport of study {study}");
+                return Results.Stream(await people.ExportPassportAsync(study, model));
+            });
         routes.OnPost("/models", (Stream file, CoordinatorAdministration people) => people.ImportAsync(file));
-        routes.OnGet("/models/{sha256}", (string sha256, CoordinatorAdministration people) => Results.Stream(people.OpenModel(sha256)));
+        routes.OnGet("/models/{sha256}", (string sha256, CoordinatorAdministration people, ModelRelease release, HttpContext call) =>
+        {
+            release.Record(LocalCaller.AccountOf(call), $"the model {sha256}");
+            return Results.Stream(people.OpenModel(sha256));
+        });
     }
 
     /// <summary>Adds the coordinator's folder, keys, ledger and files, and the ledger's listeners.</summary>
@@ -89,7 +96,7 @@ internal static class CoordinatorExtensions
             s.GetRequiredService<CoordinatorSettings>().Database is { } database ? new PostgresEventStore(database)
                 : new SqliteEventStore(s.GetRequiredService<CoordinatorFolder>().Ledger),
             s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>()));
-        services.AddSingleton<SharedEncoders>();
+        services.AddSingleton<SharedEncoders>().AddSingleton<ModelRelease>();
         services.AddSingleton<CoordinatorKeys>().AddSingleton<CoordinatorFaults>().AddSingleton<BackgroundJobRunner>();
         services.AddListener<CoordinatorMetrics>().AddListener<RoundSpans>().AddListener<LedgerLog>().AddListener<SiteConnections>()
             .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<RoundHistory>();
@@ -121,7 +128,11 @@ internal static class CoordinatorExtensions
             return new SiteFiles(() => host.State, blobs, incoming, s.GetRequiredService<ArrivedFiles>(),
                 s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>())
             {
-                ExportPassport = s.GetRequiredService<CoordinatorAdministration>().ExportPassportAsync,
+                ExportPassport = (site, study, model) =>
+                {
+                    s.GetRequiredService<ModelRelease>().Record($"site:{site}", $"a passport of study {study}");
+                    return s.GetRequiredService<CoordinatorAdministration>().ExportPassportAsync(study, model);
+                },
                 Encoders = s.GetRequiredService<SharedEncoders>(),
             };
         });

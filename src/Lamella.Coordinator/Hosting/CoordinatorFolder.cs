@@ -21,6 +21,9 @@ internal sealed class CoordinatorFolder
     /// <summary>Gets the folder of the encoders that researchers have shared.</summary>
     internal string Encoders => PathOf("encoders");
 
+    /// <summary>Gets the record of the models that were handed out.</summary>
+    public string Downloads => PathOf("downloads.log");
+
     public string Invitations => PathOf("invitations.json");
 
     /// <summary>Gets the file with the addresses of hospitals and researchers.</summary>

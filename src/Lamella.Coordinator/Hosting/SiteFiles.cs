@@ -15,8 +15,8 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
 {
     private readonly ConcurrentDictionary<RunId, long> maxUpdateBytes = [];
 
-    /// <summary>Gets the function that exports the passport of a study's model; null: sites get no passports.</summary>
-    public Func<string, string?, Task<Stream>>? ExportPassport { get; init; }
+    /// <summary>Gets the function that exports the passport of a study's model for a site; null: sites get no passports.</summary>
+    public Func<SiteId, string, string?, Task<Stream>>? ExportPassport { get; init; }
 
     /// <summary>Gets the encoders whose weights sites get; null for none.</summary>
     public SharedEncoders? Encoders { get; init; }
@@ -87,7 +87,7 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
         (from run in RunsOf(site).Where(run => run.IsScorable).Concat(ScoredBy(site)).Concat(ListRetired(site))
          let model = state().StudyOf(run.Run).Protocol.Models is null ? null : run.Run.Strategy
          where PassportArchive.NameOf(run.Run.ProtocolSha256, model) == name
-         select ExportPassport?.Invoke(run.Run.ProtocolSha256, model)).FirstOrDefault();
+         select ExportPassport?.Invoke(site, run.Run.ProtocolSha256, model)).FirstOrDefault();
 
     /// <summary>Lists the runs in whose rounds the site takes part.</summary>
     private IEnumerable<RunState> RunsOf(SiteId site)

@@ -49,7 +49,7 @@ internal sealed class ContactBook(CoordinatorFolder folder, TimeProvider time, I
             var before = Read();
             var after = change(before);
             if (after != before)
-                DurableFile.ReplacePrivate(folder.Contacts, file => JsonSerializer.Serialize(file, after, LocalJson.Options));
+                DurableFile.Replace(folder.Contacts, file => JsonSerializer.Serialize(file, after, LocalJson.Options));
         }
     }
 }

@@ -15,7 +15,7 @@ internal sealed class MailSetup(CoordinatorFolder folder)
         await SendTestAsync(settings, password, recipient, cancellation);
 
         if (password is not null)
-            DurableFile.ReplacePrivate(Path.Combine(folder.Root, PasswordName), file => file.Write(Encoding.UTF8.GetBytes(password)));
+            DurableFile.Replace(Path.Combine(folder.Root, PasswordName), file => file.Write(Encoding.UTF8.GetBytes(password)));
         if (settings.AuthorityFile is { } authority)
         {
             DurableFile.ReplaceText(Path.Combine(folder.Root, AuthorityName), await File.ReadAllTextAsync(authority, cancellation));

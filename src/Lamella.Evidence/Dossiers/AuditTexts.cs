@@ -125,6 +125,6 @@ internal static class AuditTexts
 
         // A hospital is told separately whether the study is large enough for a guarantee.
         if (sums >= High && !isOneHospital)
-            yield return "This check also measures what differential privacy would cost, if you add to the protocol: privacy: {epsilon: 5}";
+            yield return "This check also measures what differential privacy would cost, if you add to the protocol: privacy: {epsilon: 8}";
     }
 }

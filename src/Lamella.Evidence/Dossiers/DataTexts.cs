@@ -42,7 +42,7 @@ internal static class DataTexts
         new(
             "patients",
             "the patients in the hospital's cohort. These are health data (GDPR Art. 9). No message names a patient. If a patient "
-                + "withdraws consent, the hospital excludes them from training from the next round on (site cohort exclude); existing "
+                + "withdraws consent, the hospital excludes them from all further training (site cohort exclude); existing "
                 + "models keep what they have learned."),
         new("people at the hospital", "names and roles of those who approve, reject or revoke. Every site keeps them "
             + "in its copy of the ledger."),

@@ -17,7 +17,7 @@ internal static class PolicyTerms
             + "patients, which sets its weight"),
         new("updates.minimumPatients", $"{Number(policy.MinPatients)} patients or more"),
         new("updates.minimumOwnPatients", policy.MinOwnPatients is { } own
-            ? $"{Number(own)} or more under masks, where the minimum above counts the patients of all hospitals"
+            ? $"{Number(own)} or more under masks, where the minimum above counts the sum without its largest hospital"
             : "not set; the minimum above counts the hospital's own patients"),
         new("updates.minBatch", policy.MinBatchSize is { } batch ? $"{Number(batch)} patients at least" : "any"),
         new("updates.maxWidth", policy.MaxWidth is { } width ? $"{Number(width)} units at most" : "any"),
@@ -33,7 +33,8 @@ internal static class PolicyTerms
         new("updates.confirmedSites", policy.CountsConfirmedSites ? "only hospitals confirmed at a roll call count"
             : "all hospitals count"),
         new("updates.exactSums", policy.AllowsExactSums ? "allowed" : "only if minimumSites is 1"),
-        new("privacy.epsilon", policy.MaxEpsilon is { } epsilon ? $"differential privacy with {epsilon:0.##} at most" : "not demanded"),
+        new("privacy.epsilon", $"{(policy with { Agreement = null }).GetDemandedEpsilon():0.##} at most, unless an agreement is recorded"),
+        new("privacy.agreement", policy.Agreement ?? "none"),
         new("privacy.budget", $"epsilon {policy.Budget:0.##} for each patient, over all studies with differential privacy"),
         new("hours", policy is { WorkFrom: { } from, WorkUntil: { } until } ? $"{from:HH:mm} to {until:HH:mm}" : "any"),
         new("retention", policy.RetentionDays is { } days ? $"{Number(days)} days after a study's end" : "until a person runs site purge"),

@@ -1,18 +1,21 @@
 namespace Lamella.Evidence;
 
 /// <summary>
-/// Writes the first page that a data steward reads, for dossier, console and terminal alike. It has at most 400 words, so it lists
-/// nothing that grows with the study or with the hospital's history.
+/// Writes the first page that a data steward reads, for dossier, console and terminal alike. It has at most 400 words beside the
+/// purpose, so it cuts off long lists, and has nothing that grows with the hospital's history.
 /// </summary>
 internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSituation situation)
 {
-    /// <summary>Number of variables up to which they are named.</summary>
-    private const int MaxNames = 5;
+    /// <summary>The numbers of variables, and of other hospitals, that are named.</summary>
+    private const int MaxVariables = 12, MaxPartners = 5;
 
     private readonly RecipeTexts texts = protocol.Texts;
 
     /// <summary>Gets what the check with the hospital's data has found; null before it.</summary>
     public HospitalTrial? Trial { get; init; }
+
+    /// <summary>Gets what the steward approves; empty before the study is proposed.</summary>
+    public string Purpose { get; init; } = "";
 
     public string Patients { get; init; } = "The patients whom the hospital chooses";
 
@@ -24,15 +27,16 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
     {
         var protocol = subject.Protocol;
         if (subject.Hospital is { } hospital)
-            return Of(protocol, hospital);
+            return Of(protocol, subject.Purpose, hospital);
         var typical = protocol.MainSites.FirstOrDefault(protocol.Sites[0].Id);
-        return new StudyBrief(protocol, typical, new HospitalSituation()).Write();
+        return new StudyBrief(protocol, typical, new HospitalSituation()) { Purpose = subject.Purpose }.Write();
     }
 
-    public static DossierBrief Of(StudyProtocol protocol, DossierHospital hospital)
+    public static DossierBrief Of(StudyProtocol protocol, string purpose, DossierHospital hospital)
     {
         var brief = new StudyBrief(protocol, hospital.Site, hospital.Situation)
         {
+            Purpose = purpose,
             Trial = hospital.Trial,
             Patients = hospital.PatientsInAll ?? hospital.Patients,
             IsForbidden = hospital.PolicyObjection is not null,
@@ -43,7 +47,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
     public DossierBrief Write()
     {
         var risk = texts.FindMainRisk(site, Trial, situation);
-        DossierLine[] lines =
+        List<DossierLine> lines =
         [
             new("What is asked", DescribeRequest()),
             new("Which data", DescribeData()),
@@ -52,6 +56,8 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
             new("What holders of the model can learn", DescribeModel()),
             new("What you can choose", DescribeChoices(risk)),
         ];
+        if (Purpose.Length > 0)
+            lines.Insert(0, new("Purpose", Purpose));
         var heading = risk.IsGrave ? "Grave risk" : "Main risk";
         return new DossierBrief(new DossierLine(heading, risk.Words), risk.IsGrave, lines);
     }
@@ -61,20 +67,21 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
         var work = texts.Trains(site) ? "train and test" : "test";
         var models = protocol.Models is null ? "a model that predicts" : "models that predict";
         var outcome = protocol.Task is SurvivalTask ? "survival" : protocol.Task.OutcomeVariables[0];
-        var others = protocol.Sites.Length - 1;
-        var partners = others == 0 ? "" : $", with {Readable.Counted(others, "other hospital")}";
+        var others = protocol.Sites.Where(other => other.Id != site).Select(other => other.Id.Value).ToList();
+        var partners = others.Count == 0 ? "" : $", with {ReportFormat.List(CutOff(others, MaxPartners))}";
         return $"To {work} {models} {outcome}{partners}. {UpdateWords.Summarise(protocol)}".TrimEnd();
     }
 
     private string DescribeData()
     {
-        var read = protocol.Dictionary.Select(variable => variable.Name).ToList();
-        if (read.Count > MaxNames)
-            read = [Readable.Counted(read.Count, "clinical variable")];
+        var read = CutOff([.. protocol.Dictionary.Select(variable => variable.Name)], MaxVariables);
         if (protocol.Inputs.Bags is not null)
             read.Add("features from slides");
         return $"{Patients}: {ReportFormat.List(read)}.";
     }
+
+    private static List<string> CutOff(List<string> names, int most) =>
+        names.Count <= most ? names : [.. names.Take(most - 1), $"{names.Count - most + 1} more"];
 
     private string DescribeModel() => texts.Trains(site)
         ? texts.SummariseModel(Trial?.Membership)
@@ -82,10 +89,10 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
 
     private string DescribeChoices(MainRisk risk)
     {
+        var basis = protocol.Plan.Guarantee is null ? "Only the consortium's agreement protects patients. " : "";
         var choices = IsForbidden
             ? "This hospital's policy forbids the study. Ask for a change, or reject it."
-            : "Approve under a contract that forbids identifying patients, ask for a change, or reject. You can revoke later, but "
-                + "finished models and results stay.";
+            : $"{basis}Approve, ask for a change, or reject. You can revoke later, but finished models and results stay.";
         return $"{choices} {risk.Alternative}".TrimEnd();
     }
 }

@@ -23,7 +23,7 @@ internal static class EvaluationProtocol
         return RetiredStudies.RemoveKeys(Strip(trained, strategy, name, sites, start)) with
         {
             SecureAggregation = new SecureAggregationSpec(),
-            Analyses = analyses with { EarlierModel = null, Version = AnalysesSpec.NewestVersion, Exact = true },
+            Analyses = analyses with { EarlierModel = null, MeasureScale = null, Version = AnalysesSpec.NewestVersion, Exact = true },
         };
     }
 

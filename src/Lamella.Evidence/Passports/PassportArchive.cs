@@ -26,7 +26,7 @@ internal static class PassportArchive
     /// <exception cref="LamellaException">The archive or the passport is invalid.</exception>
     public static PassportFolder Extract(string file, string folder, StudyProtocol protocol)
     {
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         try
         {
             using var archive = ZipFile.OpenRead(file);

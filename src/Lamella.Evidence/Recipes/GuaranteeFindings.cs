@@ -53,11 +53,5 @@ internal sealed class GuaranteeFindings(StudyProtocol protocol) : RecipeFindings
         _ => null,
     };
 
-    public override string DescribeNeed(bool isHeldOut)
-    {
-        var orDistorted = Protocol.Analyses!.CountOutliers is true ? " or distorted" : "";
-        return $"With this epsilon, the figure would be mostly noise{orDistorted}. Each hospital sees its own exact result.";
-    }
-
     public override IEnumerable<(string Term, string Meaning)> DefineWithheld() => [];
 }

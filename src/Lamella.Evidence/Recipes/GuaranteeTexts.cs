@@ -8,8 +8,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public const string Testing = "Each training patient was tested without her own contribution to the model\u2019s coefficients.";
 
     private const string Outside = "Differential privacy does not cover a hospital's decisions and failed checks, tissue counts that a "
-        + "steward signs, other studies, or the dictionary's codes, typical values and spreads if they were drafted from these patients. "
-        + "Answers to questions cost extra. So does a new attempt, which needs a new approval.";
+        + "steward sends under an agreement, other studies, or the dictionary's codes, typical values and spreads if they were drafted "
+        + "from these patients. Answers to questions cost extra. So does a new attempt, which needs a new approval.";
 
     public override RecipeFindings Findings => new GuaranteeFindings(Protocol);
 
@@ -88,7 +88,11 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         }
 
         if (facts.Metrics.Contains(SiteMetrics.TileCounts))
-            yield return new("", $"{SiteMetrics.Describe(SiteMetrics.TileCounts)}, once a steward signs them ({SiteMetrics.TileCounts})");
+        {
+            var counts = SiteMetrics.Describe(SiteMetrics.TileCounts);
+            yield return new("", $"only under the consortium's agreement: {counts}, once a steward signs them ({SiteMetrics.TileCounts})");
+        }
+
         yield return new("sees it", Disclosure.DescribeAt(Protocol, facts.Site));
         yield return DescribeSignedInLine();
         yield return new("risks", $"The study has epsilon {Epsilon}. {Promise}");
@@ -182,8 +186,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     // The dossier: protections and records
 
     public override string DescribeSmallestCell(int cell) =>
-        $"The report withholds a figure unless the noisy count of each class, or of the events, is clearly above {cell:N0}. The sums "
-        + "leave however few the patients are; their noise protects them.";
+        "It withholds nothing here. The sums leave however few the patients are, because their noise protects them.";
 
     public override IEnumerable<DossierProtection> ListProtections(DossierSubject subject) =>
     [
@@ -271,9 +274,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         if (Protocol.Task is MulticlassTask)
             variance += " times K / (K \u2212 1) for K classes";
         return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
-            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added. "
-            + "The model\u2019s figure was withheld if the noise expected from the counts of patients "
-            + $"had a standard deviation above {OverallConcordance.MaxNoise}.";
+            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added.";
     }
 
     // 5. The limits
@@ -299,6 +300,6 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     public override IEnumerable<string> ListPassportTerms(ReportModel report)
     {
         yield return report.Basis.GetEpsilonWords(Plan).DescribeModel(report);
-        yield return "Figures that would be mostly noise were withheld.";
+        yield return "The figures have noise, which their intervals include.";
     }
 }

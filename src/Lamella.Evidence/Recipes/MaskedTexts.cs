@@ -164,8 +164,12 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         }
     }
 
-    public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
-        situation.Totals is { } totals ? [new("Exact totals", totals.Describe(Protocol.Reporting.MinimumCell))] : [];
+    public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation)
+    {
+        yield return new("What the agreement gives up", Disclosure.WhatAgreementGivesUp);
+        if (situation.Totals is { } totals)
+            yield return new("Exact totals", totals.Describe(Protocol.Reporting.MinimumCell));
+    }
 
     public override string NameTrainingUse() => "training and cross-validation";
 

@@ -78,7 +78,7 @@ internal class RecipeFindings(StudyProtocol protocol)
     public virtual string? FindOmission(FigureKind kind) => null;
 
     /// <summary>Says what a withheld figure needs.</summary>
-    public virtual string DescribeNeed(bool isHeldOut)
+    public string DescribeNeed(bool isHeldOut)
     {
         if (!protocol.Plan.Recipe.PermitsExactTotals)
         {

@@ -54,8 +54,8 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Says what holders of the finished model can learn about its training patients, and who may have it.</summary>
     public abstract string SummariseModel(MembershipRisk? risk);
 
-    /// <summary>Lists on what a guarantee depends at one hospital; empty without one.</summary>
-    public virtual IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) => [];
+    /// <summary>Lists on what the protection depends at one hospital.</summary>
+    public abstract IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation);
 
     /// <summary>Lists what other studies reveal about one hospital together with this one, although masks hide its sums.</summary>
     public virtual IEnumerable<string> ListExposures(HospitalSituation situation) => [];
@@ -161,6 +161,8 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Says who reads a hospital's updates or, if it only tests, its totals.</summary>
     protected string SummariseReaders(SiteId site)
     {
+        if (Trains(site) && Plan.Sum.MinSites == 2 && protocol.MainSites.Remove(site) is [var partner])
+            return $"The other training hospital, {partner}, sees this hospital's updates. The coordinator sees only the sum of both.";
         if (Trains(site))
             return $"{ReportFormat.Capital(Disclosure.Describe(protocol))}.";
 

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Finds models and their scaling in the output folder of <c>simulate</c> or <c>study fetch</c>.</summary>
 internal static class ResultsModels
 {
-    private const string FolderName = "models";
+    internal const string FolderName = "models";
 
     /// <summary>Gets the path of an arm's model, whether or not it exists.</summary>
     public static string FileOf(string results, string arm, string? strategy, ulong seed) =>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>
@@ -34,14 +36,24 @@ public sealed record AnalysesSpec
     /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>
     public ImmutableArray<double>? Times { get; init; }
 
-    /// <summary>Gets whether a private R² is withheld if many patients have extreme errors; null: they are not counted.</summary>
+    /// <summary>Gets whether extreme errors are counted, and widen the interval of a private R²; null: they are not.</summary>
     public bool? CountOutliers { get; init; }
+
+    /// <summary>
+    /// Gets whether a private C-index or R² first measures the size of the times or numbers; null: it takes the dictionary's, as stored
+    /// studies did.
+    /// </summary>
+    [JsonInclude]
+    internal bool? MeasureScale { get; init; }
 
     /// <summary>Gets whether the hospitals count the slides that they have excluded or outlined by hand; null: they do not.</summary>
     public bool? CountCorrections { get; init; }
 
     /// <summary>Gets the model of the updated study with which the new ones are compared on the new patients; null: none.</summary>
     public string? EarlierModel { get; init; }
+
+    /// <summary>Keeps the keys that a study with differential privacy has.</summary>
+    internal AnalysesSpec KeepPrivate() => new() { Version = Version, CountOutliers = CountOutliers, MeasureScale = MeasureScale };
 
     /// <summary>Gets the variables that the analyses read besides the outcome.</summary>
     internal ImmutableArray<string> ListVariables() => [.. (AdjustFor ?? []).Union((Subgroups ?? []).Select(group => group.Variable))];

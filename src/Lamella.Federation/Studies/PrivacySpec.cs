@@ -13,8 +13,8 @@ public sealed record PrivacySpec
     /// <summary>The delta of every guarantee and budget.</summary>
     public const double Delta = 1e-5;
 
-    /// <summary>The epsilon that drafts offer.</summary>
-    internal const double UsualEpsilon = 5;
+    /// <summary>The epsilon of drafts, and the highest that a hospital accepts without the consortium's agreement.</summary>
+    internal const double UsualEpsilon = 8;
 
     public required double Epsilon { get; init; }
 

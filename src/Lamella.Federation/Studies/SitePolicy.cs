@@ -34,8 +34,8 @@ internal sealed record SitePolicy
     public long MinPatients { get; init; } = 10;
 
     /// <summary>
-    /// Gets the minimum number of the hospital's own patients under masks; <see cref="MinPatients"/> then counts those of all hospitals
-    /// in the sum. Null: it always counts the hospital's own.
+    /// Gets the minimum number of the hospital's own patients under masks; <see cref="MinPatients"/> then counts those of the sum
+    /// without its largest hospital. Null: it always counts the hospital's own.
     /// </summary>
     public long? MinOwnPatients { get; init; }
 
@@ -86,8 +86,11 @@ internal sealed record SitePolicy
     /// <summary>Gets whether a regression may send exact gradients although <see cref="MinSites"/> demands masks.</summary>
     public bool AllowsExactSums { get; init; }
 
-    /// <summary>Gets the highest epsilon of a study; null: studies need no differential privacy.</summary>
+    /// <summary>Gets the highest epsilon of a study as the policy states it; null if it states none.</summary>
     public double? MaxEpsilon { get; init; }
+
+    /// <summary>Gets the name of the consortium's agreement that admits studies without differential privacy; null for none.</summary>
+    public string? Agreement { get; init; }
 
     /// <summary>Gets the epsilon that all studies with differential privacy together may spend of one patient.</summary>
     public double Budget { get; init; } = 10;
@@ -115,4 +118,15 @@ internal sealed record SitePolicy
 
     /// <summary>Gets the archives that slides may be fetched from.</summary>
     internal ImmutableArray<SlideArchive> Archives { get; init; } = [];
+
+    /// <summary>Gets the highest epsilon of the differential privacy that every study needs; null under an agreement.</summary>
+    public double? GetDemandedEpsilon()
+    {
+        if (Agreement is not null)
+            return null;
+        return Math.Min(MaxEpsilon ?? PrivacySpec.UsualEpsilon, PrivacySpec.UsualEpsilon);
+    }
+
+    /// <summary>Gets the policy as it would judge if it recorded an agreement.</summary>
+    public SitePolicy AssumeAgreement() => this with { Agreement = Agreement ?? "assumed" };
 }

@@ -49,7 +49,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     /// </summary>
     public Estimate? Clinical { get; protected set; }
 
-    /// <summary>Gets whether a private R² is withheld because of outliers.</summary>
+    /// <summary>Gets whether a private R² has a wider interval because of outliers.</summary>
     public bool HasOutliers { get; protected set; }
 
     public PartEstimate? Within { get; protected set; }

@@ -3,6 +3,11 @@ namespace Lamella.Federation;
 /// <summary>Describes what the coordinator sees of hospitals' updates, in the same words everywhere.</summary>
 internal static class Disclosure
 {
+    /// <summary>What a data steward reads wherever she can record the consortium's agreement.</summary>
+    public const string WhatAgreementGivesUp = "An agreement admits studies without differential privacy. A member who holds a patient's "
+        + "slides, or whoever gets the model, can then usually tell that she took part, and read her outcome. "
+        + "Only the contract forbids it.";
+
     /// <summary>Describes what others see of the updates of a study.</summary>
     public static string Describe(StudyProtocol protocol)
     {

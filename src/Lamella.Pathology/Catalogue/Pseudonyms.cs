@@ -20,7 +20,7 @@ internal sealed class Pseudonyms
     public static Pseudonyms Open(string path)
     {
         if (!File.Exists(path))
-            DurableFile.ReplacePrivate(path, stream => stream.Write(RandomNumberGenerator.GetBytes(KeyBytes)));
+            DurableFile.Replace(path, stream => stream.Write(RandomNumberGenerator.GetBytes(KeyBytes)));
         var key = File.ReadAllBytes(path);
         return key.Length == KeyBytes ? new Pseudonyms(key) : throw new LamellaException(
             ErrorCodes.StoreUnusable, $"Invalid pseudonym key '{path}': {key.Length} "

@@ -26,7 +26,7 @@ internal static partial class SlideTableFile
         var isUnchanged = File.Exists(path) && File.ReadAllText(path) == Format(listed, hasCorrections: false);
         var keepsColumns = isUnchanged && hasEarlierContract && corrected.TrueForAll(slide => slide.Measures.UploadedOutlines is null);
         var text = Format(listed, hasCorrections: corrected.Count > 0 && !keepsColumns);
-        DurableFile.ReplacePrivate(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+        DurableFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 
     /// <summary>Reads the text of such a table with only the columns of slide and patient; null for any other file.</summary>

@@ -6,6 +6,9 @@ internal sealed record DraftBasis
     /// <summary>Gets the remark with which the protocol opens.</summary>
     public required string Heading { get; init; }
 
+    /// <summary>Gets whether the data are at other hospitals, so that a study which can only be simulated is of no use.</summary>
+    public bool IsForRealHospitals { get; init; }
+
     public string Title { get; init; } = DraftBuilder.Title;
 
     public string Question { get; init; } = DraftBuilder.Question;

@@ -38,7 +38,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         };
 
         if (options.Epsilon is { } epsilon)
-            return AddGuarantee(DefaultSettings.Apply(study), epsilon);
+            return AddGuarantee(study, epsilon);
         if (choice.IsSingle)
             return DefaultSettings.Apply(study with { Inputs = models[0].Select(study.Inputs) });
         return DefaultSettings.Apply(study with { Models = models, Primary = choice.Primary });
@@ -53,7 +53,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             throw new LamellaException(ErrorCodes.UsageWrong, "Differential privacy needs training patients, predictors and an outcome "
                 + "that varies.",
                 "Draft the study without an epsilon, complete it, and then switch on its line 'privacy'.");
-        return GuaranteeSettings.Apply(study with { Privacy = new PrivacySpec { Epsilon = epsilon } });
+        return GuaranteeSettings.Apply(DefaultSettings.Apply(study with { Privacy = new PrivacySpec { Epsilon = epsilon } }));
     }
 
     private TaskSpec ChooseTask()

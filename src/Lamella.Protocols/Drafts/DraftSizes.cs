@@ -2,7 +2,7 @@ namespace Lamella.Protocols;
 
 /// <summary>
 /// Gives each hospital of a draft its role. A hospital trains unless the author or the table's marks hold it out, or the starting policy
-/// finds it too small. Among three or more that train, or with a guarantee, a single patient is enough.
+/// finds it too small. A single patient is enough with a guarantee, or among three hospitals that have enough without the largest.
 /// </summary>
 internal sealed class DraftSizes
 {
@@ -30,7 +30,15 @@ internal sealed class DraftSizes
         var largest = candidates.OrderByDescending(hospital => hospital.ForTraining).Take(FixedPoint.MaxSites).ToList();
         var study = builder.Build(ListSites(largest));
         var admitted = largest.FindAll(hospital => IsAdmitted(study, hospital));
-        CanDeploy = PolicyObjections.CheckSum(StartingPolicy.Value, admitted.Sum(hospital => CountReported(study, hospital))) is null;
+        if (basis.IsForRealHospitals && !CanTrainTogether(study, admitted))
+        {
+            admitted = largest.FindAll(hospital => hospital.ForTraining >= StartingPolicy.Value.MinPatients);
+            CanDeploy = admitted.Count > 0;
+        }
+        else
+        {
+            CanDeploy = CanTrainTogether(study, admitted);
+        }
 
         // If the policy admits too few, all hospitals can still train in a simulation.
         training = CanDeploy ? admitted : largest;
@@ -50,7 +58,7 @@ internal sealed class DraftSizes
     public IReadOnlyList<string> Notes { get; }
 
     public static IEnumerable<string> ListObjections(StudyProtocol study) =>
-        PolicyObjections.OfProtocol(StartingPolicy.Value, study).Select(o => $"The starting policy objects: {o.Reason}. {o.Remedy}");
+        PolicyObjections.OfProtocol(StartingPolicy.Agreed, study).Select(o => $"The starting policy objects: {o.Reason}. {o.Remedy}");
 
     /// <summary>A study may lose one hospital, or all that may have no patients, as long as the masks still hide the others.</summary>
     /// <returns>The hospitals that it needs; 0 for all.</returns>
@@ -82,6 +90,13 @@ internal sealed class DraftSizes
 
     private static bool IsAdmitted(StudyProtocol study, DraftHospital hospital) =>
         PolicyObjections.CheckPatients(StartingPolicy.Value, study, CountReported(study, hospital)) is null;
+
+    private static bool CanTrainTogether(StudyProtocol study, List<DraftHospital> admitted)
+    {
+        if (!PolicyObjections.CountsSum(StartingPolicy.Value, study))
+            return admitted.Count > 0;
+        return PolicyObjections.CheckSum(StartingPolicy.Value, admitted.ConvertAll(hospital => (long)hospital.ForTraining)) is null;
+    }
 
     private ImmutableArray<SiteSpec> ListSites(List<DraftHospital> trainers)
     {
@@ -129,7 +144,10 @@ internal sealed class DraftSizes
         var size = $"{StartingPolicy.Value.MinPatients} training patients";
         if (!CanDeploy)
         {
-            yield return $"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.";
+            var hasLarge = candidates.Exists(hospital => hospital.ForTraining >= StartingPolicy.Value.MinPatients);
+            yield return hasLarge
+                ? $"The starting policy needs {size} beside those of the largest hospital, so the study can only be simulated."
+                : $"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.";
             yield break;
         }
 

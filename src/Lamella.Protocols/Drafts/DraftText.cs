@@ -142,7 +142,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     }
 
     private static string? DescribeOutliers(AnalysesSpec analyses) =>
-        analyses.CountOutliers is true ? "  countOutliers: true   # with privacy, R2 is withheld if outliers would distort it" : null;
+        analyses.CountOutliers is true ? "  countOutliers: true   # with privacy, outliers widen the interval of R2" : null;
 
     private static string? DescribeCorrections(AnalysesSpec analyses) =>
         analyses.CountCorrections is true ? "  countCorrections: true   # slides that were excluded or outlined by hand" : null;
@@ -173,6 +173,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             + "   # regressions also get perturbation: secret weights and a little noise";
         foreach (var line in Analyses(study.Analyses!).Concat(Quorum()))
             yield return line;
+        yield return $"# The study has no differential privacy. {PrivacyLimits.AgreementNeeded}";
         yield return $"# privacy: {{epsilon: {PrivacySpec.UsualEpsilon}}}   # differential privacy: one regression and its "
             + "accuracy then replace the models, folds and analyses above";
         yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "

@@ -32,7 +32,8 @@ internal sealed class ProtectionForecast
     {
         this.outcomes = outcomes;
         HasGuarantee = drafted.Plan.Recipe is GuaranteeRecipe;
-        study = GuaranteeSettings.Apply(drafted with { Privacy = drafted.Privacy ?? new() { Epsilon = PrivacySpec.UsualEpsilon } });
+        study = drafted with { Privacy = drafted.Privacy ?? new() { Epsilon = PrivacySpec.UsualEpsilon } };
+        study = GuaranteeSettings.Apply(DefaultSettings.Apply(study));
         method = (PrivateRegression)study.Plan.Methods[0];
     }
 
@@ -40,7 +41,8 @@ internal sealed class ProtectionForecast
     public bool HasGuarantee { get; }
 
     public ProtectionChoice Masks =>
-        new("Secure aggregation", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: [])
+        new("The consortium's agreement", DescribeModels(), Costs: "The models lose next to nothing. Every hospital must have recorded "
+            + "the agreement.", DescribeLeak(), Warnings: [])
         {
             IsChosen = !HasGuarantee,
         };
@@ -48,7 +50,7 @@ internal sealed class ProtectionForecast
     public ProtectionChoice Guarantee => new(
         $"Differential privacy with epsilon {study.Privacy!.Epsilon}",
         Gives: "One regression, and its accuracy with an interval. No network, curves, ratios, subgroups or figures of single hospitals.",
-        Costs: DescribeLoss(),
+        Costs: $"{DescribeLoss()} {DescribeInterval()}".TrimEnd(),
         Reveals: $"No attacker recognises more than {100 * PrivacyAccountant.GetMembersFound(method.Cost):0} % of the patients, where "
             + $"guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %, if half of the hospitals are honest. This also covers the "
             + "report, and limits what is learned about outcomes.",
@@ -60,6 +62,13 @@ internal sealed class ProtectionForecast
     private bool HasCounts => outcomes.Count > 0;
 
     private int Needed => method.Report.CountNeeded(PatientGroup.Development);
+
+    private string MetricName => study.Task switch
+    {
+        SurvivalTask => "C-index",
+        RegressionTask => "R\u00b2",
+        _ => "AUC",
+    };
 
     private string RarestWords => study.Task switch
     {
@@ -84,7 +93,7 @@ internal sealed class ProtectionForecast
             return Guarantee.ListLines();
 
         var offer = Guarantee.Warnings.IsEmpty ? Guarantee.Costs : "These patients may be too few for it.";
-        return [$"Protection: secure aggregation. {Masks.Reveals}",
+        return [$"Protection: secure aggregation. {Masks.Reveals}", $"  {PrivacyLimits.AgreementNeeded}",
             $"  --epsilon {PrivacySpec.UsualEpsilon} drafts one regression with differential privacy instead. {offer}"];
     }
 
@@ -145,7 +154,7 @@ internal sealed class ProtectionForecast
     {
         var smallAreas = study.Inputs.Bags is null ? "" : " It reads the mean of the tiles, and so misses a signal in a small area.";
         if (!HasCounts)
-            return $"It needs at least about {Needed:N0} {RarestWords} over all hospitals, and loses accuracy.{smallAreas}";
+            return $"It loses accuracy, and is very uncertain below about {Needed:N0} {RarestWords} over all hospitals.{smallAreas}";
         if (study.Task is RegressionTask)
             return $"The loss of accuracy was not measured for numeric outcomes; 'study check --data' tries it.{smallAreas}";
 
@@ -153,8 +162,26 @@ internal sealed class ProtectionForecast
         if (loss > MaxLoss)
             return $"The noise may leave the model near chance.{smallAreas}";
 
-        var metric = study.Task is SurvivalTask ? "C-index" : "AUC";
-        return $"The regression is likely to lose up to {Math.Ceiling(100 * loss) / 100:0.00} of its {metric}.{smallAreas}";
+        return $"The regression is likely to lose up to {Math.Ceiling(100 * loss) / 100:0.00} of its {MetricName}.{smallAreas}";
+    }
+
+    /// <summary>Says how much the noise widens the headline's interval; empty if the patients are unknown.</summary>
+    private string DescribeInterval()
+    {
+        if (!HasCounts)
+            return "";
+        var figure = Forecast(PatientGroup.Development, study.MainSites);
+        var exact = GetMargin(figure with { NoiseVariance = 0 });
+        return $"The 95 % interval of its {MetricName} will be about \u00b1{GetMargin(figure):0.00}, and \u00b1{exact:0.00} without noise.";
+    }
+
+    private Estimate Forecast(PatientGroup group, IEnumerable<SiteId> sites) =>
+        method.Report.Forecast(group, [.. CountOutcomes(sites).Select(count => Math.Max(1.0, count))]);
+
+    private static double GetMargin(Estimate figure)
+    {
+        var interval = figure.GetMetricInterval();
+        return (interval.High - interval.Low) / 2;
     }
 
     /// <summary>Estimates the highest likely loss of AUC or C-index.</summary>
@@ -175,18 +202,19 @@ internal sealed class ProtectionForecast
             yield break;
 
         var rarest = CountRarest(study.MainSites);
-        var tooFew = $"About {rarest:N0} {RarestWords} are too few for differential privacy";
+        var tooFew = $"About {rarest:N0} {RarestWords} are few for differential privacy";
         if (rarest < Needed)
-            yield return $"{tooFew}. Below about {Needed:N0}, the report may withhold the accuracy as mostly noise.";
+            yield return $"{tooFew}. Below about {Needed:N0}, the noise makes the accuracy very uncertain.";
         else if (EstimateLoss() > GraveLoss)
             yield return $"{tooFew}, unless the signal is strong. The study needs more patients, or fewer inputs.";
 
         if (study.Split.ReadsMarks || !study.Plan.Groups.HeldOut.Contains(PatientGroup.External))
             yield break;
         var external = CountRarest(study.Plan.Groups.ListSites(PatientGroup.External));
-        var neededThere = method.Report.CountNeeded(PatientGroup.External);
-        if (external < neededThere)
-            yield return $"The external validation has about {external:N0} {RarestWords}. Its figure needs about {neededThere:N0}.";
+        if (external >= method.Report.CountNeeded(PatientGroup.External))
+            yield break;
+        var margin = GetMargin(Forecast(PatientGroup.External, study.Plan.Groups.ListSites(PatientGroup.External)));
+        yield return $"The external validation has about {external:N0} {RarestWords}, so its interval will be about \u00b1{margin:0.00}.";
     }
 
     private long CountRarest(IEnumerable<SiteId> sites)

@@ -33,6 +33,8 @@ internal static class PolicyObjections
         if (protocol.Reporting.MinimumCell is var cell && cell < policy.MinCellSize)
             yield return new(CheckMin("smallestCell", "the study may report on groups of", cell, policy.MinCellSize, "patients"),
                 $"Set reporting.minimumCell={policy.MinCellSize}");
+        if (PrivacyLimits.OfEpsilon(policy, protocol) is { } ofEpsilon)
+            yield return ofEpsilon;
         if (protocol.IsEvaluation)
             yield break;
 
@@ -42,7 +44,7 @@ internal static class PolicyObjections
         if (protocol.Seeds.Length > policy.MaxSeeds)
             yield return new(CheckMax("updates.maxSeeds", "the study has", protocol.Seeds.Length, policy.MaxSeeds.Value, "seeds"),
                 $"List at most {policy.MaxSeeds} seeds.");
-        foreach (var objection in PrivacyLimits.Of(policy, protocol))
+        foreach (var objection in PrivacyLimits.OfMasks(policy, protocol))
             yield return objection;
     }
 
@@ -101,9 +103,19 @@ internal static class PolicyObjections
             Protection: Protection.Perturbation
         };
 
-    /// <summary>Gets the reason why the hospitals of a sum have too few training patients together; null if they have enough.</summary>
-    public static string? CheckSum(SitePolicy policy, long patients) => patients >= policy.MinPatients ? null
-        : CheckMin("updates.minimumPatients", "the sum over all hospitals is based on", patients, policy.MinPatients, "patients");
+    /// <summary>
+    /// Gets the reason why the hospitals of a sum have too few training patients; null if they have enough. Each hospital can subtract its
+    /// own part from the sum, so the others must have enough without the largest.
+    /// </summary>
+    /// <param name="hospitals">The training patients of each hospital, or lower limits of them.</param>
+    public static string? CheckSum(SitePolicy policy, IReadOnlyCollection<long> hospitals)
+    {
+        var others = hospitals.Sum() - hospitals.DefaultIfEmpty().Max();
+        if (others >= policy.MinPatients)
+            return null;
+        return CheckMin("updates.minimumPatients", "without its largest hospital, the sum is based on", others, policy.MinPatients,
+            "patients");
+    }
 
     /// <summary>A hospital that allows hidden layers relies on the trial attack, unless a guarantee bounds every attack.</summary>
     private static bool HasUntriedLayer(StudyProtocol protocol, int? rebuilt)

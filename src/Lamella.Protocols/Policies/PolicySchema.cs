@@ -12,6 +12,10 @@ internal static class PolicySchema
 
     private static readonly SchemaNode Time = new TextSchema("^([01][0-9]|2[0-3]):[0-5][0-9]$", "a time of day, hh:mm");
 
+    /// <summary>A word such as "false" or "none" must not count as an agreement.</summary>
+    private static readonly SchemaNode Agreement = new TextSchema(@"^(?!\s*(?i:no|not|none|false|off|n/a|null)\b)(?=.*\p{L}{2}).{2,200}$",
+        "the agreement's title and date, such as \"Data use agreement of 1 March\"; without an agreement, leave it out");
+
     /// <summary>The figures that a policy can let leave.</summary>
     public static readonly string[] Metrics =
     [
@@ -49,7 +53,8 @@ internal static class PolicySchema
     private static GroupSchema UpdatesSchema() => new(
         new("minimumPatients", Count(10_000_000), "The minimum number of different training patients behind an update. Default: 10."),
         new("minimumOwnPatients", Count(10_000_000), "The minimum number of this hospital's training patients, if secure aggregation "
-            + "covers at least three hospitals. With this key, minimumPatients counts the patients of all hospitals in the sum."),
+            + "covers at least three hospitals. With this key, minimumPatients counts the patients of the sum without its largest "
+            + "hospital."),
         new("minimumSamples", Count(1_000_000_000_000), "Accepted and ignored. Use minimumPatients."),
         new("minBatch", Count(1_000_000), "The minimum number of patients in a training step."),
         new("maxWidth", CountOrZero(8192),
@@ -76,9 +81,12 @@ internal static class PolicySchema
             + "Default: false."));
 
     private static GroupSchema PrivacySchema() => new(
-        new("epsilon", RoundSchemas.Epsilon, "Demands differential privacy of every study, with at most this epsilon."),
+        new("epsilon", RoundSchemas.Epsilon, "Without an agreement, every study and validation needs differential privacy with at most "
+            + "this epsilon. Default: 8, which is also the most that counts."),
         new("budget", RoundSchemas.Epsilon,
-            "The epsilon that all such studies and all answers to questions may spend of one patient. Default: 10."));
+            "The epsilon that all such studies and all answers to questions may spend of one patient. Default: 10."),
+        new("agreement", Agreement, "The title and date of the consortium's signed agreement not to identify patients. It admits "
+            + "studies without differential privacy. Default: none."));
 
     private static GroupSchema MachineSchema() => new(
         new("cores", new IntegerSchema(1, 1_024), "The maximum number of processors of a worker. A change applies to the next worker."),

@@ -5,7 +5,10 @@ namespace Lamella.Protocols;
 /// <summary>Compares a study's masks, perturbation and noise with what a policy demands.</summary>
 internal static class PrivacyLimits
 {
-    public static IEnumerable<Objection> Of(SitePolicy policy, StudyProtocol protocol)
+    /// <summary>What researchers read about a study that <see cref="NeedsAgreement"/>.</summary>
+    public const string AgreementNeeded = "Real hospitals approve it only if their data stewards have recorded the consortium's agreement.";
+
+    public static IEnumerable<Objection> OfMasks(SitePolicy policy, StudyProtocol protocol)
     {
         var plan = protocol.Plan;
         if (plan.Sum.MinSites < policy.MinSites)
@@ -14,25 +17,38 @@ internal static class PrivacyLimits
                 : $"Set quorum.sites={policy.MinSites}");
         if (policy is { MinSites: > 1, AllowsExactSums: false } && plan.ExactGradients > 0)
             yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.perturbation=on");
-
-        foreach (var objection in OfEpsilon(policy, protocol))
-            yield return objection;
     }
 
-    private static IEnumerable<Objection> OfEpsilon(SitePolicy policy, StudyProtocol protocol)
+    /// <summary>Gets whether the starting policy refuses a study or validation until it records an agreement.</summary>
+    public static bool NeedsAgreement(StudyProtocol protocol) => LacksAgreement(StartingPolicy.Value, protocol);
+
+    /// <summary>Gets whether a study has less differential privacy than a policy demands.</summary>
+    public static bool LacksAgreement(SitePolicy policy, StudyProtocol protocol)
     {
-        var allowed = Math.Min(policy.MaxEpsilon ?? policy.Budget, policy.Budget);
-        var maximum = $"the maximum is epsilon {allowed:0.##}";
-        var remedy = $"Set 'privacy={{epsilon: {allowed:0.##}}}'";
-        if (protocol.Plan.Guarantee is not { } privacy)
+        var epsilon = protocol.Plan.Guarantee?.Epsilon ?? double.PositiveInfinity;
+        return epsilon > policy.GetDemandedEpsilon();
+    }
+
+    /// <summary>Finds the objection to a study's epsilon, or to its lack of one; null for none.</summary>
+    public static Objection? OfEpsilon(SitePolicy policy, StudyProtocol protocol)
+    {
+        var demanded = policy.GetDemandedEpsilon();
+        var allowed = Math.Min(demanded ?? policy.Budget, policy.Budget);
+        var setting = $"Set 'privacy={{epsilon: {allowed:0.##}}}'";
+        if (protocol.Plan.Guarantee is { } privacy)
         {
-            if (policy.MaxEpsilon is not null)
-                yield return new($"privacy.epsilon: the study has no differential privacy; {maximum}", remedy);
-            yield break;
+            if (privacy.Epsilon <= allowed)
+                return null;
+            var key = allowed < policy.Budget ? "privacy.epsilon" : "privacy.budget";
+            return new($"{key}: the study has epsilon {privacy.Epsilon:0.##}; the maximum is epsilon {allowed:0.##}", setting);
         }
 
-        var key = allowed < policy.Budget ? "privacy.epsilon" : "privacy.budget";
-        if (privacy.Epsilon > allowed)
-            yield return new($"{key}: the study has epsilon {privacy.Epsilon:0.##}; {maximum}", remedy);
+        if (demanded is null)
+            return null;
+        const string Reason = "privacy.epsilon: the study has no differential privacy, and privacy.agreement records no agreement";
+        const string Agree = "ask the hospitals to record the consortium's agreement";
+        if (protocol.IsEvaluation)
+            return new(Reason, $"Name these hospitals with --external in a study with differential privacy, or {Agree}.");
+        return new(Reason, $"{setting} with a dictionary from general knowledge, or {Agree}.");
     }
 }

@@ -6,6 +6,9 @@ internal static class StartingPolicy
     /// <summary>Gets it for any coordinator.</summary>
     public static SitePolicy Value { get; } = PolicyReader.ParseOrThrow(CreateText("*"), "the starting policy");
 
+    /// <summary>Gets it with the consortium's agreement, under which drafts and simulations are judged.</summary>
+    public static SitePolicy Agreed { get; } = Value.AssumeAgreement();
+
     public static string CreateText(string coordinator) => $$"""
         # What this hospital allows, for all studies. Everything else is forbidden. Changes take effect at once.
         # Keys: docs/guides/steward/policy.md. Check this file: ./lamella site policy FOLDER
@@ -30,7 +33,7 @@ internal static class StartingPolicy
 
         updates:                    # limits what one update can reveal
           minimumPatients: 10       # minimum number of different training patients behind an update
-          minimumOwnPatients: 1     # from three hospitals, the minimum above counts all patients in the sum, and this one yours
+          minimumOwnPatients: 1     # from three hospitals, the minimum above counts the sum without its largest, and this one yours
           minBatch: 16              # minimum number of patients in a training step
           maxWidth: 0               # units of a hidden layer with clinical values as input; a unit can reveal one patient's row
           maxDropout: 0.25          # maximum dropout of a model with such a layer
@@ -42,8 +45,10 @@ internal static class StartingPolicy
           studyBytes: 10000000000
           minimumSites: 1           # hospitals in a sum; 3: no single partner can read your updates; 1: you may train alone
 
-        privacy:                    # differential privacy; add 'epsilon: 5' to demand it of every study
-          budget: 10                # the epsilon that all such studies together may spend of one patient
+        privacy:
+          epsilon: 8                # every study and validation needs differential privacy with at most this epsilon
+          budget: 10                # the epsilon that all of them together may spend of one patient; 10 admits one study
+          # agreement: TITLE        # the consortium's signed agreement admits studies without it, whose members can read outcomes
 
         confinement: required       # optional: work also starts without a sandbox
 

@@ -2,9 +2,10 @@ namespace Lamella.Protocols;
 
 /// <summary>Drafts a protocol from the answers to a question, by the recipe for tables.</summary>
 /// <remarks>
-/// The draft leaves out a hospital that has not answered, has next to no outcomes, or has another contract. With three or more
-/// hospitals, all train. With two, one that answers fewer than 20 patients only tests. A variable that most patients lack does not
-/// predict. The draft adjusts for variables that are nearly complete and have no rare code, as far as the events allow.
+/// The draft leaves out a hospital that has not answered, has next to no outcomes, or has another contract. With differential
+/// privacy, all others train. Under the agreement, one that answers fewer than 20 patients only tests, unless enough others hide it.
+/// A variable that most patients lack does not predict.
+/// The draft adjusts for variables that are nearly complete and have no rare code, as far as the events allow.
 /// </remarks>
 internal static class AnswerDrafter
 {
@@ -24,7 +25,7 @@ internal static class AnswerDrafter
             Study = choices.Study ?? question.Study,
             External = choices.External ?? [.. found.Usable.Where(h => h.Site.Role == SiteRole.External).Select(h => h.Site.Id.Value)],
             Head = choices.Head ?? "",
-            Epsilon = choices.Epsilon,
+            Epsilon = ChooseEpsilon(choices),
             BagDimension = found.Slides?.Dimension ?? 0,
             BagContract = found.Slides?.Contract,
             Extraction = question.Extraction ?? RecogniseBuiltIn(found.Slides),
@@ -45,6 +46,20 @@ internal static class AnswerDrafter
             string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
     }
 
+    /// <returns>Null under the agreement.</returns>
+    private static double? ChooseEpsilon(DraftChoices choices)
+    {
+        if (choices is { Agreement: true, Epsilon: not null })
+            throw new LamellaException(ErrorCodes.UsageWrong, "A study under the agreement has no epsilon.",
+                "Leave out --agreement or --epsilon.");
+        if (choices.Agreement)
+            return null;
+        if (choices.Head is not (null or "" or "linear") || choices.AdjustFor is [_, ..])
+            throw new LamellaException(ErrorCodes.UsageWrong, "A study with differential privacy has no network and no adjusted ratios.",
+                "Leave out --head and --adjust-for. Or add --agreement, if the hospitals have recorded the consortium's agreement.");
+        return choices.Epsilon ?? PrivacySpec.UsualEpsilon;
+    }
+
     private static DraftBasis ReadBasis(QuestionState asked, Feasibility found, DraftChoices choices)
     {
         var question = asked.Question;
@@ -52,6 +67,7 @@ internal static class AnswerDrafter
         {
             Heading = $"Drafted from the answers to question {question.Study} ({Readable.Hash(asked.Hash)}). Hospitals can reuse their "
                 + "matching if the dictionary stays as it is.",
+            IsForRealHospitals = true,
             Title = choices.Title ?? question.Title,
             Question = choices.Question ?? question.Question,
             Dictionary = question.Dictionary,
@@ -78,8 +94,14 @@ internal static class AnswerDrafter
     }
 
     /// <summary>A policy judges the true number, so a draft takes one that noise has hardly raised.</summary>
-    private static int CountAtLeast(QuestionCounts counts) =>
-        counts.Eligible < MinAnswered ? 1 : (int)Math.Max(MinAnswered, counts.Eligible - (2 * counts.EligibleNoise));
+    private static int CountAtLeast(QuestionCounts counts)
+    {
+        var likely = (int)(counts.Eligible - (2 * counts.EligibleNoise));
+        if (counts.Eligible >= MinAnswered)
+            return Math.Max(MinAnswered, likely);
+        var tooFewAlone = (int)StartingPolicy.Value.MinPatients - 1;
+        return Math.Clamp(likely, 1, tooFewAlone);
+    }
 
     /// <summary>Names the codes of both classes. The answers count classes, and not single codes.</summary>
     private static string DescribeClasses(StudyQuestion question, Feasibility found)

@@ -23,8 +23,11 @@ internal sealed record DraftChoices
     /// <inheritdoc cref="DraftOptions.Head"/>
     public string? Head { get; init; }
 
-    /// <summary>Gets the epsilon of differential privacy.</summary>
+    /// <summary>Gets the epsilon of differential privacy; null for the usual one.</summary>
     public double? Epsilon { get; init; }
+
+    /// <summary>Gets whether the study has no differential privacy, and so needs the consortium's agreement at every hospital.</summary>
+    public bool Agreement { get; init; }
 }
 
 /// <summary>A protocol that was drafted from answers.</summary>

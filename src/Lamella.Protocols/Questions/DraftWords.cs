@@ -17,12 +17,16 @@ internal static class DraftWords
                 : $" The {study.Primary} on slides answers the study.")),
         ("Testing", DescribeTesting(study.Split)),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
-        ("Protection", DescribeMasks(study)
-            + (study.Privacy is { } privacy ? $" The study has differential privacy with epsilon {privacy.Epsilon}."
-                : study.Inputs.Bags is not null ? " Without differential privacy, whoever holds a patient's slide can usually read the "
-                    + "outcome from the regression's sums. Hospitals see this risk when they decide."
-                : " There is no differential privacy.")),
+        ("Protection", $"{DescribeMasks(study)} {DescribePrivacy(study)}"),
     ];
+
+    private static string DescribePrivacy(StudyProtocol study)
+    {
+        if (study.Privacy is { } privacy)
+            return $"The study has differential privacy with epsilon {privacy.Epsilon}.";
+        var risk = study.Inputs.Bags is null ? "" : ", so whoever holds a patient's slide can usually read the outcome from the sums";
+        return $"The study has no differential privacy{risk}. {PrivacyLimits.AgreementNeeded}";
+    }
 
     public static string DescribeMasks(StudyProtocol study) => study.MainSites.Length switch
     {

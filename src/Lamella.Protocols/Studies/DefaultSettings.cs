@@ -83,6 +83,8 @@ internal static class DefaultSettings
     {
         if (study.Task is RegressionTask)
             analyses = analyses with { CountOutliers = analyses.CountOutliers ?? true };
+        if (study is { Privacy: not null, Task: RegressionTask or SurvivalTask })
+            analyses = analyses with { MeasureScale = analyses.MeasureScale ?? true };
 
         // Only slides that Lamella extracts can be corrected in it.
         if (study.Inputs.Bags?.Extraction is not null)

@@ -25,7 +25,7 @@ internal static class GuaranteeSettings
         Split = ChooseSplit(study.Split),
         Seeds = [study.Seeds[0]],
         SecureAggregation = study.SecureAggregation! with { Blur = false, CommonCode = null, MergeRareCodes = null },
-        Analyses = new AnalysesSpec { Version = study.Analyses!.Version, CountOutliers = study.Analyses.CountOutliers },
+        Analyses = study.Analyses!.KeepPrivate(),
         Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
         Reporting = study.Reporting with { Verdict = null },
     };

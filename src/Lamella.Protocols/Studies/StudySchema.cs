@@ -55,8 +55,11 @@ internal static class StudySchema
             "With true (the default), counts have no noise if all hospitals allow exact totals, and no difference would expose a few "
                 + "patients. It has no effect with privacy, or with a single split."),
         new("countOutliers", new FlagSchema(),
-            "With true (the default) and privacy, the hospitals count extreme errors of a predicted number, and R2 is withheld if there "
-                + "are many."),
+            "With true (the default) and privacy, the hospitals count extreme errors of a predicted number, which widen the interval "
+                + "of R2."),
+        new("measureScale", new FlagSchema(),
+            "Lamella sets it to true with privacy. The C-index or R2 then measures the size of the outcome, and does not rely on the "
+                + "dictionary's."),
         new("countCorrections", new FlagSchema(),
             "With true, the report counts the slides that were excluded or outlined by hand. It has no effect with privacy. Default: true "
                 + "if the bags have an extraction."),

@@ -15,10 +15,7 @@ internal sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, b
         [
             .. Capability.Refused(protocol).Select(c => new PolicyObjection(c.Reason, c.Remedy!)),
             .. PolicyLimits.OfProtocol(policy, protocol),
-            .. PolicyObjections.CountsSum(policy, protocol) && sites.Count > 0 && sites.All(s => s.Fault is null)
-                && PolicyObjections.CheckSum(policy,
-                sites.Where(s => s.MinTrained > 0).Select(s => (long)s.MinTrained).Sum()) is { } few
-                ? [new PolicyObjection(few, "Add patients, or a larger hospital.")] : Array.Empty<PolicyObjection>(),
+            .. ListOfSum(policy, protocol, sites),
             .. from site in sites.OrderByDescending(s => s.MinTrained)
                from objection in PolicyLimits.OfHospital(policy, protocol, site.Site.Id, site.MinTrained, site.Leak?.Rebuilt)
                    .Concat(PolicyLimits.OfAudit(policy,
@@ -33,5 +30,24 @@ internal sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, b
         return new PolicyFindings(refusals, isBinding, !protocol.IsEvaluation && left == 0,
             [.. Capability.Skipped(protocol).Select(c => c.Key)],
             [.. SiteMetrics.ListOptional(protocol).Except(policy.Metrics)]);
+    }
+
+    private static IEnumerable<PolicyObjection> ListOfSum(SitePolicy policy, StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites)
+    {
+        if (!PolicyObjections.CountsSum(policy, protocol) || sites.Count == 0 || sites.Any(site => site.Fault is not null))
+            yield break;
+        var training = sites.Where(site => site.MinTrained > 0).ToList();
+        if (PolicyObjections.CheckSum(policy, [.. training.Select(site => (long)site.MinTrained)]) is not { } tooFew)
+            yield break;
+
+        var small = training.FindAll(site => site.MinTrained < policy.MinPatients);
+        if (small.Count == training.Count)
+        {
+            yield return new(tooFew, "Add patients, or a larger hospital.");
+            yield break;
+        }
+
+        var settings = small.Select(site => $"sites.{site.Site.Id}.role=external");
+        yield return new(tooFew, $"Let the small hospitals only test: set {string.Join(' ', settings)}");
     }
 }

@@ -28,7 +28,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         var place = CohortPredictions.FolderOf(results, name);
         var unfinished = place + DurableFile.TemporaryExtension;
         DurableFile.Delete(unfinished);
-        DurableFile.CreatePrivateFolder(unfinished);
+        DurableFile.CreateFolder(unfinished);
         var shared = source.Shared();
         var cohorts = study.EachModel().Select(model => Test(model, name, shared, unfinished, cancellation)).ToList();
         var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile);

@@ -49,7 +49,7 @@ internal sealed class OutputFolder : IDisposable
             RequireSame(path, Read(begun), identity);
 
         // It has patients' ids and outcomes.
-        DurableFile.CreatePrivateFolder(path);
+        DurableFile.CreateFolder(path);
         FileStream held;
         try
         {

@@ -30,7 +30,11 @@ internal sealed record PolicyChoice(string Key, string Label, Func<SitePolicy, S
 
     public static PolicyChoice Epsilon { get; } = Number("privacy.epsilon", "Highest epsilon of a study", policy => policy.MaxEpsilon);
 
-    public static PolicyChoice Budget { get; } = Number("privacy.budget", "Privacy budget of a patient", policy => policy.Budget);
+    public static PolicyChoice Budget { get; } = new(PrivacyChoices.BudgetKey, "Privacy budget of a patient",
+        policy => $"{policy.Budget}", sent => string.IsNullOrWhiteSpace(sent) ? YamlText.Quote("") : WriteNumber(sent));
+
+    public static PolicyChoice Agreement { get; } = new(PrivacyChoices.AgreementKey, "Title and date of the consortium's agreement",
+        policy => policy.Agreement ?? "", sent => string.IsNullOrWhiteSpace(sent) ? NotGiven : YamlText.Quote($"{sent}".Trim()));
 
     public static PolicyChoice Retention { get; } =
         Number("retention", "Days until an ended study is deleted", policy => policy.RetentionDays);
@@ -38,8 +42,9 @@ internal sealed record PolicyChoice(string Key, string Label, Func<SitePolicy, S
     public static PolicyChoice Hours { get; } = new("hours", "Hours in which work may start",
         policy => policy.WorkFrom is null ? "" : $"{policy.WorkFrom:HH:mm}-{policy.WorkUntil:HH:mm}", WriteHours);
 
+    /// <summary>Gets the choices of the administrator's form. Budget and agreement have forms that a steward can send too.</summary>
     public static IReadOnlyList<PolicyChoice> All { get; } =
-        [Approvers, TwoPeople, Metrics, MinCell, MinSites, ConfirmedSites, Epsilon, Budget, Retention, Hours];
+        [Approvers, TwoPeople, Metrics, MinCell, MinSites, ConfirmedSites, Epsilon, Retention, Hours];
 
     /// <summary>Gets the key's value in a policy, written as <see cref="ToJson"/> writes it.</summary>
     public string ValueIn(SitePolicy policy) => ToJson(Show(policy));

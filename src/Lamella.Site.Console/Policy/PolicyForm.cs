@@ -4,10 +4,10 @@ namespace Lamella.Site.Console;
 internal static class PolicyForm
 {
     /// <exception cref="LamellaException">The policy or a field is invalid.</exception>
-    public static string Apply(string text, IFormCollection sent)
+    public static string Apply(string text, IFormCollection sent, IEnumerable<PolicyChoice> choices)
     {
         var policy = PolicyReader.ParseOrThrow(text, SiteFolder.PolicyName);
-        foreach (var choice in PolicyChoice.All)
+        foreach (var choice in choices)
         {
             var value = choice.ToJson(sent[choice.Key]);
             if (value != choice.ValueIn(policy))

@@ -64,14 +64,20 @@ internal static class ConsoleServices
         routes.OnPost("/withdrawals", (Withdrawal request, SiteAdministration people) =>
             people.WithdrawAsync(request, CancellationToken.None));
         routes.OnGet("/egress/totals", (EgressTotals totals) => totals.ListAsync());
-        routes.OnGet("/egress/lines", (HospitalService service) => service.ReadEgress());
+        routes.OnGet("/egress/lines", (int before, int most, HospitalService service) => service.ReadEgress(before, most));
         routes.OnPost("/viewer/tickets", (ViewerVisit visit, ViewerTickets tickets) => tickets.Issue(visit));
+        routes.OnPost("/viewer/sign-outs", ([FromBody] string account, ViewerTickets tickets) =>
+        {
+            tickets.Close(account);
+            return true;
+        });
         routes.MapResults();
     }
 
     public static void MapViewer(this IEndpointRouteBuilder routes)
     {
         routes.OnPost("/viewer/visits", ([FromBody] string ticket, ViewerTickets tickets) => tickets.Redeem(ticket));
+        routes.OnPost("/viewer/visits/check", ([FromBody] string ticket, ViewerTickets tickets) => tickets.IsOpen(ticket));
         routes.OnGet("/viewer/studies/{study}", async (string study, ViewerJobs jobs, ViewerFetchers fetchers, CancellationToken stop) =>
             await fetchers.ServeAsync(await jobs.CreateAsync(study, stop)));
         routes.OnGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>

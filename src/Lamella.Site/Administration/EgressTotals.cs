@@ -26,7 +26,7 @@ internal sealed class EgressTotals(SiteHost host, SiteIdentity identity, SiteFol
         var totals = new Dictionary<string, StudyEgress>();
         while (await log.ReadLineAsync() is { } line)
         {
-            if (EgressRecord.Parse(line) is not { } record || record.Kind.StartsWith(EgressRecord.BlockedPrefix, StringComparison.Ordinal))
+            if (EgressRecord.Parse(line) is not { } record || !record.HasLeft())
                 continue;
 
             var subject = subjects.GetValueOrDefault(record.Sha256) ?? FindSubject(view, record.About) ?? "";

@@ -3,9 +3,6 @@ namespace Lamella.Site;
 /// <summary>Shows and changes in the console what holds for all studies: policy, budget, withdrawals and the egress log.</summary>
 internal sealed class HospitalService(SiteFolder folder, SitePolicies policies)
 {
-    /// <summary>Number of the egress log's last lines that are shown, and the bytes that are read for them.</summary>
-    private const int MaxLines = 100, MaxBytes = 1 << 17;
-
     private readonly Lock editing = new();
 
     /// <summary>Gets the policy's text, also if it is invalid.</summary>
@@ -34,17 +31,15 @@ internal sealed class HospitalService(SiteFolder folder, SitePolicies policies)
 
     /// <exception cref="LamellaException">The policy is invalid.</exception>
     public PatientProtection ShowProtection() =>
-        new(new PrivacyBudget(folder).GetSpent(), policies.Read().Budget, policies.Read().MaxEpsilon,
+        new(new PrivacyBudget(folder).GetSpent(), policies.Read().Budget, policies.Read().GetDemandedEpsilon(),
         [.. new CohortStore(folder).List().SelectMany(cohort => cohort.Exclusions).DistinctBy(e => e.Patient).OrderByDescending(e => e.At)
             .Select(e => new PastWithdrawal(e.At, e.By))]);
 
-    /// <summary>Reads the last lines of the egress log, newest first, without verifying their chain.</summary>
-    public List<EgressRecord> ReadEgress()
+    /// <summary>Reads the egress log's last lines before an index, newest first, without verifying their chain.</summary>
+    public List<EgressRecord> ReadEgress(int before, int most)
     {
-        using var file = new FileStream(folder.EgressLog, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        file.Position = Math.Max(0, file.Length - MaxBytes);
-        using var reader = new StreamReader(file);
-        return [.. reader.ReadToEnd().Split('\n').Select(EgressRecord.Parse).OfType<EgressRecord>().TakeLast(MaxLines).Reverse()];
+        var lines = EgressLog.ReadLines(folder.EgressLog).Take(before).TakeLast(most);
+        return [.. lines.Select(EgressRecord.Parse).OfType<EgressRecord>().Reverse()];
     }
 }
 

@@ -188,15 +188,10 @@ internal sealed class SiteAdministration(
         return added;
     }
 
-    /// <summary>Excludes a patient from every cohort that contains them, from the next round on.</summary>
+    /// <summary>Excludes a patient from every cohort that contains them. No further update rests on them.</summary>
     /// <exception cref="LamellaException">The cohort or the patient does not exist, or the patient is excluded already.</exception>
-    public async Task<SiteCohort> ExcludePatientAsync(ExclusionRequest request, CancellationToken cancellation)
-    {
-        var cohort = await cohorts.ExcludeAsync(request.Cohort,
-            new CohortExclusion(request.Patient, request.By, request.Reason, time.GetUtcNow()), cancellation);
-        log.CohortChanged(cohort.Name);
-        return cohort;
-    }
+    public Task<SiteCohort> ExcludePatientAsync(ExclusionRequest request, CancellationToken cancellation) =>
+        HoldUpdatesAsync(() => ExcludeAsync(request, cancellation));
 
     /// <summary>Records that a person has entered the withdrawals again after the site's records were lost.</summary>
     /// <returns>The number of excluded patients.</returns>
@@ -210,11 +205,52 @@ internal sealed class SiteAdministration(
     /// <exception cref="LamellaException">No cohort contains the patient, or the patient is excluded already.</exception>
     internal async Task<bool> WithdrawAsync(Withdrawal request, CancellationToken cancellation)
     {
-        var cohort = (await cohorts.ContainingAsync(request.Patient, cancellation)) is [var first, ..] ? first
-            : new CohortStore(folder).List().FirstOrDefault(c => c.Exclusions.Any(e => e.Patient == request.Patient))
-                ?? throw new LamellaException(ErrorCodes.RequestRefused, "No readable cohort of this hospital has a patient with that id.",
-                    "Write the id as in the table, with leading zeros.");
-        await ExcludePatientAsync(new ExclusionRequest(cohort.Name, request.Patient, request.By, request.Reason), cancellation);
+        await HoldUpdatesAsync(async () =>
+        {
+            var cohort = await FindCohortAsync(request.Patient, cancellation);
+            return await ExcludeAsync(new ExclusionRequest(cohort.Name, request.Patient, request.By, request.Reason), cancellation);
+        });
         return true;
+    }
+
+    private async Task<SiteCohort> FindCohortAsync(string patient, CancellationToken cancellation)
+    {
+        if (await cohorts.ContainingAsync(patient, cancellation) is [var first, ..])
+            return first;
+        return new CohortStore(folder).List().FirstOrDefault(cohort => cohort.Exclusions.Any(earlier => earlier.Patient == patient))
+            ?? throw new LamellaException(ErrorCodes.RequestRefused, "No readable cohort of this hospital has a patient with that id.",
+                "Write the id as in the table, with leading zeros.");
+    }
+
+    private async Task<SiteCohort> ExcludeAsync(ExclusionRequest request, CancellationToken cancellation)
+    {
+        var exclusion = new CohortExclusion(request.Patient, request.By, request.Reason, time.GetUtcNow());
+        var cohort = await cohorts.ExcludeAsync(request.Cohort, exclusion, cancellation);
+        log.CohortChanged(cohort.Name);
+        return cohort;
+    }
+
+    /// <summary>A worker must first find the patient, which can take as long as many rounds. Meanwhile, no update leaves.</summary>
+    private async Task<SiteCohort> HoldUpdatesAsync(Func<Task<SiteCohort>> exclude)
+    {
+        await site.RunAsync(agent =>
+        {
+            agent.BeginExclusion();
+            return true;
+        });
+        SiteCohort? excluding = null;
+        try
+        {
+            excluding = await exclude();
+            return excluding;
+        }
+        finally
+        {
+            await site.RunAsync(agent =>
+            {
+                agent.EndExclusion(isStored: excluding is not null);
+                return true;
+            });
+        }
     }
 }

@@ -21,8 +21,9 @@ internal static class SiteRequests
     public static Task<EgressAuditResult> VerifyEgressAsync(this LocalClient client, CancellationToken cancellation) =>
         client.GetAsync<EgressAuditResult>("egress", cancellation);
 
-    public static Task<List<EgressRecord>> GetEgressAsync(this LocalClient client, CancellationToken cancellation) =>
-        client.GetAsync<List<EgressRecord>>("egress/lines", cancellation);
+    /// <inheritdoc cref="HospitalService.ReadEgress"/>
+    public static Task<List<EgressRecord>> GetEgressAsync(this LocalClient client, int before, int most, CancellationToken cancellation) =>
+        client.GetAsync<List<EgressRecord>>($"egress/lines?before={before}&most={most}", cancellation);
 
     public static Task<List<StudyEgress>> GetEgressTotalsAsync(this LocalClient client, CancellationToken cancellation) =>
         client.GetAsync<List<StudyEgress>>("egress/totals", cancellation);
@@ -82,6 +83,12 @@ internal static class SiteRequests
 
     public static Task<ViewerVisit> RedeemTicketAsync(this LocalClient client, string ticket, CancellationToken cancellation) =>
         client.PostAsync<ViewerVisit>("viewer/visits", ticket, cancellation);
+
+    public static Task<bool> IsVisitOpenAsync(this LocalClient client, string ticket, CancellationToken cancellation) =>
+        client.PostAsync<bool>("viewer/visits/check", ticket, cancellation);
+
+    public static Task CloseVisitsAsync(this LocalClient client, string account, CancellationToken cancellation) =>
+        client.PostAsync<bool>("viewer/sign-outs", account, cancellation);
 
     public static Task<ViewerErrand<RosterJob>> GetRosterWorkAsync(this LocalClient client, RosterRequest request,
         CancellationToken cancellation) => client.PostAsync<ViewerErrand<RosterJob>>("viewer/rosters", request, cancellation);

@@ -67,7 +67,7 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
     }
 
     /// <summary>
-    /// Excludes a patient from every cohort that contains them, from the next round on, and from those that are unreadable now.
+    /// Excludes a patient from every cohort that contains them, and from those that are unreadable now.
     /// </summary>
     /// <exception cref="LamellaException">The cohort or the patient does not exist, the patient is excluded already, or the cohort is
     /// unreadable.</exception>
@@ -210,7 +210,7 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
             .WithSlides(request.Slides is { } slides ? [slides] : [])
             .PurgedWith([.. beside.Prepend(study).OfType<StudyState>().Select(s => s.Study).Distinct()])
             .Build();
-        DurableFile.CreatePrivateFolder(job.Output);
+        DurableFile.CreateFolder(job.Output);
         foreach (var hash in job.PurgedWith)
             new PageRecords(folder).Add(hash, new TissuePage(job.Output, TissuePageKind.Cases));
         var fetches = job is { Cases: > 0, Store: not null } && new PolicyFile(folder.Policy).ReadLastValid() is { Archives: [_, ..] };

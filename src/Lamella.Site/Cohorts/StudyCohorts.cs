@@ -20,6 +20,7 @@ internal sealed partial class StudyCohorts(SiteFolder folder)
         var binding = new CohortBinding(cohort, fingerprint)
         {
             Withdrawn = FindWithdrawn(protocolSha256) ?? withdrawn,
+            IsUnderDemand = true,
         };
         JsonFile.Replace(FileOf(protocolSha256), binding, Json);
     }
@@ -56,4 +57,8 @@ internal sealed record CohortBinding(string Cohort, string Fingerprint)
     /// <summary>Gets who is in none of the study's counts. Approvals of 0.4.0 or earlier name nobody, and so keep their sets.</summary>
     [JsonInclude]
     internal ImmutableArray<string> Withdrawn { get; init; } = [];
+
+    /// <summary>Gets whether the approval needed differential privacy or an agreement. Those of 0.6.0 or earlier needed neither.</summary>
+    [JsonInclude]
+    internal bool IsUnderDemand { get; init; }
 }

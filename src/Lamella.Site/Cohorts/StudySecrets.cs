@@ -20,7 +20,7 @@ internal sealed class StudySecrets(SiteFolder folder)
             {
                 if (new UpdateOrigins(folder).DrawnOf(protocolSha256).Count > 0)
                     return null;
-                DurableFile.ReplacePrivate(file, stream => stream.Write(RandomNumberGenerator.GetBytes(DrawSource.SecretBytes)));
+                DurableFile.Replace(file, stream => stream.Write(RandomNumberGenerator.GetBytes(DrawSource.SecretBytes)));
             }
 
             return File.ReadAllBytes(file);

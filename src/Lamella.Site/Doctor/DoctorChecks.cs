@@ -77,7 +77,7 @@ internal static class DoctorChecks
         var cluster = settings.Cluster;
         var folder = cluster is null ? TemporarySpace.CreateFolder()
             : Path.Combine(new SiteFolder(site).RequirePrivateJobs(), "doctor");
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         var timeout = cluster is null ? SiteDoctor.DefaultTimeout : MaxQueueTime;
         using var limit = new CancellationTokenSource(timeout, time);
         try

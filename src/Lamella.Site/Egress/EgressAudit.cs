@@ -47,10 +47,15 @@ internal static class EgressAudit
         if (others > 0)
             notes.Add($"{others} statements in the ledger come from another machine that had joined as {site}.");
 
-        // The text of a blocked message starts with its subject.
-        var stopped = records.Where(r => r.Kind == EgressRecord.BlockedPrefix + EgressKinds.Update.Name
-            || r.Kind == EgressRecord.BlockedPrefix + EgressKinds.Statement.Name)
-            .Select(r => r.About.Split(": ")[0]).ToHashSet(StringComparer.Ordinal);
+        // The text of a note or a blocked message starts with its subject.
+        var stopped = records.Where(r => !r.HasLeft()).Select(r => r.About.Split(": ")[0]).ToHashSet(StringComparer.Ordinal);
+        var withdrawn = records.Where(r => !r.HasLeft() && r.About.Contains(": withdrawn ", StringComparison.Ordinal));
+        foreach (var about in withdrawn.Select(r => r.About.Split(": ")[0]).Distinct())
+        {
+            if (records.Exists(r => r.Kind == EgressKinds.Update.Name && r.About == about && updates.ContainsKey(r.Sha256)))
+                notes.Add($"An update of {about} was withdrawn, but the ledger has one: the coordinator has received it.");
+        }
+
         var waiting = unsent.Select(s => HashOf(s.Body.AsSpan())).ToHashSet(StringComparer.Ordinal);
         var announced = unsent.SelectMany(s => StatementFile.ListOf(s.Statement)).Select(f => f.Sha256).ToHashSet(StringComparer.Ordinal);
         foreach (var record in records.Where(r => r.Kind == EgressKinds.Statement.Name).DistinctBy(r => r.Sha256)
@@ -88,7 +93,8 @@ internal static class EgressAudit
                 + "the log.";
     }
 
-    private static bool IsDeclared(string kind) => EgressKinds.All.Any(k => kind == k.Name || kind == EgressRecord.BlockedPrefix + k.Name);
+    private static bool IsDeclared(string kind) =>
+        kind == EgressRecord.Note || EgressKinds.All.Any(k => kind == k.Name || kind == EgressRecord.BlockedPrefix + k.Name);
 
     internal static string HashOf(ReadOnlySpan<byte> body) => Convert.ToHexStringLower(SHA256.HashData(body));
 }

@@ -76,12 +76,7 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
     /// logged.</exception>
     public void Send(SignedStatement statement) => Send(statement, []);
 
-    public void OnWithdrawn(SignedStatement statement)
-    {
-        // If some bytes of its files have left, the log explains why no statement follows.
-        foreach (var file in StatementFile.ListOf(statement.Statement))
-            log.Append(EgressRecord.BlockedPrefix + EgressKinds.Update.Name, $"{file.About}: withdrawn before it was said", 0, "");
-    }
+    public void OnWithdrawn(SignedStatement statement) => log.AppendWithdrawal(statement.Statement);
 
     /// <summary>Sends an update's file.</summary>
     /// <exception cref="LamellaException">The update may not leave (<see cref="ErrorCodes.EgressRefused"/>), or the coordinator rejects

@@ -10,6 +10,9 @@ internal sealed class EgressLog : IDisposable
     private readonly TimeProvider time;
     private readonly FileStream file;
     private readonly SortedDictionary<string, (long Count, long Bytes)> pending = new(StringComparer.Ordinal);
+
+    /// <summary>The hashes of the updates of which bytes have left.</summary>
+    private readonly HashSet<string> updates = new(StringComparer.Ordinal);
     private string about = "";
     private EgressRecord? last;
 
@@ -23,7 +26,8 @@ internal sealed class EgressLog : IDisposable
         {
             file.SetLength(WholeLines());
             file.Position = 0;
-            last = Read(new StreamReader(file, leaveOpen: true)).LastOrDefault();
+            foreach (var record in Read(new StreamReader(file, leaveOpen: true)))
+                Remember(record);
             file.Seek(0, SeekOrigin.End);
         }
         catch
@@ -36,6 +40,14 @@ internal sealed class EgressLog : IDisposable
     /// <summary>Opens a log for reading while the site may write to it.</summary>
     public static TextReader OpenText(string path) =>
         new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+
+    /// <summary>Reads the lines of a log while the site may write to it.</summary>
+    public static IEnumerable<string> ReadLines(string path)
+    {
+        using var log = OpenText(path);
+        while (log.ReadLine() is { } line)
+            yield return line;
+    }
 
     /// <summary>Reads a log and checks its chain.</summary>
     /// <exception cref="LamellaException">A line does not hold (<see cref="ErrorCodes.EgressMismatch"/>).</exception>
@@ -88,6 +100,21 @@ internal sealed class EgressLog : IDisposable
         }
     }
 
+    /// <summary>Logs that the site has taken a statement out of its outbox, and whether its files had left by then.</summary>
+    public void AppendWithdrawal(SiteStatement statement)
+    {
+        lock (gate)
+        {
+            foreach (var named in StatementFile.ListOf(statement))
+            {
+                if (updates.Contains(named.Sha256))
+                    Append(EgressRecord.Note, $"{named.About}: withdrawn too late; it had begun to leave, and may have been used", 0, "");
+                else
+                    Append(EgressRecord.BlockedPrefix + EgressKinds.Update.Name, $"{named.About}: withdrawn before it left", 0, "");
+            }
+        }
+    }
+
     /// <summary>Writes the counted messages.</summary>
     public void Flush()
     {
@@ -130,8 +157,15 @@ internal sealed class EgressLog : IDisposable
         if (lines.Count == 0)
             return;
         DurableFile.Append(file, Encoding.UTF8.GetBytes(string.Concat(lines.Select(l => l.ToLine() + "\n"))));
-        last = lines[^1];
+        lines.ForEach(Remember);
         pending.Clear();
+    }
+
+    private void Remember(EgressRecord record)
+    {
+        last = record;
+        if (record.Kind == EgressKinds.Update.Name)
+            updates.Add(record.Sha256);
     }
 
     private long WholeLines()

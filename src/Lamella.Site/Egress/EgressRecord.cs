@@ -20,6 +20,9 @@ internal sealed record EgressRecord(long Index, long Time, string Kind, string A
     /// <summary>Prefix of the kind of a blocked message.</summary>
     public const string BlockedPrefix = "refused:";
 
+    /// <summary>The kind of a line that is no message, and says more about an earlier one.</summary>
+    public const string Note = "note";
+
     private static readonly JsonSerializerOptions Json = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
@@ -27,6 +30,9 @@ internal sealed record EgressRecord(long Index, long Time, string Kind, string A
         RespectRequiredConstructorParameters = true,
         RespectNullableAnnotations = true,
     };
+
+    /// <summary>Gets whether the line stands for messages that have left.</summary>
+    public bool HasLeft() => Kind != Note && !Kind.StartsWith(BlockedPrefix, StringComparison.Ordinal);
 
     /// <summary>Computes the record's hash: SHA-256 of its fields, one per line, in the order of the file.</summary>
     public string HashOf() => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Create(

@@ -29,7 +29,7 @@ internal sealed class ReviewWorker(WorkerProcess process, DiskMonitor disk, JobF
     /// <summary>Sets the worker's folders aside, and deletes the review's files.</summary>
     public void Wait(WorkerLimits limits)
     {
-        DurableFile.CreatePrivateFolder(waiting.FullName);
+        DurableFile.CreateFolder(waiting.FullName);
         MoveFolders(review, waiting, limits);
         foreach (var file in Directory.GetFiles(waiting.InFolder).Concat(Directory.GetFiles(waiting.OutFolder)))
             File.Delete(file);

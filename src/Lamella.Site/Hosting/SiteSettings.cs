@@ -72,7 +72,7 @@ internal sealed record SiteSettings
             return;
 
         settings["proxy"] = proxy;
-        DurableFile.ReplacePrivate(path, file => JsonSerializer.Serialize(file, settings, Json));
+        DurableFile.Replace(path, file => JsonSerializer.Serialize(file, settings, Json));
     }
 
     /// <summary>Gets the folder of the tensor engine for NVIDIA cards; null: models are trained on the processor.</summary>

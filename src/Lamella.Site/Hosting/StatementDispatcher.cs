@@ -14,7 +14,9 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, S
     private readonly CancellationTokenSource stop = new();
     private ImmutableArray<StatementFile> uploaded = [];
     private Task uploading = Task.CompletedTask;
-    private bool isUploading;
+
+    /// <summary>Stops the running upload; null while none runs.</summary>
+    private CancellationTokenSource? upload;
     private SignedStatement? next;
     private SignedStatement? sent;
     private SignedStatement? uploadedFor;
@@ -37,15 +39,29 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, S
             else if (files.Sum(file => file.Bytes) <= SmallFiles.MaxFileBytes && gate.CanCarryFiles
                 && !ReferenceEquals(statement, missingFor))
                 SendNow(statement, files);
-            else if (!isUploading)
+            else if (upload is null)
             {
-                isUploading = true;
-                uploading = UploadAsync(statement, files);
+                upload = CancellationTokenSource.CreateLinkedTokenSource(stop.Token);
+                uploading = UploadAsync(statement, files, upload.Token);
             }
         }
     }
 
-    public void OnWithdrawn(SignedStatement statement) => gate.OnWithdrawn(statement);
+    /// <summary>Stops the statement's upload, and does not send it afterwards.</summary>
+    public void OnWithdrawn(SignedStatement statement)
+    {
+        lock (sending)
+        {
+            var files = StatementFile.ListOf(statement.Statement);
+            if (next is not null && StatementFile.ListOf(next.Statement).Intersect(files).Any())
+            {
+                next = null;
+                upload?.Cancel();
+            }
+
+            gate.OnWithdrawn(statement);
+        }
+    }
 
     /// <summary>Marks unanswered messages to be sent again.</summary>
     public void Retry()
@@ -99,31 +115,41 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, S
         }
     }
 
-    private async Task UploadAsync(SignedStatement statement, ImmutableArray<StatementFile> files)
+    private async Task UploadAsync(SignedStatement statement, ImmutableArray<StatementFile> files, CancellationToken cancellation)
     {
         // The caller holds the lock.
         await Task.Yield();
         try
         {
             foreach (var file in Find(statement.Statement, files))
-                await gate.UploadAsync(statement.Statement, file, stop.Token);
-
-            // The statement may have been removed or renumbered in the meantime.
-            SignedStatement now;
+                await gate.UploadAsync(statement.Statement, file, cancellation);
             lock (sending)
-                (uploaded, uploadedFor, isUploading, now) = (files, statement, false, next!);
-
-            Send(now);
+                (uploaded, uploadedFor) = (files, statement);
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
+            // The statement was withdrawn, or the site is stopping.
         }
         catch (Exception fault)
         {
             // Whatever it is, the statement stays in the outbox, and the next tick tries again.
             faults.Report(SiteFaults.Sending, fault);
+            return;
+        }
+        finally
+        {
             lock (sending)
-                isUploading = false;
+            {
+                upload!.Dispose();
+                upload = null;
+            }
+        }
+
+        // The statement may have been removed or renumbered in the meantime.
+        lock (sending)
+        {
+            if (next is not null && !stop.IsCancellationRequested)
+                Send(next);
         }
     }
 }

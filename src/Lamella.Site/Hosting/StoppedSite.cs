@@ -43,6 +43,8 @@ internal sealed class StoppedSite : ISiteAccess, ICoordinatorConnection, IDispos
     {
     }
 
+    public void OnWithdrawn(SignedStatement statement) => stores.Value.EgressLog.AppendWithdrawal(statement.Statement);
+
     public void Dispose()
     {
         if (stores.IsValueCreated)

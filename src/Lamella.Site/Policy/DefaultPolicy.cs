@@ -6,8 +6,8 @@ internal static class DefaultPolicy
     /// <summary>The word for <see cref="Starting"/> in place of a policy's file.</summary>
     public const string Name = "starting";
 
-    /// <summary>Gets the policy with which every site starts, for any coordinator.</summary>
-    public static SitePolicy Starting => StartingPolicy.Value;
+    /// <summary>Gets the policy by which a researcher's data are judged: the starting one, with the consortium's agreement.</summary>
+    public static SitePolicy Starting => StartingPolicy.Agreed;
 
     /// <summary>Reads the policy that a person names: a file, or <see cref="Name"/>.</summary>
     /// <exception cref="LamellaException">The file is missing or invalid.</exception>
@@ -22,4 +22,8 @@ internal static class DefaultPolicy
     }
 
     public static string CreateText(string coordinator) => StartingPolicy.CreateText(coordinator);
+
+    /// <summary>Creates the text for made-up hospitals that have recorded an agreement.</summary>
+    public static string CreateText(string coordinator, string agreement) =>
+        DocumentEditor.Set(CreateText(coordinator), PrivacyChoices.AgreementKey, YamlText.Quote(agreement))!;
 }

@@ -29,10 +29,11 @@ internal static class PolicyLimits
         if (worst is not null && worst.GetRevealed() > policy.MaxOutcomesRevealed)
             yield return new($"updates.maxOutcomesRevealed: an attacker can read the outcomes of {worst.OfMembers} % of the training "
                 + $"patients and of {worst.OfOthers} % of others; the maximum difference is {policy.MaxOutcomesRevealed}",
-                "Set 'privacy={epsilon: 5}'");
+                $"Set 'privacy={{epsilon: {PrivacySpec.UsualEpsilon}}}'");
         if (risk?.Outcomes is var (read, guessed) && read > policy.MaxOutcomesRead)
             yield return new($"updates.maxOutcomesRead: an attacker can read the outcomes of {read} % of the training patients; the "
                 + $"maximum is {policy.MaxOutcomesRead} %, and guessing reaches {guessed} %",
-                "Set 'privacy={epsilon: 5}', or use fewer clinical variables or statistics in inputs.bags.pool");
+                $"Set 'privacy={{epsilon: {PrivacySpec.UsualEpsilon}}}', or use fewer clinical variables or statistics in "
+                    + "inputs.bags.pool");
     }
 }

@@ -28,8 +28,19 @@ internal static class PolicyRules
             yield return reason;
         if (!policy.Metrics.Contains(QuestionCounts.Metric))
             yield return $"metrics: {QuestionCounts.Metric} is not in the list";
-        if (policy.MaxEpsilon < QuestionCounts.Epsilon)
-            yield return $"privacy.epsilon: an answer has epsilon {QuestionCounts.Epsilon:0.##}; the maximum is {policy.MaxEpsilon}";
+        var demanded = policy.GetDemandedEpsilon();
+        if (demanded < QuestionCounts.Epsilon)
+            yield return $"privacy.epsilon: an answer has epsilon {QuestionCounts.Epsilon:0.##}; the maximum is {demanded}";
+    }
+
+    /// <summary>Gets the reason why the counts of a tissue review stay at the hospital; null if the policy lets them leave.</summary>
+    internal static string? OfTissue(SitePolicy policy, StudyProtocol protocol)
+    {
+        if (!policy.Metrics.Contains(SiteMetrics.TileCounts))
+            return $"metrics: {SiteMetrics.TileCounts} is not in the list";
+        if (protocol.Plan.Guarantee is not null && policy.Agreement is null)
+            return "privacy.agreement: the study's differential privacy does not cover these counts, and no agreement is recorded";
+        return null;
     }
 
     /// <summary>Gets the reasons why a person may not sign for the hospital.</summary>
@@ -85,9 +96,14 @@ internal static class PolicyRules
             ? (Math.Min(fewest, policy.MinPatients), range.Most) : range;
 
     /// <summary>Gets the reason why the hospitals of an attempt have too few patients together; null if the policy is met.</summary>
-    internal static string? OfSum(SitePolicy policy, StudyState study) => study.Attempt is null || !CountsSum(policy, study.Protocol) ? null
-        : CheckSum(policy, study.ListMasking(RoundKind.Training).Select(study.Answers.GetValueOrDefault).OfType<StudyApproved>()
-            .Sum(approval => Math.Max(approval.LeastSamples, PrivacySpec.GetLeastBehind(approval.MostSamples))));
+    internal static string? OfSum(SitePolicy policy, StudyState study)
+    {
+        if (study.Attempt is null || !CountsSum(policy, study.Protocol))
+            return null;
+        var approvals = study.ListMasking(RoundKind.Training).Select(study.Answers.GetValueOrDefault).OfType<StudyApproved>();
+        var fewest = approvals.Select(approval => Math.Max(approval.LeastSamples, PrivacySpec.GetLeastBehind(approval.MostSamples)));
+        return CheckSum(policy, [.. fewest]);
+    }
 
     /// <summary>Gets the reason why too few of an attempt's hospitals are confirmed; null if the policy is met.</summary>
     internal static string? OfAttempt(SitePolicy policy, AttemptState? attempt, ConfirmedKeys confirmed) =>

@@ -9,13 +9,16 @@ internal sealed class SitePolicies : IWorkPolicy
     private readonly TimeProvider time;
     private readonly PurgeRecords? purges;
     private readonly ConfirmedKeys? confirmed;
+    private readonly StudyCohorts? bindings;
 
     /// <param name="coordinator">The coordinator's address, host:port.</param>
     /// <param name="purges">The purged studies; null for none.</param>
     public SitePolicies(string path, string coordinator, TimeProvider time, PurgeRecords? purges = null)
     {
         (file, Coordinator, this.time, this.purges) = (new PolicyFile(path), coordinator, time, purges);
-        confirmed = new ConfirmedKeys(SiteFolder.Locate(Path.GetDirectoryName(Path.GetFullPath(path))!));
+        var folder = SiteFolder.Locate(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        confirmed = new ConfirmedKeys(folder);
+        bindings = new StudyCohorts(folder);
     }
 
     private SitePolicies(SitePolicy policy, TimeProvider time) => (file, Coordinator, this.time) = (new PolicyFile(policy), "", time);
@@ -73,8 +76,11 @@ internal sealed class SitePolicies : IWorkPolicy
         {
             var reading = file.Read();
             var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
-            return against.Count > 0 ? string.Join("; ", against) : PolicyRules.OfSum(reading.Policy, study)
-                ?? FindUnconfirmed(reading.Policy, study);
+            if (against.Count > 0 && IsExemptFromDemand(reading.Policy, study))
+                against = PolicyRules.OfStudy(reading.Policy.AssumeAgreement(), Coordinator, study);
+            if (against.Count > 0)
+                return string.Join("; ", against);
+            return PolicyRules.OfSum(reading.Policy, study) ?? FindUnconfirmed(reading.Policy, study);
         }
         catch (LamellaException fault)
         {
@@ -125,7 +131,7 @@ internal sealed class SitePolicies : IWorkPolicy
         UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study)
             ?? CheckTotals(study, u) ?? CheckLimits(study, u),
         ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TestMetrics),
-        TilesReviewed t => PolicyRules.OfRun(study, t.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TileCounts),
+        TilesReviewed t => PolicyRules.OfRun(study, t.Run) ?? GetBlockingReason(study) ?? PolicyRules.OfTissue(Read(), study.Protocol),
         MaskKeyOffered => GetBlockingReason(study),
         DataChecked { Code.Length: > 0 } check when !KnownCodes.Contains(check.Code) => "its error code is unknown",
         DataChecked { TrainingPatients: not null } => GetBlockingReason(study)
@@ -139,6 +145,13 @@ internal sealed class SitePolicies : IWorkPolicy
         if (study.Attempt is not { } attempt || study.Protocol.IsEvaluation)
             return null;
         return attempt with { Sites = attempt.Sites.RemoveRange(attempt.Sites.Keys.Where(study.IsTester)) };
+    }
+
+    /// <summary>An approval from before differential privacy was the default stays in force, unless the policy states an epsilon.</summary>
+    private bool IsExemptFromDemand(SitePolicy policy, StudyState study)
+    {
+        var isApproved = Site is { } own && study.Answers.GetValueOrDefault(own) is StudyApproved;
+        return isApproved && policy.MaxEpsilon is null && bindings?.Find(study.Study) is { IsUnderDemand: false };
     }
 
     private string? FindUnconfirmed(SitePolicy policy, StudyState study)
@@ -195,9 +208,13 @@ internal sealed class SitePolicies : IWorkPolicy
         var against = PolicyRules.OfStudy(policy, Coordinator, study)
             .Concat(PolicyRules.OfApproval(policy, study.Protocol, person, account, metrics, minPatients, rebuiltPatients))
             .Concat(PolicyLimits.OfAudit(policy, risk).Select(o => o.Reason)).ToList();
-        if (against.Count > 0)
-            throw new LamellaException(ErrorCodes.PolicyRefused,
-                $"This hospital's policy forbids the approval: {string.Join("; ", against)}.",
-                $"Reject the study, or ask the people responsible for the policy to change '{file.Path}'.");
+        if (against.Count == 0)
+            return;
+
+        var fault = $"This hospital's policy forbids the approval: {string.Join("; ", against)}.";
+        if (PrivacyLimits.LacksAgreement(policy, study.Protocol))
+            throw new LamellaException(ErrorCodes.PolicyRefused, fault, PrivacyChoices.RecordAgreement);
+        throw new LamellaException(ErrorCodes.PolicyRefused, fault,
+            $"Reject the study, or ask the people responsible for the policy to change '{file.Path}'.");
     }
 }

@@ -22,7 +22,7 @@ internal sealed class MaskFiles(SiteFolder folder) : IMaskStore
         }
     }
 
-    public void Save(string study, MaskRecord record) => DurableFile.ReplacePrivate(PathOf(study), file => JsonSerializer.Serialize(
+    public void Save(string study, MaskRecord record) => DurableFile.Replace(PathOf(study), file => JsonSerializer.Serialize(
         file, new Stored(FileStatus.GetIdentity(((FileStream)file).SafeFileHandle), record), JsonSerializerOptions.Web));
 
     public void KeepOnly(IReadOnlyCollection<string> studies)

@@ -53,7 +53,7 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
         {
             var accounts = Read();
             Require("An answer", GetMaxCost(accounts.Values, patients) + GetRemainingCost(accounts, approved), QuestionCounts.Cost,
-                _ => "Decline the question, or raise");
+                _ => "You can decline the question.");
 
             // Two draws can end in the same counts.
             var own = accounts.GetValueOrDefault(KeyOf(counts)) ?? new Account(QuestionCounts.Cost, 0, [], [], 0);
@@ -150,19 +150,22 @@ internal sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private static BudgetTariff TariffOf(StudyState study) => study.IsRetired ? new StepTariff(study.Protocol) : study.Plan.Recipe.Tariff!;
 
     private void Require(StudyState study, double spent, double asked) => Require($"Study {study.Protocol.Study}", spent, asked,
-        left => left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise");
+        left => left > 0 ? $"You can ask the researcher for epsilon {left:0.#}, or reject the study." : "You can reject the study.");
 
-    /// <param name="advise">Gets the start of the remedy from the epsilon that is left.</param>
+    /// <param name="advise">Gets what a steward can do with the epsilon that is left.</param>
     private void Require(string what, double spent, double asked, Func<double, string> advise)
     {
-        if (GetLimit?.Invoke() is not { } limit || PrivacyAccountant.GetCost(limit, PrivacySpec.Delta) is var allowed
-            && spent + asked <= allowed * (1 + Rounding))
+        if (GetLimit?.Invoke() is not { } limit)
             return;
+        var allowed = PrivacyAccountant.GetCost(limit, PrivacySpec.Delta);
+        if (spent + asked <= allowed * (1 + Rounding))
+            return;
+
         var left = Math.Floor(10 * PrivacyAccountant.GetEpsilon(allowed - spent, PrivacySpec.Delta)) / 10;
         throw new LamellaException(ErrorCodes.BudgetSpent,
             $"{what} would take a patient beyond this hospital's privacy budget of epsilon {limit:0.##}: "
                 + $"{PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta):0.##} is spent or promised to approved studies.",
-            $"{advise(left)} privacy.budget in the site's policy.yaml.");
+            PrivacyChoices.RaiseBudget(spent + asked, limit, advise(left)));
     }
 
     private ImmutableDictionary<string, Account> Read() => records.Read<ImmutableDictionary<string, Account>>(folder.Budget) ?? [];

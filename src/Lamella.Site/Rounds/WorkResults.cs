@@ -89,6 +89,13 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
         }
     }
 
+    /// <summary>Takes all updates out of the outbox. Their rounds are then open again at this site.</summary>
+    public void WithdrawUpdates()
+    {
+        foreach (var withdrawn in statements.Remove(s => s.Statement is UpdateSubmitted))
+            setup.Connection.OnWithdrawn(withdrawn);
+    }
+
     private LamellaException? GetBlockingFault(RoundOrder order, SiteStatement update) =>
         rules.GetBlockingReason(statements.View, update) is not var (code, reason) ? null : new LamellaException(
             code, $"An update for {statements.View.StudyOf(order.Run).Protocol.Study} was not sent: {reason}.",

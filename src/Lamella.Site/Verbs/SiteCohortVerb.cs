@@ -74,7 +74,7 @@ internal static class SiteCohortVerb
             + "this site.",
             DefaultValueFactory = _ => "consent withdrawn"
         };
-        var command = new Command("exclude", "Exclude a patient, for example after a withdrawal of consent: from the next round on, in all "
+        var command = new Command("exclude", "Exclude a patient, as after a withdrawal of consent, from every further update, in all "
             + "studies and cohorts.") { folder, name, patient, by, reason };
         command.SetAction(async (parsed, cancellation) =>
         {
@@ -84,8 +84,8 @@ internal static class SiteCohortVerb
                 parsed.GetRequiredValue(reason));
             var cohort = await SiteVerb.DoAsync(place, "exclusions", request, people => people.ExcludePatientAsync(request, cancellation),
                 cancellation);
-            output.WriteLine($"The patient is excluded from the next round on, in every cohort. Cohort '{cohort.Name}' now has "
-                + $"{cohort.Exclusions.Length} excluded patients. An update of the current round may still be based on this patient.");
+            output.WriteLine($"The patient is excluded from every further update, in every cohort. Cohort '{cohort.Name}' now has "
+                + $"{cohort.Exclusions.Length} excluded patients.");
             output.WriteLine("Each running study with secure aggregation begins a new attempt, which can need new approvals: enter "
                 + $"further withdrawals now. To see how many are left: ./lamella site status {ShellWord.Quote(place)}");
             output.WriteLine("Folders of 'predict', 'explain' and 'review-tiles' may still show this patient: delete them. "

@@ -55,6 +55,8 @@ internal static class SiteJoinVerb
                 parsed.InvocationConfiguration.Error.WriteLine($"Warning: {lost.Code} {lost.Fault} {lost.Remedy}");
             output.WriteLine($"Read this hospital's policy and adapt it: {place.Policy}");
             var quoted = ShellWord.Quote(parsed.GetRequiredValue(folder));
+            output.WriteLine("It admits only studies with differential privacy, unless the data steward records the consortium's "
+                + $"agreement: ./lamella site policy {quoted} --agreement TITLE");
             output.WriteLine($"Next: ./lamella site run {quoted}");
             output.WriteLine($"Then say who gets an e-mail when a study waits: ./lamella site contacts {quoted} --steward ADDRESS");
         });

@@ -9,11 +9,21 @@ internal static class SitePolicyVerb
     public static Command Create()
     {
         var folder = SiteVerb.Folder();
-        var command = new Command("policy", "Check this hospital's policy, and show what it allows.") { folder };
+        var agreement = new Option<string>("--agreement")
+        {
+            Description = "Record the consortium's signed agreement by its title and date, and so admit studies without differential "
+                + "privacy. An empty text removes it.",
+        };
+        var budget = new Option<double?>("--budget") { Description = "Set the epsilon that all studies may spend of one patient." };
+        var command = new Command("policy", "Check this hospital's policy, and show what it allows.") { folder, agreement, budget };
         command.SetAction(parsed =>
         {
             var output = parsed.InvocationConfiguration.Output;
             var file = SiteVerb.Open(parsed.GetRequiredValue(folder)).Policy;
+            if (parsed.GetValue(agreement) is { } name && name != (PolicyReader.ReadOrThrow(file).Agreement ?? ""))
+                Change(file, PrivacyChoices.AgreementKey, name.Length == 0 ? "null" : YamlText.Quote(name));
+            if (parsed.GetValue(budget) is { } epsilon)
+                Change(file, PrivacyChoices.BudgetKey, $"{epsilon}");
             var policy = PolicyReader.ReadOrThrow(file);
             output.WriteLine($"{file}");
             Line("coordinators", policy.Coordinators);
@@ -30,7 +40,7 @@ internal static class SitePolicyVerb
                     + $"{Number(policy.MaxUpdateBytes)} bytes; {Number(policy.MaxStudyBytes)} bytes in a study");
             if (policy.MinOwnPatients is { } own)
             {
-                output.WriteLine("  with secure aggregation, the patients of all hospitals in a sum count, with at least "
+                output.WriteLine("  with secure aggregation, the patients of a sum without its largest hospital count, with at least "
                     + $"{Number(own)} of this one");
             }
 
@@ -45,10 +55,7 @@ internal static class SitePolicyVerb
                 ? $"  only sums over at least {Number(policy.MinSites)} hospitals"
                     + (policy.CountsConfirmedSites ? " that a roll call has confirmed" : "")
                 : "  this hospital may also train alone; the coordinator then sees its model updates");
-            output.WriteLine("  differential privacy: "
-                + (policy.MaxEpsilon is { } most ? $"demanded, epsilon at most {most:0.##}; " : "optional; ")
-                + $"each patient has a budget of epsilon {policy.Budget:0.##}, and the most that one has spent is "
-                + $"{new PrivacyBudget(new SiteFolder(parsed.GetRequiredValue(folder))).GetSpent():0.##}");
+            WritePrivacy(policy, new SiteFolder(parsed.GetRequiredValue(folder)), output);
             output.WriteLine("  work starts "
                 + $"{(policy is { WorkFrom: { } from, WorkUntil: { } until } ? $"from {from:HH:mm} until {until:HH:mm}, local time"
                     : "at any time of day")}");
@@ -67,5 +74,33 @@ internal static class SitePolicyVerb
                 output.WriteLine($"  {what}: {(texts.Any() ? string.Join(", ", texts.Select(t => t == "*" ? "any" : t)) : "none")}");
         });
         return command;
+    }
+
+    private static void WritePrivacy(SitePolicy policy, SiteFolder folder, TextWriter output)
+    {
+        if (policy.GetDemandedEpsilon() is { } most)
+        {
+            output.WriteLine($"  differential privacy: demanded, epsilon at most {most:0.##}; no agreement is recorded");
+        }
+        else
+        {
+            output.WriteLine($"  differential privacy: optional, under the agreement '{EventDescriber.Plain(policy.Agreement!)}'");
+            output.WriteLine($"    {Disclosure.WhatAgreementGivesUp}");
+        }
+
+        output.WriteLine($"  each patient has a budget of epsilon {policy.Budget:0.##}, and the most that one has spent is "
+            + $"{new PrivacyBudget(folder).GetSpent():0.##}");
+        output.WriteLine($"    {PrivacyChoices.DescribeBudget(policy.Budget)}");
+    }
+
+    /// <param name="value">The value as JSON.</param>
+    private static void Change(string file, string key, string value)
+    {
+        FolderOwner.RequireOwner(Path.GetDirectoryName(file)!);
+        var text = SourceFile.ReadText(file, "policy", ErrorCodes.PolicyInvalid);
+        var changed = DocumentEditor.Set(text, key, value) ?? throw new LamellaException(ErrorCodes.PolicyInvalid,
+            $"Lamella cannot follow the layout of '{file}'. Nothing was changed.", $"Write '{key}' with an editor.");
+        _ = PolicyReader.ParseOrThrow(changed, "the changed policy, which was not saved,");
+        DurableFile.ReplaceText(file, changed);
     }
 }

@@ -86,7 +86,7 @@ internal sealed record Inventory(ImmutableArray<FoundRow> Rows, ImmutableArray<F
             Add("row", row.Table, $"{row.Line}", row.Hospital, row.Patient, row.Outcome, row.Time, YesOrNo(row.IsUsed), row.Reason);
         foreach (var file in Files)
             Add("file", file.Path, "", "", file.Patient, "", "", YesOrNo(file.IsUsed), file.Reason);
-        DurableFile.ReplacePrivate(path, stream => stream.Write(Encoding.UTF8.GetBytes(text.ToString())));
+        DurableFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text.ToString())));
 
         void Add(params string[] cells) => text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
 

@@ -115,8 +115,8 @@ internal sealed partial class JobFolder(string folder)
 
     private void WriteJob(JobSpec spec, IReadOnlyDictionary<string, string> files, Action<string, string> place)
     {
-        DurableFile.CreatePrivateFolder(InFolder);
-        DurableFile.CreatePrivateFolder(OutFolder);
+        DurableFile.CreateFolder(InFolder);
+        DurableFile.CreateFolder(OutFolder);
 
         // A worker on a cluster outlives its site, and may be reading this very job.
         var json = JobEncoding.Encode(spec);
@@ -139,7 +139,7 @@ internal sealed partial class JobFolder(string folder)
             place(files[input.Name], GetInputFile(input.Name));
 
         // It contains the site's secret for the study.
-        DurableFile.ReplacePrivate(SpecFile, stream => stream.Write(json));
+        DurableFile.Replace(SpecFile, stream => stream.Write(json));
         written = new WrittenJob(json, spec);
     }
 

@@ -24,7 +24,7 @@ internal sealed record Roster(byte[] Key, ImmutableArray<RosterPatient> Patients
     /// <summary>Reads a roster; null if the file does not exist.</summary>
     public static Roster? Read(string file) => JsonFile.Read<Roster>(file, JobFolder.Json);
 
-    public void Write(string file) => DurableFile.ReplacePrivate(file, stream => JsonSerializer.Serialize(stream, this, JobFolder.Json));
+    public void Write(string file) => DurableFile.Replace(file, stream => JsonSerializer.Serialize(stream, this, JobFolder.Json));
 
     /// <summary>Gets the pseudonym of a patient's id or of a slide's name.</summary>
     public string NameOf(string id) => PatientPseudonym.Of(Key, id);

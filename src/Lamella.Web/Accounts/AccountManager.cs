@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace Lamella.Web;
 
 /// <summary>Adds and changes accounts and their tokens. Each change takes effect with the person's next request.</summary>
-internal sealed partial class AccountManager(PeopleFile people, SignInLinks links, ConsoleKind kind, TimeProvider time)
+internal sealed partial class AccountManager(PeopleFile people, SignInLinks links, ConsoleKind kind, TimeProvider time,
+    IEnumerable<ISessionListener> listeners)
 {
     /// <summary>Maximum length of a name, validity of a token in days, and number of a person's tokens.</summary>
     public const int MaxNameLength = 80, MaxTokenDays = 90, MaxTokens = 20;
@@ -81,6 +82,15 @@ internal sealed partial class AccountManager(PeopleFile people, SignInLinks link
     public Task DeleteTokenAsync(string account, string sha256) =>
         ChangeAsync(account, person => person.Tokens = person.Tokens.RemoveAll(token => token.Sha256 == sha256));
 
+    /// <summary>Tells the listeners if a change has ended an account's sessions, or has altered its roles.</summary>
+    public async Task AnnounceAsync(Person before, Person after)
+    {
+        if (before.Stamp == after.Stamp && before.Roles.SequenceEqual(after.Roles))
+            return;
+        foreach (var listener in listeners)
+            await listener.OnEndedAsync(after.Account);
+    }
+
     private static string RequireName(string name) => name.Length is > 0 and <= MaxNameLength && EventDescriber.Plain(name) == name ? name
         : throw Wrong("The name is invalid.", $"Use 1 to {MaxNameLength} characters in one line.").InField("name");
 
@@ -93,11 +103,13 @@ internal sealed partial class AccountManager(PeopleFile people, SignInLinks link
         kind.Everyone.Intersect(roles).ToImmutableArray() is { IsEmpty: false } known ? known
             : throw Wrong("A person needs a role.", "Tick at least one.");
 
-    private Task<Person> ChangeAsync(string account, Action<Person> change) => people.InTurnAsync(() =>
+    private Task<Person> ChangeAsync(string account, Action<Person> change) => people.InTurnAsync(async () =>
     {
         var person = people.Find(account) ?? throw Wrong($"There is no account '{account}'.", "Reload the page.");
+        var before = person with { };
         change(person);
         people.Save(person);
-        return Task.FromResult(person);
+        await AnnounceAsync(before, person);
+        return person;
     });
 }

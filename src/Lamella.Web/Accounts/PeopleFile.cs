@@ -57,7 +57,7 @@ internal sealed class PeopleFile : IDisposable
         lock (writing)
         {
             var changed = change(content);
-            DurableFile.ReplacePrivate(path, file => JsonSerializer.Serialize(file, changed, Json));
+            DurableFile.Replace(path, file => JsonSerializer.Serialize(file, changed, Json));
             content = changed;
         }
     }

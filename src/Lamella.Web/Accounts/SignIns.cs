@@ -67,16 +67,18 @@ internal sealed class SignIns(UserManager<Person> users, PeopleFile people, Sign
     /// <summary>Creates or updates the account of a person whom the provider has signed in.</summary>
     /// <param name="until">When the person's tokens need the next sign-in.</param>
     /// <exception cref="LamellaException">The person is disabled, or has no role; that ends their sessions and tokens.</exception>
-    public Task<Person> ByProviderAsync(ProviderClaims claims, DateTimeOffset until) => people.InTurnAsync(() =>
+    public Task<Person> ByProviderAsync(ProviderClaims claims, DateTimeOffset until) => people.InTurnAsync(async () =>
     {
         var known = people.Find(claims.Account);
         var person = known ?? new Person { Account = claims.Account, Name = claims.Name, Roles = [] };
+        var before = person with { };
         (person.Name, person.Roles, person.ConfirmedUntil) = (claims.Name, claims.Roles, until);
         if (person.Roles.IsEmpty)
             (person.Stamp, person.Tokens) = (Secrets.Create(), []);
         if (known is not null || !person.Roles.IsEmpty)
             people.Save(person);
-        return person is { IsDisabled: false, Roles.IsEmpty: false } ? Task.FromResult(person)
+        await accounts.AnnounceAsync(before, person);
+        return person is { IsDisabled: false, Roles.IsEmpty: false } ? person
             : throw new LamellaException(ErrorCodes.RoleMissing,
                 $"Your account {(person.IsDisabled ? "is disabled" : "has no role")} in this console.",
                 $"Ask the console's {kind.Manager}, who finds the reason under People.");

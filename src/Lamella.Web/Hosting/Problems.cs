@@ -28,6 +28,7 @@ internal static class Problems
     {
         ErrorCodes.NotRunning => 503,
         ErrorCodes.ProgramFault => 500,
+        ErrorCodes.RoleMissing => 403,
         ErrorCodes.FileMissing or ErrorCodes.RequestRefused when HttpMethods.IsGet(request.Method) => 404,
         _ => 400,
     };

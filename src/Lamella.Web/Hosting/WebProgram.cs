@@ -45,7 +45,7 @@ internal static class WebProgram
     /// <summary>Creates a host that has no coordinator or site.</summary>
     internal static WebApplicationBuilder CreateBuilder(WebAddress address, string program, string folder, TimeSpan session)
     {
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         var builder = WebServer.CreateBuilder(grace: TimeSpan.FromSeconds(2));
         builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel => Listen(kestrel, address));
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);

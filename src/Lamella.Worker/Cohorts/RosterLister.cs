@@ -25,7 +25,7 @@ internal static class RosterLister
         var list = new RosterList(protocol.Title, [.. summary], [.. rows]);
         if (job.Output is null)
             return list;
-        DurableFile.ReplacePrivate(Path.Combine(job.Output, RosterJob.FileName), file => file.Write(Encoding.UTF8.GetBytes(list.ToCsv())));
+        DurableFile.Replace(Path.Combine(job.Output, RosterJob.FileName), file => file.Write(Encoding.UTF8.GetBytes(list.ToCsv())));
         if (cohort.Tables is null)
             return list with { Rows = [] };
 

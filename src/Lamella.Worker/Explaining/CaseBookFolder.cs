@@ -42,7 +42,7 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
     /// </summary>
     public void Begin()
     {
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         DurableFile.ReplaceText(Path.Combine(folder, Index),
             "document.body.textContent = 'This page is not complete. Repeat the command that wrote it.';\n");
     }

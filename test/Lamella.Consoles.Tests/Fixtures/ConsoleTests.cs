@@ -65,7 +65,8 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
             .Prepend("Fallnummer;Name;Alter;Grad;Ansprechen;Gruppe"));
         await StartSiteAsync();
         await File.WriteAllTextAsync(PathOf("study.yaml"), Protocol);
-        await Terminal.DoAsync("study", "propose", PathOf("study.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
+        await Terminal.DoAsync("study", "propose", PathOf("study.yaml"), "--at", CoordinatorFolder, "--purpose", "a test",
+            "--by", "Test researcher");
         Study = $"/studies/{Readable.Hash(Coordinator.State.Studies.Keys.Single())}";
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 1);
     }

@@ -9,9 +9,13 @@ internal static class Terminal
     public static Task<string> ShareAsync(string registry, string weights, string at, params string[] more) =>
         RunAsync([EncoderVerb.Create(registry)], ["encoder", "share", weights, "--at", at, .. more]);
 
-    /// <summary>Joins with a code, and returns the six words.</summary>
-    public static async Task<string> JoinAsync(string folder, string code) => (await DoAsync("site", "join", folder, "--code", code))
-        .Split('\n').First(line => line.StartsWith("  ", StringComparison.Ordinal)).Trim();
+    /// <summary>Joins with a code, records the consortium's agreement, and returns the six words.</summary>
+    public static async Task<string> JoinAsync(string folder, string code)
+    {
+        var joined = await DoAsync("site", "join", folder, "--code", code);
+        await DoAsync("site", "policy", folder, "--agreement", "Made-up agreement");
+        return joined.Split('\n').First(line => line.StartsWith("  ", StringComparison.Ordinal)).Trim();
+    }
 
     public static WebAddress ChooseAddress() => WebAddress.Parse($"127.0.0.1:{Ports.FindFree()}");
 

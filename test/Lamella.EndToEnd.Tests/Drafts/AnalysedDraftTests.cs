@@ -106,7 +106,7 @@ public sealed class AnalysedDraftTests : DraftTests
         var all = outcome.Findings.Comparisons.Summaries.Single(s => s is { Strategy: "regression", Scope: ScopeNames.Pooled });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
-        Assert.Equal(["outcomes", "centre", "rough", "influence"],
+        Assert.Equal(["outcomes", "centre", "follow-up", "rough", "influence"],
             Read(outcome, "totals.csv").Select(row => row["tally"].Split(':')[^1]).Distinct());
     }
 

@@ -22,7 +22,7 @@ public sealed class HeldOutDraftTests : TableDraftTests
     public void Under_an_older_policy_one_remedy_leaves_two_hospitals_to_train()
     {
         DraftFrom(Write(("hospital", i => i < 8 ? $"small{i % 2}" : $"h{i % 2}"), ("outcome", Outcome)));
-        File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("minimumOwnPatients:", "#"));
+        File.WriteAllText(PathOf("policy.yaml"), OpenPolicy.Agreed.Replace("minimumOwnPatients:", "#"));
         string[] policy = ["--policy", PathOf("policy.yaml")];
 
         var remedy = Drafted.Check(policy).Output.Split("only test, add: ")[1].Trim();

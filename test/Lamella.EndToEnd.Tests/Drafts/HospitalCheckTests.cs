@@ -49,7 +49,7 @@ public sealed class HospitalCheckTests : DraftTests
     public void The_check_predicts_whether_totals_are_exact(int third, bool consents, string words)
     {
         var study = Draft(new RandomConsortium(4) { Sizes = [40, 30, third], HasOddHospitals = false });
-        var policy = DefaultPolicy.CreateText("*");
+        var policy = OpenPolicy.Agreed;
         File.WriteAllText(PathOf("policy.yaml"), consents ? policy : policy.Replace("exact-totals, ", ""));
 
         var check = study.Check("--policy", PathOf("policy.yaml"));
@@ -69,7 +69,7 @@ public sealed class HospitalCheckTests : DraftTests
         int Check(long bytes)
         {
             File.WriteAllText(PathOf("policy.yaml"),
-                DefaultPolicy.CreateText("*").Replace("studyBytes: 10000000000", $"studyBytes: {bytes}"));
+                OpenPolicy.Agreed.Replace("studyBytes: 10000000000", $"studyBytes: {bytes}"));
             return study.Check("--policy", PathOf("policy.yaml")).Exit;
         }
     }

@@ -50,7 +50,7 @@ public sealed class TalliedDraftTests : DraftTests
     public void A_policy_with_a_minimum_of_its_own_or_without_the_key_keeps_a_tiny_hospital_out(string line)
     {
         var study = Draft(new RandomConsortium(4) { Sizes = [60, 50, 40, 3], HasOddHospitals = false });
-        File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("minimumOwnPatients: 1", line));
+        File.WriteAllText(PathOf("policy.yaml"), OpenPolicy.Agreed.Replace("minimumOwnPatients: 1", line));
 
         var refused = study.Check("--policy", PathOf("policy.yaml"));
 

@@ -91,7 +91,7 @@ public sealed class DeclaredReleaseTests : FolderTests
         await using var consortium = await ProposeAsync("perturbed", wide);
         await consortium.HearOfStudyAsync("north");
         var policy = new SiteFolder(consortium.PlaceOf("north")).Policy;
-        await File.WriteAllTextAsync(policy, DefaultPolicy.CreateText("*").Replace("# maxOutcomesRevealed: 20", "maxOutcomesRead: 80"));
+        await File.WriteAllTextAsync(policy, OpenPolicy.Agreed.Replace("# maxOutcomesRevealed: 20", "maxOutcomesRead: 80"));
         await consortium.DoAtAsync("north", "site", "cohort", "add", consortium.PlaceOf("north"), "all", "--map",
             PathOf("data", "north", "map.yaml"));
 

@@ -20,6 +20,9 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
     /// </summary>
     public string[]? Processes { get; init; }
 
+    /// <summary>Whether the hospitals record the consortium's agreement when they join.</summary>
+    public bool HasAgreement { get; init; } = true;
+
     /// <summary>Where the coordinator listens.</summary>
     public string Listen { get; init; } = $"127.0.0.1:{Ports.FindFree()}";
 
@@ -67,14 +70,19 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
         }
     }
 
-    /// <summary>Coordinator and sites, joined and running; the study proposed.</summary>
-    public async Task ProposeAsync()
+    /// <summary>Coordinator and sites, joined and running.</summary>
+    public async Task StartAsync()
     {
         await DoAsync("coordinator", "init", Coordinator, "--federation", "test", "--address", Address ?? Listen, "--listen", Listen);
         await StartCoordinatorAsync();
         foreach (var site in Hospitals)
             await JoinAsync(site);
+    }
 
+    /// <summary>Coordinator and sites, joined and running; the study proposed.</summary>
+    public async Task ProposeAsync()
+    {
+        await StartAsync();
         await DoAsync(["study", "propose", study, "--at", Coordinator, "--purpose", "a test", "--by", "test",
             .. Set.SelectMany(s => new[] { "--set", s })]);
     }
@@ -87,6 +95,8 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
         var joined = await DoAtAsync(site, "site", verb, PlaceOf(site), "--code-file", code);
         var words = joined.Split('\n').First(line => line.StartsWith("  ", StringComparison.Ordinal)).Trim();
         await DoAsync(["coordinator", "admit", Coordinator, site, .. words.Split(' ')]);
+        if (HasAgreement)
+            await DoAtAsync(site, "site", "policy", PlaceOf(site), "--agreement", "Made-up agreement");
         Joined(site);
         await StartSiteAsync(site);
     }

@@ -77,7 +77,7 @@ public sealed class HeldOutReportTests : DraftTests
     {
         var study = DraftTable([new("a", 60, "train", 2), new("b", 60, "train", 2), new("a", 40, "test", 2)]);
         File.WriteAllText(PathOf("policy.yaml"), System.Text.RegularExpressions.Regex.Replace(
-            DefaultPolicy.CreateText("*"), "(?m)^metrics:.*", "metrics: [test-metrics]"));
+            OpenPolicy.Agreed, "(?m)^metrics:.*", "metrics: [test-metrics]"));
 
         string[] simulate = ["simulate", study.File, "--data", Folder, "--out", PathOf("out"), "--policy", PathOf("policy.yaml")];
 

@@ -69,6 +69,7 @@ public sealed class SlideDiskTests : FolderTests
         Assert.True(Runs("chmod", ["600", Path.Combine(slides, "closed.tif")]));
         Directory.CreateDirectory(Path.Combine(slides, "locked"));
         Assert.True(Runs("chmod", ["700", Path.Combine(slides, "locked")]));
+        Assert.True(Runs("chmod", ["644", Path.Combine(slides, "open.tif")]));
         Directory.CreateDirectory(PathOf("out"));
         Assert.True(Runs("chown", ["65534", PathOf("out")]));
 

@@ -73,6 +73,21 @@ public sealed class DeployedStudyTests : FolderTests
         Assert.Contains("fixed before the results", answers.Value);
         Assert.True(File.Exists(PathOf("out", "figures", "tissue-excess.svg")));
         Assert.True(ReportFindings.Read(PathOf("out"), example.Protocol).Tissue!.Effects[0].IsShown);
+        Assert.DoesNotContain("differential privacy", ReportFindings.Read(PathOf("out"), example.Protocol).Tissue!.Answer.Sentences[0]);
+    }
+
+    [Fact]
+    public void In_a_private_study_the_counts_of_tissue_are_marked_as_outside_the_guarantee()
+    {
+        var counts = new TileCounts(10, 2, 0.8, [new("tumour", 30, 10, 20), new("other", 10, 10, 40)]);
+        var model = ExampleReports.Model(new DeployedExample().Protocol) with
+        {
+            Protocol = TrainingWays.Of("private"),
+            TissueQuestion = new TissueQuestion(["tumour"], true, null),
+            TileReviews = [new SiteTiles(DeployedExample.North, counts)],
+        };
+
+        Assert.Contains("outside the study\u2019s differential privacy", TissueAnswer.Read(model, isAtChance: false)!.Answer.Sentences[0]);
     }
 
     [Fact]

@@ -200,7 +200,8 @@ public sealed class DossierTests : IDisposable
         double number => number + 1,
         TimeOnly time => time.AddHours(1),
         null when Nullable.GetUnderlyingType(type) is { } number =>
-            Convert.ChangeType(30, number, System.Globalization.CultureInfo.InvariantCulture),
+            Convert.ChangeType(3, number, System.Globalization.CultureInfo.InvariantCulture),
+        null when type == typeof(string) => "Agreement of 1 March",
         _ => throw new InvalidOperationException($"The test knows no other value of {type}."),
     };
 

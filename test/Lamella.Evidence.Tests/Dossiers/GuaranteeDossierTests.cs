@@ -31,21 +31,18 @@ public sealed class GuaranteeDossierTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Tasks))]
-    public void A_report_has_its_figure_with_the_patients_that_it_was_said_to_need(string task)
+    public void A_reports_interval_is_about_as_wide_as_the_draft_said(string task)
     {
-        var study = new MadeUpPrivateStudy(task, seed: 2);
-        var needed = study.Method.Report.CountNeeded(PatientGroup.Development);
-        var outcomes = study.Draw(1000).CountBy(patient => patient.Outcome).ToDictionary();
-        var share = task switch { "number" => 1, "survival" => outcomes[1] / 1000.0, _ => outcomes.Values.Min() / 1000.0 };
+        var study = new MadeUpPrivateStudy(task, seed: 2, epsilon: 8);
+        var patients = study.Draw(300);
+        var outcomes = patients.CountBy(patient => task == "number" ? 0 : patient.Outcome).OrderBy(count => count.Key);
+        var forecast = study.Method.Report.Forecast(PatientGroup.Development, [.. outcomes.Select(count => (double)count.Value)]);
+        var state = new PrivateFit(study.Method).Try(patients, seed: 2);
 
-        Assert.InRange(CountPrinted(needed), 7, 10);
-        Assert.InRange(CountPrinted(needed / 3.0), 0, 3);
+        var widths = Enumerable.Range(0, 10).Select(_ => Measure(study.Report(state, patients).Overall!));
 
-        int CountPrinted(double rarest) => Enumerable.Range(0, 10).Count(draw =>
-        {
-            var patients = study.Draw((int)(rarest / share));
-            var state = new PrivateFit(study.Method).Try(patients, (ulong)draw);
-            return study.Report(state, patients).Overall is not null;
-        });
+        Assert.InRange(widths.Average() / Measure(forecast), 0.7, 1.3);
+
+        static double Measure(Estimate figure) => figure.GetMetricInterval().High - figure.GetMetricInterval().Low;
     }
 }

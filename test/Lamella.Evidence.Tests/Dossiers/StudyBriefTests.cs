@@ -85,7 +85,7 @@ public sealed class StudyBriefTests(ITestOutputHelper output)
         var testing = new StudyBrief(protocol, Tester, new HospitalSituation()).Write();
 
         Assert.Contains("read their outcomes", training.Risk.Words);
-        Assert.Contains("both training hospitals", Read(training, Members));
+        Assert.Contains("The other training hospital, south, sees this hospital's updates", Read(training, Members));
         Assert.Contains("outcome from the test results", testing.Risk.Words);
         Assert.StartsWith("All members can read this hospital's sums", Read(testing, Members));
     }

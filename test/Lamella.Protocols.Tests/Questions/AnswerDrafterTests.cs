@@ -13,10 +13,32 @@ public sealed class AnswerDrafterTests
 
     private static readonly ExtractedSlides Slides = new(new string('a', 64), 64, HasTiles: true);
 
+    private static readonly DraftChoices Agreed = new() { Agreement = true };
+
+    [Fact]
+    public void An_unedited_draft_is_private_and_passes_the_starting_policy()
+    {
+        var asked = Ask(Counts(200), Counts(4));
+
+        var study = AnswerDrafter.Draft(asked, new DraftChoices()).Read();
+
+        Assert.Equal((8.0, 2), (study.Privacy!.Epsilon, study.MainSites.Length));
+        Assert.Equal(asked.Question.Dictionary.Select(v => (v.Typical, v.Spread)), study.Dictionary.Select(v => (v.Typical, v.Spread)));
+        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, study));
+        var refusal = Assert.Throws<LamellaException>(() => AnswerDrafter.Draft(asked, new DraftChoices { Head = "chowder" }));
+        Assert.Contains("add --agreement", refusal.Remedy);
+    }
+
+    [Theory]
+    [InlineData(4, 1)]
+    [InlineData(16, 3)]
+    public void Under_the_agreement_small_hospitals_train_only_if_they_hide_each_other_from_the_largest(long small, int training) =>
+        Assert.Equal(training, AnswerDrafter.Draft(Ask(Counts(200), Counts(small), Counts(small)), Agreed).Read().MainSites.Length);
+
     [Fact]
     public void Under_masks_every_hospital_trains_and_the_study_does_not_depend_on_those_that_may_be_empty()
     {
-        var draft = AnswerDrafter.Draft(Ask(Counts(200), Counts(120), Counts(60), Counts(4), Counts(-2)), new DraftChoices());
+        var draft = AnswerDrafter.Draft(Ask(Counts(200), Counts(120), Counts(60), Counts(4), Counts(-2)), Agreed);
 
         var study = draft.Read();
         Assert.Empty(draft.Notes);
@@ -30,7 +52,7 @@ public sealed class AnswerDrafterTests
     [InlineData(18, 1)]
     [InlineData(20, 2)]
     public void Without_masks_a_hospital_trains_if_it_answers_twenty(long answered, int training) => Assert.Equal(training,
-        AnswerDrafter.Draft(Ask(Counts(200), Counts(answered)), new DraftChoices { Head = "linear" }).Read().MainSites.Length);
+        AnswerDrafter.Draft(Ask(Counts(200), Counts(answered)), Agreed with { Head = "linear" }).Read().MainSites.Length);
 
     [Fact]
     public void Hospitals_without_outcome_with_other_features_or_without_consent_are_left_out_by_name()
@@ -52,7 +74,7 @@ public sealed class AnswerDrafterTests
         var sparse = Counts(200) with { Values = [[-3], [170], [2, 196, 4]] };
         var asked = Ask(sparse, sparse, sparse);
 
-        var study = AnswerDrafter.Draft(asked, new DraftChoices()).Read();
+        var study = AnswerDrafter.Draft(asked, Agreed).Read();
 
         Assert.Equal(["age", "node"], study.Inputs.Clinical.ToList());
         Assert.Equal(["age"], study.Analyses!.AdjustFor!.Value.ToList());
@@ -140,8 +162,8 @@ public sealed class AnswerDrafterTests
 
     [Theory]
     [InlineData(600, 200, "up to 0.01 of its AUC", null)]
-    [InlineData(100, 200, "up to 0.05 of its AUC", "About 100 patients of the rarer class are too few")]
-    [InlineData(10, 200, "near chance", "About 10 patients of the rarer class are too few")]
+    [InlineData(50, 200, "up to 0.06 of its AUC", "About 50 patients of the rarer class are few")]
+    [InlineData(10, 200, "near chance", "About 10 patients of the rarer class are few")]
     [InlineData(600, 20, "up to 0.01 of its AUC", "The external validation has about 10")]
     public void The_cost_of_a_guarantee_follows_from_the_answers(long each, long external, string cost, string? warning)
     {

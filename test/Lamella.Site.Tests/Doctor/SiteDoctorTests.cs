@@ -117,7 +117,8 @@ public sealed class SiteDoctorTests : FolderTests
         await File.AppendAllTextAsync(path, found.Remedy[found.Remedy.IndexOf('\n')..]);
 
         var metrics = DefaultPolicy.Starting.Metrics.Remove(SiteMetrics.TileCounts);
-        Assert.Equal(JsonSerializer.Serialize(DefaultPolicy.Starting with { MinOwnPatients = null, Metrics = metrics }),
+        var expected = Protocols.StartingPolicy.Value with { MinOwnPatients = null, MaxEpsilon = null, Metrics = metrics };
+        Assert.Equal(JsonSerializer.Serialize(expected),
             JsonSerializer.Serialize(Protocols.PolicyReader.ReadOrThrow(path)));
         Assert.Equal(HealthVerdict.Pass, (await LookAsync(new PolicyCheck(path, "hub:1"))).Verdict);
     }

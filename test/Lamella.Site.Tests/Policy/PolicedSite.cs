@@ -22,6 +22,7 @@ internal sealed class PolicedSite : IDisposable
             approval: {names: [Dr North, Dr Ost], accounts: [steward, officer], persons: {{persons}}}
             metrics: [training-loss, test-metrics, analyses]
             smallestCell: 5
+            privacy: {agreement: Made-up agreement}
             updates:
               minimumPatients: 6
               maximumParameters: {{UpdateLayout.Parameters(Protocol)}}

@@ -11,6 +11,8 @@ public sealed class PolicyMatrixTests : FolderTests
     private static readonly long Bytes = RunLength.BytesOfSite(Protocol);
 
     // The study: 2 rounds, 1 seed, 10 steps of 4 patients, minimum cell 5.
+    private const string Agreed = "privacy: {agreement: Agreement of 1 March}\n";
+
     private static readonly SitePolicy Wide = new()
     {
         Coordinators = [Hub],
@@ -19,6 +21,7 @@ public sealed class PolicyMatrixTests : FolderTests
         Approvers = ["Dr North"],
         Accounts = ["steward"],
         Metrics = [SiteMetrics.TrainingLoss, SiteMetrics.TestMetrics, SiteMetrics.Analyses],
+        Agreement = "Agreement of 1 March",
         MinCellSize = 5,
         MinPatients = 20,
         MinBatchSize = 4,
@@ -172,7 +175,7 @@ public sealed class PolicyMatrixTests : FolderTests
     [InlineData("training-loss", false)]
     public void Figures_of_a_model_leave_where_the_policy_lists_them(string metrics, bool leaves)
     {
-        File.WriteAllText(PathOf("policy.yaml"), "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\n"
+        File.WriteAllText(PathOf("policy.yaml"), $"{Agreed}coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\n"
             + $"approval: {{names: ['*'], accounts: ['*']}}\nmetrics: [analyses, {metrics}]\nupdates: {{minimumPatients: 1}}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System), Study(Protocol));
         var against = policies.GetBlockingReason(study,
@@ -187,7 +190,8 @@ public sealed class PolicyMatrixTests : FolderTests
     [InlineData("tile-counts", 6, false)]
     public void Counts_of_tiles_leave_where_the_policy_lists_them_and_allows_such_small_ones(string metrics, int smallestCell, bool leaves)
     {
-        File.WriteAllText(PathOf("policy.yaml"), "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\napproval: {names: ['*'], accounts: "
+        File.WriteAllText(PathOf("policy.yaml"), Agreed
+            + "coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\napproval: {names: ['*'], accounts: "
             + $"['*']}}\nmetrics: [analyses, {metrics}]\nsmallestCell: {smallestCell}\nupdates: {{minimumPatients: 1}}\n");
         var (policies, study) = (new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System),
             Study(Protocol with { Reporting = new ReportingSpec { MinimumCell = 5 } }));
@@ -232,7 +236,7 @@ public sealed class PolicyMatrixTests : FolderTests
     public void Work_without_confinement_needs_the_policys_word(string line, bool? allows)
     {
         File.WriteAllText(PathOf("policy.yaml"),
-            $"coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\napproval: {{names: ['*'], accounts: ['*']}}\n{line}");
+            $"{Agreed}coordinators: ['*']\nstudies: ['*']\npurposes: ['*']\napproval: {{names: ['*'], accounts: ['*']}}\n{line}");
         var policies = new SitePolicies(PathOf("policy.yaml"), Hub, TimeProvider.System);
         Assert.Equal(allows is true, policies.AllowsUnconfinedWork());
         if (allows is null)

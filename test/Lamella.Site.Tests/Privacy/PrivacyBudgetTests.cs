@@ -20,7 +20,7 @@ public sealed class PrivacyBudgetTests : FolderTests
         var refusal = Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("four"), ["bea", "ann"]));
         Budget.RequireCovered(Study("four"), ["bea", "one"]);
         Budget.RequireCovered(Study("three"), ["ann"]);
-        Assert.Contains("privacy: {epsilon: 1.9}", refusal.Remedy);
+        Assert.Contains("for epsilon 1.9", refusal.Remedy);
         Budget.RequireCovered(Study("four", 1.9), ["ann"]);
     }
 
@@ -33,7 +33,7 @@ public sealed class PrivacyBudgetTests : FolderTests
         Budget.RequireCovered(approved[2], ["ann"], approved[..2]);
         var refusal = Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("four"), ["ann"], approved));
 
-        Assert.Contains("privacy: {epsilon: 1.9}", refusal.Remedy);
+        Assert.Contains("for epsilon 1.9", refusal.Remedy);
     }
 
     [Fact]

@@ -89,7 +89,7 @@ public sealed class StewardRiskTests : FolderTests
     }
 
     [Theory]
-    [InlineData(12, "about 36 patients of the rarer class, too few for differential privacy")]
+    [InlineData(6, "about 18 patients of the rarer class, too few for differential privacy")]
     [InlineData(400, "You can ask the researcher for it")]
     [InlineData(null, "Ask for differential privacy only if all hospitals together have")]
     public void Differential_privacy_is_suggested_only_where_the_answers_show_enough_patients(int? positives, string advice)
@@ -106,7 +106,7 @@ public sealed class StewardRiskTests : FolderTests
         Assert.True(brief.IsGrave);
         Assert.Contains(advice, brief.Lines[^1].Words);
         Assert.InRange(situation.Alternative!.Split(' ').Length, 1, 40);
-        Assert.Equal([true, false], situation.Protections.Select(choice => choice.IsChosen));
+        Assert.Equal([false, true], situation.Protections.Select(choice => choice.IsChosen));
     }
 
     private void Count(StudyQuestion question, int positives)

@@ -120,37 +120,54 @@ public sealed class PrivateRegressionTests
     }
 
     [Theory]
-    [InlineData("binary", 80)]
-    [InlineData("number", 280)]
-    public void A_figure_that_would_be_mostly_noise_is_withheld_however_lucky_the_draw(string task, int size)
+    [InlineData("binary", 40)]
+    [InlineData("survival", 40)]
+    [InlineData("number", 60)]
+    public void A_figure_that_is_mostly_noise_has_a_wide_interval_which_covers_that_of_the_predictions(string task, int size)
     {
-        var study = new MadeUpPrivateStudy(task, seed: 4);
+        var study = new MadeUpPrivateStudy(task, seed: 4, epsilon: 8);
         var few = study.Draw(size);
         var state = new PrivateFit(study.Method).Try(few, seed: 4);
+        var exact = PrivateTrial.Test(study.Method, state, few)!.Value;
 
-        var figures = Enumerable.Range(0, 100).Select(_ => study.Report(state, few).Overall);
+        var intervals = Enumerable.Range(0, 100).Select(_ => study.Report(state, few).Overall!.GetMetricInterval()).ToList();
 
-        Assert.All(figures, Assert.Null);
+        Assert.InRange(intervals.Count(interval => interval.Low <= exact && exact <= interval.High), 92, 100);
+        Assert.True(intervals.Average(interval => interval.High - interval.Low) > 0.4);
     }
 
     [Theory]
-    [InlineData("binary", 250)]
-    [InlineData("classes", 180)]
-    [InlineData("survival", 145)]
-    [InlineData("number", 420)]
-    [Trait("Tier", "long")]
-    public void Near_the_limit_the_figures_that_are_shown_have_no_bias(string task, int size)
+    [InlineData(0.2)]
+    [InlineData(1)]
+    [InlineData(5)]
+    public void The_C_index_of_a_strong_model_has_no_bias_whatever_time_the_dictionary_declares(double declared)
     {
-        var study = new MadeUpPrivateStudy(task, seed: 5);
-        var state = new PrivateFit(study.Method).Try(study.Draw(600), seed: 5);
-        var patients = study.Draw(size);
+        var study = new MadeUpPrivateStudy("survival", seed: 5, epsilon: 8, declared: declared) { Strength = 4 };
+        var patients = study.Draw(600);
+        var state = new PrivateFit(study.Method).Try(patients, seed: 5);
         var exact = PrivateTrial.Test(study.Method, state, patients)!.Value;
 
-        var figures = Enumerable.Range(0, 200).Select(_ => study.Report(state, patients).Overall).ToList();
+        var figures = Enumerable.Range(0, 20).Select(_ => study.Report(state, patients).Overall!.Value);
 
-        var shown = figures.OfType<Estimate>().ToList();
-        Assert.InRange(shown.Count, 20, 180);
-        Assert.Equal(exact, shown.Average(figure => figure.Value), 0.015);
+        Assert.True(exact > 0.8);
+        Assert.Equal(exact, figures.Average(), 0.008);
+    }
+
+    [Theory]
+    [InlineData(0, 0.35)]
+    [InlineData(0, 3)]
+    [InlineData(1.5, 1)]
+    [InlineData(3, 1)]
+    public void R2_has_no_bias_if_the_predictions_are_shifted_or_the_dictionary_is_off(double shift, double declared)
+    {
+        var study = new MadeUpPrivateStudy("number", seed: 5, epsilon: 8, declared: declared);
+        var state = new PrivateFit(study.Method).Try(study.Draw(600), seed: 5);
+        var external = study.Draw(500, isHeldOut: true).ConvertAll(patient => patient with { Outcome = patient.Outcome + shift });
+        var unexplained = 1 - PrivateTrial.Test(study.Method, state, external)!.Value;
+
+        var figures = Enumerable.Range(0, 60).Select(_ => 1 - study.Report(state, external).Overall!.Value);
+
+        Assert.Equal(1, figures.Average() / unexplained, 0.03);
     }
 
     [Fact]
@@ -170,7 +187,7 @@ public sealed class PrivateRegressionTests
     [InlineData("skewed")]
     [InlineData("low outliers")]
     [InlineData("normal")]
-    public void An_R2_is_withheld_only_if_outliers_would_distort_it(string kind)
+    public void Outliers_widen_the_interval_of_R2_until_it_covers_the_ordinary_one(string kind)
     {
         var study = new MadeUpPrivateStudy("number", seed: 11);
         var patients = study.Draw(2000).Select((patient, i) => kind switch
@@ -180,18 +197,12 @@ public sealed class PrivateRegressionTests
             _ => patient,
         }).ToList();
         var state = new PrivateFit(study.Method).Try(patients, seed: 11);
+        var exact = PrivateTrial.Test(study.Method, state, patients)!.Value;
 
-        var figures = Enumerable.Range(0, 10).Select(_ => study.Report(state, patients).Overall);
+        var reports = Enumerable.Range(0, 10).Select(_ => study.Report(state, patients)).ToList();
 
-        Assert.All(figures, figure => Assert.Equal(kind == "normal", figure is not null));
-    }
-
-    [Fact]
-    public void An_outcome_that_hardly_varies_has_no_R2()
-    {
-        var study = new MadeUpPrivateStudy("number", seed: 8);
-        var patients = study.Draw(460).ConvertAll(patient => patient with { Outcome = 1 + (patient.Outcome / 10) });
-        Assert.Null(study.Report(new PrivateFit(study.Method).Try(patients, seed: 8), patients).Overall);
+        Assert.All(reports, report => Assert.Equal(kind != "normal", report.HasOutliers));
+        Assert.All(reports, report => Assert.InRange(exact, report.Overall!.GetInterval().Low, report.Overall.GetInterval().High));
     }
 
     [Fact]

@@ -20,12 +20,16 @@ internal static class AllowedError
         return Math.Min(Misleading, Binning + (noise / informativePatients));
     }
 
-    /// <summary>Gets the error of a figure under the guarantee: four standard deviations of its noise at epsilon 5.</summary>
-    public static double OfPrivateFigure(int informativePatients, StudyShape shape, string group)
+    /// <summary>
+    /// Gets the error of a figure under the guarantee: four standard deviations of its noise at epsilon 8. That can mislead, so
+    /// <see cref="PrivateCoverage"/> judges the intervals.
+    /// </summary>
+    /// <param name="exact">The figure of the predictions.</param>
+    public static double OfPrivateFigure(int informativePatients, StudyShape shape, string group, double exact)
     {
-        // The noise, in informative patients. That of R² is twice that of an AUC.
-        var noise = (shape.Has(Trait.Number) ? 8 : 4) * GetNoiseFactor(shape, group);
-        return Math.Min(Misleading, Binning + (4 * noise / informativePatients));
+        // The noise, in informative patients. That of R² is larger, and grows with the unexplained share.
+        var noise = shape.Has(Trait.Number) ? 9 * Math.Pow(Math.Max(1, 1 - exact), 2) : 2.7;
+        return Binning + (4 * noise * GetNoiseFactor(shape, group) / informativePatients);
     }
 
     /// <summary>Gets the error of a count from totals: about four standard deviations of a sum of a few noisy cells.</summary>
@@ -34,8 +38,8 @@ internal static class AllowedError
         if (!shape.Has(Trait.Privacy))
             return 12;
 
-        // Each outcome's count has the noise sqrt(2) / (mu sqrt(share)), with mu = 1.12 and the share 0.18 * 0.08.
-        const double CellNoise = 10.5;
+        // Each outcome's count has the noise sqrt(2) / (mu sqrt(share)), with mu = 1.67 and the share 0.18 * 0.08.
+        const double CellNoise = 7.1;
         var classes = shape.Has(Trait.Classes) ? 3 : 2;
         var cells = shape.Has(Trait.Number) ? 1 : classes;
         return 4 * CellNoise * Math.Sqrt(cells) * GetNoiseFactor(shape, group);

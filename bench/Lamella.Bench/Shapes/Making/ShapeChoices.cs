@@ -25,7 +25,7 @@ internal static class ShapeChoices
         [Trait.FromAnswers] = [Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital],
         [Trait.FromTable] = [Trait.WithoutHospital],
         [Trait.OnlySimulated] = [Trait.Processes, Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy],
-        [Trait.SmallStudy] = [Trait.Thirty, Trait.Privacy],
+        [Trait.SmallStudy] = [Trait.Thirty],
         [Trait.NoisyTotals] = [Trait.OnlySimulated],
         [Trait.ManyColumns] = [Trait.SlidesOnly],
         [Trait.AlsoExternal] = [Trait.DraftedSplit, Trait.External, Trait.LaterValidation, Trait.FromAnswers],

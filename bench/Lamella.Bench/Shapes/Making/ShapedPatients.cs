@@ -121,34 +121,25 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
     {
         if (shape.Has(Trait.Survival))
         {
-            // Exponential times, censored evenly between 20 and 100 months.
-            var death = -truth.MeanMonths * Math.Log(1 - random.NextDouble());
-            var lastContact = 20 + (80 * random.NextDouble());
-            row["months"] = $"{0.1 + Math.Min(death, lastContact):0.0}";
-            row["outcome"] = death < lastContact && !truth.IsFixed ? "1" : "0";
+            var (months, hasEvent) = truth.GetSurvival(random.NextDouble(), random.NextDouble());
+            row["months"] = $"{months:0.0}";
+            row["outcome"] = hasEvent ? "1" : "0";
             return;
         }
 
-        // A threshold on the risk plus logistic noise gives a logistic model.
-        var uniform = random.NextDouble();
-        var latent = truth.IsFixed ? TrueOutcome.FixedLatent : truth.Risk + Math.Log(uniform / (1 - uniform));
+        var latent = truth.GetLatent(random.NextDouble());
 
         // A draft rightly takes a lone negative value among measurements, such as -7, for a code that means "missing".
         var measurement = Math.Max(MinMeasurement, TrueOutcome.ToNumber(latent));
-        row["outcome"] = shape.Has(Trait.Number) ? $"{measurement:0.0}" : Classify(latent, truth.HighCut);
+        row["outcome"] = shape.Has(Trait.Number) ? $"{measurement:0.0}" : Classify(latent, truth);
     }
 
-    private string Classify(double latent, double highCut)
+    private string Classify(double latent, TrueOutcome truth)
     {
+        // The first three patients make sure that even the rare class occurs.
         if (shape.Has(Trait.Classes))
-        {
-            // The first three patients make sure that even the rare class occurs.
-            if (latent > highCut || patients.Count < 3)
-                return "high";
-            return latent > TrueOutcome.MiddleCut ? "middle" : "low";
-        }
-
-        if (latent < highCut)
+            return patients.Count < 3 ? "high" : truth.NameClass(latent);
+        if (latent < truth.HighCut)
             return "no";
         return shape.Has(Trait.MergedClasses) && Happens(0.5) ? "partly" : "yes";
     }

@@ -41,7 +41,16 @@ internal static class ShapedPolicy
         privacy: {budget: 10}
         """;
 
+    /// <summary>Gets the policy with the consortium's agreement, unless the study and all that follows it are private.</summary>
     public static string GetText(StudyShape shape)
+    {
+        var text = GetWithoutAgreement(shape);
+        if (shape.Has(Trait.Privacy) && !shape.Has(Trait.LaterValidation))
+            return text;
+        return DocumentEditor.Set(text, PrivacyChoices.AgreementKey, YamlText.Quote("Made-up agreement"))!;
+    }
+
+    private static string GetWithoutAgreement(StudyShape shape)
     {
         if (shape.Has(Trait.FirstPolicy))
             return First;

@@ -147,15 +147,18 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
         return shape.Has(Trait.NoNetwork) ? "linear" : OtherHeads[random.NextInt(OtherHeads.Length)];
     }
 
-    private DraftChoices FillForm() => new()
+    private DraftChoices FillForm()
     {
-        External = external,
-        Without = shape.Has(Trait.WithoutHospital) ? [ShapedHospital.Unwanted] : null,
-        Predictors = shape.Has(Trait.FewerPredictors) ? Chosen : null,
-        AdjustFor = shape.Has(Trait.AdjustFor) ? Chosen : null,
-        Head = ChooseHead(),
-        Epsilon = shape.Has(Trait.Privacy) ? 5 : null,
-    };
+        var choices = new DraftChoices
+        {
+            External = external,
+            Without = shape.Has(Trait.WithoutHospital) ? [ShapedHospital.Unwanted] : null,
+            Predictors = shape.Has(Trait.FewerPredictors) ? Chosen : null,
+        };
+        if (shape.Has(Trait.Privacy))
+            return choices;
+        return choices with { Agreement = true, AdjustFor = shape.Has(Trait.AdjustFor) ? Chosen : null, Head = ChooseHead() };
+    }
 
     /// <summary>Makes the choices in a draft from a table for which a draft from answers has a form.</summary>
     private void EditLinesOfForm()

@@ -70,8 +70,7 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
     private async Task<bool> ApproveAsync(SiteId site, List<string> without, CancellationToken cancellation)
     {
         var place = hosts.PlaceOf(site);
-        if (!trail.Shape.Has(Trait.StartingPolicy) || trail.Shape.Has(Trait.NoisyTotals))
-            DurableFile.ReplaceText(Path.Combine(place, "policy.yaml"), ShapedPolicy.GetText(trail.Shape));
+        DurableFile.ReplaceText(Path.Combine(place, "policy.yaml"), ShapedPolicy.GetText(trail.Shape));
         while (!(await DemoTerminal.DoAsync(cancellation, "site", "status", place, "--json")).Contains($"\"{ShapedDraft.Name}\""))
             await Task.Delay(TimeSpan.FromMilliseconds(100), cancellation);
         string[] study = [place, ShapedDraft.Name, "--cohort", Cohort];

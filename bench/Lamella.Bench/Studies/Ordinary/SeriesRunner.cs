@@ -57,7 +57,7 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         var draft = new DraftedStudy(Cli.Commands.All, Path.Combine(folder, study.Name + ".yaml"), data.Folder);
         terminal.Show(draft.Draft([.. data.Options, .. study.Options]));
         if (study.IsFromAnswers)
-            AnswersBenchmark.Redraft(draft, new DraftChoices(), seed: 1);
+            AnswersBenchmark.Redraft(draft, new DraftChoices { Agreement = true }, seed: 1);
         var audit = await terminal.ShowAsync(cancellation, "study", "check", draft.File, "--data", draft.Data);
         var results = Path.Combine(folder, study.Name + "-results");
         string[] simulate = ["simulate", draft.File, "--data", draft.Data, "--policy", DefaultPolicy.Name];

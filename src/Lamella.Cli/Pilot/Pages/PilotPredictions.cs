@@ -33,7 +33,7 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
             throw new LamellaException(ErrorCodes.UsageWrong, "The file's name is invalid.", "Rename the file.");
 
         var folder = Path.Combine(PlaceOf(id), UploadsName);
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         try
         {
             await using var file = File.Create(Path.Combine(folder, name));
@@ -52,7 +52,7 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
         var place = PlaceOf(id);
         try
         {
-            DurableFile.CreatePrivateFolder(place);
+            DurableFile.CreateFolder(place);
             var prediction = new PilotPrediction(id, form.Patient ?? form.Slides ?? "", await CreateJobAsync(place, form, progress));
             await lists.ReadPredictionsAsync(new ViewerWork($"{id}", prediction.Job, pilot.IsUnconfined));
             JsonFile.Replace(Path.Combine(place, RecordName), prediction);

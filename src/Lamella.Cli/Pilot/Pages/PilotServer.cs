@@ -69,7 +69,7 @@ internal static class PilotServer
     private static void StartBrowser(string file, string address)
     {
         var page = $"<!DOCTYPE html><title>Lamella</title><meta http-equiv=\"refresh\" content=\"0; url={address}\">";
-        DurableFile.ReplacePrivate(file, stream => stream.Write(Encoding.UTF8.GetBytes(page)));
+        DurableFile.Replace(file, stream => stream.Write(Encoding.UTF8.GetBytes(page)));
         try
         {
             Process.Start(new ProcessStartInfo(file) { UseShellExecute = true })?.Dispose();

@@ -82,7 +82,7 @@ internal sealed class PilotViewerSource(PilotStudy pilot, PilotPredictions predi
 
         var output = Path.Combine(pilot.Folder.Pages, "studies", $"{patients}");
         var job = results.CreateViewerJob(site, output, patients.Class is { } place ? results.Classes[place] : null);
-        DurableFile.CreatePrivateFolder(job.Output);
+        DurableFile.CreateFolder(job.Output);
         return new ViewerWork($"{patients}", job, pilot.IsUnconfined) { Review = pilot.ReviewOf(site) };
     }
 }

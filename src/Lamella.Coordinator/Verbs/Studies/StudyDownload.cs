@@ -13,12 +13,32 @@ internal static class StudyDownload
 
     /// <summary>Downloads ledger, models and results, and writes the report; replaces files of an earlier download.</summary>
     /// <param name="folder">The target folder.</param>
-    /// <returns>The path of the report, and each finished run's model.</returns>
-    public static async Task<(string Report, IReadOnlyList<(string File, string Sha256)> Models)> FetchAsync(
+    /// <returns>The path of the report, each finished run's model, and why the caller got no models; null if it got them.</returns>
+    public static async Task<(string Report, IReadOnlyList<(string File, string Sha256)> Models, string? Refusal)> FetchAsync(
         LocalClient client, StudyView view, string folder, CancellationToken cancellation)
     {
-        Directory.CreateDirectory(Path.Combine(folder, "models"));
+        Directory.CreateDirectory(Path.Combine(folder, ResultsModels.FolderName));
         await SaveAsync(Path.Combine(folder, Ledger), to => client.CopyLedgerAsync(to, cancellation));
+        List<(string, string)> models = [];
+        string? refusal = null;
+        try
+        {
+            models = await FetchModelsAsync(client, view, folder, cancellation);
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.RoleMissing)
+        {
+            // The report follows from the ledger alone.
+            refusal = fault.Fault;
+        }
+
+        using var ledger = LedgerSource.Open(Path.Combine(folder, Ledger));
+        var report = DeployedStudy.Write(ledger, view.Study, folder, $"./lamella ledger report {Ledger} --study {view.Study} --out .");
+        return (report, models, refusal);
+    }
+
+    private static async Task<List<(string, string)>> FetchModelsAsync(LocalClient client, StudyView view, string folder,
+        CancellationToken cancellation)
+    {
         var models = new List<(string, string)>();
         foreach (var run in view.Runs.Where(r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded))
         {
@@ -27,7 +47,7 @@ internal static class StudyDownload
             models.Add((file, run.Model));
             if (view.Models.Contains(run.Strategy))
             {
-                var own = Directory.CreateDirectory(Path.Combine(folder, StudyFiles.ByModelName, run.Strategy, "models"));
+                var own = Directory.CreateDirectory(Path.Combine(folder, StudyFiles.ByModelName, run.Strategy, ResultsModels.FolderName));
                 File.Copy(file, Path.Combine(own.FullName, Path.GetFileName(file)), overwrite: true);
             }
         }
@@ -35,8 +55,7 @@ internal static class StudyDownload
         await FetchPassportAsync(client, view, null, folder, cancellation);
         foreach (var model in view.Models)
             await FetchPassportAsync(client, view, model, Path.Combine(folder, StudyFiles.ByModelName, model), cancellation);
-        using var ledger = LedgerSource.Open(Path.Combine(folder, Ledger));
-        return (DeployedStudy.Write(ledger, view.Study, folder, $"./lamella ledger report {Ledger} --study {view.Study} --out ."), models);
+        return models;
     }
 
     private static async Task FetchPassportAsync(LocalClient client, StudyView view, string? model, string results,
@@ -88,9 +107,16 @@ internal static class StudyDownload
     private static async Task SaveAsync(string path, Func<Stream, Task> download)
     {
         var beside = path + ".part";
-        await using (var file = File.Create(beside))
-            await download(file);
-        File.Move(beside, path, overwrite: true);
+        try
+        {
+            await using (var file = File.Create(beside))
+                await download(file);
+            File.Move(beside, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(beside);
+        }
     }
 
     private static async Task SaveBlobAsync(LocalClient client, string sha256, string path, CancellationToken cancellation)

@@ -17,10 +17,12 @@ internal static class StudyFetchVerb
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             var folder = Path.GetFullPath(parsed.GetRequiredValue(output));
             var view = await client.GetStudyAsync(parsed.GetRequiredValue(study), cancellation);
-            var (report, models) = await StudyDownload.FetchAsync(client, view, folder, cancellation);
+            var (report, models, refusal) = await StudyDownload.FetchAsync(client, view, folder, cancellation);
             var text = parsed.InvocationConfiguration.Output;
             foreach (var (file, sha256) in models)
                 text.WriteLine($"Model: {file}  {sha256}");
+            if (refusal is not null)
+                text.WriteLine(refusal);
             var ledger = Path.Combine(folder, StudyDownload.Ledger);
             text.WriteLine($"Ledger: {ledger}  (check it: ./lamella ledger verify {ShellWord.Quote(ledger)})");
             DescribePassport(text, Path.Combine(folder, StudyDownload.Passport));

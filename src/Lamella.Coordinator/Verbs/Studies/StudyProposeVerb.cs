@@ -50,6 +50,8 @@ internal static class StudyProposeVerb
                 return;
             }
 
+            if (PrivacyLimits.NeedsAgreement(protocol))
+                output.WriteLine(PrivacyLimits.AgreementNeeded);
             output.WriteLine($"Each hospital decides for itself: ./lamella site approve FOLDER {name} --cohort NAME --by NAME --role ROLE");
             output.WriteLine($"Watch it: ./lamella study watch {name} --at {place}");
         });

@@ -17,7 +17,7 @@ internal static class PrivateSlidesAnswer
         }
 
         var alone = figures.Count == 0
-            ? "The clinical data alone have no figure, because it would be mostly noise or has not arrived."
+            ? "The clinical data alone have no figure, because its totals have not arrived."
             : $"The clinical data alone reached {metric} {ReportFormat.List(figures)}.";
         const string Reason = "Intervals include the noise. The privacy budget pays for no test of the difference.";
         return new ReportAnswer(SlidesAnswer.Question, "This study does not test whether the slides add.", [alone, Reason],

@@ -61,8 +61,8 @@ internal static class StudyWarnings
 
         foreach (var group in results.Model.ListGroups().Where(group => group.HasOutliers))
         {
-            var text = $"The R\u00B2 of the {GroupWords.Of(group).Name} is withheld, because the outcome "
-                + "is skewed or has outliers. Differential privacy limits their influence, which would distort R\u00B2. Put the "
+            var text = $"The R\u00B2 of the {GroupWords.Of(group).Name} is uncertain, because the outcome "
+                + "is skewed or has outliers. Differential privacy limits their influence, so the interval is wider. Put the "
                 + "logarithm of the outcome into the tables, and predict that.";
             yield return new(WarningKind.Model, text) { Brief = "The outcome is skewed." };
         }

@@ -11,7 +11,7 @@ internal static class TissueAnswer
     {
         var question = model.TissueQuestion ?? TissueQuestion.Of(model.Protocol);
         if (model.TileReviews.IsEmpty || question is null)
-            return model.CanAskTissue ? DescribeOpen(model.TissueQuestion) : null;
+            return model.CanAskTissue ? DescribeOpen(model.TissueQuestion, model.Protocol) : null;
 
         var effects = TissueRanking.Rank(question.Kinds, model.TileReviews);
         var sentences = DescribeStrength(effects).ToList();
@@ -20,6 +20,8 @@ internal static class TissueAnswer
         else if (isAtChance)
             sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
         sentences.Add(string.Join(' ', DescribeReading(model, question)));
+        if (model.Protocol.Plan.Guarantee is not null)
+            sentences.Insert(0, "These counts are outside the study\u2019s differential privacy, and have no noise.");
         var headline = GetHeadline(effects, NamePrediction(model.Protocol, question), model.Protocol.Setting);
         return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
     }
@@ -58,11 +60,13 @@ internal static class TissueAnswer
 
     private static string InPoints(double? share) => $"{(int)Math.Round(100 * share!.Value)}".Replace('-', '\u2212');
 
-    private static TissueFindings DescribeOpen(TissueQuestion? question)
+    private static TissueFindings DescribeOpen(TissueQuestion? question, StudyProtocol protocol)
     {
         var reason = question is null
             ? "The researcher can ask the hospitals\u2019 pathologists, on the study\u2019s page. Nothing is trained again."
             : "The hospitals\u2019 pathologists are asked, and no hospital has sent its counts.";
+        if (protocol.Plan.Guarantee is not null)
+            reason += " Differential privacy does not cover such counts, so only hospitals with the consortium\u2019s agreement send them.";
         return new TissueFindings(new ReportAnswer(Question, "Not known yet.", [reason], Verdict: null), question, Effects: []);
     }
 

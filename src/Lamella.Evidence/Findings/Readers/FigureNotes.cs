@@ -96,7 +96,6 @@ internal class FigureNotes(StudyProtocol protocol)
     {
         var group = protocol.Task switch
         {
-            RegressionTask when protocol.Analyses!.CountOutliers is true => "patients with different outcomes, or too many outliers",
             RegressionTask => "patients with different outcomes",
             SurvivalTask => "patients with the event",
             _ => "patients of one of the classes",

@@ -9,12 +9,13 @@ internal static class TissueSection
         if (view.Model.TileReviews.IsEmpty || view.Findings.Tissue is not { } findings)
             return null;
         var lines = "The lines" + view.Protocol.Setting.IfSeveral(" over all hospitals");
+        var outside = view.Protocol.Plan.Guarantee is null ? "" : " Its counts are outside the study\u2019s differential privacy.";
         var figure = findings.Effects.IsEmpty ? null : Figure(
             Plot(view, findings.Effects),
             El("b", "Tissue of the decisive tiles."),
             $" A tissue is shown if its whole line is right of 0. {lines} allow for the number of kinds, and for "
             + "the room that the tissues above take. A second tissue may just be what looks least like the first. The figure says what "
-            + $"the model uses, not what causes the outcome.{DescribeUncounted(findings)}");
+            + $"the model uses, not what causes the outcome.{DescribeUncounted(findings)}{outside}");
         return El("div", At("id", "tissue"), figure, ListProposals(view));
     }
 

@@ -7,7 +7,16 @@ namespace Lamella.Federation;
 internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) : PrivateFigure(isClinical)
 {
     private const int Bins = 5;
-    private const double CentrePart = 0.03, TablePart = 0.19;
+    private const double CentrePart = 0.03, TablePart = 0.19, TimePart = 0.03;
+
+    /// <summary>The most intervals of time. Within one, the table ignores that higher scores have earlier events.</summary>
+    private const int MaxTimes = 6;
+
+    /// <summary>Each further interval needs so many events, over the noise on their count.</summary>
+    private const double EventsPerTime = 40;
+
+    /// <summary>The median of exponential times, over their geometric mean.</summary>
+    private const double MedianPerGeometricMean = 1.23;
 
     /// <summary>Scores count for their centre up to this size.</summary>
     private const double MaxScore = 3;
@@ -16,12 +25,18 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
     private const double TableError = 0.35, BinError = 0.003;
 
     private readonly int outputs = model.Task.Outputs;
-    private readonly int times = model.Task is SurvivalTask ? 2 : 1;
+
+    /// <summary>Null unless the study measures the size of its times.</summary>
+    private TypicalSize? FollowUp => model is { Task: SurvivalTask, Analyses.MeasureScale: true }
+        ? field ??= new TypicalSize(Name("follow-up"), Words, (patient, _) => MedianPerGeometricMean * ScaleTime(patient))
+        : null;
 
     /// <summary>It is measured in made-up studies. In a mean over more than two classes, each patient weighs less.</summary>
     public override double UsualInfluence => 1.7 / Math.Max(2, outputs);
 
-    private int TableCells => times * 2 * Bins;
+    private int TableCells => (FollowUp is null ? MinTimes : MaxTimes) * 2 * Bins;
+
+    private int MinTimes => model.Task is SurvivalTask ? 2 : 1;
 
     public override IEnumerable<ReportSum> Declare(double share)
     {
@@ -30,13 +45,17 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
             Open = _ => patient => Vectors.Multiply(ScoresOf(patient), 1 / MaxScore),
         };
 
+        var timePart = FollowUp is null ? 0 : TimePart;
+        if (FollowUp is not null)
+            yield return FollowUp.Declare(round: 0, timePart * share);
+
         // A patient has 1 in the table of each output, so the sum shortens her vector by √outputs.
         yield return new ReportSum(RoughName, Round: 1, outputs * TableCells, TablePart * share, Words)
         {
             Open = totals => patient =>
                 [.. Place(patient, totals).SelectMany(point => Vectors.Indicate(TableCells, PairTable.IndexOf(point, Bins)))],
         };
-        yield return new ReportSum(InfluenceName, Round: 2, Cells: 1, (1 - CentrePart - TablePart) * share, Words)
+        yield return new ReportSum(InfluenceName, Round: 2, Cells: 1, (1 - CentrePart - TablePart - timePart) * share, Words)
         {
             Open = totals =>
             {
@@ -45,6 +64,18 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
                 return patient => [references.Zip(Place(patient, totals), GetInfluence).Average() / bound];
             },
         };
+    }
+
+    public override Estimate Forecast(double[] outcomes, double noise)
+    {
+        const double UsualFigure = 0.75;
+        var patients = outcomes.Sum();
+        var sizes = Enumerable.Range(0, outputs).Select(output => outcomes[ClassOf(output)]).Select(with => (with, patients - with));
+
+        // An event is also compared with the half of the other events that come later.
+        if (model.Task is SurvivalTask)
+            sizes = [(outcomes[1], outcomes[0] + (outcomes[1] / 2))];
+        return new Estimate(UsualFigure, SamplingVariance: 0, noise * noise) { ClassSizes = [.. sizes] };
     }
 
     public override Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise)
@@ -80,10 +111,22 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
 
     private int ClassOf(int output) => outputs == 1 ? 1 : output;
 
+    private double ScaleTime(ReportPatient patient) => patient.Time / TallyPlan.ScaleOf(model).Typical!.Value;
+
+    /// <summary>More intervals lower the bias, and spread the patients over more noisy cells.</summary>
+    private int CountTimes(TallyTotals totals)
+    {
+        if (FollowUp is null)
+            return MinTimes;
+        var events = PrivateTally.ReadOutcomes(totals)[1];
+        return Math.Clamp((int)(events / EventsPerTime) + 1, MinTimes, MaxTimes);
+    }
+
     private IEnumerable<PairPoint> Place(ReportPatient patient, TallyTotals totals)
     {
-        // The typical follow-up divides the two intervals of time.
-        var time = times == 1 ? 0.5 : times * (1 - Math.Pow(2, -patient.Time / TallyPlan.ScaleOf(model).Typical!.Value));
+        // The intervals would be equally full if the times were exponential, with the typical follow-up as their median.
+        var times = CountTimes(totals);
+        var time = times == 1 ? 0.5 : times * (1 - Math.Pow(2, -ScaleTime(patient) / (FollowUp?.Read(totals) ?? 1)));
         foreach (var (output, score) in ScoresOf(patient).Index())
         {
             var scale = new BinScale(MaxScore * totals[CentreName][output] / CountPatients(totals), Deviation: 1, Bins);
@@ -95,10 +138,11 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
     private List<ReferenceTable> ReadReferences(TallyTotals totals)
     {
         var outcomes = PrivateTally.ReadOutcomes(totals);
+        var times = CountTimes(totals);
         var references = new List<ReferenceTable>();
         foreach (var (output, counts) in totals[RoughName].Chunk(TableCells).Index())
         {
-            var cells = new PairTable(Vectors.Multiply(counts, Math.Sqrt(outputs)), times, Bins).Cells.ToList();
+            var cells = new PairTable(Vectors.Multiply(counts.AsSpan(0, times * 2 * Bins), Math.Sqrt(outputs)), times, Bins).Cells.ToList();
             var byOutcome = cells.ToLookup(cell => cell.Middle.IsEvent, cell => cell.Count);
             var events = outcomes[ClassOf(output)];
             var ofEvents = FindExcess(byOutcome[true], events);
@@ -117,7 +161,8 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
         {
             var isEvent = ownClass == ClassOf(entry.Index);
             // The earliest event and the longest survivor are in the most pairs.
-            var time = isEvent ? 0.5 : times - 0.5;
+            var margin = FollowUp is null ? 0.5 : 0;
+            var time = isEvent ? margin : entry.Item.Table.Times - margin;
             var score = isEvent == isRight ? Bins : 0;
             return GetInfluence(entry.Item, new PairPoint(time, isEvent, score));
         });

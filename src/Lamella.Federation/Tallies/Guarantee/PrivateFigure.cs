@@ -23,17 +23,21 @@ internal abstract class PrivateFigure(bool isClinical)
     /// <param name="share">What the sums cost together.</param>
     public abstract IEnumerable<ReportSum> Declare(double share);
 
-    /// <summary>Reads the figure; null if the outcome varies too little for one, or has outliers.</summary>
+    /// <summary>Gets a usual figure for some patients, with the standard deviation of its noise.</summary>
+    /// <param name="outcomes">As <see cref="PrivateTally.ReadOutcomes"/> has them.</param>
+    public abstract Estimate Forecast(double[] outcomes, double noise);
+
+    /// <summary>Reads the figure. The less the totals say, the wider its interval is.</summary>
     /// <param name="getNoise">Gets the standard deviation of the noise on a total, by its name.</param>
     /// <param name="relativeCountNoise">That of the rarest outcome's count, over this count.</param>
-    public abstract Estimate? Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise);
+    public abstract Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise);
 
-    /// <summary>Gets whether limiting each patient's influence would distort the figure. Ranks have no outliers.</summary>
+    /// <summary>Gets whether limiting each patient's influence makes the figure uncertain. Ranks have no outliers.</summary>
     public virtual bool HasOutliers(TallyTotals totals, Func<string, double> getNoise) => false;
 
     protected static double CountPatients(TallyTotals totals) => PrivateTally.ReadOutcomes(totals).Sum();
 
     protected double[] ScoresOf(ReportPatient patient) => isClinical ? patient.Clinical : patient.Model;
 
-    private string Name(string sum) => isClinical ? $"clinical-{sum}" : sum;
+    protected string Name(string sum) => isClinical ? $"clinical-{sum}" : sum;
 }

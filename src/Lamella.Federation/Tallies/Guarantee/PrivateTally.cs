@@ -6,13 +6,10 @@ namespace Lamella.Federation;
 /// </summary>
 /// <remarks>
 /// The first round counts outcomes and centres the scores. The second gives a rough figure, which the third corrects by each
-/// patient's influence. A figure is withheld by its number of patients, because selecting by value would bias those that are shown.
+/// patient's influence. No figure is withheld: the noise protects the patients, and the interval says how little it tells.
 /// </remarks>
 internal sealed class PrivateTally
 {
-    /// <summary>The clinical model's figure may have this noise. It only gives the headline a context, and gets less of the cost.</summary>
-    private const double MaxClinicalNoise = 0.06;
-
     private const double OutcomesShare = 0.08, ClinicalPart = 0.28;
     private const string OutcomesName = "outcomes";
 
@@ -57,11 +54,10 @@ internal sealed class PrivateTally
         }
     }
 
-    /// <summary>Reads the model's figure; null if it would be mostly noise.</summary>
-    public Estimate? ReadModel(TallyTotals totals, PatientGroup group) => Read(ofModel, totals, group, OverallConcordance.MaxNoise);
+    public Estimate ReadModel(TallyTotals totals, PatientGroup group) => Read(ofModel, totals, group);
 
-    /// <summary>Reads the clinical model's figure; null if there is no such model, or the figure would be mostly noise.</summary>
-    public Estimate? ReadClinical(TallyTotals totals, PatientGroup group) => Read(ofClinical, totals, group, MaxClinicalNoise);
+    /// <summary>Reads the clinical model's figure; null if there is no such model.</summary>
+    public Estimate? ReadClinical(TallyTotals totals, PatientGroup group) => ofClinical is null ? null : Read(ofClinical, totals, group);
 
     /// <inheritdoc cref="PrivateFigure.HasOutliers"/>
     public bool HasOutliers(TallyTotals totals, PatientGroup group) => ofModel.HasOutliers(totals, name => GetNoise(name, totals, group));
@@ -69,39 +65,33 @@ internal sealed class PrivateTally
     /// <summary>Gets the standard deviation of the noise on each of <see cref="ReadOutcomes"/>.</summary>
     public double GetCountNoise(TallyTotals totals, PatientGroup group) => GetNoise(OutcomesName, totals, group);
 
-    /// <summary>Estimates before a study how many patients of the rarest outcome a group needs for the model's figure.</summary>
-    public int CountNeeded(PatientGroup group)
+    /// <summary>Estimates before a study how uncertain a group's figure will be, if the model is a usual one.</summary>
+    /// <param name="outcomes">As <see cref="ReadOutcomes"/> has them.</param>
+    public Estimate Forecast(PatientGroup group, double[] outcomes)
     {
-        var sites = method.Plan.Groups.ListSites(group).Length;
-        var factor = Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
-        double GetTotalNoise(string name) => factor * GetNoise(Sums.First(sum => sum.Name == name), group);
-
-        // Noise can lower the count that decides. It does so by more than this margin in 7 % of the studies.
-        var margin = 1.5 * GetTotalNoise(OutcomesName);
-        return (int)Math.Ceiling(GetMinCount(ofModel, GetTotalNoise, OverallConcordance.MaxNoise) + margin);
+        var figure = ofModel.Forecast(outcomes, GetNoiseInPatients(group) / CountRarest(outcomes));
+        return figure with { VarianceFactor = TalliedFigures.GetVarianceFactor(method.Model, group) };
     }
+
+    /// <summary>Estimates from how many patients of the rarest outcome on a group's figure has little noise.</summary>
+    public int CountNeeded(PatientGroup group) => (int)Math.Ceiling(GetNoiseInPatients(group) / OverallConcordance.MaxNoise);
 
     private static string PrefixOf(PatientGroup group) => $"{ScopeNames.Of(group)}:";
 
-    private Estimate? Read(PrivateFigure? figure, TallyTotals totals, PatientGroup group, double maxNoise)
+    /// <summary>Gets the usual noise of a group's figure, times its patients of the rarest outcome.</summary>
+    private double GetNoiseInPatients(PatientGroup group)
     {
-        double GetTotalNoise(string name) => GetNoise(name, totals, group);
-
-        // The count decides. The noise that a figure states for itself depends on its error, so a limit on it would bias those shown.
-        var outcomes = ReadOutcomes(totals);
-        var rarest = method.Model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
-        if (figure is null || rarest < GetMinCount(figure, GetTotalNoise, maxNoise))
-            return null;
-        return figure.Read(totals, GetTotalNoise, relativeCountNoise: GetCountNoise(totals, group) / rarest);
+        var sites = method.Plan.Groups.ListSites(group).Length;
+        var factor = Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
+        return ofModel.UsualInfluence * factor * GetNoise(Sums.First(sum => sum.Name == ofModel.InfluenceName), group);
     }
 
-    /// <summary>Gets the noisy count of the rarest outcome from which a figure is shown.</summary>
-    private double GetMinCount(PrivateFigure figure, Func<string, double> getTotalNoise, double maxNoise)
+    private double CountRarest(double[] outcomes) => method.Model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
+
+    private Estimate Read(PrivateFigure figure, TallyTotals totals, PatientGroup group)
     {
-        // A count that noise alone could give says nothing about a class, and neither does a figure that divides by it.
-        var forCount = Math.Max(2, method.Model.Reporting.MinimumCell) + (2 * getTotalNoise(OutcomesName));
-        var forFigure = figure.UsualInfluence * getTotalNoise(figure.InfluenceName) / maxNoise;
-        return Math.Max(forCount, forFigure);
+        var relativeCountNoise = GetCountNoise(totals, group) / CountRarest(ReadOutcomes(totals));
+        return figure.Read(totals, name => GetNoise(name, totals, group), relativeCountNoise);
     }
 
     private double GetNoise(string name, TallyTotals totals, PatientGroup group) =>

@@ -16,7 +16,7 @@ internal sealed class PrivateTallyPlan : TallyPlan
 
     protected override Protection Protection => Protection.DifferentialPrivacy;
 
-    public override int CountNeeded(PatientGroup group) => report.CountNeeded(group);
+    public override int CountNeeded(PatientGroup group) => 0;
 
     public override int CountNeededAtHospital(int hospitals) => 0;
 

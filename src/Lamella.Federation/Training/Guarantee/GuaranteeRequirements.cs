@@ -6,7 +6,7 @@ internal static class GuaranteeRequirements
     public static IEnumerable<(bool Applies, MaskConflict Conflict)> Of(StudyProtocol study, int models)
     {
         var privacy = study.Privacy!;
-        yield return (privacy.Epsilon is not (> 0 and <= 1000), new("privacy", "Its epsilon is invalid.", "privacy: {epsilon: 5}"));
+        yield return (privacy.Epsilon is not (> 0 and <= 1000), new("privacy", "Its epsilon is invalid.", "privacy: {epsilon: 8}"));
         yield return (study.Reporting.PermuteOutcome, new("reporting.permuteOutcome",
             "A shuffle lets one patient change the outcomes of others, which differential privacy does not cover.", "without it"));
         yield return (models > 1 || !IsOneRegression(study) || !ReleasesNothingElse(study),
@@ -37,6 +37,6 @@ internal static class GuaranteeRequirements
         study.Inputs is { Bags: null or { Standardise: null } }
         && study.Inputs is { Standardise: Standardisation.Declared } or { Standardise: Standardisation.None, Clinical.IsEmpty: true }
         && study.SecureAggregation is { Blur: false }
-        && study.Analyses == new AnalysesSpec { Version = study.Analyses!.Version, CountOutliers = study.Analyses.CountOutliers }
+        && study.Analyses == study.Analyses!.KeepPrivate()
         && study.Baselines is { Local: false, Pooled: false };
 }

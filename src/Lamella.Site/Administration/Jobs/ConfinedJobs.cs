@@ -26,7 +26,7 @@ internal sealed class ConfinedJobs(WorkerSandbox sandbox, bool allowsUnconfinedW
         // Nodes of a cluster see the disk of the output, but not this machine's temporary folder. Workers must not write each other's jobs.
         var folder = cluster is null ? TemporarySpace.CreateFolder()
             : output + $".jobs-{RandomNumberGenerator.GetHexString(12, lowercase: true)}";
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         try
         {
             await using IExecutor executor = cluster is null

@@ -29,7 +29,7 @@ internal sealed class StoreService(SiteHost host, SiteIdentity identity, SiteFol
         where TJob : JobSpec
     {
         var place = Path.Combine(new GuestSocket(GuestSocket.Viewer, folder.FullName).Folder, "slide-reports");
-        DurableFile.CreatePrivateFolder(place);
+        DurableFile.CreateFolder(place);
         return new ViewerErrand<TJob>(job, place, policies.AllowsUnconfinedWork());
     }
 

@@ -75,7 +75,7 @@ internal sealed class ResultArchives(SiteHost host, SiteIdentity identity, SiteF
             {
                 _ = FinishedStudy.Find(agent, identity.Site, folder, study.State.Study);
                 using var content = File.OpenRead(archive);
-                DurableFile.CreatePrivateFolder(place);
+                DurableFile.CreateFolder(place);
                 DurableFile.Replace(path, content.CopyTo);
                 foreach (var earlier in ListArchives(place).Except([path]))
                     DurableFile.Delete(earlier);

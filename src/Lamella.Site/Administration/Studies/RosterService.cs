@@ -20,8 +20,8 @@ internal sealed class RosterService(SiteHost host, SiteIdentity identity, SiteFo
         var map = store.Require(cohort).ToMap() with { Without = [.. store.ListExcluded()] };
         var use = request.Cohort is null ? cohorts.RecordedUseOf(study, identity.Site) : cohorts.UseOf(study, identity.Site);
         var place = new StudyRosters(folder).ListFolderOf(study.Study);
-        DurableFile.CreatePrivateFolder(folder.ViewerOf(study.Study));
-        DurableFile.CreatePrivateFolder(place);
+        DurableFile.CreateFolder(folder.ViewerOf(study.Study));
+        DurableFile.CreateFolder(place);
         return new ViewerErrand<RosterJob>(new RosterJob(use, map), place, policies.AllowsUnconfinedWork());
     }
 

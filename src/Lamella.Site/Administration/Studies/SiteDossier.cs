@@ -16,27 +16,19 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
     internal HospitalSituation Situation { get; init; } = new();
 
     /// <summary>Writes the dossier as a page and as data, and returns their paths.</summary>
-    public (string Page, string Document) Write(string folder, DateTimeOffset now)
-    {
-        var (page, document) = DossierWriter.Write(ToSubject(now), Path.GetFullPath(folder));
-        if (!OperatingSystem.IsWindows())
-        {
-            // It has numbers of patients, which other accounts of this machine need not know.
-            File.SetUnixFileMode(page, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-            File.SetUnixFileMode(document, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        }
-
-        return (page, document);
-    }
+    public (string Page, string Document) Write(string folder, DateTimeOffset now) =>
+        DossierWriter.Write(ToSubject(now), Path.GetFullPath(folder));
 
     /// <summary>Lists why an approval will be refused, and what helps; empty if it will be accepted.</summary>
-    public IEnumerable<string> ListObstacles()
+    public IEnumerable<string> ListObstacles(bool isOnPage = false)
     {
         var (protocol, policy) = (ReadProtocol(), ReadPolicy());
         if (DescribeObjections() is { } against)
             yield return $"This hospital's policy forbids the study, so an approval will be refused: {against}";
         foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(ListOwnObjections()).Select(o => o.Remedy).Distinct())
             yield return $"For the researcher: {remedy}";
+        if (PrivacyLimits.LacksAgreement(policy, protocol))
+            yield return isOnPage ? PrivacyChoices.RecordAgreement.OnPage! : $"{PrivacyChoices.RecordAgreement}";
         if (Review.ReleaseConflict is { } conflict)
             yield return $"An approval will be refused ({conflict.Code}). {conflict.Fault} {conflict.Remedy}";
     }
@@ -71,7 +63,7 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
     };
 
     /// <summary>Gets the dossier's first page.</summary>
-    internal DossierBrief GetBrief() => StudyBrief.Of(ReadProtocol(), DescribeHospital());
+    internal DossierBrief GetBrief() => StudyBrief.Of(ReadProtocol(), Review.Purpose, DescribeHospital());
 
     private DossierHospital DescribeHospital()
     {

@@ -18,7 +18,7 @@ internal sealed class SituationReader(FederationState view, StudyState study, Si
             HasEnded = hasEnded,
             StudiesWithoutNoise = StudyHistory.ListTrainedWithoutNoise(view, study, site),
             Neighbours = [.. ListNeighbours().OrderBy(neighbour => neighbour.Name, StringComparer.Ordinal)],
-            Protections = forecast is null ? [] : [forecast.Masks, forecast.Guarantee],
+            Protections = forecast is null ? [] : [forecast.Guarantee, forecast.Masks],
             Alternative = forecast?.AdviseSteward(),
         };
     }

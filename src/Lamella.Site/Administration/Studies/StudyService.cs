@@ -18,6 +18,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         {
             Matched = answer is null ? matched.Find(view, view.Studies[found.Study]) : null,
             Situation = situation,
+            LacksAgreement = found.Against is not null && LacksAgreement(view.Studies[found.Study]),
             CheckJob = check?.Job,
             IsRequestRejected = await host.RunAsync(agent => agent.IsRequestRejected(found.Study)),
             Checked = found.Purged is null ? Update(check?.Result, found, answer, situation) : null,
@@ -74,6 +75,9 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
 
     private static string SubjectOf(string study) => $"check {study}";
 
+    private bool LacksAgreement(StudyState study) =>
+        !study.IsRetired && FindPolicy() is not null && PrivacyLimits.LacksAgreement(policies.Read(), study.Protocol);
+
     /// <summary>Puts the current policy and answer into a check's dossier. What was found in the data depends on neither.</summary>
     private CheckedStudy? Update(CheckedStudy? check, SiteStudy study, SiteStatement? answer, HospitalSituation situation)
     {
@@ -109,6 +113,9 @@ internal sealed record StudyDetails(string Site, string Federation, SiteStudy St
     public EarlierMatch? Matched { get; init; }
 
     public HospitalSituation Situation { get; init; } = new();
+
+    /// <summary>Gets whether the policy forbids the study until it records the consortium's agreement.</summary>
+    public bool LacksAgreement { get; init; }
 
     /// <summary>Gets the last check since the site started; null for none.</summary>
     public SiteJob? CheckJob { get; init; }

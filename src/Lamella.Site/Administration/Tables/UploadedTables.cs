@@ -29,7 +29,7 @@ internal sealed class UploadedTables(SiteFolder site)
         {
             var names = Enumerable.Range(1, int.MaxValue).Select(number => $"uploaded-{now:yyyy-MM-dd}-{number}{ending}");
             var name = names.First(candidate => Find(candidate) is null);
-            DurableFile.ReplacePrivate(Path.Combine(Folder, name), stream => stream.Write(file.Content));
+            DurableFile.Replace(Path.Combine(Folder, name), stream => stream.Write(file.Content));
             return name;
         }
     }

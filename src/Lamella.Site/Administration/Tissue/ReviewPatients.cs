@@ -55,7 +55,7 @@ internal sealed class ReviewPatients(SiteFolder folder, SiteId site)
 
         if (new PurgeRecords(folder).Contains(study.Study))
             return;
-        DurableFile.CreatePrivateFolder(folder.ViewerOf(study.Study));
+        DurableFile.CreateFolder(folder.ViewerOf(study.Study));
         JsonFile.Replace(FileOf(study), new TestedNames(tested));
     }
 

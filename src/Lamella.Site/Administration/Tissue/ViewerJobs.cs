@@ -81,7 +81,7 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
         {
             if (!File.Exists(path))
             {
-                DurableFile.CreatePrivateFolder(place);
+                DurableFile.CreateFolder(place);
                 await write(path);
             }
 

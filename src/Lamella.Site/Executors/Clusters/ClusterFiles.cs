@@ -37,7 +37,7 @@ internal sealed class ClusterFiles(string folder)
     /// <param name="script">What the cluster runs, as <see cref="ClusterScript"/> writes it.</param>
     public void Create(string job, string script)
     {
-        DurableFile.CreatePrivateFolder(folder);
+        DurableFile.CreateFolder(folder);
         Send(job);
         File.WriteAllText(Script, script.Replace("\"$1\"", Scheduler.Quote(folder)));
 

@@ -7,7 +7,7 @@ public class RevokedUploadTests
     private static readonly TimeSpan Piece = TimeSpan.FromSeconds(270);
 
     [Fact]
-    public async Task No_further_piece_leaves_and_the_log_says_why()
+    public async Task No_further_piece_leaves_and_the_log_says_that_some_had()
     {
         using var study = SmallFederation.OfLargeModel();
         var time = new ManualTime();
@@ -29,8 +29,6 @@ public class RevokedUploadTests
         }
 
         var host = federation.HostOf("alpha");
-        IEnumerable<string> Refusals() => File.ReadLines(new SiteFolder(federation.PathOf("alpha")).EgressLog)
-            .Where(line => line.Contains(EgressRecord.BlockedPrefix));
         var name = ProtocolEncoding.Hash(study.Protocol);
         await host.RunAsync(agent =>
         {
@@ -38,7 +36,9 @@ public class RevokedUploadTests
             return true;
         });
         time.Advance(Piece);
-        await time.RunUntilAsync(() => Refusals().Any(r => r.Contains("has revoked its approval")));
+        var log = await File.ReadAllTextAsync(new SiteFolder(federation.PathOf("alpha")).EgressLog);
+        Assert.Contains("withdrawn too late; it had begun to leave", log);
+        Assert.DoesNotContain("before it left", log);
         time.Advance(20 * Piece);
 
         var left = Moved(incoming);

@@ -37,6 +37,25 @@ internal sealed record TrueOutcome(StudyShape Shape, double Risk, bool IsFixed)
 
     public static double ToNumber(double latent) => 100 + (8 * latent);
 
+    /// <summary>Turns two uniform draws into an exponential time, which is censored evenly between 20 and 100 months.</summary>
+    public (double Months, bool HasEvent) GetSurvival(double ofDeath, double ofContact)
+    {
+        var death = -MeanMonths * Math.Log(1 - ofDeath);
+        var lastContact = 20 + (80 * ofContact);
+        return (0.1 + Math.Min(death, lastContact), death < lastContact && !IsFixed);
+    }
+
+    /// <summary>Turns a uniform draw into the risk plus logistic noise. A threshold on that gives a logistic model.</summary>
+    public double GetLatent(double uniform) => IsFixed ? FixedLatent : Risk + Math.Log(uniform / (1 - uniform));
+
+    /// <summary>Names the one of three classes that a latent value has.</summary>
+    public string NameClass(double latent)
+    {
+        if (latent > HighCut)
+            return "high";
+        return latent > MiddleCut ? "middle" : "low";
+    }
+
     /// <summary>Gets her expected number, or the probability of an outcome.</summary>
     /// <param name="name">One of three classes; other tasks ignore it.</param>
     /// <param name="months">The time by which an event counts; other tasks ignore it.</param>

@@ -58,6 +58,8 @@ internal sealed class FindingsJson(string file)
                 continue;
             yield return new StatedFigure("findings.json", scope, value)
             {
+                Low = (double?)figure["low"],
+                High = (double?)figure["high"],
                 Patients = (double?)figure["patients"],
                 Hospitals = (double?)figure["hospitals"],
                 Sites = sites,

@@ -23,6 +23,9 @@ internal sealed record StatedFigure(string Source, string Scope, double Value)
     /// <summary>Gets the lower end of its interval.</summary>
     public double? Low { get; init; }
 
+    /// <summary>Gets the upper end; only findings.json gives it.</summary>
+    public double? High { get; init; }
+
     public double? Patients { get; init; }
 
     public double? Hospitals { get; init; }

@@ -25,7 +25,7 @@ internal sealed class FigureRule : IShapeRule
         var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
         var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Group) : AllowedError.Rounding;
         if (isNoisy && shape.Has(Trait.Privacy))
-            allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows), shape, figure.Group);
+            allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows), shape, figure.Group, overSeeds ?? 0);
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
         if (!Agrees(overSeeds) && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";

@@ -9,9 +9,6 @@ internal sealed class HeadlineRule : IShapeRule
     /// <summary>The count of events has twice the noise. Below this many, a C-index may be withheld if the check has said so.</summary>
     private const int EnoughEvents = 35;
 
-    /// <summary>What docs/guides/researcher/protection.md promises for the rarest class at epsilon 5.</summary>
-    private const int EnoughUnderGuarantee = 100;
-
     public IEnumerable<string> Judge(StudyTrail trail)
     {
         foreach (var results in trail.ReadAllResults())
@@ -60,12 +57,9 @@ internal sealed class HeadlineRule : IShapeRule
 
     private static int GetNeeded(StudyTrail trail, ResultFolder results, string group)
     {
-        if (trail.Shape.Has(Trait.Privacy) && results.Report.Text.Contains("the figure would be mostly noise"))
-        {
-            // A held-out group has less than half the noise, and R2 is promised from 400 patients, of whom half count.
-            var needed = group == StatedFigure.Overall ? EnoughUnderGuarantee : EnoughUnderGuarantee / 2;
-            return trail.Shape.Has(Trait.Number) ? 2 * needed : needed;
-        }
+        // Under the guarantee, no figure is withheld.
+        if (trail.Shape.Has(Trait.Privacy) && results.Report.Text.Contains("without her own contribution"))
+            return 1;
 
         var subject = group switch
         {
