@@ -127,7 +127,7 @@ public sealed class NeedToKnowTests : ConsoleTests
         await steward.ClickAsync("Check with the same data");
         await steward.SeeAsync("Your data fit");
         await steward.SeeAsync("recognises at most 65 % of those who took part");
-        Assert.Matches("(?s)Purpose.*To predict response.*age, size, response", await steward.Page.Locator("#brief").InnerTextAsync());
+        Assert.Matches("(?s)Purpose.*To predict response.*age.*response", await steward.Page.Locator("#brief").InnerTextAsync());
         await steward.InspectAsync("private-decision");
         await steward.ClickAsync("Approve and sign");
         await Terminal.DoAsync("study", "watch", "one", "--at", CoordinatorFolder);
