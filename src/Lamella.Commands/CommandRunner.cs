@@ -43,6 +43,7 @@ internal static partial class CommandRunner
         try
         {
             var parsed = root.Parse(args);
+            RefuseCommas(parsed);
             roles = ListRoles(parsed);
             folder = parsed.CommandResult.Children.OfType<ArgumentResult>().FirstOrDefault(a => a.Argument.Name == "folder")?.Tokens
                 is [var typed] ? typed.Value : null;
@@ -80,6 +81,18 @@ internal static partial class CommandRunner
             Styled(error).WriteLine("This is a bug in Lamella. Please report the text below; it contains no patient data.");
             Styled(error).WriteLine(ExceptionMapper.DescribeBug(e));
             return 3;
+        }
+    }
+
+    /// <summary>The parser drops a comma as a thousands separator, and would read 12,9 as 129.</summary>
+    private static void RefuseCommas(ParseResult parsed)
+    {
+        foreach (var given in parsed.CommandResult.Children.OfType<OptionResult>())
+        {
+            var isNumber = given.Option is Option<double> or Option<double?>;
+            if (isNumber && given.Tokens is [var typed] && typed.Value.Contains(','))
+                throw new LamellaException(ErrorCodes.UsageWrong, $"The number {typed.Value} of {given.Option.Name} has a comma.",
+                    $"Write a decimal point, and no thousands separator: {given.Option.Name} {typed.Value.Replace(',', '.')}");
         }
     }
 

@@ -61,12 +61,14 @@ internal static class HospitalRoutes
     private static async Task<Done> VerifyAsync(Act act)
     {
         var audit = await act.Client.VerifyEgressAsync(CancellationToken.None);
+        var studies = (await act.Client.GetSiteAsync(CancellationToken.None)).Studies;
+        var notes = audit.Notes.Select(note => EgressWords.Describe(note, studies));
         return audit.Mismatches is [var first, ..]
             ? throw new LamellaException(ErrorCodes.EgressMismatch,
                 $"The egress log and the ledger differ in {Readable.Counted(audit.Mismatches.Count, "place")}. The first: {first}",
                 "Do not change the site's folder. Ask the administrator to investigate: ./lamella site egress verify FOLDER")
             : new Done("/egress",
                 $"The log is valid and matches the ledger: {audit.Lines:N0} lines, {audit.Statements:N0} signed statements, "
-                + $"{Readable.Bytes(audit.UpdateBytes)} of updates. {string.Join(' ', audit.Notes)}".TrimEnd());
+                + $"{Readable.Bytes(audit.UpdateBytes)} of updates. {string.Join(' ', notes)}".TrimEnd());
     }
 }

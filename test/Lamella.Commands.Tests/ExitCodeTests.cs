@@ -28,6 +28,18 @@ public sealed class ExitCodeTests
         }
     }
 
+    [Fact]
+    public async Task A_decimal_comma_is_refused_and_not_dropped()
+    {
+        var root = new RootCommand { new Option<double?>("--budget") };
+        root.SetAction(_ => { });
+        using var errors = new StringWriter();
+
+        Assert.Equal(1, await CommandRunner.RunAsync(root, ["--budget", "12,9"], TextWriter.Null, errors, CancellationToken.None));
+        Assert.Contains("--budget 12.9", errors.ToString());
+        Assert.Equal(0, await CommandRunner.RunAsync(root, ["--budget", "12.9"], TextWriter.Null, errors, CancellationToken.None));
+    }
+
     [Theory]
     [InlineData(HealthVerdict.Pass, 0)]
     [InlineData(HealthVerdict.Warn, 1)]

@@ -87,6 +87,18 @@ public sealed class NeedToKnowTests : ConsoleTests
     }
 
     [Fact]
+    public async Task A_check_that_counts_a_patient_who_has_withdrawn_since_is_not_offered_for_signing()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await MatchAsync(steward);
+        Assert.Contains("Your data fit", await steward.ReadAsync(Study));
+
+        await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", "F-001"), ("again", "F-001"), ("reason", "by letter"));
+
+        Assert.DoesNotContain("Approve and sign", await steward.ReadAsync(Study));
+    }
+
+    [Fact]
     public async Task No_update_leaves_while_an_exclusion_is_open()
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");

@@ -6,7 +6,7 @@ internal sealed class ModelRelease(CoordinatorFolder folder, TimeProvider time)
     private readonly ActivityFile downloads = new(folder.Downloads);
 
     /// <summary>Gets whether differential privacy covers a study's models. Nothing vouches for a retired recipe.</summary>
-    public static bool HasGuarantee(StudyState study) => !study.IsRetired && study.Plan.Guarantee is not null;
+    public static bool HasGuarantee(StudyState study) => !study.IsRetired && study.Plan.Recipe.CoversModels;
 
     /// <summary>Creates the error for a person who asks for a model that has no differential privacy, and is not hers.</summary>
     public static LamellaException Refuse(string study, string proposer) => new(ErrorCodes.RoleMissing,

@@ -19,6 +19,7 @@ internal static class RunWaitingReason
                 $"its fits are trained with seed {leader.Seed}",
             RunPhase.Queued when Quorum.GetApprovalShortfall(state, state.StudyOf(run.Run), now) is { } missing =>
                 $"{missing} have approved{DescribeRevoked(state, state.StudyOf(run.Run), now)}",
+            RunPhase.Collecting or RunPhase.Waiting when DescribeSmallSum(state, run) is { } tooSmall => tooSmall,
             RunPhase.Collecting => Outstanding(run),
             RunPhase.Waiting => $"{attempt ?? run.WaitingReason}: {Outstanding(run)}",
             RunPhase.Closed => "the coordinator combines the updates",
@@ -27,6 +28,8 @@ internal static class RunWaitingReason
 
         string Outstanding(RunState current) => string.Join("; ",
             current.CurrentRound!.Sites.Values.Where(s => s.Stage is not SiteStage.Accepted).Select(s => $"{s.Site} {State(s)}"));
+
+        bool IsOtherOpenRun(RunId other) => other != run.Run && state.OpenRuns.Contains(other);
 
         string State(SiteInRound site) => site.Stage switch
         {
@@ -37,9 +40,20 @@ internal static class RunWaitingReason
             _ when state.Sites[site.Site].SuspicionReason is { } suspicion => suspicion,
             _ when atWork.GetValueOrDefault(site.Site) is { } work && work.Run == run.Run && work.Round == run.CurrentRound!.Round =>
                 work.Step >= work.Steps ? "sends its update" : $"trains, step {work.Step} of {work.Steps}",
-            _ when atWork.GetValueOrDefault(site.Site) is { } other && other.Run != run.Run => "works on another run",
+            _ when atWork.GetValueOrDefault(site.Site) is { } other && IsOtherOpenRun(other.Run) => "works on another run",
             _ => "has not begun this round",
         };
+    }
+
+    /// <summary>Says that the starting policy refuses a run's first sum; null if it does not, or if a hospital has sent its part.</summary>
+    private static string? DescribeSmallSum(FederationState state, RunState run)
+    {
+        if (run.CurrentRound is not { Round: 0 } round || round.Sites.Values.Any(site => site.Stage is SiteStage.Accepted))
+            return null;
+        if (PolicyObjections.OfSum(StartingPolicy.Value, state.StudyOf(run.Run)) is not { } tooFew)
+            return null;
+        return $"hospitals under the starting policy send nothing ({tooFew}). Cancel the study, and propose it with 'role: external' for "
+            + "the small hospitals";
     }
 
     /// <summary>Says that a study cannot reach its quorum without its revoked sites; empty if it can.</summary>

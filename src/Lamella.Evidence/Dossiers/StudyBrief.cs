@@ -89,10 +89,10 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
 
     private string DescribeChoices(MainRisk risk)
     {
-        var basis = protocol.Plan.Guarantee is null ? "Only the consortium's agreement protects patients. " : "";
         var choices = IsForbidden
             ? "This hospital's policy forbids the study. Ask for a change, or reject it."
-            : $"{basis}Approve, ask for a change, or reject. You can revoke later, but finished models and results stay.";
-        return $"{choices} {risk.Alternative}".TrimEnd();
+            : $"{texts.NameBasisOfApproval()} Approve, ask for a change, or reject. "
+                + "You can revoke later, but finished models and results stay.";
+        return $"{choices} {risk.Alternative}".Trim();
     }
 }

@@ -18,7 +18,7 @@ internal class EpsilonWords(TrainingPlan plan)
         var text = $"Differential privacy (epsilon {epsilon}) limits what is learned, but does not prevent it. Whoever holds patients' "
             + $"data recognises at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of those who took part; guessing finds "
             + $"{100 * PrivacyAccountant.FalseAlarms:0} %. {Disclosure.DescribeOutcomes(cost)} "
-            + "A false alarm names an outcome that she does not have.";
+            + "A false alarm names an outcome that she does not have. Further studies of her add to these risks, up to the budget.";
         if (situation.StudiesWithoutNoise.IsEmpty)
             return text;
         return $"{text} These bounds do not cover what this hospital's studies without differential privacy have revealed: "

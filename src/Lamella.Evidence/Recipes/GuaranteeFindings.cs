@@ -29,6 +29,10 @@ internal sealed class GuaranteeFindings(StudyProtocol protocol) : RecipeFindings
             yield return Noisy;
     }
 
+    /// <summary>Its interval is then wider than the way from guessing to a perfect model.</summary>
+    public override bool IsMostlyNoise(ReportedFigure figure) =>
+        figure.High - figure.Low > 1 - ReportFormat.Chance(MetricSet.For(Protocol.Task).Primary.Name);
+
     /// <summary>The noise alone can lift a figure that far, but not its whole interval.</summary>
     public override double? SelectSuspicious(double? figure, double? lowerLimit) => lowerLimit;
 

@@ -21,6 +21,13 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     // 1. The checks
 
+    public override string? NameBasisOfApproval() => null;
+
+    public override string SummariseNoise() => "Figures and counts have the noise of differential privacy.";
+
+    public override string MarkTissueCounts() => "Tissue counts are outside the study\u2019s differential privacy. They have no noise, "
+        + "so only hospitals with the consortium\u2019s agreement send them.";
+
     public override string NameNoise() => $"differential privacy with epsilon {Epsilon:0.##}";
 
     public override IEnumerable<string> ListPrivacySettings()

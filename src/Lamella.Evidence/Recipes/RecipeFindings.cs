@@ -55,6 +55,9 @@ internal class RecipeFindings(StudyProtocol protocol)
             yield return "In this cross-validation, each patient was tested by a model that had not seen them.";
     }
 
+    /// <summary>Gets whether a figure is reported although its noise hides it.</summary>
+    public virtual bool IsMostlyNoise(ReportedFigure figure) => false;
+
     /// <summary>Selects the value from which a result counts as too good to be true.</summary>
     public virtual double? SelectSuspicious(double? figure, double? lowerLimit) => figure;
 

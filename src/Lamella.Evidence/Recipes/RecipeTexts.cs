@@ -39,6 +39,9 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Says that the model may reveal patients, and who may have it; null with a guarantee, or if none is trained.</summary>
     public virtual string? WarnOfModel() => null;
 
+    /// <summary>Says what a steward relies on when she approves; null if the study itself protects patients.</summary>
+    public virtual string? NameBasisOfApproval() => "Only the consortium's agreement protects patients.";
+
     // 2. The approval
 
     /// <summary>Says in one sentence what leaves a hospital.</summary>
@@ -152,6 +155,12 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     /// <summary>Lists the further limits of figures from totals.</summary>
     public virtual IEnumerable<string> ListLimitsOfTotals() => [];
+
+    /// <summary>Says on the report's first page that all its numbers have noise; null if not all do.</summary>
+    public virtual string? SummariseNoise() => null;
+
+    /// <summary>Says how the counts of a tissue review differ from the study's other figures; null if they do not.</summary>
+    public virtual string? MarkTissueCounts() => null;
 
     /// <summary>Lists what a model's passport says about noise and withheld results.</summary>
     public abstract IEnumerable<string> ListPassportTerms(ReportModel report);

@@ -8,6 +8,10 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
 {
     public override Protection Protection => Protection.DifferentialPrivacy;
 
+    public override bool CoversModels => true;
+
+    public override bool ExcludesTissueCounts => true;
+
     public override ShareTariff Tariff => new((PrivateRegression)Plan.Methods[0]);
 
     public override ImmutableArray<SiteId> ChargedSites => SummingSites;
@@ -55,7 +59,7 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
         var recognised = PrivacyAccountant.GetMembersFound(cost);
         var text = $"Whoever holds patients' data can recognise at most {100 * recognised:0} % of the patients, "
             + $"at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the training hospitals are real and honest. "
-            + $"{Disclosure.DescribeEpsilon(cost)} The guarantee covers the model, the report and the numbers of patients.";
+            + $"{Disclosure.DescribeEpsilon(cost)} It covers the model, its figures and the numbers of patients.";
         if (Plan.Groups.HeldOut.IsEmpty)
             return text;
         return $"{text} A patient who is only tested has the same guarantee, if half of the hospitals in her group are real and honest.";

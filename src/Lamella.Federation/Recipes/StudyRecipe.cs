@@ -30,6 +30,12 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     /// <summary>Gets whether a simulation can fit the model directly, and read its figures from the patients themselves.</summary>
     public virtual bool CanRunLocally => false;
 
+    /// <summary>Gets whether the study's protection extends to its models, so that they may go to anyone.</summary>
+    public virtual bool CoversModels => false;
+
+    /// <summary>Gets whether the exact counts of a tissue review would break what the study promises.</summary>
+    public virtual bool ExcludesTissueCounts => false;
+
     /// <summary>Gets whether no patient may decide how another is read, or whether another takes part.</summary>
     public bool IsolatesPatients => Protection == Protection.DifferentialPrivacy;
 

@@ -83,8 +83,8 @@ internal sealed record StudyWait(string Study, string Title, WaitKind Kind, stri
         WaitKind.Joining => "An operator invites and admits it.",
         WaitKind.Change => "The study's page has the request, and leads to a changed proposal.",
         WaitKind.Refusal => "Too few hospitals remain. The researcher can propose the study with other hospitals, or cancel it.",
-        WaitKind.Work => "A long round needs no action.",
-        WaitKind.Silence => "The administrator can start or resume the site, and check its health.",
+        WaitKind.Work => "A long round needs no action. If the hospital's policy stops the study, its console says so.",
+        WaitKind.Silence => "The administrator can start or resume the site, and check its health and whether its policy stops the study.",
         WaitKind.Failure => "The site's health check has the cause and its remedy.",
         _ => "The task is on the first page of the hospital's console.",
     };

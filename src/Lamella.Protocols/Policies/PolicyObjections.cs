@@ -103,6 +103,16 @@ internal static class PolicyObjections
             Protection: Protection.Perturbation
         };
 
+    /// <summary>Gets the reason why the hospitals of an attempt have too few patients together; null if the policy is met.</summary>
+    public static string? OfSum(SitePolicy policy, StudyState study)
+    {
+        if (study.Attempt is null || !CountsSum(policy, study.Protocol))
+            return null;
+        var approvals = study.ListMasking(RoundKind.Training).Select(study.Answers.GetValueOrDefault).OfType<StudyApproved>();
+        var fewest = approvals.Select(approval => Math.Max(approval.LeastSamples, PrivacySpec.GetLeastBehind(approval.MostSamples)));
+        return CheckSum(policy, [.. fewest]);
+    }
+
     /// <summary>
     /// Gets the reason why the hospitals of a sum have too few training patients; null if they have enough. Each hospital can subtract its
     /// own part from the sum, so the others must have enough without the largest.

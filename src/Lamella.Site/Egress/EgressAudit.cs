@@ -49,12 +49,8 @@ internal static class EgressAudit
 
         // The text of a note or a blocked message starts with its subject.
         var stopped = records.Where(r => !r.HasLeft()).Select(r => r.About.Split(": ")[0]).ToHashSet(StringComparer.Ordinal);
-        var withdrawn = records.Where(r => !r.HasLeft() && r.About.Contains(": withdrawn ", StringComparison.Ordinal));
-        foreach (var about in withdrawn.Select(r => r.About.Split(": ")[0]).Distinct())
-        {
-            if (records.Exists(r => r.Kind == EgressKinds.Update.Name && r.About == about && updates.ContainsKey(r.Sha256)))
-                notes.Add($"An update of {about} was withdrawn, but the ledger has one: the coordinator has received it.");
-        }
+        foreach (var late in records.Where(r => r.Kind == EgressRecord.Note && updates.ContainsKey(r.Sha256)).DistinctBy(r => r.Sha256))
+            notes.Add($"The update of {late.About.Split(": ")[0]} was withdrawn too late: the coordinator has received it.");
 
         var waiting = unsent.Select(s => HashOf(s.Body.AsSpan())).ToHashSet(StringComparer.Ordinal);
         var announced = unsent.SelectMany(s => StatementFile.ListOf(s.Statement)).Select(f => f.Sha256).ToHashSet(StringComparer.Ordinal);

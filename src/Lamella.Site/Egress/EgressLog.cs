@@ -103,12 +103,13 @@ internal sealed class EgressLog : IDisposable
     /// <summary>Logs that the site has taken a statement out of its outbox, and whether its files had left by then.</summary>
     public void AppendWithdrawal(SiteStatement statement)
     {
+        const string TooLate = "withdrawn too late; it had begun to leave, and may have been used";
         lock (gate)
         {
             foreach (var named in StatementFile.ListOf(statement))
             {
                 if (updates.Contains(named.Sha256))
-                    Append(EgressRecord.Note, $"{named.About}: withdrawn too late; it had begun to leave, and may have been used", 0, "");
+                    Append(EgressRecord.Note, $"{named.About}: {TooLate}", 0, named.Sha256);
                 else
                     Append(EgressRecord.BlockedPrefix + EgressKinds.Update.Name, $"{named.About}: withdrawn before it left", 0, "");
             }

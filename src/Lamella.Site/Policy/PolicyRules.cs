@@ -38,7 +38,7 @@ internal static class PolicyRules
     {
         if (!policy.Metrics.Contains(SiteMetrics.TileCounts))
             return $"metrics: {SiteMetrics.TileCounts} is not in the list";
-        if (protocol.Plan.Guarantee is not null && policy.Agreement is null)
+        if (protocol.Plan.Recipe.ExcludesTissueCounts && policy.Agreement is null)
             return "privacy.agreement: the study's differential privacy does not cover these counts, and no agreement is recorded";
         return null;
     }
@@ -94,16 +94,6 @@ internal static class PolicyRules
     internal static (long Least, long Most) GetReportedPatients(SitePolicy policy, StudyProtocol protocol, long fewest, long patients) =>
         GetReportedPatients(policy, patients) is var range && CountsSum(policy, protocol) && fewest > 0
             ? (Math.Min(fewest, policy.MinPatients), range.Most) : range;
-
-    /// <summary>Gets the reason why the hospitals of an attempt have too few patients together; null if the policy is met.</summary>
-    internal static string? OfSum(SitePolicy policy, StudyState study)
-    {
-        if (study.Attempt is null || !CountsSum(policy, study.Protocol))
-            return null;
-        var approvals = study.ListMasking(RoundKind.Training).Select(study.Answers.GetValueOrDefault).OfType<StudyApproved>();
-        var fewest = approvals.Select(approval => Math.Max(approval.LeastSamples, PrivacySpec.GetLeastBehind(approval.MostSamples)));
-        return CheckSum(policy, [.. fewest]);
-    }
 
     /// <summary>Gets the reason why too few of an attempt's hospitals are confirmed; null if the policy is met.</summary>
     internal static string? OfAttempt(SitePolicy policy, AttemptState? attempt, ConfirmedKeys confirmed) =>

@@ -33,8 +33,9 @@ internal static class PrivacyChoices
     {
         var studies = (int)(CostOf(budget) / CostOf(PrivacySpec.UsualEpsilon));
         var admitted = studies == 1 ? "one study" : $"{studies} studies";
-        return $"A budget of {budget:0.##} admits {admitted} of epsilon {PrivacySpec.UsualEpsilon} on the same patients. When it is spent, "
-            + $"whoever holds patients' data recognises at most {Recognised(budget)} of those who took part; guessing finds {Guessed}.";
+        return $"A budget of {budget:0.##} admits {admitted} of epsilon {PrivacySpec.UsualEpsilon} on the same patients. Answers to "
+            + $"questions cost extra. When it is spent, whoever holds patients' data recognises at most {Recognised(budget)} of those who "
+            + $"took part; guessing finds {Guessed}.";
     }
 
     /// <summary>Says which budget some usual studies on the same patients need, each with an answer to a question.</summary>

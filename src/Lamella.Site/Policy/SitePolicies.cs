@@ -80,7 +80,7 @@ internal sealed class SitePolicies : IWorkPolicy
                 against = PolicyRules.OfStudy(reading.Policy.AssumeAgreement(), Coordinator, study);
             if (against.Count > 0)
                 return string.Join("; ", against);
-            return PolicyRules.OfSum(reading.Policy, study) ?? FindUnconfirmed(reading.Policy, study);
+            return PolicyObjections.OfSum(reading.Policy, study) ?? FindUnconfirmed(reading.Policy, study);
         }
         catch (LamellaException fault)
         {

@@ -24,6 +24,7 @@ public abstract class MailedTests : ConsoleTests
     protected async Task NameContactsAsync()
     {
         await SiteAsync("contacts", "--steward", Steward, "--pathologist", Pathologist, "--administrator", Administrator);
+        await StudyAsync("contact", Researcher, "--by", "Test researcher");
         await StudyAsync("contact", Researcher, "--by", "test");
     }
 

@@ -6,7 +6,7 @@ public sealed class PrivateFileTests : FolderTests
     public async Task Whatever_the_shells_mask_is_only_its_user_can_read_what_a_command_writes()
     {
         string[] openMask = ["sh", "-c", "umask 000 && exec \"$@\"", "sh"];
-        new SlideZoo(PathOf("slides")).Good("A007.tif");
+        new SlideZoo(Directory.CreateDirectory(PathOf("slides")).FullName).Good("A007.tif");
 
         var (exit, _, errors) = await LamellaProcess.RunAsAsync(openMask, "slides", "extract", LamellaCommand.Unconfined, PathOf("slides"),
             "--out", PathOf("out", "store"));

@@ -94,6 +94,20 @@ public class EgressCheckTests
     }
 
     [Fact]
+    public void Only_the_very_update_that_was_withdrawn_is_said_to_have_arrived()
+    {
+        var update = log.Find(line => line.Kind == "update")!;
+
+        // An earlier attempt's update of the same round has the same subject.
+        log.Add(Line(EgressRecord.BlockedPrefix + "update", $"{update.About}: withdrawn before it left", 0));
+        log.Add(Line(EgressRecord.Note, $"{update.About}: withdrawn too late", 0) with { Sha256 = Blob });
+        Assert.Empty(Check().Notes);
+
+        log.Add(Line(EgressRecord.Note, $"{update.About}: withdrawn too late", 0) with { Sha256 = update.Sha256 });
+        Assert.Contains("the coordinator has received it", Assert.Single(Check().Notes));
+    }
+
+    [Fact]
     public void A_statement_that_left_and_was_not_taken_in_is_noted()
     {
         log.Add(Line("statement", "HeadSeen 9", 300) with { Sha256 = Blob });

@@ -27,7 +27,16 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         {
             headline = DescribeFigure(lead);
             var group = FindGroup(lead.Kind);
-            paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
+            var meaning = AccuracyAnswer.Explain(protocol, lead.Value!.Value);
+            if (recipe.IsMostlyNoise(lead))
+            {
+                meaning = [];
+                headline += " This figure is mostly noise.";
+                if (known.Find(figure => !recipe.IsMostlyNoise(figure)) is { } clearer)
+                    headline += $" {DescribeFigure(clearer)}";
+            }
+
+            paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. meaning]);
             paragraphs.Add([.. recipe.DescribeTest(lead.Kind), .. DescribeWithin(lead), .. DescribeSingleInputs(group)]);
             paragraphs.Add(group is null ? [] : new CalibrationText(protocol, group).Describe());
         }

@@ -20,8 +20,8 @@ internal static class TissueAnswer
         else if (isAtChance)
             sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
         sentences.Add(string.Join(' ', DescribeReading(model, question)));
-        if (model.Protocol.Plan.Guarantee is not null)
-            sentences.Insert(0, "These counts are outside the study\u2019s differential privacy, and have no noise.");
+        if (model.Protocol.Texts.MarkTissueCounts() is { } mark)
+            sentences.Insert(0, mark);
         var headline = GetHeadline(effects, NamePrediction(model.Protocol, question), model.Protocol.Setting);
         return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
     }
@@ -65,8 +65,8 @@ internal static class TissueAnswer
         var reason = question is null
             ? "The researcher can ask the hospitals\u2019 pathologists, on the study\u2019s page. Nothing is trained again."
             : "The hospitals\u2019 pathologists are asked, and no hospital has sent its counts.";
-        if (protocol.Plan.Guarantee is not null)
-            reason += " Differential privacy does not cover such counts, so only hospitals with the consortium\u2019s agreement send them.";
+        if (protocol.Texts.MarkTissueCounts() is { } mark)
+            reason += $" {mark}";
         return new TissueFindings(new ReportAnswer(Question, "Not known yet.", [reason], Verdict: null), question, Effects: []);
     }
 

@@ -9,7 +9,7 @@ internal static class TissueSection
         if (view.Model.TileReviews.IsEmpty || view.Findings.Tissue is not { } findings)
             return null;
         var lines = "The lines" + view.Protocol.Setting.IfSeveral(" over all hospitals");
-        var outside = view.Protocol.Plan.Guarantee is null ? "" : " Its counts are outside the study\u2019s differential privacy.";
+        var outside = view.Protocol.Texts.MarkTissueCounts() is { } mark ? $" {mark}" : "";
         var figure = findings.Effects.IsEmpty ? null : Figure(
             Plot(view, findings.Effects),
             El("b", "Tissue of the decisive tiles."),

@@ -92,6 +92,8 @@ internal sealed class SummaryPictures(ReportView view)
             caption += " Exploratory.";
         if (view.Model.TileReviews.Any(review => review.Counts.IsAutomatic is true))
             caption += " A program named tiles.";
+        if (view.Protocol.Plan.Recipe.ExcludesTissueCounts)
+            caption += " Outside the privacy guarantee.";
         return Compose(caption, new IntervalPanel("Excess among 100 decisive tiles", reference: 0).Draw([.. rows]));
     }
 

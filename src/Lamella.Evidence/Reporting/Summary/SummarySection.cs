@@ -67,6 +67,7 @@ internal static class SummarySection
     private static XElement BuildLimits(ReportView view)
     {
         var untested = view.Setting.WasTestedElsewhere(view) ? null : "No external validation. ";
-        return El("p", Class("caveat"), untested, "For research only. ", El("a", At("href", "#limits"), "All limits"));
+        var noise = view.Protocol.Texts.SummariseNoise() is { } sentence ? $"{sentence} " : null;
+        return El("p", Class("caveat"), noise, untested, "For research only. ", El("a", At("href", "#limits"), "All limits"));
     }
 }

@@ -47,6 +47,7 @@ internal sealed class ResultService(ResultArchives archives, SiteIdentity identi
         new(answers, OwnResult.List(study, identity.Site, new JobFolder(folder.JobsOf(study.State.Study))), study.Released)
         {
             IsRetired = study.State.IsRetired,
+            IsModelProtected = !study.State.IsRetired && study.State.Plan.Recipe.CoversModels,
         };
 
     /// <summary>Starts to write the report, unless it is current or being written. A failure is returned once.</summary>
@@ -97,6 +98,9 @@ internal sealed record HospitalResult(ReportAnswers? Consortium, IReadOnlyList<O
 
     /// <summary>Gets whether the study has signed scores in place of a report.</summary>
     public bool IsRetired { get; init; }
+
+    /// <summary>Gets whether differential privacy covers the study's models.</summary>
+    public bool IsModelProtected { get; init; }
 
     /// <summary>Gets why writing the report failed; null unless it did.</summary>
     public LocalFault? Fault { get; init; }

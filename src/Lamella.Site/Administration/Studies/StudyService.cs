@@ -13,6 +13,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         var answer = view.Studies[found.Study].Answers.GetValueOrDefault(identity.Site);
         var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
         var situation = await administration.GetSituationAsync(found.Study);
+        var isCheckValid = found.Purged is null && !IsOutdated(check?.Result, check?.Job);
         return new StudyDetails(identity.Site.Value, view.Federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
             [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
         {
@@ -21,7 +22,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
             LacksAgreement = found.Against is not null && LacksAgreement(view.Studies[found.Study]),
             CheckJob = check?.Job,
             IsRequestRejected = await host.RunAsync(agent => agent.IsRequestRejected(found.Study)),
-            Checked = found.Purged is null ? Update(check?.Result, found, answer, situation) : null,
+            Checked = isCheckValid ? Update(check?.Result, found, answer, situation) : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
             Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
             IsCheckCurrent = check?.Result?.Dossier is { } read && read.Review.LastAnswer == answer?.Number,
@@ -74,6 +75,13 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     }
 
     private static string SubjectOf(string study) => $"check {study}";
+
+    /// <summary>Gets whether a check counts a patient who has been excluded since.</summary>
+    private bool IsOutdated(CheckedStudy? check, SiteJob? job)
+    {
+        var cohort = new CohortStore(folder).List().FirstOrDefault(cohort => cohort.Name == check?.Cohort);
+        return cohort is not null && cohort.Exclusions.Any(exclusion => exclusion.At > job?.Started);
+    }
 
     private bool LacksAgreement(StudyState study) =>
         !study.IsRetired && FindPolicy() is not null && PrivacyLimits.LacksAgreement(policies.Read(), study.Protocol);
