@@ -75,8 +75,8 @@ public sealed class QuestionTests : ConsoleTests
     [Theory]
     [InlineData(", feasibility", "", "metrics: feasibility is not in the list")]
     [InlineData("names: [\"*\"]", "names: [other]", "approval.names")]
-    [InlineData("smallestCell", "privacy: {budget: 1}\nsmallestCell", "beyond this hospital's privacy budget")]
-    [InlineData("smallestCell", "privacy: {epsilon: 1}\nsmallestCell", "privacy.epsilon")]
+    [InlineData("agreement: Made-up agreement", "budget: 1", "beyond this hospital's privacy budget")]
+    [InlineData("agreement: Made-up agreement", "epsilon: 1", "privacy.epsilon")]
     [Trait("Tier", "long")]
     public async Task What_the_policy_forbids_is_neither_sent_nor_booked_and_can_be_declined(string part, string replacement, string reason)
     {

@@ -11,12 +11,13 @@ internal static class PolicyFindingsWriter
         var refusals = found.Refusals;
         var isStarting = policyFile is null or DefaultPolicy.Name;
         var name = isStarting ? "the starting policy" : $"the policy {policyFile}";
-        output.WriteLine(refusals.Count > 0 ? $"{(found.IsBinding ? "REFUSED" : "WARNING")}: hospitals under {name} cannot run this study."
+        var verdict = refusals.Count > 0 ? $"{(found.IsBinding ? "REFUSED" : "WARNING")}: hospitals under {name} cannot run this study."
             : sites.Count == 0 ? $"Hospitals under {name} allow this protocol. To check their patients too, add --data FOLDER."
             : sites.Any(s => s.Fault is not null) ? $"Hospitals under {name} allow this protocol, but its data have errors."
-            : $"Hospitals under {name} can run this study.");
+            : $"Hospitals under {name} can run this study.";
         if (isStarting && PrivacyLimits.NeedsAgreement(protocol))
-            output.WriteLine($"  {PrivacyLimits.AgreementNeeded} This check assumes that.");
+            verdict += " This check assumes that they have recorded the consortium's agreement, which real hospitals need for it.";
+        output.WriteLine(verdict);
         foreach (var refusal in refusals)
             output.WriteLine($"  {refusal.Reason}\n    {refusal.Remedy}");
         if (found.LeavesNoTraining)

@@ -46,6 +46,19 @@ public sealed class SharingTests : FolderTests
     }
 
     [Fact]
+    public void A_private_figure_of_a_tiny_external_hospital_is_called_noise_beside_that_of_the_others()
+    {
+        var rows = from hospital in Hospitals.Zip([200, 200, 8])
+                   from i in Enumerable.Range(0, hospital.Second)
+                   select $"{hospital.First}{i},{hospital.First},{40 + (i * 7 % 37) + (15 * (i % 2))},{i % 2}";
+
+        var report = Simulate(rows.Prepend("patient,hospital,age,response"), "--site", "hospital", "--external", "yew", "--epsilon", "8");
+
+        Assert.Contains("This figure is mostly noise. At the training hospitals, it is 0.", report);
+        Assert.DoesNotContain("of 100 pairs", report);
+    }
+
+    [Fact]
     public void A_number_that_all_patients_of_a_hospital_share_is_withheld()
     {
         var rows = from hospital in Hospitals

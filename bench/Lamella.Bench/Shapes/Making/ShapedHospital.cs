@@ -36,8 +36,8 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
         var random = new RandomStream(shape.Seed, "hospitals", Purposes.Synthetic, 0);
         var count = CountTraining(shape);
 
-        // Under the guarantee, the noise of a small study would hide any error.
-        var scale = shape.Has(Trait.Privacy) ? 8 : 1;
+        // Under the guarantee, only a large study shows a bias. A small one shows whether its wide intervals are true.
+        var scale = shape.Has(Trait.Privacy) && !shape.Has(Trait.SmallStudy) ? 8 : 1;
         var patients = scale * ((shape.Has(Trait.SmallStudy) ? 60 : 180) + random.NextInt(160));
         if (shape.Has(Trait.SmallStudy) && shape.Has(Trait.Three))
             count += random.NextInt(3);

@@ -32,8 +32,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             {
                 meaning = [];
                 headline += " This figure is mostly noise.";
-                if (known.Find(figure => !recipe.IsMostlyNoise(figure)) is { } clearer)
-                    headline += $" {DescribeFigure(clearer)}";
+                if (figures.Find(FigureKind.Overall) is { } overall && !recipe.IsMostlyNoise(overall))
+                    headline += $" At the training hospitals, it is {ReportFormat.ValueWithInterval(overall)}.";
             }
 
             paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. meaning]);

@@ -27,7 +27,8 @@ internal sealed class FigureRule : IShapeRule
         if (isNoisy && shape.Has(Trait.Privacy))
             allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows), shape, figure.Group, overSeeds ?? 0);
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
-        if (!Agrees(overSeeds) && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
+        var isOpenlyUncertain = isNoisy && AdmitsError(figure, overSeeds, results, shape);
+        if (!Agrees(overSeeds) && !isOpenlyUncertain && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";
 
         // Within hospitals, those without two patients to compare may be left out.
@@ -41,5 +42,19 @@ internal sealed class FigureRule : IShapeRule
             yield return $"names {figure.Patients} patients, but {most} have predictions.";
         if (!isWithin && (figure.Hospitals < comparable.Count || figure.Hospitals > results.Trains.Count))
             yield return $"names {figure.Hospitals} hospitals, but {comparable.Count} have predictions.";
+    }
+
+    /// <summary>
+    /// In a small private study, the counts that a figure is divided by can be mostly noise, and so can the figure. Its interval must then
+    /// cover that of the predictions, or chance if the patients have only one class.
+    /// </summary>
+    private static bool AdmitsError(StatedFigure figure, double? exact, ResultFolder results, StudyShape shape)
+    {
+        if (!shape.Has(Trait.Privacy) || !shape.Has(Trait.SmallStudy))
+            return false;
+        var target = exact ?? (shape.Has(Trait.Number) ? 0 : 0.5);
+        var found = results.ReadFindings()?.ListFigures() ?? [];
+        var same = found.Where(one => one.Scope == figure.Scope && Math.Abs(one.Value - figure.Value) <= AllowedError.Rounding);
+        return same.Any(one => one.Low <= target && target <= one.High);
     }
 }
