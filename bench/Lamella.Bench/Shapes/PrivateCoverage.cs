@@ -1,7 +1,7 @@
 namespace Lamella.Bench;
 
 /// <summary>
-/// The interval of a private figure, beside the truth: the mean figure of the same predictions when the outcomes are drawn anew.
+/// The interval of a private figure, and its true value. That is the mean figure of the same predictions over new draws of the outcomes.
 /// </summary>
 internal sealed record PrivateCoverage(StudyShape Shape, double Low, double High, double Truth)
 {
