@@ -16,6 +16,9 @@ internal sealed record RiskAdjustment(string Model, double Shift, int Patients, 
 
     public const int MinPatients = 20;
 
+    /// <summary>With fewer patients of a class, the share of positives is hardly known.</summary>
+    public const int MinOfClass = 5;
+
     /// <summary>The variance of a normal prior around 0. It expects a factor below four on the odds.</summary>
     private const double PriorVariance = 0.5;
 
@@ -24,6 +27,9 @@ internal sealed record RiskAdjustment(string Model, double Shift, int Patients, 
 
     /// <summary>Gets the version of the file's format.</summary>
     public int Version { get; init; } = 1;
+
+    /// <summary>Gets the name of the cohort to which it was fitted; null in a file of 0.6.0.</summary>
+    public string? Cohort { get; init; }
 
     /// <exception cref="LamellaException">The model does not predict one of two classes.</exception>
     public static void RequireTwoClasses(TaskSpec task)
@@ -46,6 +52,14 @@ internal sealed record RiskAdjustment(string Model, double Shift, int Patients, 
             throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Add patients with their outcomes, or do without an adjustment.");
         }
 
+        var positives = known.Count(patient => patient.Outcome == 1);
+        var rarer = Math.Min(positives, known.Count - positives);
+        if (rarer < MinOfClass)
+        {
+            var fault = $"An adjustment needs {MinOfClass} patients with each outcome, and the rarer one has {rarer}.";
+            throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Add patients with that outcome, or do without an adjustment.");
+        }
+
         var folds = Math.Min(MaxFolds, known.Count);
         var shifts = Enumerable.Range(0, folds).Select(fold => FindShift([.. known.Where((_, i) => i % folds != fold)])).ToList();
         var brier = known.Average(patient => Math.Pow(patient.Outcome - patient.Risk, 2));
@@ -59,7 +73,8 @@ internal sealed record RiskAdjustment(string Model, double Shift, int Patients, 
     public string Describe()
     {
         var change = AdjustedBrier < Brier ? "Lower is better." : "Lower is better, so these patients show no gain.";
-        return $"The adjusted risks have {Math.Exp(Shift):0.00} times the model's odds, as fitted to {Patients:N0} patients. Out of fold, "
+        var fitted = Cohort is null ? $"{Patients:N0} patients" : $"{Patients:N0} patients of '{Cohort}'";
+        return $"The adjusted risks have {Math.Exp(Shift):0.00} times the model's odds, as fitted to {fitted}. Out of fold, "
             + $"their Brier score is {AdjustedBrier:0.000}, and that of the model's own risks is {Brier:0.000}. {change}";
     }
 
