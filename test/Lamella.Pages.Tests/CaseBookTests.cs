@@ -96,6 +96,64 @@ public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
         await Expect(page.Case).ToHaveTextAsync(positive[2]);
     }
 
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task The_arrows_follow_a_search_and_enter_opens_its_only_match(int width)
+    {
+        var page = await pages.OpenAsync(width);
+        var next = page.Browser.Locator("#next");
+        if (width == 390)
+            await page.Browser.ClickAsync("#list-button");
+
+        await page.Browser.FillAsync("#filter", "alder-004");
+        await Expect(next).ToHaveAttributeAsync("href", "#alder-004");
+        await page.Browser.Keyboard.PressAsync("Enter");
+        await Expect(page.Case).ToHaveTextAsync("alder-004");
+        await Expect(page.Browser.Locator("#filter")).ToHaveValueAsync("");
+
+        await next.ClickAsync();
+        await Expect(page.Case).ToHaveTextAsync("alder-005");
+        await page.Browser.Keyboard.PressAsync("n");
+        await Expect(page.Case).ToHaveTextAsync("alder-006");
+    }
+
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task An_unknown_case_in_the_address_is_named_and_no_other_is_shown(int width)
+    {
+        var page = await pages.OpenAsync(width, address: "#alder-002");
+
+        await page.Browser.GotoAsync($"{new Uri(pages.Page).AbsoluteUri}#birch-017");
+        await Expect(page.Browser.Locator("#verdict")).ToContainTextAsync("“birch-017” is not among the cases");
+        await Expect(page.Slides).ToBeHiddenAsync();
+        await Expect(page.Browser.Locator("#tiles")).ToBeHiddenAsync();
+
+        await page.Browser.ReloadAsync();
+        await Expect(page.Case).ToHaveTextAsync("Unknown case");
+        await page.Browser.ClickAsync("#next");
+        await Expect(page.Case).ToHaveTextAsync("alder-001");
+        await Expect(page.Slides).ToBeVisibleAsync();
+    }
+
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task The_keyboard_keeps_its_case_and_its_decisive_tile(int width)
+    {
+        var page = await pages.OpenAsync(width, address: "#alder-003");
+        var tile = page.Browser.Locator("#tiles a").Nth(1);
+
+        await page.Browser.Locator(".skip").PressAsync("Enter");
+        await Expect(page.Browser.Locator("#main")).ToBeFocusedAsync();
+        Assert.EndsWith("#alder-003", page.Browser.Url);
+
+        await tile.PressAsync("Enter");
+        await Expect(tile).ToHaveAttributeAsync("aria-current", "true");
+        await Expect(tile).ToBeFocusedAsync();
+    }
+
     [Fact]
     public async Task Keys_zoom_and_switch_the_map_and_the_models()
     {

@@ -26,7 +26,13 @@ class CaseList {
     this.body.onclick = e => {
       const row = this.#drawn.find(r => r.row === e.target.closest('tr'));
       if (e.target !== row.link) row.link.click();
-      else if (!e.ctrlKey && !e.metaKey && !e.shiftKey) this.mark(row.i);
+      else if (!e.ctrlKey && !e.metaKey && !e.shiftKey) this.#choose(row);
+    };
+    this.filter.onkeydown = e => {
+      if (e.key !== 'Enter' || this.#shown.length !== 1) return;
+      // The focus moves to the link, which must not get this key too.
+      e.preventDefault();
+      this.#shown[0].link.click();
     };
     byId('list').addEventListener('keydown', e => {
       const step = { ArrowDown: 1, ArrowUp: -1 }[e.key];
@@ -55,6 +61,20 @@ class CaseList {
     const at = this.#shown[this.#place] ?? this.#shown[0];
     for (const row of this.#drawn) Object.assign(row.link, { ariaCurrent: row.i === i ? 'true' : null, tabIndex: row === at ? 0 : -1 });
     at?.row.scrollIntoView({ block: 'nearest' });
+    for (const [id, step] of [['previous', -1], ['next', 1]]) {
+      const arrow = document.getElementById(id), link = this.neighbour(step);
+      if (link) arrow.href = link.hash;
+      else arrow.removeAttribute('href');
+    }
+  }
+
+  // Opening the only match ends the search, so that the case has neighbours again.
+  #choose(row) {
+    this.mark(row.i);
+    if (this.#shown.length > 1) return;
+    this.filter.value = '';
+    this.#arrange();
+    row.link.focus();
   }
 
   #draw(count) {

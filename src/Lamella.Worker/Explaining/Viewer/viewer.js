@@ -43,6 +43,11 @@ const book = (() => {
       Object.assign($('more'), { ariaExpanded: isOpen, textContent: isOpen ? 'Fewer tiles' : 'More tiles' });
     };
     $('whole').onclick = () => views[0].osd.viewport.goHome();
+    // The address names the case, so this link must leave it alone.
+    document.querySelector('.skip').onclick = e => {
+      e.preventDefault();
+      $('main').focus();
+    };
     document.addEventListener('keydown', press);
     // A link to where the reader was leads there again.
     document.addEventListener('click', e => { if (e.target.closest('a')?.hash === location.hash) go(); });
@@ -81,6 +86,7 @@ const book = (() => {
     const key = e.key.toLowerCase(), model = Number(key) - 1, step = { n: 1, p: -1 }[key];
     const button = $({ m: 'map', t: 'truth', a: 'attention', c: 'compare', d: server && 'draw', '+': 'in', '-': 'out', 0: 'whole' }[key]);
     if (step) list.step(step);
+    else if (list.current < 0) return;
     else if (index.models[model]) change({ model, isCompared: false });
     else if (button && !button.hidden) button.click();
     else return;
@@ -95,19 +101,27 @@ const book = (() => {
   // Shows what the address says; without one, the first case.
   async function go() {
     const [name, slide = 0, tile = null] = location.hash.slice(1).split('/').map(decodeURIComponent);
-    const i = Math.max(0, index.cases.findIndex(c => c.name === name));
+    const i = name ? index.cases.findIndex(c => c.name === name) : 0;
     list.mark(i);
     unfold(false);
+    if (i < 0) return showUnknown(name);
     const read = await readCase(i);
     if (!read) cases.delete(i);
     if (list.current !== i || !read) return;
     data = read;
+    document.body.classList.remove('unknown');
     Object.assign(state, { case: i, slide: Math.min(data.slides.length - 1, +slide), tile: tile === null ? null : +tile });
     draw();
     showSimilar();
     if (state.tile === null) return;
     views[0].whenOpen(() => views[0].moveTo(state.tile));
     $('stage').scrollIntoView({ block: 'nearest' });
+  }
+
+  function showUnknown(name) {
+    document.body.classList.add('unknown');
+    $('case').textContent = 'Unknown case';
+    $('verdict').textContent = `“${name}” is not among the cases of this page. Choose one from the list.`;
   }
 
   // The last few cases stay in memory.
@@ -243,11 +257,6 @@ const book = (() => {
       : count > 1 ? `Tested: ${proven} of ${count} heatmaps explain their results.`
       : proven ? `Tested on ${index.tested} cases: the coloured tiles move results.`
       : index.tested < 2 ? 'One case is too few to test the heatmap.' : 'Not shown that the coloured tiles move results.';
-    for (const [id, step] of [['previous', -1], ['next', 1]]) {
-      const link = list.neighbour(step);
-      if (link) $(id).href = link.hash;
-      else $(id).removeAttribute('href');
-    }
   }
 
   function showTiles() {
@@ -258,8 +267,10 @@ const book = (() => {
         href: linkTo(state.case, t.slide, t.tile), ariaLabel: `${title}: tile ${i + 1}`,
         ariaCurrent: t.slide === state.slide && t.tile === state.tile ? 'true' : null,
       }, t.picture ? element('img', { loading: 'lazy', src: t.picture, alt: '' }) : number(t.contribution)))));
+    const focused = $('tiles').querySelector('a:focus')?.hash;
     $('tiles').replaceChildren(...[group(`For: ${index.output}`, 'for', top.filter(t => t.contribution > 0)),
       group(`Against: ${index.output}`, 'against', top.filter(t => t.contribution < 0))].filter(g => g));
+    [...$('tiles').querySelectorAll('a')].find(a => a.hash === focused)?.focus({ preventScroll: true });
   }
 
   // Shows the tiles of the hospital's other patients that look most like the chosen one, with what happened to these patients.
