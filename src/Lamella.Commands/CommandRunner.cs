@@ -42,7 +42,8 @@ internal static partial class CommandRunner
         List<FileRole> roles = [];
         try
         {
-            var parsed = root.Parse(args);
+            // A column's name may begin with @, which the parser would take for a file of arguments.
+            var parsed = root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
             RefuseCommas(parsed);
             roles = ListRoles(parsed);
             folder = parsed.CommandResult.Children.OfType<ArgumentResult>().FirstOrDefault(a => a.Argument.Name == "folder")?.Tokens

@@ -40,6 +40,19 @@ public sealed class ExitCodeTests
         Assert.Equal(0, await CommandRunner.RunAsync(root, ["--budget", "12.9"], TextWriter.Null, errors, CancellationToken.None));
     }
 
+    [Fact]
+    public async Task A_value_that_begins_with_an_at_sign_is_a_name()
+    {
+        var column = new Option<string>("--column");
+        var root = new RootCommand { column };
+        string? read = null;
+        root.SetAction(parsed => { read = parsed.GetValue(column); });
+
+        await CommandRunner.RunAsync(root, ["--column", "@admission"], TextWriter.Null, TextWriter.Null, CancellationToken.None);
+
+        Assert.Equal("@admission", read);
+    }
+
     [Theory]
     [InlineData(HealthVerdict.Pass, 0)]
     [InlineData(HealthVerdict.Warn, 1)]
