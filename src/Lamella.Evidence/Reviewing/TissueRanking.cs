@@ -25,6 +25,10 @@ internal static class TissueRanking
 
     private static IEnumerable<TissueEffect> Measure(string tissue, int kinds, IReadOnlyList<SiteTiles> hospitals, List<string> setAside)
     {
+        // Counts without a minimum cell also have rows for tissue that no tile shows.
+        if (!hospitals.SelectMany(hospital => hospital.Counts.Categories).Any(kind => kind.Name == tissue && kind.Total > 0))
+            yield break;
+
         bool[] directions = [true, false];
         var comparisons = directions.Length * kinds;
         foreach (var raises in directions)

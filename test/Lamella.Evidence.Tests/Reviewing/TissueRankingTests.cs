@@ -33,6 +33,13 @@ public sealed class TissueRankingTests
     }
 
     [Fact]
+    public void A_tissue_that_no_tile_shows_has_no_effect()
+    {
+        var hospital = Hospital(new("tumour", 20, 18, 40), new("stroma", 10, 12, 20), new("fat", 0, 0, 0));
+        Assert.Equal(["stroma", "tumour"], Rank(hospital).Select(effect => effect.Tissue).Order());
+    }
+
+    [Fact]
     public void One_tissue_can_decide_in_both_directions()
     {
         var effects = Rank(Hospital(new("tumour", 45, 48, 30), new("stroma", 5, 2, 70)));
