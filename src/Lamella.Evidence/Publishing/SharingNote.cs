@@ -66,7 +66,7 @@ internal static class SharingNote
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
         yield return $"## {view.Setting.PublicHeading}";
-        yield return DescribeReport(view);
+        yield return MarkdownText.Escape(DescribeReport(view));
         if (FileAudiences.IsPublic(view.Model))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";
     }
@@ -75,6 +75,6 @@ internal static class SharingNote
     [
         $"## {report.Setting.MembersHeading}",
         "Counts of a few patients can be read or calculated from these files. Do not publish them.",
-        .. report.Setting.DescribeModelSharing(report),
+        .. report.Setting.DescribeModelSharing(report).Select(MarkdownText.Escape),
     ];
 }

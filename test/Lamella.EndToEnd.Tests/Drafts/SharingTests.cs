@@ -18,6 +18,18 @@ public sealed class SharingTests : FolderTests
     }
 
     [Fact]
+    public void A_name_that_looks_like_markup_stays_text()
+    {
+        var rows = Enumerable.Range(0, 60).Select(i => $"P{i},{40 + (i * 7 % 37)},{(i < 2 ? "" : $"{i % 7}.5")},{i % 3 / 2}");
+
+        Simulate(rows.Prepend("patient,age,<b>size</b> [a](b) *mm*,response"));
+
+        var files = Directory.GetFiles(PathOf("results"), "*.md", SearchOption.AllDirectories);
+        Assert.All(files, file => Assert.DoesNotMatch(@"<b>|\[a\]|\*mm\*", File.ReadAllText(file)));
+        Assert.Contains(@"&lt;b>size&lt;/b> \[a\](b) \*mm\*", File.ReadAllText(PathOf("results", SharingNote.FileName)));
+    }
+
+    [Fact]
     public void A_small_part_of_a_test_set_is_not_public_and_neither_is_its_common_outcome()
     {
         // Ash and Oak hold out 12 patients each, and Yew 2. None of them has responded.

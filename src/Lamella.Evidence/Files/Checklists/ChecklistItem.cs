@@ -8,8 +8,10 @@ internal sealed record ChecklistItem(string Item, string Asks, string Place, str
     /// <summary>Writes a checklist as a table in Markdown.</summary>
     public static string Format(string name, string source, StudyProtocol protocol, IEnumerable<ChecklistItem> items)
     {
-        var rows = items.Select(item => $"| {item.Item} | {item.Asks} | {Escape(item.Place)} | {item.Authors} |\n");
-        return $"# {name} checklist: {Escape(protocol.Title)}\n\nItems after {source}, in short words. \"Report\" is report.html; its "
+        var rows = items.Select(item =>
+            $"| {item.Item} | {item.Asks} | {MarkdownText.Escape(item.Place)} | {MarkdownText.Escape(item.Authors)} |\n");
+        var title = MarkdownText.Escape(protocol.Title);
+        return $"# {name} checklist: {title}\n\nItems after {source}, in short words. \"Report\" is report.html; its "
             + "sections are in quotes.\n\n| item | asks for | answered in | to be written by the authors |\n|---|---|---|---|\n"
             + string.Concat(rows);
     }
@@ -23,7 +25,4 @@ internal sealed record ChecklistItem(string Item, string Asks, string Place, str
 
     private static string Join(string first, string second) =>
         first.Length > 0 && second.Length > 0 ? $"{first}; {second}" : first + second;
-
-    /// <summary>Keeps a text within its cell of the table.</summary>
-    private static string Escape(string text) => text.ReplaceLineEndings(" ").Replace("|", "\\|").Replace("<", "&lt;").Trim();
 }
