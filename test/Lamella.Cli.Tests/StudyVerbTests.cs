@@ -156,6 +156,7 @@ public sealed class StudyVerbTests : FolderTests
         Assert.Contains("give away the outcome: ypT", report.Split("outcome (train)")[0]);
         Assert.Contains("drug: sites share no code", report);
         Assert.DoesNotMatch(@"d\d\d: d\d\d|median", report);
+        Assert.Contains("600 patients (1: 300, 0: 300)", report);
         Assert.Contains("median", Run([.. check, "--verbose"]).Output);
     }
 

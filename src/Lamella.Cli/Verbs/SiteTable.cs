@@ -15,7 +15,7 @@ internal static class SiteTable
         {
             var read = sites.Select(s => s.Cohort?.Patients.ToList()).OfType<List<CohortPatient>>().ToList();
             if (read.Count > 0)
-                output.WriteLine($"{read.Sum(s => s.Count):N0} patients ({Outcomes(protocol.Task, [.. read.SelectMany(s => s)])}) at "
+                output.WriteLine($"{read.Sum(s => s.Count):N0} patients ({Outcomes(protocol, [.. read.SelectMany(s => s)])}) at "
                     + $"{read.Count} "
                     + $"hospitals, from {read.Min(s => s.Count)} to {read.Max(s => s.Count):N0} at each. For each hospital, add: "
                     + "--verbose");
@@ -36,18 +36,19 @@ internal static class SiteTable
                 new Text(site.Site.Role == SiteRole.Train ? "train" : "external"),
                 new Text(site.Cohort is null ? "?" : train.Length.ToString()),
                 new Text(site.Cohort is null ? "?" : test.Length.ToString()),
-                new Text(Outcomes(protocol.Task, train)),
-                new Text(Outcomes(protocol.Task, test)));
+                new Text(Outcomes(protocol, train)),
+                new Text(Outcomes(protocol, test)));
         }
 
         console.Write(table);
         return true;
     }
 
-    private static string Outcomes(TaskSpec task, IReadOnlyCollection<CohortPatient> patients) => task switch
+    private static string Outcomes(StudyProtocol protocol, IReadOnlyCollection<CohortPatient> patients) => protocol.Task switch
     {
         _ when patients.Count == 0 => "",
-        BinaryTask t => $"{t.PositiveName}: {patients.Count(p => p.OutcomeValue == 1)}, other: {patients.Count(p => p.OutcomeValue != 1)}",
+        BinaryTask t => $"{t.PositiveName}: {patients.Count(p => p.OutcomeValue == 1)}, "
+            + $"{new StudyWords(protocol).NegativeClass}: {patients.Count(p => p.OutcomeValue != 1)}",
         MulticlassTask t => string.Join(", ", t.Classes.Select((c, i) => $"{c}: {patients.Count(p => (int)p.OutcomeValue == i)}")),
         SurvivalTask => $"{patients.Count(p => p.OutcomeValue == 1)} events",
         _ => $"mean {patients.Average(p => p.OutcomeValue):G4}",

@@ -27,7 +27,7 @@ internal static class StudyTrial
                 trained.Add(loader.GetReportedCounts(read).Train);
                 var tested = protocol.Split is CrossValidation { TestSet: true } && !read.Train.IsEmpty ? read.HeldOut : read.Test;
                 splits.Add(
-                    new SplitCount(seed, Count(protocol.Task, read.Train), Count(protocol.Task, tested), read.Drawn.Length, read.Notes));
+                    new SplitCount(seed, Count(protocol, read.Train), Count(protocol, tested), read.Drawn.Length, read.Notes));
             }
         });
         var doubts = patients?.Doubts ?? [];
@@ -91,9 +91,18 @@ internal static class StudyTrial
         }
     }
 
-    private static ImmutableSortedDictionary<string, long> Count(TaskSpec task, IEnumerable<CohortPatient> patients) =>
-        patients.GroupBy(p => task is RegressionTask ? "all" : CohortInventory.NameOutcome(task, p.OutcomeValue))
-            .ToImmutableSortedDictionary(g => g.Key, g => g.LongCount(), StringComparer.Ordinal);
+    private static ImmutableSortedDictionary<string, long> Count(StudyProtocol protocol, IEnumerable<CohortPatient> patients)
+    {
+        var negative = protocol.Task is BinaryTask ? new StudyWords(protocol).NegativeClass : "";
+        return patients.GroupBy(NameClass).ToImmutableSortedDictionary(g => g.Key, g => g.LongCount(), StringComparer.Ordinal);
+
+        string NameClass(CohortPatient patient) => protocol.Task switch
+        {
+            RegressionTask => "all",
+            BinaryTask when patient.OutcomeValue != 1 => negative,
+            _ => CohortInventory.NameOutcome(protocol.Task, patient.OutcomeValue),
+        };
+    }
 
     /// <summary>Estimates the training steps of all rounds and runs.</summary>
     private static double StepsOf(StudyProtocol protocol, long patients)
