@@ -20,6 +20,11 @@ internal static class ResultRoutes
         users.MapGet("/studies/{study}/passport", DownloadPassportAsync);
         users.MapPage<PredictPage>("/studies/{study}/prediction");
         users.MapAct<PredictPage>("/studies/{study}/prediction", "Predict with a model of study {study}", PredictAsync);
+        users.MapAct<PredictPage>("/studies/{study}/adjustment/removal", "Remove an adjustment of risks of study {study}", async act =>
+        {
+            await act.Client.RemoveAdjustmentAsync(act["study"], act["model"], CancellationToken.None);
+            return new Done($"{StudyRoutes.AddressOf(act["study"])}/prediction", AdjustmentStore.Removed);
+        });
         users.MapPage<PredictionsPage>(Predictions);
         users.MapLive<RunningPredictions>("/predictions/live");
         users.MapAct<PredictionsPage>("/predictions/repetition", "Repeat prediction {job}", async act =>

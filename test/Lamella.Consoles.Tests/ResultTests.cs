@@ -83,24 +83,79 @@ public sealed partial class ResultTests : ConsoleTests
     {
         await FinishAsync();
         var head = Coordinator.State.Head;
-        var rows = Enumerable.Range(1, 24).Select(i => $"N-{i};{40 + i};{1 + (i % 3)};{(i > 3 ? "ja" : "nein")}").ToList();
-        await File.WriteAllLinesAsync(PathOf("data", "few.csv"), ["Fallnummer;Alter;Grad;Ansprechen", .. rows[..19]]);
-        await File.WriteAllLinesAsync(PathOf("data", "new.csv"), ["Fallnummer;Alter;Grad;Ansprechen", .. rows]);
-        Task<string> AdjustAsync(string table) => SiteAsync("predict", "small", "--table", table, "--adjust");
+        await WriteRespondersAsync("new.csv", count: 12);
 
-        var few = await Assert.ThrowsAsync<InvalidOperationException>(() => AdjustAsync("few.csv"));
+        // The study's own table has 36 training patients and 12 test patients.
+        var few = await Assert.ThrowsAsync<InvalidOperationException>(() => AdjustAsync("export.csv"));
         var fitted = await AdjustAsync("new.csv");
-        var later = ResultsFile().Match(await SiteAsync("predict", "small", "--table", "export.csv")).Groups[1].Value;
+        var second = await Assert.ThrowsAsync<InvalidOperationException>(() => AdjustAsync("new.csv"));
+        var later = await SiteAsync("predict", "small", "--table", "export.csv");
 
-        Assert.Contains("needs 20 patients with an outcome", few.Message);
-        Assert.Contains("as fitted to 24 patients. Out of fold", fitted);
-        var lines = File.ReadLines(later).Select(line => line.Split(',')).ToList();
+        Assert.Contains("and there are 12. The fit leaves out 36 patients who trained the model.", few.Message);
+        Assert.Matches("leaves out 36 patients who trained.*fitted to 24 patients of 'new.csv'.*was put in force", fitted);
+        Assert.Matches($"(?s)in force for this model already.*site predict {Site.FullName} .* --adjust false", second.Message);
+        Assert.Matches($"(?s)24 patients of 'new.csv'.*is in force.*site predict {Site.FullName} small .*--adjust false", later);
+        var lines = ReadResults(later);
         Assert.StartsWith("adjusted probability", lines[0][^1]);
         Assert.All(lines[1..], cells => Assert.True(double.Parse(cells[^1]) > double.Parse(cells[1])));
         Assert.Equal(head, Coordinator.State.Head);
 
         await steward.SendAsync(Study, $"{Study}/purge");
         Assert.Empty(Directory.GetFiles(Site.FullName, $"*{RiskAdjustment.FileName}", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task An_adjustment_stays_as_it_was_fitted_until_the_page_or_the_terminal_removes_it()
+    {
+        await FinishAsync();
+        var page = $"{Study}/prediction";
+        await WriteRespondersAsync("new.csv", count: 12);
+        await AdjustAsync("new.csv");
+        var id = (await SiteAsync("predictions"))[..12];
+
+        await WriteRespondersAsync("new.csv", count: 20);
+        Assert.Contains("fitted to 24 patients", await SiteAsync("predictions", "--repeat", id));
+        Assert.Matches("(?s)An adjustment is in force.*fitted to 24 patients", await steward.ReadAsync(page));
+        var refused = await steward.SendAsync(page, page, ("table", "new.csv"), ("adjust", "yes"));
+        Assert.Contains("first remove it on the model", refused.Page);
+
+        await steward.SendAsync(page, $"{Study}/adjustment/removal");
+        Assert.DoesNotContain("is in force", await steward.ReadAsync(page));
+        Assert.Equal("warnings", ReadResults(await SiteAsync("predictions", "--repeat", id))[0][^1]);
+
+        Assert.Contains("fitted to 32 patients", await AdjustAsync("new.csv"));
+        Assert.Contains("The adjustment is removed", await SiteAsync("predict", "small", "--adjust", "false"));
+        Assert.Contains("No adjustment is in force", await SiteAsync("predict", "small", "--adjust", "false"));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task An_adjustment_without_a_gain_is_reported_and_not_put_in_force()
+    {
+        await FinishAsync();
+        Task WriteAsync(int responders) => File.WriteAllLinesAsync(PathOf("data", "alike.csv"), Enumerable.Range(0, 40)
+            .Select(i => $"N-{i};60;2;{(i < responders ? "ja" : "nein")}").Prepend("Fallnummer;Alter;Grad;Ansprechen"));
+
+        // These patients respond as often as the model predicts.
+        await WriteAsync(responders: 0);
+        var risk = double.Parse(ReadResults(await SiteAsync("predict", "small", "--table", "alike.csv"))[1][1]);
+        await WriteAsync((int)Math.Round(40 * risk));
+        var fitted = await AdjustAsync("alike.csv");
+
+        Assert.Contains("show no gain. The adjustment was not put in force.", fitted);
+        Assert.Equal("warnings", ReadResults(fitted)[0][^1]);
+        Assert.DoesNotContain("is in force", await steward.ReadAsync($"{Study}/prediction"));
+    }
+
+    [Fact]
+    public async Task The_check_of_a_study_names_both_outcomes()
+    {
+        await MatchAsync(await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward"));
+
+        var check = await SiteAsync("check", "small", "--cohort", new CohortStore(Site).List().Single().Name);
+
+        Assert.Matches(@"36 \(no: \d+, yes: \d+\)", check);
     }
 
     [Fact]
@@ -153,6 +208,18 @@ public sealed partial class ResultTests : ConsoleTests
 
     [GeneratedRegex("Results: (.+)")]
     private static partial Regex ResultsFile();
+
+    private static List<string[]> ReadResults(string output) =>
+        [.. File.ReadLines(ResultsFile().Match(output).Groups[1].Value).Select(line => line.Split(','))];
+
+    /// <summary>Writes the study's table with further patients, who have all responded.</summary>
+    private Task WriteRespondersAsync(string table, int count)
+    {
+        var added = Enumerable.Range(1, count).Select(i => $"N-{i};New {i};{40 + i};{1 + (i % 3)};ja;B");
+        return File.WriteAllLinesAsync(PathOf("data", table), File.ReadLines(PathOf("data", "export.csv")).Concat(added));
+    }
+
+    private Task<string> AdjustAsync(string table) => SiteAsync("predict", "small", "--table", table, "--adjust");
 
     /// <summary>Runs the study, until the site's copy of the ledger has its end.</summary>
     private async Task FinishAsync(params string[] withdrawn)

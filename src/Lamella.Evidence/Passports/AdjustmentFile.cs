@@ -11,11 +11,16 @@ internal static class AdjustmentFile
 
     public static void Write(string file, RiskAdjustment adjustment) => JsonFile.Replace(file, adjustment, JsonSerializerOptions.Web);
 
+    /// <summary>Reads an adjustment; null if the file is missing.</summary>
+    /// <exception cref="LamellaException">The file is damaged.</exception>
+    public static RiskAdjustment? Read(string file) =>
+        JsonFile.Read<RiskAdjustment>(file, JsonSerializerOptions.Web, "Delete the file, and adjust the risks again.");
+
     /// <summary>Reads an adjustment; null if the file is missing, or was not fitted to the passport's model.</summary>
     /// <exception cref="LamellaException">The file is damaged.</exception>
     public static RiskAdjustment? Read(string file, string passport)
     {
-        var adjustment = JsonFile.Read<RiskAdjustment>(file, JsonSerializerOptions.Web, "Delete the file, and adjust the risks again.");
+        var adjustment = Read(file);
         return adjustment is not null && adjustment.Model == Identify(passport) ? adjustment : null;
     }
 }

@@ -17,7 +17,7 @@ internal sealed record PredictionList(string Title, string Predicts, ImmutableAr
 
     /// <summary>Gets the adjustment that was fitted to these patients; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public RiskAdjustment? Fitted { get; init; }
+    public AdjustmentFit? Fit { get; init; }
 
     /// <summary>Joins a row of a table of predictions. An adjusted risk goes last, so that the other columns keep their places.</summary>
     /// <param name="adjusted">The place of that cell; null for none.</param>
@@ -31,7 +31,7 @@ internal sealed record PredictionList(string Title, string Predicts, ImmutableAr
     {
         var predicted = Patients.Count(patient => !patient.Scores.IsEmpty);
         var warned = Patients.Count(patient => !patient.Scores.IsEmpty && !patient.Warnings.IsEmpty);
-        return new PredictionCounts(predicted, warned, Patients.Length - predicted) { Fitted = Fitted };
+        return new PredictionCounts(predicted, warned, Patients.Length - predicted) { Fit = Fit };
     }
 
     public string ToCsv()
@@ -53,9 +53,9 @@ internal sealed record PredictionCounts(int Predicted, int Warned, int WithoutSl
     /// <summary>Gets the answer to <see cref="SaveLists"/>.</summary>
     public static JobAnswer<PredictionCounts> Answer { get; } = new(JsonSerializerOptions.Web);
 
-    /// <inheritdoc cref="PredictionList.Fitted"/>
+    /// <inheritdoc cref="PredictionList.Fit"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public RiskAdjustment? Fitted { get; init; }
+    public AdjustmentFit? Fit { get; init; }
 
     public string Describe() => $"Predicted {Readable.Counted(Predicted, "patient")}, {Warned:N0} with a warning."
         + (WithoutSlides > 0 ? $" No result for {Readable.Counted(WithoutSlides, "other patient")}; their rows say why." : "");

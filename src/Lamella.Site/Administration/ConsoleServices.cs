@@ -24,6 +24,7 @@ internal static class ConsoleServices
             .AddSingleton<TissueService>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>().AddSingleton<TableOutlines>();
         services.AddSingleton<EgressTotals>();
         services.AddSingleton<ResultArchives>().AddSingleton<ResultService>().AddSingleton<PredictionService>()
+            .AddSingleton<AdjustmentStore>()
             .AddSingleton<PredictionJobs>().AddSingleton<ViewerFetchers>().AddSingleton<TableHistory>().AddHostedService<JobResumer>();
     }
 
@@ -99,11 +100,13 @@ internal static class ConsoleServices
         routes.OnGet("/studies/{study}/passport", async (string study, string? model, ResultService service, CancellationToken stop) =>
             Results.Stream(await service.OpenPassportAsync(study, model, stop)));
         routes.OnGet("/studies/{study}/models", (string study, PredictionService service) => service.ListModelsAsync(study));
+        routes.OnPost("/studies/{study}/adjustment/removal", (string study, string? model, PredictionService service) =>
+            service.RemoveAdjustmentAsync(study, model));
         routes.OnGet("/predictions", (PredictionJobs jobs) => jobs.List());
         routes.OnPost("/predictions", (PredictionRequest request, PredictionService service, HttpContext call) =>
             service.StartAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
-        routes.OnPost("/predictions/repetition", ([FromBody] string id, PredictionJobs jobs, HttpContext call) =>
-            jobs.Repeat(id, LocalCaller.AccountOf(call)));
+        routes.OnPost("/predictions/repetition", ([FromBody] string id, PredictionService service, HttpContext call) =>
+            service.RepeatAsync(id, LocalCaller.AccountOf(call)));
         routes.OnPost("/predictions/deletion", ([FromBody] string id, PredictionJobs jobs) => jobs.DeleteAsync(id));
     }
 }

@@ -222,14 +222,17 @@ internal sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <summary>
     /// Gets the patients of all cohorts on whom the model was trained from which a study starts, as the site's records show; null for none.
     /// </summary>
-    public TrainedPatients? GetTrained(StudyState study)
+    public TrainedPatients? GetTrained(StudyState study) => GetTrained(study.ModelRuns);
+
+    /// <summary>Gets the patients of all cohorts on whom some runs have trained, as the site's records show; null for none.</summary>
+    internal TrainedPatients? GetTrained(ImmutableArray<RunId> runs)
     {
         var origins = new UpdateOrigins(folder);
-        var names = study.ModelRuns.SelectMany(run => origins.DrawnOf(run.ProtocolSha256).Where(d => d.Seed == run.Seed))
+        var names = runs.SelectMany(run => origins.DrawnOf(run.ProtocolSha256).Where(d => d.Seed == run.Seed))
             .SelectMany(d => d.Train).ToImmutableHashSet();
         if (names.IsEmpty)
             return null;
-        var slides = study.ModelRuns.SelectMany(run => rosters.Find(run.ProtocolSha256)?.Roster.ListTrainedSlides(run.Seed) ?? []);
+        var slides = runs.SelectMany(run => rosters.Find(run.ProtocolSha256)?.Roster.ListTrainedSlides(run.Seed) ?? []);
         return new TrainedPatients([.. store.List().Select(c => c.NameKey)], names) { Slides = [.. slides] };
     }
 

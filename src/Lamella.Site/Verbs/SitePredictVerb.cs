@@ -16,9 +16,10 @@ internal static class SitePredictVerb
         var column = new Option<string?>("--slide-column") { Description = "The table's column with the slide's file." };
         var contract = new Option<string?>("--contract") { Description = "Name of a contract in the data folder. Default: the study's." };
         var resolution = new Option<double?>("--mpp") { Description = "Micrometres per pixel of slides that do not state them." };
-        var adjust = new Option<bool>("--adjust")
+        var adjust = new Option<bool?>("--adjust")
         {
-            Description = $"Adjust the risks to this hospital, by the outcomes of {RiskAdjustment.MinPatients} or more new patients.",
+            Description = $"Adjust the risks to this hospital, by the outcomes of {RiskAdjustment.MinPatients} or more new patients. "
+                + "--adjust false removes the adjustment.",
         };
         var confirm = new Option<string[]>("--confirm")
         {
@@ -39,11 +40,27 @@ internal static class SitePredictVerb
                 SlideColumn = parsed.GetValue(column),
                 Contract = parsed.GetValue(contract),
                 MicronsPerPixel = parsed.GetValue(resolution),
-                Adjusts = parsed.GetValue(adjust),
+                Adjusts = parsed.GetValue(adjust) is true,
                 Confirmed = parsed.GetValue(confirm) ?? [],
             };
+            var output = parsed.InvocationConfiguration.Output;
+            if (parsed.GetValue(adjust) is false)
+            {
+                var isRemoved = await client.RemoveAdjustmentAsync(request.Study, request.Model, cancellation);
+                output.WriteLine(isRemoved ? AdjustmentStore.Removed : "No adjustment is in force for this model.");
+                if (request is { Table: null, Slides: null })
+                    return;
+            }
+
             var job = await client.PredictAsync(request, cancellation);
-            await FollowAsync(client, job.Id, parsed.InvocationConfiguration.Output, cancellation);
+            await FollowAsync(client, job.Id, output, cancellation);
+            var models = await client.GetModelsAsync(request.Study, cancellation);
+            var used = models.Find(usable => usable.Name == request.Model) ?? models[0];
+            if (used.Adjustment is null)
+                return;
+            const string Advice = "An adjustment is in force for this model. To remove it";
+            var removal = AdjustmentStore.DescribeRemoval(Advice, request.Study, used.Name);
+            output.WriteLine(CommandFolder.Fill(removal.ToString(), "site", parsed.GetRequiredValue(folder)));
         });
         return command;
     }

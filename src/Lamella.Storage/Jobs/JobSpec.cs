@@ -104,7 +104,7 @@ internal abstract record RunJob : JobSpec
     /// </summary>
     public byte[]? Secret { get; init; }
 
-    /// <summary>Gets the patients on whom the model was trained from which the study starts; null for none.</summary>
+    /// <summary>Gets the patients who trained the model from which the study starts, or whose risks are adjusted; null for none.</summary>
     public TrainedPatients? Trained { get; init; }
 
     [JsonIgnore]

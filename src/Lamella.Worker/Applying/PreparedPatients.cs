@@ -89,6 +89,14 @@ internal sealed class PreparedPatients
             + $"If you know that they are of the study's tissue and stain, add instead: --confirm {DataChecks.UnlikeSlides}");
     }
 
+    /// <summary>Lists the ids of those who did not train the model, under their own id or with their slides under another.</summary>
+    /// <param name="trained">Null if no patient of this hospital trained it.</param>
+    public HashSet<string> ListUnseen(TrainedPatients? trained)
+    {
+        var known = new KnownPatients { IsTrained = trained is null ? null : trained.Contains, TrainedSlides = trained?.Slides ?? [] };
+        return [.. known.WithoutTrained(cohort.Test, [.. cohort.Slides], notes: []).Select(patient => patient.Id)];
+    }
+
     private Refusal? FindUnlike(Example patient)
     {
         if (TrainedModel.IsUnlike(model.Protocol, patient) is not true)

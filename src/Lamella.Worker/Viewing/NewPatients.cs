@@ -29,24 +29,39 @@ internal sealed class NewPatients
     {
         var protocol = model.Protocol;
         var results = model.Predict(All, cancellation);
-        var adjustment = job.FitsAdjustment ? FitAdjustment(results) : job.Adjustment;
+        var fit = job.FitsAdjustment ? FitAdjustment(results) : null;
+        var adjustment = fit?.Accepted ?? job.Adjustment;
         var patients = results
             .Select(result => new PredictedPatient(result.Patient, PredictionsFile.ListScores(result, adjustment), result.Warnings))
             .Concat(prepared.Refusals.Select(refused => new PredictedPatient(refused.Key, Scores: [], [refused.Value.Describe()])));
         var ofSlides = results.Exists(p => p.IsUnlike is null) ? ModelSummary.SlidesUnchecked : "";
-        string[] general = [protocol.Caution, .. prepared.Cautions, ofSlides, adjustment?.Describe() ?? "", CasePage.MaybeTrained];
+        var ofAdjustment = fit?.Describe() ?? adjustment?.Describe() ?? "";
+        string[] general = [protocol.Caution, .. prepared.Cautions, ofSlides, ofAdjustment, CasePage.MaybeTrained];
         var hasMaps = job.HasPictures && All.Count > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         return new PredictionList(protocol.Title, predicts, PredictionsFile.NameScores(protocol.Task, adjustment), [.. patients],
             [.. general.Where(caution => caution.Length > 0)], hasMaps)
         {
             IsAdjusted = adjustment is not null,
-            Fitted = job.FitsAdjustment ? adjustment : null,
+            Fit = fit,
         };
     }
 
-    private RiskAdjustment FitAdjustment(List<Prediction> results)
+    private AdjustmentFit FitAdjustment(List<Prediction> results)
     {
-        var patients = results.Zip(All, (result, patient) => (result.Scores[0], patient.Outcome.Value));
-        return RiskAdjustment.Fit(AdjustmentFile.Identify(job.Passport!), patients);
+        var unseen = prepared.ListUnseen(job.Study.Trained);
+        var patients = results.Zip(All, (result, patient) => (result.Patient, Risk: result.Scores[0], Outcome: patient.Outcome.Value))
+            .Where(patient => unseen.Contains(patient.Patient))
+            .Select(patient => (patient.Risk, patient.Outcome))
+            .ToList();
+        var trainedCount = All.Count - patients.Count;
+        try
+        {
+            var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(job.Passport!), patients);
+            return new AdjustmentFit(adjustment with { Cohort = Path.GetFileName(job.Map.Tables[0].File) }, trainedCount);
+        }
+        catch (LamellaException tooFew) when (tooFew.Code == ErrorCodes.CohortEmpty && trainedCount > 0)
+        {
+            throw new LamellaException(tooFew.Code, $"{tooFew.Fault} {AdjustmentFit.DescribeLeftOut(trainedCount)}", tooFew.Remedy);
+        }
     }
 }

@@ -28,6 +28,12 @@ public sealed class StudySlideTests : TableDraftTests
         File.Copy(MapOf("h0"), PathOf("later", "elm.map.yaml"));
         var check = Drafted.Run("study", "check", PathOf("later.yaml"), "--data", Folder).Output;
         Assert.Matches("(?s)17 slides of 17 patients.*trained on 10 patients, who are not tested", check);
+
+        // An adjustment of risks omits the same ten.
+        var trained = TrainedSlidesFile.Read(PathOf("later.yaml"), ProtocolReader.ReadOrThrow(PathOf("later.yaml")));
+        var map = MapReader.WithFullPaths(MapReader.ReadOrThrow(MapOf("h0")), Folder);
+        var returning = TrainedModel.Open(results.Folder).Read(map, "map.yaml");
+        Assert.Equal((27, 17), (returning.ListUnseen(trained: null).Count, returning.ListUnseen(trained).Count));
     }
 
     /// <param name="copied">How many of the patients have the slides of those whose ids start with p.</param>

@@ -7,7 +7,7 @@ namespace Lamella.Site;
 /// counts. Nothing leaves the hospital.
 /// </summary>
 internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extractions, SiteFolder folder, SitePolicies policies,
-    ILogger<SiteAdministration> log)
+    AdjustmentStore adjustments, ILogger<SiteAdministration> log)
 {
     private readonly SavedJobs<SavedPrediction> saved = new(folder.Studies, ".prediction", log);
 
@@ -24,25 +24,38 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
     /// <summary>Gets the folder with a prediction's model, features and results.</summary>
     public string PlaceOf(string study, string id) => Path.Combine(folder.ViewerOf(study), "predictions", id);
 
-    /// <summary>Gets the file with the hospital's adjustment of a model's risks. A purge deletes it with the predictions.</summary>
-    public string AdjustmentOf(string study, string model) => Path.Combine(folder.ViewerOf(study), $"{model}-{RiskAdjustment.FileName}");
-
     /// <summary>Saves a prediction, and runs it unless it has ended.</summary>
     /// <exception cref="LamellaException">It is running already, or too many jobs are.</exception>
-    public SiteJob Add(SavedPrediction prediction) => jobs.Add(NameOf(prediction), prediction.Job,
-        async (progress, stop) => (await RunAsync(prediction, progress, stop), null),
-        job => saved.Save(NameOf(prediction), prediction with { Job = job }));
+    public SiteJob Add(SavedPrediction prediction)
+    {
+        var name = NameOf(prediction);
+        return jobs.Add(name, prediction.Job, WorkAsync, job => saved.Save(name, prediction with { Job = job }));
+
+        async Task<(string, object?)> WorkAsync(Action<JobProgress> progress, CancellationToken stop)
+        {
+            var (slides, counts) = await RunAsync(prediction, progress, stop);
+            var outcome = slides + counts.Describe();
+            if (counts.Fit is not { } fit)
+                return ($"{outcome} {prediction.Viewing.Adjustment?.Describe()}".TrimEnd(), null);
+
+            if (fit.Accepted is { } accepted)
+                adjustments.Add(prediction.Study, prediction.Viewing.Study.Model!, accepted);
+
+            // The viewer reads a changed table again, and must not fit another adjustment to it.
+            var study = prediction.Viewing.Study with { Trained = null };
+            var viewing = prediction.Viewing with { Study = study, FitsAdjustment = false, Adjustment = fit.Accepted };
+            prediction = prediction with { Viewing = viewing };
+            return ($"{outcome} {fit.Describe()}", null);
+        }
+    }
 
     /// <summary>Lists the saved predictions as jobs, and resumes those that were interrupted.</summary>
     public void Resume() => saved.List().FindAll(p => !new PurgeRecords(folder).Contains(p.Study)).ForEach(p => Add(p));
 
-    /// <summary>Runs a prediction again, with its table and folder as they are now. Slides that it has extracted are kept.</summary>
-    /// <exception cref="LamellaException">It does not exist, or is running.</exception>
-    public SiteJob Repeat(string id, string account)
-    {
-        var prediction = Require(id);
-        return Add(prediction with { Job = Create(prediction.Job.Title, account) with { Id = id } });
-    }
+    /// <exception cref="LamellaException">It does not exist.</exception>
+    public SavedPrediction Require(string id) => id.All(char.IsAsciiHexDigitLower) && saved.List($"*.{id}") is [var found] ? found
+        : throw new LamellaException(ErrorCodes.RequestRefused, $"There is no prediction '{id}'.",
+            new NextStep("List the predictions", "site predictions"));
 
     /// <summary>Stops a prediction, and deletes its features and results.</summary>
     /// <exception cref="LamellaException">It does not exist.</exception>
@@ -67,10 +80,6 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
 
     private SiteJob GetCurrent(SavedPrediction prediction) => jobs.Find<object>(NameOf(prediction))?.Job ?? prediction.Job;
 
-    private SavedPrediction Require(string id) => id.All(char.IsAsciiHexDigitLower) && saved.List($"*.{id}") is [var found] ? found
-        : throw new LamellaException(ErrorCodes.RequestRefused, $"There is no prediction '{id}'.",
-            new NextStep("List the predictions", "site predictions"));
-
     /// <summary>Leaves out all patients who have withdrawn consent. A withdrawal or a changed table outdates the stored lists.</summary>
     private ViewerWork GetWork(SavedPrediction prediction)
     {
@@ -81,7 +90,9 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
         return new ViewerWork(prediction.Study, job, policies.AllowsUnconfinedWork());
     }
 
-    private async Task<string> RunAsync(SavedPrediction prediction, Action<JobProgress> progress, CancellationToken cancellation)
+    /// <returns>What the extraction has said, and the counts of the prediction.</returns>
+    private async Task<(string Slides, PredictionCounts Counts)> RunAsync(SavedPrediction prediction, Action<JobProgress> progress,
+        CancellationToken cancellation)
     {
         try
         {
@@ -93,12 +104,7 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
                 jobs.Begin(prediction.Job.Id, "Step 2 of 2: predictions and heatmaps");
             }
 
-            var counts = await PredictAsync(GetWork(prediction), progress, cancellation);
-            if (counts.Fitted is not { } adjustment)
-                return slides + counts.Describe();
-
-            AdjustmentFile.Write(AdjustmentOf(prediction.Study, prediction.Viewing.Study.Model!), adjustment);
-            return $"{slides}{counts.Describe()} {adjustment.Describe()} Later predictions with this model also get adjusted risks.";
+            return (slides, await PredictAsync(GetWork(prediction), progress, cancellation));
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ColumnUnknown)
         {

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 
 /// <summary>Starts to apply a finished model to new patients, whose data are read as the hospital's were in the model's study.</summary>
 internal sealed class PredictionService(ResultArchives archives, ExtractionService extractions, PredictionJobs predictions, DataFolder data,
-    SiteFolder folder, SiteIdentity identity, ILogger<SiteAdministration> log)
+    AdjustmentStore adjustments, CohortService cohorts, SiteFolder folder, SiteIdentity identity, ILogger<SiteAdministration> log)
 {
     /// <summary>Lists a study's models, the primary one first, with what each needs.</summary>
     /// <exception cref="LamellaException">The study is not finished, or has trained no model.</exception>
@@ -13,10 +13,17 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         var study = await archives.FindAsync(name);
         _ = study.RequireModel(null);
         var map = ReadMap(study);
-        return [.. study.Released.Select(model => UsableModel.Of(model, study.State.Protocol.ForModel(model), map))];
+        return [.. study.Released.Select(Describe)];
+
+        UsableModel Describe(string model) => UsableModel.Of(model, study.State.Protocol.ForModel(model), map) with
+        {
+            Adjustment = adjustments.Find(study.State.Study, model),
+        };
     }
 
-    /// <exception cref="LamellaException">The model is not available, or the request lacks what the model reads.</exception>
+    /// <exception cref="LamellaException">
+    /// The model is not available, the request lacks what the model reads, or it would replace an adjustment.
+    /// </exception>
     public async Task<SiteJob> StartAsync(PredictionRequest request, string account, CancellationToken cancellation)
     {
         var study = await archives.FindAsync(request.Study);
@@ -47,9 +54,7 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         try
         {
             PassportArchive.Extract(await archives.GetPassportAsync(study, model, cancellation), passport, protocol);
-            if (!request.Adjusts)
-                viewing = viewing with { Adjustment = AdjustmentFile.Read(predictions.AdjustmentOf(study.State.Study, model), passport) };
-            predictions.Add(new SavedPrediction(job, study.State.Study, extraction, viewing));
+            predictions.Add(new SavedPrediction(job, study.State.Study, extraction, PlanAdjustment(viewing, study)));
         }
         catch (LamellaException)
         {
@@ -61,11 +66,47 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         return job;
     }
 
+    /// <summary>Runs a prediction again, with its table, folder and adjustment as they are now. Extracted slides are kept.</summary>
+    /// <exception cref="LamellaException">It does not exist, is running, or would replace an adjustment.</exception>
+    public async Task<SiteJob> RepeatAsync(string id, string account)
+    {
+        var prediction = predictions.Require(id);
+        var study = await archives.FindAsync(prediction.Study);
+        var job = predictions.Create(prediction.Job.Title, account) with { Id = id };
+        return predictions.Add(prediction with { Job = job, Viewing = PlanAdjustment(prediction.Viewing, study) });
+    }
+
+    /// <summary>Removes the adjustment of a model's risks. Finished predictions keep their results.</summary>
+    /// <param name="model">Null for the primary one.</param>
+    /// <returns>Whether one was in force.</returns>
+    /// <exception cref="LamellaException">The model is not available.</exception>
+    public async Task<bool> RemoveAdjustmentAsync(string name, string? model)
+    {
+        var study = await archives.FindAsync(name);
+        return adjustments.Remove(study.State.Study, study.RequireModel(model));
+    }
+
     /// <summary>Gets the contract of the store that a map's bags are in.</summary>
     private static string RequireContract(SiteMap map) => Path.GetDirectoryName(map.Bags) is { } store && SlideStoreFolder.IsStore(store)
         ? Path.Combine(store, SlideStoreFolder.ContractName)
         : throw new LamellaException(ErrorCodes.UsageWrong, "It is unknown how this hospital's slides were extracted for the study.",
             "Choose the study's extraction contract, or a folder of features that were made like the study's.");
+
+    /// <summary>Gives a job the adjustment that is in force, or the patients whom its own fit must leave out.</summary>
+    private ViewerJob PlanAdjustment(ViewerJob viewing, FinishedStudy study)
+    {
+        var model = viewing.Study.Model!;
+        if (!viewing.FitsAdjustment)
+            return viewing with { Adjustment = adjustments.Find(study.State.Study, model) };
+
+        adjustments.RequireNone(study.State.Study, model);
+        var seed = PassportFolder.Open(viewing.Passport!).Passport.Seed;
+        var own = study.State.Runs.Where(run => run.Strategy == model && run.Seed == seed);
+
+        // A model that started from an earlier one has also learned from that one's patients.
+        var trained = cohorts.GetTrained([.. own, .. study.State.ModelRuns]);
+        return viewing with { Study = viewing.Study with { Trained = trained } };
+    }
 
     private SiteMap ReadMap(FinishedStudy study) =>
         new CohortStore(folder).Require(new StudyCohorts(folder).Find(study.State.Study)!.Cohort).ToMap();

@@ -9,6 +9,9 @@ internal sealed record UsableModel(string Name, string Description, bool NeedsSl
     /// <summary>Gets whether it predicts one of two classes, so that a hospital can adjust its risks.</summary>
     public bool CanAdjust { get; init; }
 
+    /// <summary>Gets the adjustment of its risks that is in force; null for none.</summary>
+    public RiskAdjustment? Adjustment { get; init; }
+
     /// <param name="map">The hospital's map in the model's study.</param>
     public static UsableModel Of(string name, StudyProtocol model, SiteMap map) => new(name, ModelWords.Describe(model),
         model.Inputs.Bags is not null, [map.Tables[0].Patient, .. model.Inputs.Clinical.SelectMany(input => ColumnsOf(input, map))])

@@ -21,6 +21,13 @@ internal static class ResultRequests
     public static Task<List<UsableModel>> GetModelsAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<List<UsableModel>>(RouteOf(study, "/models"), cancellation);
 
+    /// <summary>Removes the adjustment of a model (null: the primary one), and tells whether one was in force.</summary>
+    public static Task<bool> RemoveAdjustmentAsync(this LocalClient client, string study, string? model, CancellationToken cancellation)
+    {
+        var query = model is null ? "" : $"?model={Uri.EscapeDataString(model)}";
+        return client.PostAsync<bool>(RouteOf(study, $"/adjustment/removal{query}"), true, cancellation);
+    }
+
     public static Task<List<SiteJob>> GetPredictionsAsync(this LocalClient client, CancellationToken cancellation) =>
         client.GetAsync<List<SiteJob>>("predictions", cancellation);
 
