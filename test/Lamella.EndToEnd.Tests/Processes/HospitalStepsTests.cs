@@ -27,7 +27,7 @@ public class HospitalStepsTests
 
         OpenPolicy.Write(new SiteFolder(home).Policy);
         var passed = await DeployedConsortium.DoAsync("site", "check", home, "small", "--cohort", "all");
-        Assert.Contains("seed 1: train 28 (1: ", passed);
+        Assert.Contains("seed 1: train 28 (0: ", passed);
         Assert.Contains("a training step here", passed);
 
         // A table that does not fit: everything is told here, and there a code.
