@@ -12,16 +12,19 @@ internal static class StudyFiles
     /// <param name="folder">The output folder; created if missing. A report that it has goes to <see cref="EarlierReports"/>.</param>
     /// <param name="model">The report without what follows from its runs.</param>
     public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs) =>
-        Write(folder, RunSummaries.Add(model, runs), LeakWarning.OfFigure(folder, model));
+        Write(folder, RunSummaries.Add(model, runs), LeakWarning.OfFigure(folder, model), keepsEarlier: true);
 
     /// <param name="tooGood">The warning that a model on the study's clinical data is too good; null for none.</param>
-    private static StudyOutcome Write(string folder, ReportModel model, string? tooGood)
+    private static StudyOutcome Write(string folder, ReportModel model, string? tooGood, bool keepsEarlier)
     {
         var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
         var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
         model = model with { Figures = model.Figures with { LeakWarning = warning } };
         var view = new ReportView(PublicReport.Of(model));
-        EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, view));
+        if (keepsEarlier)
+            EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, view));
+        else
+            WriteFiles(folder, model, view);
         return new StudyOutcome(folder, model.Results) { Written = view.Findings };
     }
 
@@ -102,18 +105,23 @@ internal static class StudyFiles
     /// <summary>Writes the files of the primary model and, in a study with several, those of each in a folder of its own.</summary>
     /// <param name="folder">The output folder.</param>
     /// <param name="models">The models, after <see cref="ModelComparer"/>.</param>
-    public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models)
+    /// <param name="keepsEarlier">Whether a report that the folder has goes to <see cref="EarlierReports"/>.</param>
+    public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models, bool keepsEarlier = true)
     {
         var primary = models.Single(model => model.IsPrimary);
         if (primary.Report.Figures.Model is null)
-            return Write(folder, primary.Report, primary.Runs);
+        {
+            var only = RunSummaries.Add(primary.Report, primary.Runs);
+            return Write(folder, only, LeakWarning.OfFigure(folder, primary.Report), keepsEarlier);
+        }
+
 
         string FolderOf(ModelReport model) => Path.Combine(folder, ByModelName, model.Name);
 
         var tooGood = models.Select(model => LeakWarning.OfFigure(FolderOf(model), model.Report)).OfType<string>().FirstOrDefault();
         foreach (var model in models)
-            Write(FolderOf(model), model.Report with { ModelsLink = ".." }, tooGood);
-        return Write(folder, primary.Report, tooGood);
+            Write(FolderOf(model), model.Report with { ModelsLink = ".." }, tooGood, keepsEarlier);
+        return Write(folder, primary.Report, tooGood, keepsEarlier);
     }
 
     /// <summary>Gets the model that an output folder is about; null in a study with one.</summary>

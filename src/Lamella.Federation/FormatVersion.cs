@@ -32,17 +32,18 @@ internal static class FormatVersion
 
     /// <summary>Throws if JSON states a newer version. Invalid JSON is left to its reader.</summary>
     /// <param name="source">The file, for the message.</param>
-    public static void RequireJson(string source, ReadOnlySpan<byte> json) => Require(source, Find(json) ?? 1);
+    public static void RequireJson(string source, ReadOnlySpan<byte> json, int supported = 1) =>
+        Require(source, Find(json) ?? 1, supported);
 
     /// <summary>Reads JSON unless it states a newer version.</summary>
     /// <param name="source">The file, for the message.</param>
     /// <exception cref="JsonException">The JSON is invalid or null.</exception>
-    public static T Deserialize<T>(string source, ReadOnlySpan<byte> json, JsonSerializerOptions? options = null)
+    public static T Deserialize<T>(string source, ReadOnlySpan<byte> json, JsonSerializerOptions? options = null, int supported = 1)
     {
         json = WithoutByteOrderMark(json);
         if (Find(json) is { } version)
         {
-            Require(source, version);
+            Require(source, version, supported);
             var content = JsonSerializer.Deserialize<OrderedDictionary<string, JsonElement>>(json, options)!;
             content.Remove(Key);
             json = JsonSerializer.SerializeToUtf8Bytes(content);

@@ -47,7 +47,7 @@ internal static class MapReader
         return WithPaths(ProtocolEncoding.Decode<SiteMap>(map), path => path.Replace('\\', '/'));
     }
 
-    private static SiteMap WithPaths(SiteMap map, Func<string, string> change) => map with
+    public static SiteMap WithPaths(SiteMap map, Func<string, string> change) => map with
     {
         Tables = [.. map.Tables.Select(t => t with { File = change(t.File) })],
         Slides = map.Slides is { } slides ? slides with { File = change(slides.File) } : null,

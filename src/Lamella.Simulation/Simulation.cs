@@ -33,7 +33,10 @@ public static class Simulation
         var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
         study = NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study;
         protocol = study.Protocol;
-        var models = LoadModels(study, seeds, options);
+
+        // A study that has begun keeps its slides.
+        study = study.WithSlidesOf(options.Output);
+        var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
         var widest = SimulatedReports.FindWidest(models);
         var shared = new SharedSlides(protocol, widest.Cohorts.DistinctBy(cohort => cohort.Site));
@@ -45,13 +48,9 @@ public static class Simulation
             .Concat(differences.Select(difference => $"Warning: {difference}")))
             options.Progress.WriteNote(note);
 
-        var data = widest.Fingerprint();
-        var identity = new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data);
-        var isOutdated = OutputFolder.IsOutdated(options.Output, identity);
-        var inventory = CheckInventory(widest.TakeInventory(), hasBegun: OutputFolder.IsStarted(options.Output) && !isOutdated, options);
-        if (isOutdated)
-            options.SetAside?.Invoke();
-        using var folder = OutputFolder.Open(options.Output, identity with { IsLocal = LocalStudy.Applies(study, options) });
+        var content = new StudyContent(study);
+        var inventory = CheckInventory(widest.TakeInventory(), hasBegun: OutputFolder.IsStarted(options.Output), options);
+        using var folder = OutputFolder.Open(options.Output, study, content, LocalStudy.Applies(study, options));
         if (LocalStudy.FindObstacle(study, options) is { } protection)
             options.Progress.WriteNote(protection);
         var reporting = new SimulatedReports(protocol, folder);
@@ -62,9 +61,10 @@ public static class Simulation
         {
             options.Progress.WriteNote($"{reason} Replace every copy that you gave away, and do not share the one in 'earlier'.");
         }
-        else if (writers.TrueForAll(w => w.ReadFinished() is not null) && models.Select(m => m.CreateWriter(folder).ReadFinished())
-            .FirstOrDefault(outcome => outcome is not null) is { } finished)
+        else if (content.IsListedIn(folder.FullName) && writers.TrueForAll(w => w.ReadFinished() is not null)
+            && models.Select(m => m.CreateWriter(folder).ReadFinished()).FirstOrDefault(outcome => outcome is not null) is { } finished)
         {
+            writers.Append(models[0].CreateWriter(folder)).ToList().ForEach(writer => writer.WriteMaps());
             options.Progress.WriteNote(
                 $"The study in this folder is already finished, with the seeds {string.Join(", ", seeds)}. Nothing was changed.");
             return finished;
@@ -97,13 +97,13 @@ public static class Simulation
 
         if (folder.IsLocal && !protocol.IsEvaluation)
             new SlidesAlone(folder).Fit(models, cancellation);
-        reporting.Remember(options);
-        var reports = reporting.Describe(models, data);
+        SimulatedReports.Remember(options);
+        var reports = reporting.Describe(models, content.Sha256);
         foreach (var (writer, report) in writers.Zip(reports))
             writer.WriteModel(report.Report);
         if (protocol.Models is not null)
             folder.CopyModel(PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol), protocol.Study);
-        return StudyFiles.Write(folder.FullName, reports);
+        return reporting.Write(reports, keepsEarlier: true);
 
         Task<bool> TrainAsync(SimulatedModel model)
         {
@@ -116,20 +116,6 @@ public static class Simulation
         }
 
         string PlaceOf(StudyProtocol model) => SimulatedReports.PlaceOf(protocol, model);
-    }
-
-    /// <summary>Loads each model's data. A study that has begun keeps its slides, unless other data make it a new one.</summary>
-    private static List<SimulatedModel> LoadModels(Study study, List<ulong> seeds, SimulationOptions options)
-    {
-        var models = Load(study.WithSlidesOf(options.Output));
-        var widest = SimulatedReports.FindWidest(models);
-        if (widest.Cohorts.SelectMany(cohort => cohort.Slides).All(slide => slide.KeptDespite.Length == 0))
-            return models;
-
-        var identity = new OutputFolder.Identity(study.Protocol.Study, study.ProtocolSha256, widest.Fingerprint());
-        return OutputFolder.IsOutdated(options.Output, identity) ? Load(study) : models;
-
-        List<SimulatedModel> Load(Study whole) => [.. whole.EachModel().Select(model => new SimulatedModel(model, seeds, options))];
     }
 
     /// <summary>Stops a new study whose data would give a false result, and says its warnings. A study that has begun runs on.</summary>

@@ -33,14 +33,11 @@ public sealed record SimulationOptions
     /// <summary>Gets the clock for durations in the results.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Gets what moves the output folder away if it has another study or other data; null: such a folder is refused.</summary>
-    internal Action? SetAside { get; init; }
-
     /// <summary>Gets whether the caller has shown the warnings about ids, exclusions and bags.</summary>
     internal bool HasShownInventory { get; init; }
 
-    /// <summary>Gets what counts the studies that a pilot's project has tried, with this one.</summary>
-    internal Func<int> CountTried { get; init; } = () => 0;
+    /// <summary>Gets how many studies a pilot's project has tried, with this one.</summary>
+    internal int TriedStudies { get; init; }
 
     /// <summary>Gets further doubts about the data, which the report repeats.</summary>
     internal ImmutableArray<string> Doubts { get; init; } = [];

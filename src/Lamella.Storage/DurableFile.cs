@@ -10,6 +10,9 @@ internal static class DurableFile
     /// <summary>Extension of unfinished files.</summary>
     public const string TemporaryExtension = ".part";
 
+    /// <summary>Name of the file by which a process reserves a folder.</summary>
+    public const string LockName = ".lock";
+
     /// <summary>Replaces a file; overwrites a temporary file that a crash left.</summary>
     /// <param name="path">The file; missing folders are created. Only one writer at a time.</param>
     /// <param name="write">Writes the content.</param>
@@ -94,6 +97,13 @@ internal static class DurableFile
 
     /// <summary>Creates a folder and its parents if they do not exist.</summary>
     public static void CreateFolder(string path) => Disk.RunGuarded(path, () => Disk.CreateFolder(Path.GetFullPath(path)));
+
+    /// <summary>Gets whether a path is a file, or a folder with more than the lock and the unfinished files of a killed run.</summary>
+    public static bool IsTaken(string path)
+    {
+        var names = Directory.Exists(path) ? Directory.EnumerateFileSystemEntries(path).Select(entry => Path.GetFileName(entry)) : [];
+        return File.Exists(path) || names.Any(name => name != LockName && !name.EndsWith(TemporaryExtension, StringComparison.Ordinal));
+    }
 
     /// <summary>Renames a folder of flushed files.</summary>
     /// <param name="temporary">The complete folder.</param>

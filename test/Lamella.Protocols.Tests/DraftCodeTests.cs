@@ -55,16 +55,6 @@ public sealed class DraftCodeTests
     }
 
     [Fact]
-    public void A_finished_pilot_of_the_last_release_keeps_its_codes()
-    {
-        var ids = new DraftColumn("patient", [.. Enumerable.Range(0, 80).Select(row => $"p{row}")]);
-
-        var draft = DraftWriter.Write([new DraftTable("patients.csv", [ids, History, Response])], new() { KeepsDoubtfulValues = true });
-
-        Assert.Contains("porphyria", Find(Read(draft), "history").Codes);
-    }
-
-    [Fact]
     public void What_most_patients_lack_is_not_filled_in()
     {
         var p16 = Column("p16", "", "", "negative", "not done", "positive", "", "negative", "");

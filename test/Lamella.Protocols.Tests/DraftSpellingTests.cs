@@ -89,15 +89,6 @@ public sealed class DraftSpellingTests
         Assert.Empty(ReadMap(draft).Codes);
     }
 
-    [Fact]
-    public void A_pilot_of_an_earlier_release_keeps_its_codes_and_predictors()
-    {
-        var draft = Draft(Response with { KeepsAllColumns = true }, Column("Comment", "neg,negative,pos"));
-
-        Assert.Equal(["neg", "negative", "pos"], CodesOf(draft, "Comment"));
-        Assert.Contains("Comment", Read(draft).Inputs.Clinical);
-    }
-
     [Theory]
     [InlineData("Comment", "ok,thin,small")]
     [InlineData("Befundkommentar", "gut,klein,alt")]

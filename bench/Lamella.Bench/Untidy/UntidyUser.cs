@@ -84,13 +84,13 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     private async Task<TypedCommand> CheckAsync(SavedCohort cohort, string output, string[] words)
     {
         var line = string.Join(' ', words.Select(ShellWord.Quote));
-        using var pilot = new PilotFolder(output);
+        var pilot = PilotProject.Open(output);
         using var printed = new StringWriter();
         var slides = new SlidesJob { Slides = cohort.Folder, Store = pilot.Store, Encoders = pilot.PathOf("encoders") };
         var request = new PilotRequest(ReadRequest(cohort), slides, AddDevice: job => job, Licence: null, IsUnconfined: true);
         try
         {
-            await new PilotRun(request, pilot, new PilotTerminal(input: null, printed, cancellation), cancellation).CheckAsync();
+            await new PilotRun(request, pilot, new PilotTerminal(input: null, printed, cancellation)).CheckAsync(cancellation);
             return new TypedCommand(line, Exit: 0, $"{printed}");
         }
         catch (LamellaException fault)

@@ -82,5 +82,5 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
     }
 
     private EncoderAddition Add(string folder, string licence, EncoderChoices choices, CancellationToken cancellation) =>
-        EncoderAddVerb.Add(registry, new(folder, licence, Name, choices, IsUnconfined), cancellation);
+        EncoderSetup.Add(registry, new(folder, licence, Name, choices, IsUnconfined), cancellation);
 }

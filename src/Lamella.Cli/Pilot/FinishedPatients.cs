@@ -10,8 +10,8 @@ internal sealed record FinishedPatients(string Results, string? Data, string? Si
     public static FinishedPatients Find(string folder, string? data, string? site)
     {
         if (ValidationFolder.Find(folder) is { } validation)
-            return new FinishedPatients(validation.Results, data ?? validation.Data, site ?? validation.Name.Value);
-        if (PilotFolder.Find(folder) is not { IsFinished: true } pilot)
+            return new FinishedPatients(validation.Results, data ?? validation.FindData(), site ?? validation.Name.Value);
+        if (PilotProject.FindStudy(folder) is not { IsFinished: true } pilot)
             return new FinishedPatients(folder, data, site);
 
         var sites = ResultsProtocol.Read(pilot.Results).Sites;

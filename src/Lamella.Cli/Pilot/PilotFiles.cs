@@ -3,7 +3,7 @@ namespace Lamella.Cli;
 /// <summary>Writes the pages of a pilot as files, where nobody waits for a browser. Those that exist are kept.</summary>
 internal static class PilotFiles
 {
-    public static async Task WriteAsync(PilotStudy pilot, TextWriter output, CancellationToken cancellation)
+    public static async Task WriteAsync(PilotStudy pilot, TextWriter output, bool isUnconfined, CancellationToken cancellation)
     {
         var site = pilot.Hospitals[0];
         if (pilot.Store is { } place)
@@ -16,7 +16,7 @@ internal static class PilotFiles
 
         if (pilot.HasHeatmaps)
         {
-            await pilot.Explained.WriteAsync(site, pilot.Folder.Heatmaps, pilot.IsUnconfined, cancellation);
+            await pilot.Explained.WriteAsync(site, pilot.Folder.Heatmaps, isUnconfined, cancellation);
             output.WriteLine($"Heatmaps: {Path.Combine(pilot.Folder.Heatmaps, CasesJob.Page)}");
         }
         else
@@ -25,17 +25,18 @@ internal static class PilotFiles
         }
 
         if (pilot.HasReview)
-            await WriteReviewAsync(pilot, site, output, cancellation);
+            await WriteReviewAsync(pilot, site, output, isUnconfined, cancellation);
 
         var table = pilot.Primary.Inputs.Clinical.IsEmpty ? "" : " --table TABLE";
         var model = ShellWord.Quote(pilot.Folder.FullName);
         output.WriteLine($"For new patients: ./lamella predict {model} --slides SLIDES{table} --out predictions");
-        output.WriteLine($"To test it on another cohort: {ValidateVerb.Suggest(pilot.Folder)}");
+        output.WriteLine($"To test it on another cohort: {pilot.Folder.ValidateCommand}");
         output.WriteLine("To invite other hospitals: docs/guides/researcher/questions.md#from-a-pilot");
         output.WriteLine("To work in the browser, repeat the command with --open.");
     }
 
-    private static async Task WriteReviewAsync(PilotStudy pilot, SiteId site, TextWriter output, CancellationToken cancellation)
+    private static async Task WriteReviewAsync(PilotStudy pilot, SiteId site, TextWriter output, bool isUnconfined,
+        CancellationToken cancellation)
     {
         var review = new TileReviewFolder(pilot.ReviewOf(site));
         try
@@ -43,7 +44,7 @@ internal static class PilotFiles
             if (!File.Exists(review.Page))
             {
                 var job = await pilot.BeginReviewAsync(site, cancellation);
-                await ConfinedWorker.RunAsync(job, result => result.Tiles, "patients", pilot.IsUnconfined, cancellation);
+                await ConfinedWorker.RunAsync(job, result => result.Tiles, "patients", isUnconfined, cancellation);
             }
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.CohortEmpty or ErrorCodes.FileMissing)

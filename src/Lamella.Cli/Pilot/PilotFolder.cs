@@ -1,40 +1,18 @@
 namespace Lamella.Cli;
 
-/// <summary>The folder of a pilot, which one process uses at a time. Only its owner can open it.</summary>
-internal sealed class PilotFolder : IDisposable
+/// <summary>The folder of one study of a project.</summary>
+/// <param name="number">The study's number in the project's record.</param>
+internal sealed class PilotFolder(PilotProject project, string fullName, int number)
 {
-    private const string ResultsName = ResultsPassport.ResultsFolderName, StudyName = "study";
+    private const string StudyName = "study";
 
-    private readonly FileStream? reservation;
+    public PilotProject Project => project;
 
-    /// <exception cref="LamellaException">The folder has other files or is in use, or the disk is full.</exception>
-    public PilotFolder(string path)
-        : this(path, reserves: true)
-    {
-    }
+    public string FullName => fullName;
 
-    private PilotFolder(string path, bool reserves)
-    {
-        FullName = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        if (!reserves)
-            return;
-        if (!File.Exists(RecordFile))
-            Create();
+    public int Number => number;
 
-        try
-        {
-            reservation = new FileStream(PathOf(".lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
-        }
-        catch (IOException fault) when (FileLocks.IsHeld(fault))
-        {
-            throw new LamellaException(ErrorCodes.AlreadyRunning, $"A pilot is already running in '{FullName}'.",
-                "Stop it with Ctrl-C, or choose another folder with --out.", fault);
-        }
-    }
-
-    public string FullName { get; }
-
-    public string Protocol => PathOf($"{StudyName}.yaml");
+    public string Protocol => PathOf(PilotMap.ProtocolName);
 
     public string Maps => PathOf(StudyName);
 
@@ -44,11 +22,18 @@ internal sealed class PilotFolder : IDisposable
     /// <summary>Gets the store that its study reads, which another study of the project may own.</summary>
     public string Store => Read().IsFirstLook ? FirstLookStore : FullStore;
 
-    public string FullStore => Path.GetFullPath(Read().Store ?? PilotMap.StoreName, FullName);
+    public string FullStore
+    {
+        get
+        {
+            var owner = Read().StoreOwner is { } shared ? project.List().Find(study => study.Number == shared) : null;
+            return (owner ?? this).PathOf(PilotMap.StoreName);
+        }
+    }
 
-    public string FirstLookStore => $"{FullStore}-{TileBudget.Quick.Name}";
+    public string FirstLookStore => FirstLookOf(FullStore);
 
-    public string Results => PathOf(ResultsName);
+    public string Results => PathOf(ResultsPassport.ResultsFolderName);
 
     public string Heatmaps => PathOf("heatmaps");
 
@@ -57,75 +42,82 @@ internal sealed class PilotFolder : IDisposable
     public string Predictions => PathOf("predictions");
 
     /// <summary>Gets the folder with a validation for each external cohort.</summary>
-    public string Cohorts => PathOf("cohorts");
+    public string Cohorts => PathOf(ValidationFolder.CohortsName);
 
-    public bool IsFinished => File.Exists(Path.Combine(Results, ResultsFile.ResultsName));
+    public bool IsFinished => HasResults(Results);
 
-    /// <summary>Gets the folder for what the pages compute, which can be computed again.</summary>
-    public string Pages => PathOf("pages");
+    /// <summary>Gets the command that tests its model.</summary>
+    public string ValidateCommand => $"{CommandName.Current} validate {ShellWord.Quote(fullName)} --slides SLIDES --table TABLE";
 
-    private string RecordFile => PathOf(SlideStoreFolder.PilotName);
+    /// <summary>Gets the command that runs it again.</summary>
+    public string Command
+    {
+        get
+        {
+            var entry = Read();
+            var source = entry.Slides is { } slides ? slides.Folder : entry.Request?.Bags[0];
+            string[] words = [source ?? "SLIDES", entry.Request?.Tables[0] ?? "TABLE", "--out", fullName];
+            return $"{CommandName.Current} pilot {string.Join(' ', words.Select(ShellWord.Quote))}";
+        }
+    }
 
-    /// <summary>Opens a pilot's folder without reserving it; null if the path is no such folder.</summary>
-    public static PilotFolder? Find(string path) =>
-        File.Exists(Path.Combine(path, SlideStoreFolder.PilotName)) ? new PilotFolder(path, reserves: false) : null;
+    public static string FirstLookOf(string store) => $"{store}-{TileBudget.Quick.Name}";
 
-    /// <summary>Gets the folder at which the paths of a finished study's maps start.</summary>
+    public string PathOf(string name) => Path.Combine(fullName, name);
+
+    public StudyEntry Read() => project.Read().Studies.GetValueOrDefault(number) ?? new StudyEntry();
+
+    public void Update(Func<StudyEntry, StudyEntry> change) => project.Update(record =>
+        record with { Studies = record.Studies.SetItem(number, change(record.Studies.GetValueOrDefault(number) ?? new StudyEntry())) });
+
+    /// <summary>Lists its finished results: the present ones, then those that were replaced.</summary>
+    public List<string> ListRun() => [.. new EarlierResults(this).List().Prepend(Results).Where(HasResults)];
+
+    /// <summary>Lists the validations of its models, finished or not.</summary>
+    public List<ValidationFolder> ListCohorts()
+    {
+        var inner = Directory.Exists(Cohorts) ? Directory.GetDirectories(Cohorts) : [];
+        var folders = inner.Order(StringComparer.Ordinal).Concat(Read().OuterCohorts).Select(ValidationFolder.Find);
+        return [.. folders.OfType<ValidationFolder>().Where(cohort => cohort.Request.Model == fullName).DistinctBy(cohort => cohort.Name)];
+    }
+
+    /// <summary>Gets the folder that a cohort has, or would get.</summary>
+    public string PlaceOfCohort(SiteId name) => ListCohorts().Find(own => own.Name == name)?.FullName ?? Path.Combine(Cohorts, name.Value);
+
+    /// <summary>Gets where the files of its request are.</summary>
     /// <exception cref="LamellaException">Its table has been moved.</exception>
+    public DataPlaces FindPlaces()
+    {
+        var entry = Read();
+        if (entry.Request is not { } request || !request.Tables.All(File.Exists))
+        {
+            throw new LamellaException(ErrorCodes.FileMissing, $"The table of the pilot in '{fullName}' is no longer where it was.",
+                "Repeat the pilot's command with the table's new path.");
+        }
+
+        return DataPlaces.Of(entry.Slides is null ? request : request with { Bags = [Store] });
+    }
+
+    /// <summary>Lets the maps of its results and its reviews follow the files, and gets the folder at which their paths start.</summary>
+    /// <inheritdoc cref="FindPlaces"/>
     public string FindData()
     {
-        var answers = Read().Answers;
-        if (answers is not null && answers.Tables.All(File.Exists))
-            return StudyDrafter.DataFolder(answers);
+        var places = FindPlaces();
+        var byModel = Path.Combine(Results, StudyFiles.ByModelName);
+        var ofModels = Directory.Exists(byModel) ? Directory.GetDirectories(byModel) : [];
+        foreach (var results in ofModels.Append(Results))
+            places.PointMapsIn(Path.Combine(results, StudyName));
 
-        throw new LamellaException(ErrorCodes.FileMissing, $"The table of the pilot in '{FullName}' is no longer where it was.",
-            "Repeat the pilot's command with the table's new path.");
+        foreach (var review in EarlierResults.ListReviews(Tissue))
+        {
+            var source = StudyTiles.Read(review);
+            var moved = source with { Results = Results, Data = places.Folder };
+            if (moved != source)
+                moved.Save(review);
+        }
+
+        return places.Folder;
     }
 
-    /// <summary>Lists the results that later ones have replaced, the oldest first.</summary>
-    public IEnumerable<string> ListReplaced() =>
-        Enumerable.Range(1, int.MaxValue).Select(number => Path.Combine(EarlierOf(number), ResultsName)).TakeWhile(Directory.Exists);
-
-    public string PathOf(string name) => Path.Combine(FullName, name);
-
-    public PilotRecord Read() =>
-        JsonFile.Read<PilotRecord>(RecordFile, JsonSerializerOptions.Web, "Replace its content by {}. The pilot then asks again.")!;
-
-    public void Save(PilotRecord record) => JsonFile.Replace(RecordFile, record, JsonSerializerOptions.Web);
-
-    /// <summary>Moves the results, and all that rests on them, to a new folder.</summary>
-    /// <returns>That folder.</returns>
-    public string SetAside()
-    {
-        var place = EarlierOf(ListReplaced().Count() + 1);
-        DurableFile.CreateFolder(place);
-        DurableFile.Delete(Pages);
-
-        // The results go last, so that an interrupted move is repeated.
-        foreach (var part in new[] { Heatmaps, Tissue, Predictions, Results }.Where(Directory.Exists))
-            DurableFile.PlaceFolder(part, Path.Combine(place, Path.GetFileName(part)));
-        return place;
-    }
-
-    /// <summary>Deletes the pages that show other slides than those that are now known.</summary>
-    public void ForgetPictures()
-    {
-        DurableFile.Delete(Heatmaps);
-        DurableFile.Delete(Pages);
-    }
-
-    public void Dispose() => reservation?.Dispose();
-
-    private string EarlierOf(int number) => PathOf($"earlier/{number}");
-
-    private void Create()
-    {
-        if (File.Exists(FullName) || (Directory.Exists(FullName) && Directory.EnumerateFileSystemEntries(FullName).Any()))
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{FullName}' contains other files.", "Choose a new folder with --out.");
-
-        DurableFile.CreateFolder(FullName);
-        Disk.MakePrivate(FullName, "output folder", "It will contain patients' data. Name a new folder, which then belongs to you: "
-            + $"--out {ShellWord.Quote(PathOf("pilot"))}");
-        Save(new PilotRecord());
-    }
+    private static bool HasResults(string results) => File.Exists(Path.Combine(results, ResultsFile.ResultsName));
 }

@@ -29,10 +29,6 @@ internal sealed class PilotPatients
 
     public IEnumerable<string> Ids => patients.Select(own => own.Patient.Id);
 
-    /// <summary>Gets the hospitals that have patients, the largest first.</summary>
-    public List<SiteId> Hospitals =>
-        [.. patients.CountBy(own => own.Site).OrderByDescending(count => count.Value).Select(count => count.Key)];
-
     /// <param name="what">What these patients have.</param>
     /// <exception cref="LamellaException">They are too few.</exception>
     public static void RequirePatients(int count, string what)

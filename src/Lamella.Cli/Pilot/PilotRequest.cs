@@ -16,9 +16,6 @@ internal sealed record PilotRequest(
     /// <summary>Gets whether an encoder in float32 would run on a GPU.</summary>
     public bool HasGpu { get; init; }
 
-    /// <inheritdoc cref="PilotRecord.SlidesOfFeatures"/>
+    /// <inheritdoc cref="StudyEntry.SlidesOfFeatures"/>
     public string? SlidesOfFeatures { get; init; }
-
-    /// <inheritdoc cref="SimulationOptions.CountTried"/>
-    public Func<int> CountTried { get; init; } = () => 1;
 }

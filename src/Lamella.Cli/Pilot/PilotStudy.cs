@@ -1,41 +1,34 @@
 namespace Lamella.Cli;
 
-/// <summary>A pilot whose models are trained. It creates the jobs that explain them.</summary>
+/// <summary>A study whose models are trained, as its folder has it now. It creates the jobs that explain them.</summary>
 internal sealed class PilotStudy
 {
-    private readonly string data;
-    private readonly Study study;
-
-    /// <param name="data">The folder at which the paths of its maps start.</param>
-    public PilotStudy(PilotFolder folder, string data, IReadOnlyList<SiteId> hospitals)
+    /// <exception cref="LamellaException">Its results are missing or damaged.</exception>
+    public PilotStudy(PilotFolder folder)
     {
-        this.data = data;
         Folder = folder;
-        Hospitals = hospitals;
-        study = Study.LoadResults(folder.Results, data);
-        Store = SlideStoreFolder.FindStoreOf(Path.GetFullPath(study.Sites[hospitals[0]].Map.Bags, data));
+        Protocol = ResultsProtocol.Read(folder.Results);
         Primary = StudyFiles.ModelOf(folder.Results, Protocol) is { } name ? Protocol.ForModel(name) : Protocol;
+
+        var entry = folder.Read();
+        var source = entry.Slides is null ? entry.Request?.Bags.FirstOrDefault() : folder.Store;
+        Store = source is not null && SlideStoreFolder.IsStore(source) ? source : null;
     }
 
     public PilotFolder Folder { get; }
 
-    /// <inheritdoc cref="PilotPatients.Hospitals"/>
-    public IReadOnlyList<SiteId> Hospitals { get; }
+    /// <summary>Gets the hospitals that have patients, the largest first.</summary>
+    public IReadOnlyList<SiteId> Hospitals => field ??= ListHospitals();
 
     /// <summary>Gets the store of its slides; null for the features of another program.</summary>
     public string? Store { get; }
 
-    /// <summary>Gets the job that has filled its store; null if it was given features.</summary>
-    public required SlidesJob? Extraction { get; init; }
-
-    public required bool IsUnconfined { get; init; }
-
-    public StudyProtocol Protocol => study.Protocol;
+    public StudyProtocol Protocol { get; }
 
     /// <summary>Gets the protocol of the model that answers the study.</summary>
     public StudyProtocol Primary { get; }
 
-    public ExplainedResults Explained => new(study, Folder.Results);
+    public ExplainedResults Explained => new(Protocol, Folder.Results, Folder.FindData);
 
     public bool HasHeatmaps => (Store is not null || Placement.Read(Folder.FullName) is not null) && TissueQuestion.ReadsTiles(Primary);
 
@@ -46,26 +39,24 @@ internal sealed class PilotStudy
 
     public ReportFindings ReadFindings() => ReportFindings.Read(Folder.Results, Protocol);
 
-    /// <summary>Lists the validations of this model on external cohorts.</summary>
+    /// <summary>Lists the validations that its report has.</summary>
     public List<ValidationFolder> ListCohorts()
     {
-        var names = CohortPredictions.List(Folder.Results).Select(name => Path.Combine(Folder.Cohorts, name.Value));
-        return [.. names.Select(ValidationFolder.Find).OfType<ValidationFolder>()];
+        var reported = CohortPredictions.List(Folder.Results);
+        return Folder.ListCohorts().FindAll(cohort => reported.Contains(cohort.Name) && cohort.IsFinished);
     }
 
-    /// <summary>Lists the validations with a table of their own that the report lacks, such as those of a replaced model.</summary>
-    public List<ValidationFolder> ListMissingCohorts()
-    {
-        var folders = Directory.Exists(Folder.Cohorts) ? Directory.GetDirectories(Folder.Cohorts) : [];
-        var all = folders.Order(StringComparer.Ordinal).Select(ValidationFolder.Find).OfType<ValidationFolder>();
-        var reported = CohortPredictions.List(Folder.Results);
-        return [.. all.Where(cohort => cohort.Request.Rows is null && !reported.Contains(cohort.Name))];
-    }
+    /// <returns>Null if its report has no such cohort.</returns>
+    public ValidationFolder? FindCohort(string? name) => ListCohorts().Find(cohort => cohort.Name.Value == name);
+
+    /// <summary>Gets whether its table and slides still have what the models were trained on.</summary>
+    /// <exception cref="LamellaException">They are missing or invalid.</exception>
+    public bool HasItsData() => StudyContent.IsIn(Folder.Results, Study.LoadResults(Folder.Results, Folder.FindData()));
 
     /// <summary>Begins a hospital's tissue review, and creates the job that draws its tiles.</summary>
     public async Task<TilesJob> BeginReviewAsync(SiteId site, CancellationToken cancellation)
     {
-        var source = new StudyTiles(Folder.Results, data, site.Value, SiteFolder: null);
+        var source = new StudyTiles(Folder.Results, Folder.FindData(), site.Value, SiteFolder: null);
         var job = await source.CreateJobAsync(ReviewOf(site), cancellation);
         source.Save(job.Output);
         return job with { Slides = SlideFolders.Find(job), Patients = TilesJob.DefaultPatients, TilesPerPatient = TilesJob.DefaultTiles };
@@ -75,11 +66,31 @@ internal sealed class PilotStudy
     public int? CountUnnamed(SiteId site) =>
         new TileReviewFolder(ReviewOf(site)).ReadAnswers().Min(own => (int?)(own.Answers.Length - own.Named));
 
-    /// <summary>Puts the answers of the finished reviews into the report.</summary>
-    /// <exception cref="LamellaException">The data have changed since the training.</exception>
-    public void ReportTissue()
+    /// <summary>Puts the finished reviews and the tested cohorts into the report. The caller has reserved the project.</summary>
+    /// <returns>What the report still lacks, and why; null if nothing.</returns>
+    public string? UpdateReport()
     {
-        foreach (var site in Hospitals.Where(site => CountUnnamed(site) == 0))
-            SimulatedTissue.AddToReport(ReviewOf(site));
+        try
+        {
+            foreach (var site in Hospitals.Where(site => CountUnnamed(site) == 0))
+            {
+                Folder.FindData();
+                SimulatedTissue.AddToReport(ReviewOf(site));
+            }
+
+            FinishedSimulation.ReportAdditions(Folder.Results, Folder.FindData);
+            return null;
+        }
+        catch (LamellaException fault)
+        {
+            var cause = fault.Code == ErrorCodes.OutputNotEmpty ? "Its table or slides are not as they were in its training." : fault.Fault;
+            return $"The study's report lacks the newest cohort or tissue review, which is saved. {cause}";
+        }
+    }
+
+    private List<SiteId> ListHospitals()
+    {
+        var sizes = SimulatedRosters.ListPatients(Folder.Results).CountBy(patient => patient.Site);
+        return [.. sizes.OrderByDescending(size => size.Value).ThenBy(size => size.Key).Select(size => size.Key)];
     }
 }

@@ -78,34 +78,33 @@ internal sealed class PilotVerb
     {
         var terminal = PilotTerminal.Open(parsed.InvocationConfiguration.Output, person, parsed.GetValue(yes), cancellation);
         var request = Read(parsed);
+        var serves = parsed.GetValue(open) ?? (terminal.IsLive || parsed.GetValue(port) is not null);
 
-        using var named = new PilotFolder(parsed.GetRequiredValue(output));
-        var project = PilotProject.Of(named);
-        using var further = project.First == named ? await new StudyChooser(project, request, terminal).OpenAsync(cancellation) : null;
-        var folder = further ?? named;
-        request = request with { CountTried = () => project.CountTried(folder) };
-        var pilot = await new PilotRun(request, folder, terminal, cancellation).RunAsync();
-        if (pilot.ReadFindings().Tissue is null)
-            pilot.ReportTissue();
-        project.UpdateReports(terminal);
+        var named = PilotProject.Open(parsed.GetRequiredValue(output));
+        var folder = named;
+        using (await named.Project.ReserveAsync(terminal.Output, cancellation))
+        {
+            if (named.Number == 0)
+                folder = await new StudyChooser(named.Project, request, terminal).ChooseAsync(cancellation);
+            var pilot = await new PilotRun(request, folder, terminal).RunAsync(cancellation);
+            WriteResults(pilot, terminal.Output);
+            if (!serves)
+                await PilotFiles.WriteAsync(pilot, terminal.Output, request.IsUnconfined, cancellation);
+        }
 
-        WriteResults(pilot, project, terminal.Output);
-        if (parsed.GetValue(open) ?? (terminal.IsLive || parsed.GetValue(port) is not null))
-            await PilotServer.ServeAsync(pilot, terminal, parsed.GetValue(port), cancellation);
-        else
-            await PilotFiles.WriteAsync(pilot, terminal.Output, cancellation);
+        // Other commands can work in the project while its pages are open.
+        if (serves)
+            await PilotServer.ServeAsync(new ServedProject(folder, request, cancellation), terminal, parsed.GetValue(port));
     }
 
-    private static void WriteResults(PilotStudy pilot, PilotProject project, TextWriter writer)
+    private static void WriteResults(PilotStudy pilot, TextWriter writer)
     {
         var results = pilot.Folder.Results;
         writer.WriteLine();
         ResultText.Write(writer, pilot.Protocol, pilot.ReadFindings());
         if (pilot.Folder.Read().IsFirstLook)
             writer.WriteLine($"This is a first look, which may miss small lesions. {PilotExtraction.GoingOn}");
-        foreach (var cohort in pilot.ListMissingCohorts())
-            writer.WriteLine($"The report lacks the cohort '{cohort.Name}'. To test this model on it: {cohort.Command}");
-        if (new StudyTable(project) is { Rows.Count: > 1 } studies)
+        if (new StudyTable(pilot.Folder.Project) is { Rows.Count: > 1 } studies)
         {
             writer.WriteLine();
             studies.Write(writer);
@@ -141,8 +140,10 @@ internal sealed class PilotVerb
         if (parsed.GetValue(port) is < 1 or > IPEndPoint.MaxPort)
             throw new LamellaException(ErrorCodes.UsageWrong, "The port is out of range.", "Choose one like this: --port 8080");
 
-        var draft = columns.Read(parsed) with
+        var draft = columns.Read(parsed);
+        draft = draft with
         {
+            Join = [.. draft.Join.Select(name => File.Exists(name) ? Path.GetFullPath(name) : name)],
             Tables = [Path.GetFullPath(parsed.GetRequiredValue(table))],
             Predictors = parsed.GetResult(predictors) is null ? null : parsed.GetValue(predictors),
             Encoder = parsed.GetValue(encoder) ?? "",

@@ -39,14 +39,40 @@ internal sealed record NewPatientFiles(string? Slides, string? Table)
         HeaderRow = HeaderRow,
     };
 
-    /// <summary>Adds the choices of an earlier run on the same table, unless this one makes others.</summary>
-    public NewPatientFiles Recall(NewPatientFiles earlier) => this with
+    /// <summary>Adds the choices of an earlier run on the same cohort. A criterion replaces only that of its own column.</summary>
+    public NewPatientFiles Recall(NewPatientFiles earlier)
     {
-        PatientColumn = PatientColumn ?? earlier.PatientColumn,
-        Join = Join.Count > 0 ? Join : earlier.Join,
-        Include = Include.Count > 0 ? Include : earlier.Include,
-        SiteColumn = SiteColumn ?? earlier.SiteColumn,
-        Sheet = Sheet ?? earlier.Sheet,
-        HeaderRow = HeaderRow ?? earlier.HeaderRow,
+        static string ColumnOf(string criterion) => criterion[..Math.Max(0, criterion.LastIndexOf('='))];
+
+        var isAlike = Path.GetExtension(Table) == Path.GetExtension(earlier.Table);
+        var kept = earlier.Include.ExceptBy(Include.Select(ColumnOf), ColumnOf, StringComparer.OrdinalIgnoreCase);
+        return this with
+        {
+            PatientColumn = PatientColumn ?? earlier.PatientColumn,
+            SlideColumn = SlideColumn ?? earlier.SlideColumn,
+            MicronsPerPixel = MicronsPerPixel ?? earlier.MicronsPerPixel,
+            Join = Join.Count > 0 ? Join : earlier.Join,
+            Include = Include.Contains(PilotInterview.None) ? Include : [.. kept, .. Include],
+            SiteColumn = SiteColumn ?? earlier.SiteColumn,
+            Sheet = Sheet ?? (isAlike ? earlier.Sheet : null),
+            HeaderRow = HeaderRow ?? (isAlike ? earlier.HeaderRow : null),
+            Owners = Owners ?? earlier.Owners,
+        };
+    }
+
+    /// <summary>Drops the word by which an option has cleared its earlier choice.</summary>
+    public NewPatientFiles WithoutNone() => this with
+    {
+        Join = [.. Join.Except([PilotInterview.None])],
+        Include = [.. Include.Except([PilotInterview.None])],
+        SiteColumn = SiteColumn == PilotInterview.None ? null : SiteColumn,
+    };
+
+    public NewPatientFiles WithPaths(Func<string, string> change) => this with
+    {
+        Slides = Slides is null ? null : change(Slides),
+        Table = Table is null ? null : change(Table),
+        Contract = Contract is null ? null : change(Contract),
+        Join = [.. Join.Select(change)],
     };
 }

@@ -23,6 +23,12 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     /// <summary>Gets what adapts the study's map to the new table's columns and codes; null if they must be the study's.</summary>
     public Func<SiteMap, Task<SiteMap>>? Match { get; init; }
 
+    /// <summary>Gets the name of the store that has these slides already; null for one that is named after their path.</summary>
+    public string? Store { get; init; }
+
+    /// <summary>Gets further stores, from which the features of the same tiles are copied.</summary>
+    public IReadOnlyList<string> OtherStores { get; init; } = [];
+
     /// <exception cref="LamellaException">Something that the model reads is missing or invalid.</exception>
     public async Task<SiteMap> MapAsync(NewPatientFiles files, CancellationToken cancellation)
     {
@@ -146,14 +152,15 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         }
 
         // A store keeps its slides and its contract, so other slides, and a model with another contract, need another one.
-        var place = Path.Combine(extracted, HashName(Path.GetFullPath(files.Slides!)));
+        var place = Path.Combine(extracted, Store ?? HashName(Path.GetFullPath(files.Slides!)));
         var wanted = ExtractionContract.Read(contract);
         var isTaken = SlideStore.HasOtherContract(place, wanted);
+        List<string> reused = isTaken ? [place, .. OtherStores] : [.. OtherStores];
         return new SlidesJob
         {
             Slides = slides,
             Store = isTaken ? $"{place}-{Readable.Hash(wanted.ToFeatureContract(dimension: 1).Hash())}" : place,
-            ReusedStores = isTaken ? [place] : null,
+            ReusedStores = reused.Count > 0 ? reused : null,
             Contract = Path.GetFullPath(contract),
             Encoders = new EncoderRegistry().Folder,
             SlideColumn = files.SlideColumn,

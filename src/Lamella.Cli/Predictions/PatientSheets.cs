@@ -15,8 +15,7 @@ internal sealed class PatientSheets
     public DraftTable Table { get; }
 
     /// <summary>Gets the columns of all sheets.</summary>
-    public List<DraftColumn> Columns =>
-        [.. Table.Columns.Concat(Table.Joined.SelectMany(joined => joined.Table.Columns)).DistinctBy(column => column.Name)];
+    public List<DraftColumn> Columns => [.. Table.AllColumns.DistinctBy(column => column.Name)];
 
     /// <summary>Gets whether a folder has features that were extracted already. A model's weights may lie among slides too.</summary>
     public static bool HasFeatures(string folder)
@@ -33,6 +32,8 @@ internal sealed class PatientSheets
             .Where(ending => SlideEndings.All.Contains(ending) && ending is not (".png" or ".jpg" or ".jpeg"));
         return !slides.Skip(MaxSlidesPerBag * bags).Any();
     }
+
+    public bool Has(string name) => Table.AllColumns.Any(column => column.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Finds the column with the patient's id.</summary>
     /// <param name="named">Its name; empty to guess it.</param>
@@ -57,7 +58,7 @@ internal sealed class PatientSheets
     /// <exception cref="LamellaException">The criterion is invalid, or no row meets it.</exception>
     public KeyValuePair<string, ImmutableArray<string>> ToFilter(string written)
     {
-        var (name, _) = DraftCriteria.Split(written);
+        var (name, _) = DraftCriteria.Split(written, Columns);
         var tables = Table.Joined.Select(joined => joined.Table).Prepend(Table);
         var table = tables.FirstOrDefault(own => CommonColumns.Find(own, name) is not null) ?? Table;
         var criteria = new DraftCriteria([written], [table], new CommonColumns([table]));

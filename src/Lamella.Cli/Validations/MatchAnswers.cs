@@ -12,7 +12,11 @@ internal sealed class MatchAnswers(PilotTerminal terminal, IEnumerable<string> g
     public IEnumerable<string> All => all;
 
     /// <summary>Gets whether a match says what a number in a cell means.</summary>
-    public static bool IsAboutNumber(string match) => match.Split('=')[0].Split(':') is [_, .., var cell] && CellAnswers.IsNumber(cell);
+    public static bool IsAboutNumber(string match) =>
+        match[..Math.Max(0, match.LastIndexOf('='))].Split(':') is [_, .., var cell] && CellAnswers.IsNumber(cell);
+
+    public static bool IsAbout(string match, string variable) =>
+        match.Contains('=') && new[] { '=', ':' }.Any(mark => match.StartsWith(variable + mark, StringComparison.OrdinalIgnoreCase));
 
     /// <param name="subject">A variable, or a variable and a cell with a colon between them.</param>
     /// <returns>Null if nobody has answered.</returns>
@@ -44,10 +48,7 @@ internal sealed class MatchAnswers(PilotTerminal terminal, IEnumerable<string> g
     /// <exception cref="LamellaException">An answer is about no variable of the model.</exception>
     public void RequireKnown(List<Variable> variables)
     {
-        bool IsAbout(string match, Variable variable) => match.Contains('=')
-            && new[] { '=', ':' }.Any(mark => match.StartsWith(variable.Name + mark, StringComparison.OrdinalIgnoreCase));
-
-        if (all.Find(match => !variables.Exists(variable => IsAbout(match, variable))) is not { } unknown)
+        if (all.Find(match => !variables.Exists(variable => IsAbout(match, variable.Name))) is not { } unknown)
             return;
 
         all.Remove(unknown);

@@ -3,20 +3,22 @@ namespace Lamella.Cli;
 /// <summary>The folder in which a finished model is tested on one cohort. Only its owner can open it.</summary>
 internal sealed class ValidationFolder
 {
-    private const string RecordName = "lamella-validation.json", StudyName = "validation";
+    /// <summary>Name of the folder in which a pilot's study has its validations.</summary>
+    public const string CohortsName = "cohorts";
 
-    private ValidationFolder(string path) => FullName = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+    public const string StudyName = "validation";
+
+    private readonly ValidationRecord record;
+
+    private ValidationFolder(string path)
+    {
+        FullName = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        record = new ValidationRecord(FullName);
+    }
 
     public string FullName { get; }
 
-    public ValidationRequest Request
-    {
-        get
-        {
-            var saved = JsonFile.Read<Saved>(PathOf(RecordName), JsonSerializerOptions.Web, "Delete the folder, and repeat the command.")!;
-            return saved.Request with { Model = Path.GetFullPath(saved.Request.Model, FullName) };
-        }
-    }
+    public ValidationRequest Request => record.Read()!;
 
     public SiteId Name => Request.Name;
 
@@ -38,8 +40,10 @@ internal sealed class ValidationFolder
 
     public string Heatmaps => PathOf("heatmaps");
 
-    /// <inheritdoc cref="ValidationRequest.Data"/>
-    public string Data => Request.Data ?? FullName;
+    /// <summary>Gets the folder with the stores of its slides.</summary>
+    public string Extracted => PathOf(CaseBookFolder.ExtractedName);
+
+    public bool IsFinished => File.Exists(Path.Combine(Results, ResultsFile.ResultsName)) && Directory.Exists(Passport);
 
     /// <summary>Gets the command that repeats the validation.</summary>
     public string Command => $"{CommandName.Current} validate {ShellWord.Quote(FullName)}";
@@ -48,51 +52,124 @@ internal sealed class ValidationFolder
     {
         get
         {
-            var bags = Path.GetFullPath(MapReader.ReadOrThrow(Map).Bags, Data);
-            var hasSlides = SlideStoreFolder.FindStoreOf(bags) is not null || Placement.Read(FullName) is not null;
-            return hasSlides && TissueQuestion.ReadsTiles(ResultsProtocol.Read(Results));
+            var hasSlides = FindFeatures() is { } features && SlideStoreFolder.IsStore(features);
+            return (hasSlides || Placement.Read(FullName) is not null) && TissueQuestion.ReadsTiles(ResultsProtocol.Read(Results));
         }
     }
 
-    public ExplainedResults Explained => new(Study.LoadResults(Results, Data), Results);
+    public ExplainedResults Explained => new(ResultsProtocol.Read(Results), Results, FindData);
+
+    private string AdjustmentPath => AdjustmentFile.Beside(Passport);
 
     /// <returns>Null if the path is no such folder.</returns>
-    public static ValidationFolder? Find(string path) => File.Exists(Path.Combine(path, RecordName)) ? new ValidationFolder(path) : null;
-
-    /// <summary>Opens or creates the folder, and saves the request with the answers of an earlier run.</summary>
-    /// <exception cref="LamellaException">It has other files.</exception>
-    public static ValidationFolder Open(string path, ValidationRequest request)
+    public static ValidationFolder? Find(string path)
     {
-        var earlier = Find(path);
-        if (earlier is null && (File.Exists(path) || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any())))
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{path}' contains other files.", "Choose a new folder with --out.");
+        var folder = new ValidationFolder(path);
+        return folder.record.Read() is null ? null : folder;
+    }
 
+    /// <summary>Opens or creates the folder, and saves the request.</summary>
+    /// <param name="isSameCohort">Whether the folder's earlier run was on this cohort, so that its answers and slides still count.</param>
+    /// <exception cref="LamellaException">It has other files.</exception>
+    public static ValidationFolder Open(string path, ValidationRequest request, bool isSameCohort)
+    {
+        RequireFree(path);
         DurableFile.CreateFolder(path);
         var folder = new ValidationFolder(path);
-        folder.Save(request.Recall(earlier?.Request));
+        var earlier = Find(path)?.Request;
+        if (earlier is not null && isSameCohort)
+            request = request.Recall(earlier.ForModel(request.Model));
+        if (earlier is not null && !isSameCohort)
+            DurableFile.Delete(folder.Extracted);
+        if (!isSameCohort || request.Adjusts is not true)
+            DurableFile.Delete(folder.AdjustmentPath);
+
+        folder.Save(request with { Files = request.Files?.WithoutNone(), TableSha256 = ValidationRequest.HashTable(request.Files?.Table) });
         return folder;
+    }
+
+    /// <exception cref="LamellaException">The path is neither new nor that of a validation.</exception>
+    public static void RequireFree(string path)
+    {
+        if (DurableFile.IsTaken(path) && !File.Exists(Path.Combine(path, ValidationRecord.FileName)))
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{path}' contains other files.", "Choose a new folder with --out.");
+    }
+
+    /// <summary>Finds a passport where its model was trained, if it is the copy that a validation keeps; otherwise the same one.</summary>
+    public static string FindOriginal(string passport)
+    {
+        if (Find(Path.GetFullPath("..", RealPath.Of(passport)))?.Request.Model is not { } model || !Directory.Exists(model))
+            return passport;
+
+        var candidates = (PilotProject.FindStudy(model)?.ListRun() ?? [model]).Select(ResultsPassport.Find);
+        return candidates.FirstOrDefault(own => AdjustmentFile.Identify(own) == AdjustmentFile.Identify(passport), passport);
     }
 
     public string MapOf(SiteId hospital) => PathOf(SiteMapLocator.Beside(StudyName, hospital));
 
     public string PathOf(string name) => Path.Combine(FullName, name);
 
-    /// <summary>A folder within its pilot names that by a relative path, so that it tests the right model in a copy too.</summary>
-    public void Save(ValidationRequest request)
+    public void Save(ValidationRequest request) => record.Save(request);
+
+    /// <summary>Gets where its files are.</summary>
+    /// <exception cref="LamellaException">The table of its pilot has been moved.</exception>
+    public DataPlaces FindPlaces() => Request.Files is { } files
+        ? DataPlaces.Of(files.ToRequest()) with { Features = FindFeatures() }
+        : PilotProject.FindStudy(Request.Model)!.FindPlaces();
+
+    /// <summary>Lets the maps of its results follow the files, and gets the folder at which their paths start.</summary>
+    /// <inheritdoc cref="FindPlaces"/>
+    public string FindData()
     {
-        if (FullName.StartsWith(request.Model + Path.DirectorySeparatorChar, StringComparison.Ordinal))
-            request = request with { Model = Path.GetRelativePath(FullName, request.Model) };
-        JsonFile.Replace(PathOf(RecordName), new Saved(request), JsonSerializerOptions.Web);
+        var places = FindPlaces();
+        places.PointMapsIn(Path.Combine(Results, StudyName));
+        return places.Folder;
     }
 
     public ReportFindings ReadFindings() => ReportFindings.Read(Results, ResultsProtocol.Read(Results));
 
-    public RiskAdjustment? ReadAdjustment() => AdjustmentFile.Read(AdjustmentFile.Beside(Passport), Passport);
+    public RiskAdjustment? ReadAdjustment() => IsFinished ? AdjustmentFile.Read(AdjustmentPath, Passport) : null;
+
+    /// <summary>Fits the adjustment to the tested patients, of whom none has trained the model, and puts it in force.</summary>
+    /// <exception cref="LamellaException">They are too few.</exception>
+    public void Adjust()
+    {
+        var protocol = ResultsProtocol.Read(Results);
+        RiskAdjustment.RequireTwoClasses(protocol.Task);
+        var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
+        var rows = PredictionsCsv.Read(Path.Combine(Results, PredictionsCsv.FolderName, file)).Rows;
+        try
+        {
+            var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(Passport), rows.Select(row => (row.Scores[0], row.Outcome)));
+            Save(Request with { Adjusts = true });
+            AdjustmentFile.Write(AdjustmentPath, adjustment with { Cohort = Name.Value });
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.CohortEmpty)
+        {
+            // The next run must not stop again.
+            RemoveAdjustment();
+            throw;
+        }
+    }
+
+    public void RemoveAdjustment()
+    {
+        Save(Request with { Adjusts = false });
+        DurableFile.Delete(AdjustmentPath);
+    }
+
+    /// <summary>Gets whether its report warns of the risks' level, and its patients are enough for an adjustment that it lacks.</summary>
+    public bool NeedsAdjustment()
+    {
+        var findings = ReadFindings();
+        var isOff = findings.Warnings.Any(warning => warning.Text.EndsWith(CalibrationText.AdjustmentOffer, StringComparison.Ordinal));
+        return isOff && findings.Patients >= RiskAdjustment.MinPatients && ReadAdjustment() is null;
+    }
 
     /// <summary>Warns if the tested model has been replaced where it came from; otherwise null.</summary>
     public string? WarnOfNewerModel()
     {
-        if (PilotFolder.Find(Request.Model) is not { IsFinished: true } pilot)
+        if (PilotProject.FindStudy(Request.Model) is not { IsFinished: true } pilot)
             return null;
         if (Identify(ResultsPassport.Find(pilot.Results)) == Identify(Passport))
             return null;
@@ -102,15 +179,8 @@ internal sealed class ValidationFolder
             (AdjustmentFile.Identify(passport), PassportFolder.Open(passport).ReadProtocol().Inputs.Bags?.ContractSha256);
     }
 
-    /// <summary>Says how to adjust the risks, if the report warns of their level and the patients are enough; otherwise empty.</summary>
-    public string OfferAdjustment()
-    {
-        var findings = ReadFindings();
-        var isOff = findings.Warnings.Any(warning => warning.Text.EndsWith(CalibrationText.AdjustmentOffer, StringComparison.Ordinal));
-        if (!isOff || !(findings.Patients >= RiskAdjustment.MinPatients))
-            return "";
-        return $"To adjust the risks to this cohort: {Command} --adjust";
-    }
+    /// <summary>Says how to adjust the risks, if they need that; otherwise empty.</summary>
+    public string OfferAdjustment() => NeedsAdjustment() ? $"To adjust the risks to this cohort: {Command} --adjust" : "";
 
     /// <summary>Moves results that are about another model or other data into the folder <c>earlier</c>.</summary>
     /// <returns>Their new place.</returns>
@@ -118,13 +188,17 @@ internal sealed class ValidationFolder
     {
         var place = Enumerable.Range(1, int.MaxValue).Select(number => PathOf($"earlier/{number}")).First(path => !Path.Exists(path));
         DurableFile.CreateFolder(Path.GetDirectoryName(place)!);
+        DurableFile.Delete(AdjustmentPath);
         DurableFile.Delete(Heatmaps);
         DurableFile.PlaceFolder(Results, place);
         return place;
     }
 
-    private sealed record Saved(ValidationRequest Request)
+    /// <summary>Finds its store or its folder of features; null if its model reads no slides.</summary>
+    private string? FindFeatures() => Request switch
     {
-        public int Version { get; init; } = 1;
-    }
+        { Store: { } store } => Path.Combine(Extracted, store),
+        { Files: { } files } => files.Slides,
+        { Model: var model } => PilotProject.FindStudy(model) is { IsFinished: true } study ? new PilotStudy(study).Store : null,
+    };
 }

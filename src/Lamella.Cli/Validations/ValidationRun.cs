@@ -6,7 +6,7 @@ namespace Lamella.Cli;
 /// </summary>
 internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal terminal, bool isUnconfined, CancellationToken cancellation)
 {
-    private readonly PilotFolder? pilot = PilotFolder.Find(folder.Request.Model);
+    private readonly PilotFolder? pilot = PilotProject.FindStudy(folder.Request.Model);
     private readonly string passport = ResultsPassport.Find(folder.Request.Model);
     private ValidationRequest request = folder.Request;
 
@@ -15,29 +15,11 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
 
     private string InventoryFile => folder.PathOf(Inventory.FileName);
 
-    /// <summary>Writes a pilot's report again if its cohorts have changed since.</summary>
-    /// <returns>Whether the report is up to date.</returns>
-    public static bool WriteReport(PilotFolder pilot, PilotTerminal terminal)
-    {
-        var report = Path.Combine(pilot.Results, ReportWriter.FileName);
-        if (CohortPredictions.FindLastChange(pilot.Results) < File.GetLastWriteTimeUtc(report))
-            return true;
-
-        try
-        {
-            using var finished = new FinishedSimulation(pilot.Results, pilot.FindData());
-            finished.WriteReport();
-            return true;
-        }
-        catch (LamellaException fault)
-        {
-            terminal.Say($"The pilot's report lacks this result, because its own data are not as they were. {fault.Fault}");
-            return false;
-        }
-    }
+    /// <summary>Gets the passport where its model was trained, beside which the training patients are known.</summary>
+    private string Original => field ??= ValidationFolder.FindOriginal(passport);
 
     /// <exception cref="LamellaException">An error that the user can fix. Extracted slides are kept.</exception>
-    public async Task TestAsync()
+    public async Task RunAsync()
     {
         var model = PassportFolder.Open(passport).ReadProtocol();
         var map = await MapAsync(model);                                                                  // (1)
@@ -54,34 +36,12 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         var examples = new Lazy<CohortExamples>(() => new CohortExamples(passport, request.Name, whole));
         var doubts = new ValidationDoubts(request, terminal).Check(patients, examples, whole.Map);
         await PlaceTilesAsync(map, patients.Inventory);
-        var isNew = await RunAsync(study, doubts);                                                        // (3)
+        await TestAsync(study, doubts);                                                                   // (3)
         CopyPassport();
-        AddToPilot(whole, isNew);                                                                         // (4)
+        AddToPilot(whole);                                                                                // (4)
         RecordSlides(examples.Value);
-        if (request.Adjusts && model.Task is BinaryTask)                                                  // (5)
-            Adjust();
-    }
-
-    /// <summary>Fits the adjustment to the tested patients, and saves it.</summary>
-    /// <exception cref="LamellaException">They are too few.</exception>
-    public void Adjust()
-    {
-        var protocol = ResultsProtocol.Read(folder.Results);
-        var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
-        var rows = PredictionsCsv.Read(Path.Combine(folder.Results, PredictionsCsv.FolderName, file)).Rows;
-
-        // If the patients are too few, the next run must not stop again, and no adjustment of other data may stay.
-        folder.Save(request = request with { Adjusts = false });
-        File.Delete(AdjustmentFile.Beside(folder.Passport));
-        var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(folder.Passport), rows.Select(row => (row.Scores[0], row.Outcome)));
-        AdjustmentFile.Write(AdjustmentFile.Beside(folder.Passport), adjustment);
-        folder.Save(request = request with { Adjusts = true });
-    }
-
-    private static IEnumerable<string> ListTrainedIds(string results)
-    {
-        var file = Directory.GetFiles(Path.Combine(results, PredictionsCsv.FolderName), $"{ArmNames.Federated}-*.csv").Order().First();
-        return PredictionsCsv.Read(file).Rows.Select(row => row.Id);
+        if (request.Adjusts is true && model.Task is BinaryTask)                                          // (5)
+            folder.Adjust();
     }
 
     private async Task<SiteMap> MapAsync(StudyProtocol model)
@@ -112,9 +72,14 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
                 Terminal = terminal,
                 Match = MatchAsync,
                 BeforeEncoding = inventory => slides = inventory,
+                Store = request.Store,
+                OtherStores = ListOtherStores(),
             };
             return mapper.MapAsync(request.Files!, cancellation);
         });
+        var store = slides is null ? null : Path.GetFileName(SlideStoreFolder.FindStoreOf(map.Bags));
+        var stamps = await CohortChooser.ListStampsAsync(request.Files!, isUnconfined, cancellation);
+        folder.Save(request = request with { Store = store, Stamps = stamps });
         if (slides is not null)
         {
             var stored = SlideStore.ReadRows(SlideStoreFolder.FindStoreOf(map.Bags)!);
@@ -124,12 +89,20 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         return map;
     }
 
+    /// <summary>Lists the stores of the same cohort under the project's other studies.</summary>
+    private List<string> ListOtherStores()
+    {
+        var cohorts = (pilot?.Project.List() ?? []).SelectMany(study => study.ListCohorts());
+        var others = cohorts.Where(other => other.FullName != folder.FullName && other.Name == request.Name);
+        return [.. others.Select(other => Path.Combine(other.Extracted, other.Request.Store ?? "")).Where(SlideStore.HasCatalogue)];
+    }
+
     /// <summary>Gets the pilot's own map with the filter of the external patients.</summary>
     private SiteMap SelectRows(HeldOutRows rows)
     {
         var trained = Study.LoadResults(pilot!.Results, pilot.FindData()).Sites.Values.First();
         var map = MapReader.WithFullPaths(trained.Map, trained.Folder);
-        var hospitals = pilot.Read().Answers!.Site;
+        var hospitals = pilot.Read().Request!.Site;
         var ofHospital = map.Where.Keys.Where(column => column.Equals(hospitals, StringComparison.OrdinalIgnoreCase));
         return map with { Where = map.Where.RemoveRange(ofHospital).SetItem(rows.Column, rows.Values), Split = null };
     }
@@ -157,39 +130,32 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         map = map with { Confirmed = [.. map.Confirmed.Union(request.Confirmed)] };
         var hospitals = Divide(map);
         EvaluationDrafter.Draft(passport, protocolFile: null, [.. hospitals.Keys.Select(id => id.Value)], folder.Protocol, replaces: true);
-        TrainedSlidesFile.Write(passport, folder.Files);
-        string?[] paths = [.. map.Tables.Select(table => table.File), map.Slides?.File, map.Bags.Length > 0 ? map.Bags : null];
-        folder.Save(request = request with { Data = StudyDrafter.FindCommonFolder([.. paths.OfType<string>()]) });
-        var remark = "";
+        TrainedSlidesFile.Write(Original, folder.Files);
         if (sameIds.Count > 0)
-        {
             TrainedSlidesFile.AddPatients(folder.Files, sameIds);
 
-            // Results belong to their map, so this line also outdates them if the answer changes.
-            remark = $"# Left out, because they trained the model with other slides: {Readable.Counted(sameIds.Count, "patient")}\n";
-        }
-
+        var data = folder.FindPlaces().Folder;
         hospitals.TryAdd(request.Name, map);
         foreach (var (hospital, own) in hospitals)
-            DurableFile.ReplaceText(folder.MapOf(hospital), MapWriter.WriteWhole(own, folder.Data) + remark);
+            DurableFile.ReplaceText(folder.MapOf(hospital), MapWriter.WriteWhole(own, data));
 
         var title = PassportFolder.Open(passport).Passport.Title;
-        return Study.Load(folder.Protocol, folder.Data).With(protocol => protocol with
+        return Study.Load(folder.Protocol, data).With(protocol => protocol with
         {
             Title = $"External validation: {title}",
             Question = $"How well does the model work for the patients of {ReportFormat.Quote(request.Name.Value)}?",
         });
     }
 
-    /// <summary>Lists the remaining patients whose ids the pilot has too, if a person says that these are the same people.</summary>
+    /// <summary>Lists the remaining patients whose ids have trained the model, if a person says that these are the same people.</summary>
     /// <exception cref="LamellaException">Nobody has said so.</exception>
     private async Task<List<string>> ListSamePeopleAsync(PilotPatients patients)
     {
-        if (pilot is null)
+        if (ModelOrigin.Find(Original) is not { } origin)
             return [];
 
         string KeyOf(string id) => request.Rows is null ? CodeNormaliser.KeyOfId(id) : id;
-        var trained = ListTrainedIds(pilot.Results).Select(KeyOf).ToHashSet();
+        var trained = origin.ListTrainedIds().Select(KeyOf).ToHashSet();
         var equal = patients.Ids.Where(id => trained.Contains(KeyOf(id))).ToList();
 
         // Within one table, an id is one person.
@@ -200,9 +166,9 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         {
             var question = $"{Readable.Counted(equal.Count, "patient has", "patients have")} the id of one who trained the model, such "
                 + $"as '{equal[0]}', but other slides. Are these the same people, who are then left out, or other ones?";
-            var option = $"--equal-ids {ValidateVerb.Same}, or: --equal-ids {ValidateVerb.Other}";
-            var answer = await terminal.ChooseAsync(question, option, [ValidateVerb.Same, ValidateVerb.Other]);
-            folder.Save(request = request with { AreEqualIdsSame = answer == ValidateVerb.Same });
+            var option = $"--equal-ids {ValidationRequest.Same}, or: --equal-ids {ValidationRequest.Other}";
+            var answer = await terminal.ChooseAsync(question, option, [ValidationRequest.Same, ValidationRequest.Other]);
+            folder.Save(request = request with { AreEqualIdsSame = answer == ValidationRequest.Same });
         }
 
         return request.AreEqualIdsSame is true ? equal : [];
@@ -239,29 +205,30 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
             DurableFile.Delete(folder.Heatmaps);
     }
 
-    /// <returns>Whether the results are new.</returns>
-    private async Task<bool> RunAsync(Study study, ImmutableArray<string> doubts)
+    private async Task TestAsync(Study study, ImmutableArray<string> doubts)
     {
-        var isNew = !File.Exists(Path.Combine(folder.Results, ResultsFile.ResultsName));
+        if (!StudyContent.IsIn(folder.Results, study))
+        {
+            // The pilot's results lose the cohort first, so that they never have figures which the cohort itself has replaced.
+            if (pilot is not null)
+                DurableFile.Delete(CohortPredictions.FolderOf(pilot.Results, request.Name));
+            if (OutputFolder.IsStarted(folder.Results))
+                terminal.Say($"The model or the data of '{request.Name}' have changed. Its earlier results are in {folder.SetAside()}.");
+        }
+
         var options = new SimulationOptions
         {
             Output = folder.Results,
             HasShownInventory = true,
             Doubts = doubts,
-            Command = SimulateVerb.CommandLine(["validate", folder.FullName]),
-            SetAside = () =>
-            {
-                terminal.Say($"The model or the data of '{request.Name}' have changed. Its earlier results are in {folder.SetAside()}.");
-                isNew = true;
-            },
+            Command = RerunCommand.Of(["validate", folder.FullName]),
         };
         await Lamella.Simulation.Simulation.RunAsync(study, options, cancellation);
-        return isNew;
     }
 
-    private void AddToPilot(SiteSource whole, bool isNew)
+    private void AddToPilot(SiteSource whole)
     {
-        if (pilot is null || (!isNew && CohortPredictions.List(pilot.Results).Contains(request.Name)))
+        if (pilot is null || CohortPredictions.List(pilot.Results).Contains(request.Name))
             return;
 
         var cohorts = new AddedCohorts(pilot.Results, ResultsProtocol.Read(pilot.Results));
@@ -270,7 +237,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
             return;
 
         terminal.Say($"Warning: the pilot's report leaves this cohort out, because some of its slides are in the cohort '{other}' too.");
-        var place = ShellWord.Quote(Path.Combine(pilot.Cohorts, other.Value));
+        var place = ShellWord.Quote(pilot.PlaceOfCohort(other));
         if (request.Rows is null)
             terminal.Say($"To let it replace that cohort, repeat the command with: --out {place}");
     }
@@ -288,9 +255,12 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
 
     private void CopyPassport()
     {
-        PassportFolder.Clear(folder.Passport);
-        DurableFile.CreateFolder(folder.Passport);
+        var unfinished = folder.Passport + DurableFile.TemporaryExtension;
+        DurableFile.Delete(unfinished);
+        DurableFile.CreateFolder(unfinished);
         foreach (var name in PassportFolder.FileNames.Where(name => File.Exists(Path.Combine(passport, name))))
-            File.Copy(Path.Combine(passport, name), Path.Combine(folder.Passport, name), overwrite: true);
+            File.Copy(Path.Combine(passport, name), Path.Combine(unfinished, name));
+        DurableFile.Delete(folder.Passport);
+        DurableFile.PlaceFolder(unfinished, folder.Passport);
     }
 }

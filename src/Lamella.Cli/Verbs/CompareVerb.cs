@@ -22,9 +22,9 @@ internal static class CompareVerb
 
     private static void Write(string[] folders, TextWriter output)
     {
-        if (folders is [var only] && PilotFolder.Find(only) is { IsFinished: true } pilot)
+        if (folders is [var only] && PilotProject.FindStudy(only) is { IsFinished: true } pilot)
         {
-            new StudyTable(PilotProject.Of(pilot)).Write(output);
+            new StudyTable(pilot.Project).Write(output);
             return;
         }
 

@@ -35,7 +35,8 @@ internal static class EncoderAddVerb
         command.SetAction((parsed, cancellation) => Task.Run(() =>
         {
             var known = parsed.GetValue(like) is { } model ? KnownEncoder.Find(model) : null;
-            var request = new Request(HuggingFaceCache.Enter(parsed.GetRequiredValue(file)), parsed.GetValue(licence) ?? known!.Licence,
+            var source = HuggingFaceCache.Enter(parsed.GetRequiredValue(file));
+            var request = new EncoderSetup.Request(source, parsed.GetValue(licence) ?? known!.Licence,
                 parsed.GetValue(name), new EncoderChoices(parsed.GetValue(scaling), known)
                 {
                     InputSide = parsed.GetValue(side),
@@ -43,7 +44,8 @@ internal static class EncoderAddVerb
                     Precision = parsed.GetValue(precision),
                 },
                 parsed.GetValue(unconfined));
-            Print(parsed.InvocationConfiguration.Output, Add(new EncoderRegistry(folder), request, cancellation), parsed.GetValue(json));
+            var addition = EncoderSetup.Add(new EncoderRegistry(folder), request, cancellation);
+            Print(parsed.InvocationConfiguration.Output, addition, parsed.GetValue(json));
         }, cancellation));
         return command;
     }
@@ -64,21 +66,6 @@ internal static class EncoderAddVerb
         Description = "Build only what contracts in this precision need, which saves time and disk. Default: all precisions.",
     };
 
-    public static EncoderAddition Add(EncoderRegistry registry, Request request, CancellationToken cancellation) =>
-        registry.Add(request.Source, request.Licence, request.Name ?? request.CachedName, output => ConfinedWorker.AskAsync(
-            new EncoderJob
-            {
-                Source = Path.GetFullPath(request.Source),
-                Files = [.. EncoderImport.ListSources(request.Source)],
-                Output = output,
-                Like = request.Choices.Like?.Name,
-                Scaling = request.Choices.Scaling?.ToString(),
-                InputSide = request.Choices.InputSide,
-                IsLegacy = request.Choices.IsLegacy,
-                Precision = request.Choices.Precision?.ToString(),
-            },
-            WorkerAnswers.Encoder, "tensors converted", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
-
     public static void Print(TextWriter output, EncoderAddition addition, bool asJson)
     {
         var gained = string.Join(" and ", addition.Gained.Select(Int8Variant.GetName));
@@ -92,12 +79,5 @@ internal static class EncoderAddVerb
         output.WriteLine(asJson ? addition.Encoder.ToJson() : outcome);
         if (!asJson)
             EncoderVerb.Print(output, addition.Encoder);
-    }
-
-    /// <summary>The options of the verb; null if omitted.</summary>
-    internal sealed record Request(string Source, string Licence, string? Name, EncoderChoices Choices, bool IsUnconfined)
-    {
-        /// <summary>Gets the name of another model in Hugging Face's cache, whose folder is called like a commit; otherwise null.</summary>
-        public string? CachedName => Choices.Like is null ? HuggingFaceCache.NameOf(Source) : null;
     }
 }

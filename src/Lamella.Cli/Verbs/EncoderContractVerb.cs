@@ -3,7 +3,7 @@ namespace Lamella.Cli;
 /// <summary><c>encoder contract ENCODER --out FILE</c>: writes the extraction contract that all hospitals of a study share.</summary>
 internal static class EncoderContractVerb
 {
-    public const string BuiltIn = "builtin";
+    private const string BuiltIn = EncoderSetup.BuiltIn;
 
     /// <param name="folder">The registry's folder; null for the one in <c>LAMELLA_HOME</c>.</param>
     public static Command Create(string? folder)
@@ -87,7 +87,7 @@ internal static class EncoderContractVerb
             }
 
             var registered = name == BuiltIn ? null : new EncoderRegistry(folder).Find(name);
-            var usual = CreateUsual(registered);
+            var usual = EncoderSetup.CreateUsual(registered);
             var contract = usual with
             {
                 Precision = parsed.GetValue(precision),
@@ -113,18 +113,6 @@ internal static class EncoderContractVerb
                 + $"{contract.ToFeatureContract(dimension).Hash()}, {dimension} features");
         });
         return command;
-    }
-
-    /// <summary>Creates the contract for which nothing is chosen but the encoder. It has no reference features yet.</summary>
-    /// <param name="encoder">Null for the built-in one.</param>
-    public static ExtractionContract CreateUsual(RegisteredEncoder? encoder)
-    {
-        var usual = ExtractionContract.Usual;
-        if (encoder is null)
-            return usual;
-
-        var tileSize = encoder.Like is null ? usual.TileSize : KnownEncoder.Find(encoder.Like).TileSize;
-        return usual with { Encoder = encoder.Sha256, Scaling = encoder.Scaling, TileSize = tileSize };
     }
 
     /// <summary>Prints what the author of a new contract should know about its encoder and its precision.</summary>

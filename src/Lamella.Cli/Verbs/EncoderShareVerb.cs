@@ -40,7 +40,7 @@ internal static class EncoderShareVerb
                 InputSide = parsed.GetValue(side),
                 Precision = parsed.GetValue(precision) ?? EncoderPrecision.Fast8,
             };
-            var request = new EncoderAddVerb.Request(parsed.GetRequiredValue(source), terms, parsed.GetValue(name), choices,
+            var request = new EncoderSetup.Request(parsed.GetRequiredValue(source), terms, parsed.GetValue(name), choices,
                 parsed.GetValue(unconfined));
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
 
@@ -60,13 +60,13 @@ internal static class EncoderShareVerb
     }
 
     /// <summary>Builds the encoder in an empty registry, as each hospital will, and describes how to extract with it.</summary>
-    private static StudyExtraction Describe(EncoderAddVerb.Request request, EncoderPrecision? precision, TextWriter warnings,
+    private static StudyExtraction Describe(EncoderSetup.Request request, EncoderPrecision? precision, TextWriter warnings,
         CancellationToken cancellation)
     {
         var registry = new EncoderRegistry(TemporarySpace.CreateFolder());
         try
         {
-            var built = EncoderAddVerb.Add(registry, request, cancellation).Encoder;
+            var built = EncoderSetup.Add(registry, request, cancellation).Encoder;
             var contract = ExtractionContract.Usual with
             {
                 Encoder = built.Sha256,

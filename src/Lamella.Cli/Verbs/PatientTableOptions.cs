@@ -16,7 +16,8 @@ internal sealed class PatientTableOptions
 
     private readonly Option<string[]> include = new("--include")
     {
-        Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy",
+        Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy. A pilot and a "
+            + "validation keep them, until you give 'none'.",
         AllowMultipleArgumentsPerToken = true,
     };
 

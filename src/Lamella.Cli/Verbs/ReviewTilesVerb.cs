@@ -78,15 +78,16 @@ internal static class ReviewTilesVerb
         command.SetAction((parsed, cancellation) => Task.Run(async () =>
         {
             var place = Path.GetFullPath(parsed.GetRequiredValue(folder));
+            var pilot = PilotProject.FindStudyAround(place);
+            var output = parsed.InvocationConfiguration.Output;
+            using var reservation = pilot is null ? null : await pilot.Project.ReserveAsync(output, cancellation);
             foreach (var imported in new TileReviewFolder(place).Import(parsed.GetRequiredValue(answers)))
-            {
-                parsed.InvocationConfiguration.Output.WriteLine($"{EventDescriber.Plain(imported.Reader)}: "
-                    + $"{imported.Named} of {imported.Answers.Length} tiles");
-            }
+                output.WriteLine($"{EventDescriber.Plain(imported.Reader)}: {imported.Named} of {imported.Answers.Length} tiles");
 
+            pilot?.FindData();
             var job = await StudyTiles.Read(place).CreateJobAsync(place, cancellation);
             await RunAsync(job with { HasAnswers = true }, parsed.GetValue(unconfined), cancellation);
-            UpdateReport(place, parsed.InvocationConfiguration.Output);
+            UpdateReport(place, output);
         }, cancellation));
         return command;
     }

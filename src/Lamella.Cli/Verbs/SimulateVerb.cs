@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace Lamella.Cli;
 
 /// <summary><c>simulate STUDY --data DIR --out DIR</c>: runs a whole study with all its sites in one process.</summary>
@@ -60,13 +58,13 @@ internal static class SimulateVerb
                 Parallel = parsed.GetValue(parallel),
                 Policy = parsed.GetValue(policy) is { } name ? DefaultPolicy.Read(name) : null,
                 CudaRuntime = TrainingRuntime.Find(parsed.GetValue(device)),
-                Command = CommandLine(parsed.Tokens.Select(t => t.Value)),
+                Command = RerunCommand.Of(parsed.Tokens.Select(t => t.Value)),
             };
             var loaded = Study.Load(parsed.GetRequiredValue(study), parsed.GetRequiredValue(data), parsed.GetValue(set) ?? []);
             if (parsed.GetValue(sites) is { } drawn)
                 loaded = loaded.WithDrawsOf(drawn);
             var terminal = parsed.InvocationConfiguration.Output;
-            var report = await ShowAsync(terminal,
+            var report = await TrainingProgress.ShowAsync(terminal,
                 progress => Lamella.Simulation.Simulation.RunAsync(loaded, options with { Progress = progress }, cancellation));
             foreach (var run in report.Results.Runs.Where(r => r.Status is not null))
                 terminal.WriteLine($"{run.Status}: {run.Strategy}, seed {run.Seed}: a site missed at least one round. "
@@ -82,24 +80,4 @@ internal static class SimulateVerb
         });
         return command;
     }
-
-    /// <summary>Gets the command as typed, for the report, which adds the seeds of all runs in the folder.</summary>
-    public static string CommandLine(IEnumerable<string> tokens)
-    {
-        var words = tokens.ToList();
-        for (var at = words.IndexOf("--seed"); at >= 0; at = words.IndexOf("--seed"))
-            words.RemoveRange(at, 1 + words.Skip(at + 1).TakeWhile(w => ulong.TryParse(w, out _)).Count());
-        var typed = CommandName.Current + " " + string.Join(' ', words.Select(ShellWord.Quote));
-        return FullPaths.RemoveFromCommand(typed, Environment.CurrentDirectory);
-    }
-
-    /// <summary>Shows a study's progress: bars with the time left in a terminal, otherwise a plain line every few seconds.</summary>
-    public static Task<T> ShowAsync<T>(TextWriter output, Func<ISimulationProgress, Task<T>> work) =>
-        output == Console.Out && AnsiConsole.Profile.Capabilities is { Interactive: true, Ansi: true } ? ShowBarsAsync(work)
-            : work(new PlainProgress(output, TimeProvider.System));
-
-    private static Task<T> ShowBarsAsync<T>(Func<ISimulationProgress, Task<T>> work) => AnsiConsole.Progress()
-        .AutoClear(false).HideCompleted(true)
-        .Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn())
-        .StartAsync(context => work(new BarProgress(context)));
 }

@@ -18,9 +18,6 @@ internal static class CohortPredictions
         return [.. names.Select(name => new SiteId(name)).Order()];
     }
 
-    /// <summary>Gets when a cohort was last added or removed, in UTC; long ago if there was never one.</summary>
-    public static DateTime FindLastChange(string results) => Directory.GetLastWriteTimeUtc(Path.Combine(results, FolderName));
-
     /// <summary>Reads one model's predictions for a cohort, in the order of the ids.</summary>
     /// <exception cref="LamellaException">The file is missing or damaged.</exception>
     public static ImmutableArray<PredictionRow> Read(string results, SiteId cohort, string model)

@@ -17,7 +17,7 @@ internal sealed class SlideStore : IDisposable
     private SlideStore(string folder, FileStream? held)
     {
         (Folder, this.held) = (folder, held);
-        var (key, catalogue) = (Path.Combine(PrivateFolder, "pseudonym.key"), Path.Combine(PrivateFolder, "catalogue.db"));
+        var (key, catalogue) = (KeyIn(folder), Path.Combine(PrivateFolder, "catalogue.db"));
         if (File.Exists(catalogue) && !File.Exists(key))
             throw new LamellaException(ErrorCodes.StoreUnusable, $"The pseudonym key of '{folder}' is missing.",
                 "Restore private/pseudonym.key from a backup. With a new key, all slides would get new pseudonyms.");
@@ -162,7 +162,7 @@ internal sealed class SlideStore : IDisposable
     /// </summary>
     internal static SlideStore OpenPart(string store, string folder)
     {
-        var part = new SlideStore(store, folder, Pseudonyms.Open(Path.Combine(store, "private", "pseudonym.key")),
+        var part = new SlideStore(store, folder, Pseudonyms.Open(KeyIn(store)),
             SlideCatalogue.Open(":memory:"));
         _ = part.CreateFolders();
         return part;
@@ -171,6 +171,9 @@ internal sealed class SlideStore : IDisposable
     /// <summary>Creates the folders of bags and images.</summary>
     private string[] CreateFolders() =>
         Array.ConvertAll([BagFolder, OverviewFolder, PicturesIn(isPrivate: true)], folder => Directory.CreateDirectory(folder).FullName);
+
+    /// <summary>Gets the file with the key of a store's pseudonyms.</summary>
+    internal static string KeyIn(string store) => Path.Combine(store, "private", "pseudonym.key");
 
     /// <inheritdoc cref="InventoryFile"/>
     internal static string InventoryIn(string store) => Path.Combine(store, "private", Inventory.FileName);

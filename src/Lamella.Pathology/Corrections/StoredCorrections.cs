@@ -27,6 +27,17 @@ internal sealed class StoredCorrections(string store)
     /// <summary>Gets whether a slide's outlines have changed since it was extracted.</summary>
     public bool IsPending(SlideRecord slide) => HashOutlines(slide.Slide) != slide.Measures.UploadedOutlines;
 
+    /// <summary>Gives a store that does not exist yet these corrections, and the key by which they name the slides.</summary>
+    public void PassOn(string other)
+    {
+        var files = Directory.Exists(folder) ? Directory.GetFiles(folder) : [];
+        foreach (var file in files.Prepend(SlideStore.KeyIn(store)))
+        {
+            using var source = File.OpenRead(file);
+            DurableFile.Replace(Path.Combine(other, Path.GetRelativePath(store, file)), source.CopyTo);
+        }
+    }
+
     private string ExclusionOf(string slide) => Path.Combine(folder, slide + ".excluded");
 
     private string OutlinesOf(string slide) => Path.Combine(folder, slide + ".outlines");

@@ -21,6 +21,9 @@ internal sealed class DocumentNode
     /// <summary>Line from 1; 0 for a value given on the command line.</summary>
     public required int Line { get; init; }
 
+    /// <summary>Where a scalar of a YAML text stands, with its quotes.</summary>
+    public Range Place { get; init; }
+
     /// <summary>Text of a scalar as written, without quotes.</summary>
     public string Raw { get; init; } = "";
 

@@ -95,6 +95,7 @@ internal static partial class YamlDocumentReader
             {
                 Kind = NodeKind.Scalar,
                 Line = (int)scalar.Start.Line,
+                Place = (int)scalar.Start.Index..(int)scalar.End.Index,
                 Raw = scalar.Value,
                 Quoted = scalar.Style != ScalarStyle.Plain,
             };

@@ -86,7 +86,7 @@ internal sealed partial class ColumnClassifier
             return new(ColumnRole.Later, named.Reason);
         if (type == "text")
             return new(ColumnRole.Text, DescribeText(column));
-        if (!plan.KeepsAllColumns && plan.Tables.Any(table => IsStartOfTime(table, column)))
+        if (plan.Tables.Any(table => IsStartOfTime(table, column)))
             return new(ColumnRole.LeftOut, "it holds the dates from which the time counts");
         if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
             return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
@@ -94,11 +94,11 @@ internal sealed partial class ColumnClassifier
         if (isOfForms && plan.Tables[0].Columns.Any(c => RedcapNames.IsOfExport(c.Name)))
             return new(ColumnRole.LeftOut, "it describes REDCap's forms");
 
-        if (!plan.KeepsAllColumns && RemarksGuess.HasRemarks(column, plan.Codes.Count(column)))
+        if (RemarksGuess.HasRemarks(column, plan.Codes.Count(column)))
             return new(ColumnRole.Remarks, "it seems to contain remarks", IsDoubtful: true);
-        if (!plan.KeepsDoubtfulValues && (Fold().IsMatch(ColumnName.ToWords(column.Name)) || SplitMarks.AreIn(column)))
+        if (Fold().IsMatch(ColumnName.ToWords(column.Name)) || SplitMarks.AreIn(column))
             return new(ColumnRole.LeftOut, "it assigns patients to folds or sets");
-        if (leak is { IsLikely: true } || (leak is { IsOfTime: true } && !plan.KeepsDoubtfulValues))
+        if (leak is { IsLikely: true } or { IsOfTime: true })
             return new(ColumnRole.Later, leak.Reason, IsDoubtful: true);
 
         // Models read single precision, so values that differ only beyond it are the same.
@@ -109,7 +109,7 @@ internal sealed partial class ColumnClassifier
         if (GetExclusionReason(words, known, tellsHospital) is { } reason)
             return new(ColumnRole.LeftOut, reason);
 
-        if (!plan.KeepsDoubtfulValues && type == "number" && 2 * known.Count < patients.Count)
+        if (type == "number" && 2 * known.Count < patients.Count)
             return new(ColumnRole.LeftOut, "it is missing for most patients");
         var doubt = leak?.Reason ?? GetDoubt(words, known.Count, tellsHospital);
         return doubt is null ? new(ColumnRole.Predictor) : new(ColumnRole.Predictor, doubt, IsDoubtful: true);

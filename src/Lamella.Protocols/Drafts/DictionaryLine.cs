@@ -32,7 +32,7 @@ internal static class DictionaryLine
             remarks.Add($"{gaps} missing");
         if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
-        return $"  {(plan.IsVariable(column) ? "" : "# ")}- {PatientLines.Variable(v)}"
+        return $"  {(plan.IsUsed(column) ? "" : "# ")}- {PatientLines.Variable(v)}"
             + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
     }
 
@@ -44,7 +44,7 @@ internal static class DictionaryLine
 
     private static string MarkOf(DraftColumn column, DraftPlan plan)
     {
-        if (plan.IsVariable(column))
+        if (plan.IsUsed(column))
             return "";
         return plan.Uses[column].Role == ColumnRole.LeftOut ? "left out: " : "not used: ";
     }
@@ -75,16 +75,16 @@ internal static class DictionaryLine
         if (plan.Task.Spec is SurvivalTask { CompetingEvents: true } && named.Count > 0)
         {
             var frequent = plan.Tables.SelectMany(own => SurvivalColumns.ListEventCells(own, column).Except(own.Decisions.RareEvents));
-            var quoted = plan.KeepsDoubtfulValues ? named : [.. named.Intersect(frequent)];
+            var quoted = named.Intersect(frequent).ToList();
             return string.Join(" or ", quoted.Count < named.Count ? [.. quoted, "a rarer event"] : quoted);
         }
 
         // A passport has no map, so its dictionary records what the table's numbers meant.
         var isCensoring = DraftGuess.Censoring([column]) is not null;
         var numbers = statuses.Except(named).Select(CodeNormaliser.Of).Order(StringComparer.Ordinal).ToList();
-        if (!plan.KeepsDoubtfulValues && numbers is not ([] or ["1"]))
+        if (numbers is not ([] or ["1"]))
             return EventMeaning.Record(numbers);
-        if (!plan.KeepsDoubtfulValues && named.Count == 0 && EventMeaning.IsNamedLikeStatus(column.Name))
+        if (named.Count == 0 && EventMeaning.IsNamedLikeStatus(column.Name))
             return EventMeaning.Plain;
 
         // The map turns such a column round, so the name alone would mislead a reader of the methods.

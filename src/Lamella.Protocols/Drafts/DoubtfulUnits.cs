@@ -33,7 +33,7 @@ internal static class DoubtfulUnits
 
     private static bool IsLeftOut(DraftPlan plan, DraftColumn column)
     {
-        if (plan.KeepsDoubtfulValues || !plan.IsPredictor(column) || plan.Criteria.Reads(column) || plan.Confirmed.Contains(column.Name))
+        if (!plan.IsPredictor(column) || plan.Criteria.Reads(column) || plan.Confirmed.Contains(column.Name))
             return false;
 
         var doubts = plan.ScaleOf(column).Doubts;

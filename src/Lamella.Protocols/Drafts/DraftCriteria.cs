@@ -50,13 +50,13 @@ internal sealed class DraftCriteria
 
     /// <summary>Divides a criterion into its column and its values.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>.</exception>
-    public static (string Column, string Values) Split(string text) =>
-        text.Split('=', 2, StringSplitOptions.TrimEntries) is [[.., not ('<' or '>' or '!')] name, [_, ..] values] ? (name, values)
+    public static (string Column, string Values) Split(string text, IEnumerable<DraftColumn> columns) =>
+        ColumnOption.Parse(text, columns) is ([.., not ('<' or '>' or '!')] name, [_, ..] values) ? (name, values)
         : throw Invalid(text, "");
 
     private static (Criterion, DraftColumn) Parse(string text, CommonColumns common)
     {
-        var (name, values) = Split(text);
+        var (name, values) = Split(text, common.All);
         var column = common.Named(name)!;
         var (type, codes) = DraftGuess.TypeOf(column);
         var limits = values.Split(Range, StringSplitOptions.TrimEntries)

@@ -73,13 +73,4 @@ internal sealed record DraftOptions
 
     /// <summary>Gets whether the draft must run unedited. It then has a title, and excludes the patients without a slide.</summary>
     internal bool IsPilot { get; init; }
-
-    /// <summary>Gets whether the dictionary has unused columns and the codes of all rows, as in the pilots of 0.5.0.</summary>
-    internal bool KeepsAllColumns { get; init; }
-
-    /// <summary>Gets the variables of a begun study's criteria, so that the draft adds no other; null for a new study.</summary>
-    internal IReadOnlyList<string>? BegunCriteria { get; init; }
-
-    /// <summary>Gets whether rare codes, zeros, gaps and doubtful predictors stay, as in the finished pilots of 0.6.0.</summary>
-    internal bool KeepsDoubtfulValues { get; init; }
 }

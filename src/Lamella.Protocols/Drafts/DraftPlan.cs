@@ -12,8 +12,6 @@ internal sealed class DraftPlan
     public DraftPlan(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
         Tables = tables;
-        KeepsAllColumns = options.KeepsAllColumns;
-        KeepsDoubtfulValues = options.KeepsDoubtfulValues;
         File = string.Join(", ", tables.Select(table => table.File));
 
         // 1. The patients, their hospitals, and who is included.
@@ -41,7 +39,7 @@ internal sealed class DraftPlan
         var judged = candidates.Except(Identifiers).Where(DescribesPatients).Union(common.All.Where(Criteria.Reads));
         var guessed = new ColumnClassifier(this).Judge([.. judged], hasBags);
         Uses = options.Predictors is null ? guessed : ChosenPredictors.Apply(guessed, options.Predictors.Select(common.Named), Criteria);
-        Variables = [.. Uses.Keys.Where(IsVariable)];
+        Variables = [.. Uses.Keys.Where(IsUsed)];
         if (!hasBags && !Variables.Any(IsPredictor))
             throw NoPredictor();
 
@@ -61,12 +59,6 @@ internal sealed class DraftPlan
     public DraftCriteria Criteria { get; }
 
     public IncludedCodes Codes { get; }
-
-    /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
-    public bool KeepsAllColumns { get; }
-
-    /// <inheritdoc cref="DraftOptions.KeepsDoubtfulValues"/>
-    public bool KeepsDoubtfulValues { get; }
 
     /// <inheritdoc cref="DraftOptions.Confirmed"/>
     public IReadOnlyList<string> Confirmed { get; }
@@ -190,9 +182,6 @@ internal sealed class DraftPlan
             return false;
         return column == Time || DraftGuess.TypeOf(column).Type == "number";
     }
-
-    /// <summary>Gets whether one of the columns in <see cref="Uses"/> is in the dictionary. The others are only comments.</summary>
-    public bool IsVariable(DraftColumn column) => KeepsAllColumns ? Uses[column].Role != ColumnRole.LeftOut : IsUsed(column);
 
     private static LamellaException NoPatient(DraftTable table) => new(
         ErrorCodes.ColumnUnknown, $"No column of '{table.File}' is named like a patient's id.",

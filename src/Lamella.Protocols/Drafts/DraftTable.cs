@@ -22,6 +22,9 @@ internal sealed record DraftTable(string File, ImmutableArray<DraftColumn> Colum
     /// <summary>Gets further tables or sheets of the same patients, which add columns.</summary>
     public ImmutableArray<JoinedTable> Joined { get; init; } = [];
 
+    /// <summary>Gets its own columns, and those of the joined tables.</summary>
+    internal IEnumerable<DraftColumn> AllColumns => Columns.Concat(Joined.SelectMany(joined => joined.Table.Columns));
+
     /// <summary>Gets how its cells were read, once <see cref="TableCleaner"/> has made them plain.</summary>
     internal CellDecisions Decisions { get; init; } = new();
 

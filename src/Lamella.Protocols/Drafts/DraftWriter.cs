@@ -18,7 +18,7 @@ internal static class DraftWriter
         var read = tables;
         tables = TableCleaner.Clean(read, options);
         List<string> specimens = [];
-        while (DraftSpecimen.FindCriterion(tables, options) is { } found)
+        while (DraftSpecimen.FindCriterion(tables) is { } found)
         {
             specimens.Add(found.Note);
             options = options with { Include = [.. options.Include, found.Criterion] };
@@ -27,7 +27,7 @@ internal static class DraftWriter
 
         options = CodeSpellings.Respell(options, tables);
         var plan = new DraftPlan(tables, options);
-        if (!options.KeepsDoubtfulValues && SelectedCodes.MergeRare(plan, options.Positive) is { } merged)
+        if (SelectedCodes.MergeRare(plan, options.Positive) is { } merged)
         {
             tables = merged;
             plan = new DraftPlan(tables, options);

@@ -43,7 +43,7 @@ internal sealed class IncludedCodes
         var all = DraftGuess.TypeOf(column).Codes;
 
         // A criterion must also read those whom it excludes. SelectedCodes has merged their rare codes.
-        if (plan.KeepsAllColumns || plan.Criteria.Reads(column))
+        if (plan.Criteria.Reads(column))
             return [.. all];
 
         // A frequent code describes nobody, and a study of another outcome needs it.
@@ -72,7 +72,7 @@ internal sealed class IncludedCodes
     public bool HasNotKnown(DraftColumn column)
     {
         var codes = DraftGuess.TypeOf(column).Codes;
-        if (plan.KeepsDoubtfulValues || codes.Length == 0 || !plan.IsPredictor(column) || plan.Criteria.Reads(column))
+        if (codes.Length == 0 || !plan.IsPredictor(column) || plan.Criteria.Reads(column))
             return false;
 
         var values = DraftGuess.ValuesOf(column, codes);

@@ -21,10 +21,10 @@ internal static class OutcomeBesideTime
         if (options.IsOutcomeNumber)
             throw NoEvent(options.Outcome, "--as-number reads it as a number");
 
-        // Behind an = stand the values that mean the event, unless it is part of a column's name.
-        string[] parts = CommonColumns.Find(table, options.Outcome) is null ? options.Outcome.Split('=', 2) : [options.Outcome];
-        var values = parts.Skip(1).Concat(options.Positive).SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries));
-        return options with { Outcome = "", Event = parts[0], EventValues = [.. values], Positive = [] };
+        var (column, named) = ColumnOption.Parse(options.Outcome, table.AllColumns);
+        var lists = named is null ? options.Positive : [named, .. options.Positive];
+        var values = lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries));
+        return options with { Outcome = "", Event = column, EventValues = [.. values], Positive = [] };
     }
 
     /// <summary>Checks that the outcome can be an event, and says how it is read; nothing if no outcome became the event.</summary>

@@ -4,8 +4,6 @@ namespace Lamella.Simulation;
 /// <param name="progress">Receives the progress of reading bags; may be null.</param>
 internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress = null)
 {
-    private const int EndBytes = 16384;
-
     private readonly StudyProtocol protocol = study.Protocol;
     private readonly List<SiteDataLoader> loaders =
         [.. study.Protocol.Sites.OrderBy(s => s.Id).Select(s => new SiteDataLoader(study.Protocol, s, study.Sites[s.Id]))];
@@ -59,49 +57,6 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
                 progress?.OnLoading(stage, ++done, items.Count);
             return loaded;
         });
-    }
-
-    /// <summary>
-    /// Gets the SHA-256 over maps, tables, feature contracts, and each bag's name, length, start and end, to check whether a results folder
-    /// belongs to these data. Lengths alone do not suffice, because bags of the same tiles have equal lengths whatever the encoder.
-    /// </summary>
-    public string Fingerprint()
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        void Add(string text) => hash.AppendData(Encoding.UTF8.GetBytes(text + "\n"));
-        foreach (var loader in loaders)
-        {
-            var source = loader.Source;
-            Add(loader.Site.Id.Value);
-            if (source.Secret is { } secret)
-                hash.AppendData(SHA256.HashData(secret));
-            hash.AppendData(File.ReadAllBytes(source.MapFile));
-            var tables = source.Map.Tables.Select(t => t.File).Concat(source.Map.Slides is { } slides ? [slides.File] : []);
-            foreach (var file in tables.Select(t => Path.Combine(source.Folder, t)).Where(File.Exists))
-                hash.AppendData(SHA256.HashData(File.ReadAllBytes(file)));
-            var folder = Path.Combine(source.Folder, source.Map.Bags);
-            if (protocol.Inputs.Bags is null || !Directory.Exists(folder))
-                continue;
-            if (loader.Contract is { } contract)
-                Add(contract.Hash());
-            foreach (var bag in BagFiles.ListWithHidden(folder).Select(file => new FileInfo(file)))
-            {
-                Add($"{Path.GetRelativePath(folder, bag.FullName)} {bag.Length}");
-                hash.AppendData(Ends(bag));
-            }
-        }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
-
-    private static byte[] Ends(FileInfo bag)
-    {
-        using var file = bag.OpenRead();
-        var ends = new byte[2 * EndBytes];
-        var read = file.ReadAtLeast(ends.AsSpan(0, EndBytes), EndBytes, throwOnEndOfStream: false);
-        file.Position = Math.Max(0, bag.Length - EndBytes);
-        read += file.ReadAtLeast(ends.AsSpan(read, EndBytes), EndBytes, throwOnEndOfStream: false);
-        return ends[..read];
     }
 
     private void RequireOneContract()

@@ -1,42 +1,52 @@
 namespace Lamella.Simulation;
 
-/// <summary>A finished simulation with its data, whose report is written again after an addition. Nothing is trained.</summary>
-internal sealed class FinishedSimulation : IDisposable
+/// <summary>Brings the report of a finished simulation up to date. Nothing is trained.</summary>
+internal static class FinishedSimulation
 {
-    private readonly List<SimulatedModel> models;
-    private readonly SimulationOptions options;
-    private readonly string dataSha256;
-
-    /// <param name="data">The folder at which the paths of its maps start.</param>
-    /// <param name="tried">The number of studies that its project has tried; null for the number that the report has.</param>
+    /// <summary>Writes the report again if a cohort or a tissue answer has changed since.</summary>
+    /// <param name="findData">Finds the folder at which the paths of its maps start.</param>
     /// <exception cref="LamellaException">The data have changed, or another run uses the results.</exception>
-    public FinishedSimulation(string results, string data, int? tried = null)
+    public static void ReportAdditions(string results, Func<string> findData)
+    {
+        if (!SimulatedReports.HasAdditions(results))
+            WriteReport(results, findData(), tried: null);
+    }
+
+    /// <summary>Lets the report state how many studies its project has tried. No figure changes, so no earlier report is kept.</summary>
+    /// <inheritdoc cref="ReportAdditions"/>
+    public static void ReportTried(string results, Func<string> findData, int tried)
+    {
+        var options = SimulatedReports.Recall(results, data: "");
+        if (tried < 2 || options.TriedStudies == tried)
+            return;
+        if (options.TriedStudies < 2)
+        {
+            WriteReport(results, findData(), tried);
+            return;
+        }
+
+        TriedStudies.Restate(results, tried);
+        SimulatedReports.Remember(options with { TriedStudies = tried });
+    }
+
+    /// <param name="tried">The number of studies that its project has tried; null for the number that the report has.</param>
+    private static void WriteReport(string results, string data, int? tried)
     {
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
         var study = Study.LoadResults(results, data).WithSlidesOf(results);
-        Protocol = study.Protocol;
-        options = SimulatedReports.Recall(results, data);
-        if (tried is { } count)
-            options = options with { CountTried = () => count };
+        var protocol = study.Protocol;
+        var content = new StudyContent(study);
+        using var folder = OutputFolder.Open(results, study, content);
 
-        var seeds = OutputFolder.SeedsIn(Path.Combine(results, SimulatedReports.PlaceOf(Protocol, Protocol))).Distinct().Order().ToList();
-        models = [.. study.EachModel().Select(model => new SimulatedModel(model, seeds, options))];
-        dataSha256 = SimulatedReports.FindWidest(models).Fingerprint();
-        Folder = OutputFolder.Open(results, new OutputFolder.Identity(Protocol.Study, study.ProtocolSha256, dataSha256));
+        var options = SimulatedReports.Recall(results, data);
+        options = options with { TriedStudies = tried ?? options.TriedStudies };
+        var seeds = OutputFolder.SeedsIn(Path.Combine(results, SimulatedReports.PlaceOf(protocol, protocol))).Distinct().Order().ToList();
+        var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
+        var reports = new SimulatedReports(protocol, folder);
+
+        // The report of an earlier release may have other figures.
+        var keepsEarlier = !SimulatedReports.HasAdditions(results) || OutputFolder.ReadIdentity(results)!.ContentSha256 is null;
+        reports.Write(reports.Describe(models, content.Sha256), keepsEarlier);
+        SimulatedReports.Remember(options);
     }
-
-    public StudyProtocol Protocol { get; }
-
-    public OutputFolder Folder { get; }
-
-    /// <returns>The report's path.</returns>
-    public string WriteReport()
-    {
-        var reports = new SimulatedReports(Protocol, Folder);
-        var file = StudyFiles.Write(Folder.FullName, reports.Describe(models, dataSha256)).ReportFile;
-        reports.Remember(options);
-        return file;
-    }
-
-    public void Dispose() => Folder.Dispose();
 }

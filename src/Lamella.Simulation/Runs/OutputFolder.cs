@@ -5,7 +5,7 @@ namespace Lamella.Simulation;
 /// </summary>
 internal sealed class OutputFolder : IDisposable
 {
-    private const string IdentityFile = "lamella-run.json", LockFile = ".lock";
+    private const string IdentityFile = "lamella-run.json", ChooseEmpty = "Choose an empty folder with --out.";
     private readonly FileStream? lockFile;
 
     private OutputFolder(string path, FileStream? lockFile)
@@ -19,9 +19,14 @@ internal sealed class OutputFolder : IDisposable
 
     /// <summary>Identifies a study's folder.</summary>
     /// <param name="ProtocolSha256">Hash of the protocol.</param>
-    /// <param name="DataSha256">Fingerprint of tables, maps and bags.</param>
-    public sealed record Identity(string Study, string ProtocolSha256, string DataSha256)
+    public sealed record Identity(string Study, string ProtocolSha256)
     {
+        /// <summary>Gets the hash of its <see cref="StudyContent"/>; null up to 0.6.0.</summary>
+        public string? ContentSha256 { get; init; }
+
+        /// <summary>Gets the <see cref="EarlierFingerprint"/>; null after 0.6.0.</summary>
+        public string? DataSha256 { get; init; }
+
         /// <summary>Gets the release that started the folder; null for 0.3.0 or earlier.</summary>
         public string? Release { get; init; }
 
@@ -35,26 +40,25 @@ internal sealed class OutputFolder : IDisposable
     private static string ThisRelease => typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
 
     /// <summary>Opens and locks the folder, or rejects it.</summary>
-    public static OutputFolder Open(string path, Identity identity)
+    /// <param name="isLocal">Whether a new folder gets a <see cref="LocalStudy"/>.</param>
+    public static OutputFolder Open(string path, Study study, StudyContent content, bool isLocal = false)
     {
         path = Path.GetFullPath(path);
         if (File.Exists(path))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {path} is a file.", "Choose a folder with --out.");
         var begun = Path.Combine(path, IdentityFile);
-        if (Directory.Exists(path) && !File.Exists(begun)
-            && Directory.EnumerateFileSystemEntries(path).Any(e => Path.GetFileName(e) != LockFile))
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {path} contains other files.",
-                "Choose an empty folder with --out.");
         if (File.Exists(begun))
-            RequireSame(path, Read(begun), identity);
+            RequireSame(path, study, content);
+        else if (DurableFile.IsTaken(path))
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {path} contains other files.", ChooseEmpty);
 
         // It has patients' ids and outcomes.
         DurableFile.CreateFolder(path);
         FileStream held;
         try
         {
-            held = new FileStream(Path.Combine(path, LockFile), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1,
-                FileOptions.DeleteOnClose);
+            held = new FileStream(Path.Combine(path, DurableFile.LockName), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None,
+                bufferSize: 1, FileOptions.DeleteOnClose);
         }
         catch (IOException e) when (FileLocks.IsHeld(e))
         {
@@ -62,7 +66,12 @@ internal sealed class OutputFolder : IDisposable
                 "Wait for it to finish, or choose another folder with --out.", e);
         }
 
-        var started = File.Exists(begun) ? Read(begun) : identity with { Release = ThisRelease };
+        var started = ReadIdentity(path) ?? new Identity(study.Protocol.Study, study.ProtocolSha256)
+        {
+            ContentSha256 = content.Sha256,
+            Release = ThisRelease,
+            IsLocal = isLocal,
+        };
         var folder = new OutputFolder(path, held) { IsLocal = started.IsLocal };
         if (!File.Exists(begun))
             folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, started));
@@ -81,15 +90,11 @@ internal sealed class OutputFolder : IDisposable
         return parent is { Name: StudyFiles.ByModelName } ? FindResults(parent.Parent!.FullName) : null;
     }
 
-    /// <summary>Gets whether a folder was started with another protocol or other data.</summary>
-    public static bool IsOutdated(string path, Identity now)
-    {
-        var begun = IsStarted(path) ? Read(Path.Combine(path, IdentityFile)) : now;
-        return begun.ProtocolSha256 != now.ProtocolSha256 || begun.DataSha256 != now.DataSha256;
-    }
+    /// <returns>Null if the folder was not started.</returns>
+    public static Identity? ReadIdentity(string path) => IsStarted(path) ? Read(Path.Combine(path, IdentityFile)) : null;
 
     /// <summary>Gets the hash of the protocol with which a folder was started; null if it was not.</summary>
-    public static string? ReadProtocolHash(string path) => IsStarted(path) ? Read(Path.Combine(path, IdentityFile)).ProtocolSha256 : null;
+    public static string? ReadProtocolHash(string path) => ReadIdentity(path)?.ProtocolSha256;
 
     /// <summary>Gets the seeds with finished arms or unfinished runs in a folder; none if it does not exist.</summary>
     public static IEnumerable<ulong> SeedsIn(string path)
@@ -149,23 +154,26 @@ internal sealed class OutputFolder : IDisposable
         }
         catch (JsonException e)
         {
-            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"{file} is unreadable.", "Choose an empty folder with --out.", e);
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"{file} is unreadable.", ChooseEmpty, e);
         }
     }
 
-    private static void RequireSame(string path, Identity begun, Identity now)
+    private static void RequireSame(string path, Study study, StudyContent content)
     {
-        var difference = begun.ProtocolSha256 != now.ProtocolSha256
-            ? $"with another protocol (study {begun.Study}, {Readable.Hash(begun.ProtocolSha256)}; "
-                + $"this is {Readable.Hash(now.ProtocolSha256)})"
-            : begun.DataSha256 != now.DataSha256 ? "on other data: a table, map or bag has changed since"
-            : null;
-        if (difference is null)
-            return;
+        var begun = ReadIdentity(path)!;
+        if (begun.ProtocolSha256 != study.ProtocolSha256)
+        {
+            var hashes = $"study {begun.Study}, {Readable.Hash(begun.ProtocolSha256)}; this is {Readable.Hash(study.ProtocolSha256)}";
+            var upgrade = begun.Release == ThisRelease ? ""
+                : " An earlier release started it, in which omitted keys may have had other defaults.";
+            var fault = $"The output folder {path} was started with another protocol ({hashes}).{upgrade}";
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, fault, ChooseEmpty);
+        }
 
-        var mayHaveDefaults = begun.ProtocolSha256 != now.ProtocolSha256 && begun.Release != ThisRelease;
-        var upgrade = mayHaveDefaults ? " An earlier release started it, in which omitted keys may have had other defaults." : "";
-        throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {path} was started {difference}.{upgrade}",
-            "Choose an empty folder with --out.");
+        if (!content.IsOf(path))
+        {
+            var fault = $"The output folder {path} was started on other data: a patient, a value or a slide has changed since.";
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, fault, ChooseEmpty);
+        }
     }
 }

@@ -35,9 +35,6 @@ internal sealed class SimulatedModel
     /// <summary>Loads the same patients for another model, under the lowest seed.</summary>
     public SimulatedModel With(StudyProtocol other) => new(study.With(other), [First.Key], options);
 
-    /// <summary>Gets the hash of the data that the model reads.</summary>
-    public string Fingerprint() => loader.Fingerprint();
-
     /// <summary>Creates what reads and writes the model's results in a folder.</summary>
     public StudyWriter CreateWriter(OutputFolder folder) => new(study, options, folder, data);
 

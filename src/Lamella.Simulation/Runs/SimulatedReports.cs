@@ -6,6 +6,7 @@ namespace Lamella.Simulation;
 internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder folder)
 {
     private static readonly string OriginFile = Path.Combine("state", "origin.json");
+    private static readonly string AdditionsFile = Path.Combine("state", "additions.txt");
 
     /// <summary>Gets the path of a model's own folder within the results.</summary>
     public static string PlaceOf(StudyProtocol study, StudyProtocol model) =>
@@ -26,7 +27,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
                 Command = origin.Command,
                 SyntheticData = origin.SyntheticData,
                 Parallel = origin.Parallel,
-                CountTried = () => origin.Tried,
+                TriedStudies = origin.Tried,
             };
         }
 
@@ -34,10 +35,26 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         return new() { Output = results, Command = $"./lamella {string.Join(' ', words.Select(ShellWord.Quote))}" };
     }
 
-    public void Remember(SimulationOptions options)
+    public static void Remember(SimulationOptions options)
     {
-        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.CountTried() };
-        JsonFile.Replace(folder.PathOf(OriginFile), origin);
+        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.TriedStudies };
+        JsonFile.Replace(Path.Combine(options.Output, OriginFile), origin);
+    }
+
+    /// <summary>Gets whether a report has the cohorts and the tissue answers that its folder has now.</summary>
+    public static bool HasAdditions(string results)
+    {
+        var file = Path.Combine(results, AdditionsFile);
+        return HashAdditions(results) == (File.Exists(file) ? File.ReadAllText(file) : "");
+    }
+
+    /// <inheritdoc cref="StudyFiles.Write(string, IReadOnlyList{ModelReport}, bool)"/>
+    public StudyOutcome Write(IReadOnlyList<ModelReport> reports, bool keepsEarlier)
+    {
+        var outcome = StudyFiles.Write(folder.FullName, reports, keepsEarlier);
+        if (!HasAdditions(folder.FullName))
+            DurableFile.ReplaceText(folder.PathOf(AdditionsFile), HashAdditions(folder.FullName));
+        return outcome;
     }
 
     /// <summary>Finds what reads the predictions of a model's clinical baseline under a seed; null without one.</summary>
@@ -61,6 +78,15 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         var cohorts = new AddedCohorts(folder.FullName, protocol);
         var reports = models.ConvertAll(model => cohorts.AddTo(DescribeOne(model)));
         return SimulatedTissue.AddAnswers(folder, ModelComparer.Compare(cohorts.Extend(protocol), reports));
+    }
+
+    /// <returns>Empty if nothing was added.</returns>
+    private static string HashAdditions(string results)
+    {
+        var cohorts = CohortPredictions.List(results).SelectMany(name => Directory.GetFiles(CohortPredictions.FolderOf(results, name)));
+        var files = cohorts.Append(Path.Combine(results, SimulatedTissue.CountsFile)).Where(File.Exists);
+        var shown = files.Where(file => Path.GetFileName(file) != TestedSlides.FileName).Order(StringComparer.Ordinal);
+        return string.Concat(shown.Select(file => $"{FileDigest.Sha256(file)} {DraftTables.Relative(results, file)}\n"));
     }
 
     private OutputFolder Enter(StudyProtocol model) => folder.Enter(PlaceOf(protocol, model));

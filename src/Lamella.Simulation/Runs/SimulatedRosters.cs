@@ -24,9 +24,30 @@ internal static class SimulatedRosters
 
     public static string FileOf(string results, SiteId site) => Path.Combine(results, FolderName, $"{site}.json");
 
-    public static IEnumerable<Roster> ReadAll(string results)
+    public static IEnumerable<Roster> ReadAll(string results) => ListFiles(results, "*.json").Select(file => Roster.Read(file)!);
+
+    /// <summary>Lists the patients whom the study uses under its first seed.</summary>
+    public static IEnumerable<(SiteId Site, string Id, bool Trains)> ListPatients(string results)
+    {
+        foreach (var file in ListFiles(results, "*.csv"))
+        {
+            var site = new SiteId(Path.GetFileNameWithoutExtension(file));
+            var table = DelimitedTable.Read(folder: "/", new TableMap(Path.GetFullPath(file), "patient"));
+            var rows = table.Rows.Select(row => (Id: table.Cell(row, "patient"), Set: table.Cell(row, "set")));
+
+            // The table marks an id that a spreadsheet would take for a formula.
+            foreach (var (id, set) in rows.Where(row => row.Set.Length > 0).Distinct())
+                yield return (site, id.TrimStart('\''), set != "test");
+        }
+    }
+
+    /// <summary>Lists the stamps of the files from which the study has read its slides.</summary>
+    public static HashSet<string> ListStamps(string results) =>
+        [.. ReadAll(results).SelectMany(roster => roster.Slides, (_, slide) => slide.Stamp).OfType<string>()];
+
+    private static string[] ListFiles(string results, string pattern)
     {
         var folder = Path.Combine(results, FolderName);
-        return Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json").Select(file => Roster.Read(file)!) : [];
+        return Directory.Exists(folder) ? Directory.GetFiles(folder, pattern) : [];
     }
 }

@@ -3,7 +3,7 @@ namespace Lamella.Simulation;
 /// <summary>Puts the answers of a tissue review into the report of a simulation. Nothing is trained again.</summary>
 internal static class SimulatedTissue
 {
-    private static readonly string CountsFile = Path.Combine("state", "tissue.json");
+    public static readonly string CountsFile = Path.Combine("state", "tissue.json");
 
     /// <summary>Counts a review's tiles in place of its hospital's earlier counts, and writes the report again.</summary>
     /// <param name="review">The folder of <c>review-tiles make</c>.</param>
@@ -16,25 +16,28 @@ internal static class SimulatedTissue
         if (source.Data is null || !tiles.HasAnswers || OutputFolder.FindResults(source.Results) is not { } results)
             return null;
 
-        using var finished = new FinishedSimulation(results, source.Data);
-        var folder = finished.Folder;
-        var protocol = finished.Protocol;
-
+        var protocol = ResultsProtocol.Read(results);
         var reading = tiles.Read();
         RequireSameModel(source, reading.Key, review);
-        if (reading.Count(folder.IsLocal ? 1 : protocol.Reporting.MinimumCell) is not { } counts)
+        if (reading.Count(OutputFolder.ReadIdentity(results)!.IsLocal ? 1 : protocol.Reporting.MinimumCell) is not { } counts)
             return null;
 
+        // A review keeps its place among the others, so that counting it again changes nothing.
         var name = StudyFiles.ModelOf(source.Results, protocol) ?? protocol.Strategies[0].Name;
-        var others = ReadCounts(folder).Where(counted => counted.Model != name || counted.Site != reading.Key.Site);
-        JsonFile.Replace(folder.PathOf(CountsFile), others.Append(new Counted(name, reading.Key.Site, reading.Key.Categories, counts)));
-        return finished.WriteReport();
+        var all = ReadCounts(results);
+        var place = all.FindIndex(counted => counted.Model == name && counted.Site == reading.Key.Site);
+        if (place >= 0)
+            all.RemoveAt(place);
+        all.Insert(place >= 0 ? place : all.Count, new Counted(name, reading.Key.Site, reading.Key.Categories, counts));
+        JsonFile.Replace(Path.Combine(results, CountsFile), all);
+        FinishedSimulation.ReportAdditions(results, () => source.Data);
+        return Path.Combine(results, ReportWriter.FileName);
     }
 
     /// <summary>Gives each model its reviews. A primary model without any shows those of the model that was reviewed last.</summary>
     public static IReadOnlyList<ModelReport> AddAnswers(OutputFolder folder, IReadOnlyList<ModelReport> models)
     {
-        var all = ReadCounts(folder);
+        var all = ReadCounts(folder.FullName);
         return all.Count == 0 ? models : [.. models.Select(model => AddAnswer(model, all))];
     }
 
@@ -67,7 +70,7 @@ internal static class SimulatedTissue
             "Draw them again into an empty folder, with 'review-tiles make'.");
     }
 
-    private static List<Counted> ReadCounts(OutputFolder folder) => JsonFile.Read<List<Counted>>(folder.PathOf(CountsFile)) ?? [];
+    private static List<Counted> ReadCounts(string results) => JsonFile.Read<List<Counted>>(Path.Combine(results, CountsFile)) ?? [];
 
     private sealed record Counted(string Model, SiteId Site, ImmutableArray<string> Kinds, TileCounts Counts);
 }

@@ -85,7 +85,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
             Tally = tally,
-            TriedStudies = options.CountTried(),
+            TriedStudies = options.TriedStudies,
             IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
@@ -99,14 +99,24 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     {
         var protocol = study.Protocol;
 
-        // Beside the protocol, where a study that runs again finds them.
-        foreach (var (site, source) in study.Sites)
-            folder.Write(SiteMapLocator.Beside(protocol.Study, site), stream => stream.Write(File.ReadAllBytes(source.MapFile)));
+        WriteMaps();
         if (data.Values.First().Totals is { } totals)
             folder.Write(Path.Combine("models", StartSpec.ScalingName), totals.Write);
         foreach (var file in study.ModelFiles.Concat(TrainedSlidesFile.List(study.File, protocol)))
             folder.Write(Path.Combine(protocol.Study, Path.GetFileName(file)), stream => stream.Write(File.ReadAllBytes(file)));
         new SimulatedPassport(study, folder, data).Write(model);
+    }
+
+    /// <summary>Keeps the maps beside the protocol, where later commands find the data by them.</summary>
+    public void WriteMaps()
+    {
+        foreach (var (site, source) in study.Sites)
+        {
+            var file = folder.PathOf(SiteMapLocator.Beside(study.Protocol.Study, site));
+            var map = File.ReadAllBytes(source.MapFile);
+            if (!File.Exists(file) || !File.ReadAllBytes(file).SequenceEqual(map))
+                DurableFile.Replace(file, stream => stream.Write(map));
+        }
     }
 
     private StudyTally? ReadTally(StudyProtocol protocol, Func<ulong, PredictionTable>? readClinical)

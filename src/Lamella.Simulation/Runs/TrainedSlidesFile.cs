@@ -11,9 +11,6 @@ internal static class TrainedSlidesFile
     /// <summary>Name of a file beside it, with the ids of further patients who trained the model.</summary>
     private const string PatientsName = "trained-patients.txt";
 
-    /// <summary>The deepest passport of a study's results is in <c>by-model/NAME/passport</c>.</summary>
-    private const int MaxDepth = 3;
-
     /// <summary>Writes the file if the model is in the results of a simulation, and deletes that of another model.</summary>
     /// <param name="model">The folder or file from which the validation was drafted.</param>
     /// <param name="folder">The folder of the validation's files.</param>
@@ -24,9 +21,7 @@ internal static class TrainedSlidesFile
         File.Delete(Path.Combine(folder, PatientsName));
         if (!Directory.Exists(model))
             return;
-        var passport = new DirectoryInfo(ResultsPassport.Find(model));
-        var seed = PassportFolder.Open(passport.FullName).Passport.Seed;
-        var signatures = FindRosters(passport).SelectMany(roster => roster.ListTrainedSlides(seed)).Order(StringComparer.Ordinal).ToList();
+        var signatures = ModelOrigin.Find(ResultsPassport.Find(model))?.ListTrainedSlides().Order(StringComparer.Ordinal).ToList() ?? [];
         if (signatures.Count > 0)
             DurableFile.ReplaceText(file, string.Join('\n', signatures));
     }
@@ -57,18 +52,5 @@ internal static class TrainedSlidesFile
         var key = SHA256.HashData([]);
         var names = lines.GetValueOrDefault(PatientsName, []).Select(id => PatientPseudonym.Of(key, id));
         return new TrainedPatients([key], [.. names]) { Slides = [.. lines.GetValueOrDefault(Name, [])] };
-    }
-
-    private static IEnumerable<Roster> FindRosters(DirectoryInfo passport)
-    {
-        var results = passport.Parent;
-        for (var depth = 1; depth <= MaxDepth && results is not null; depth++)
-        {
-            if (OutputFolder.IsStarted(results.FullName))
-                return SimulatedRosters.ReadAll(results.FullName);
-            results = results.Parent;
-        }
-
-        return [];
     }
 }

@@ -26,6 +26,10 @@ internal sealed record PageChoices
     /// <summary>Gets the patients who must be on it. Their slides have all of the scanner's pixels.</summary>
     public ImmutableArray<string> Patients { get; init; } = [];
 
+    /// <summary>Gets whether only the main model's files for QuPath are written, and no page.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForQuPath { get; init; }
+
     /// <summary>Gets the class to explain, for a model with several; otherwise null.</summary>
     public string? Class { get; init; }
 

@@ -16,7 +16,7 @@ internal static class DraftInventory
             protocol = protocol with { Task = task with { Positive = code } };
         try
         {
-            var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data));
+            var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data, readsValues: false));
             var inventory = new StudyInventory(protocol, cohorts).Take(readsBags: false);
             return inventory with
             {
@@ -31,15 +31,25 @@ internal static class DraftInventory
         }
     }
 
+    /// <summary>Lists the ids of the patients whom a draft would use.</summary>
+    /// <exception cref="LamellaException">The draft or its data are invalid.</exception>
+    public static IEnumerable<string> ListPatients(ProtocolDraft draft, string data)
+    {
+        var protocol = draft.Checked ?? ProtocolReader.ParseOrThrow(draft.Protocol, "the draft");
+        var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data, readsValues: true).Cohort);
+        return cohorts.SelectMany(cohort => cohort.Patients, (_, patient) => patient.Id);
+    }
+
     /// <summary>What no option corrects needs the maps, so the draft is written. Its check and its study then stop.</summary>
     private static InventoryDoubt LeaveToMap(InventoryDoubt doubt) =>
         doubt.OfColumn is { Key: not "", Event: null, Times.IsEmpty: true } ? doubt with { IsStop = false } : doubt;
 
-    private static (SiteSource Source, Cohort Cohort) Read(StudyProtocol protocol, SiteSpec site, string text, string data)
+    private static (SiteSource Source, Cohort Cohort) Read(StudyProtocol protocol, SiteSpec site, string text, string data,
+        bool readsValues)
     {
         const string MapName = "the drafted map";
         var source = new SiteSource(MapReader.ParseOrThrow(text, MapName), MapName, data);
-        var known = new KnownPatients { ReadsValues = false };
+        var known = new KnownPatients { ReadsValues = readsValues };
         return (source, CohortReader.ReadWith(protocol, site.Id, source.Map, data, protocol.Seeds[0], site.Id, known));
     }
 }

@@ -10,9 +10,9 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
     /// <exception cref="LamellaException">The column or a value does not exist.</exception>
     public static HeldOutRows Parse(IReadOnlyList<string> words, List<DraftColumn> columns)
     {
-        var parts = words.Select(word => word.Split('=', 2, StringSplitOptions.TrimEntries)).ToList();
-        var name = parts[0][0];
-        if (parts[0].Length < 2 || parts.Exists(part => part.Length == 2 && part[0] != name))
+        var parts = words.Select(word => ColumnOption.Parse(word, columns)).ToList();
+        var name = parts[0].Column;
+        if (parts[0].Values is null || parts.Exists(part => part.Values is not null && part.Column != name))
         {
             throw new LamellaException(ErrorCodes.UsageWrong, "--external names one column, with the values of the external patients.",
                 "Write it like this: --external cohort=external");
@@ -23,7 +23,8 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
                 $"Name one of these behind --external: {string.Join(", ", columns.Select(one => one.Name))}.");
 
         // A hospital's name may contain a comma.
-        var written = parts.SelectMany(part => Find(column, part[^1]) is null ? part[^1].Split(',') : [part[^1]]);
+        var lists = parts.Select(part => part.Values ?? part.Column);
+        var written = lists.SelectMany(list => Find(column, list) is null ? list.Split(',') : [list]);
         var values = written.Select(value => Find(column, value) ?? throw CreateUnknown(column, value));
         return new HeldOutRows(column.Name, [.. values.Distinct()]);
     }

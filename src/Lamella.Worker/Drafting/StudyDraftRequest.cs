@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>The options of <c>study new</c>; empty if omitted.</summary>
+/// <summary>The options of <c>study new</c>; empty if omitted. A pilot stores the public ones.</summary>
 internal sealed record StudyDraftRequest(
     IReadOnlyList<string> Tables, IReadOnlyList<string> Bags, string Output, string Outcome, string Time, string Event,
     IReadOnlyList<string> Patients, string Site, bool Force, string Head = "", string Encoder = "")
@@ -33,31 +33,22 @@ internal sealed record StudyDraftRequest(
     internal double? Epsilon { get; init; }
 
     /// <inheritdoc cref="DraftOptions.Predictors"/>
-    internal IReadOnlyList<string>? Predictors { get; init; }
+    public IReadOnlyList<string>? Predictors { get; init; }
 
     /// <inheritdoc cref="DraftOptions.IsPilot"/>
     internal bool IsPilot { get; init; }
 
-    /// <inheritdoc cref="DraftOptions.KeepsAllColumns"/>
-    internal bool KeepsAllColumns { get; init; }
-
-    /// <inheritdoc cref="DraftOptions.KeepsDoubtfulValues"/>
-    internal bool KeepsDoubtfulValues { get; init; }
-
     /// <summary>Gets the column that names the bags; null for the one that fits most of them.</summary>
-    internal string? SlideColumn { get; init; }
+    public string? SlideColumn { get; init; }
 
     /// <summary>Gets the patients whom a person has given to files; null for none.</summary>
-    internal ImmutableSortedDictionary<string, string>? Owners { get; init; }
+    public ImmutableSortedDictionary<string, string>? Owners { get; init; }
 
     /// <inheritdoc cref="DraftOptions.Confirmed"/>
-    internal IReadOnlyList<string> Confirmed { get; init; } = [];
-
-    /// <inheritdoc cref="DraftOptions.BegunCriteria"/>
-    internal IReadOnlyList<string>? BegunCriteria { get; init; }
+    public IReadOnlyList<string> Confirmed { get; init; } = [];
 
     /// <summary>Gets the patients of a pilot's table whom the draft leaves out; null for none.</summary>
-    internal HeldOutRows? HeldOut { get; init; }
+    public HeldOutRows? HeldOut { get; init; }
 
     /// <summary>Gets what the one store of <see cref="Bags"/> will contain; null if the bags exist.</summary>
     internal PlannedStore? Planned { get; init; }

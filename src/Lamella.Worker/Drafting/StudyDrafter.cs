@@ -30,10 +30,7 @@ internal static class StudyDrafter
             tables = [heldOut.RemoveFrom(tables[0], request.Patients[0], namesHospitals)];
         }
 
-        // Behind an = stand the values that mean the event, unless it is part of a column's name.
-        var seen = request.Event.Contains('=') && !tables[0].Columns.Any(c => c.Name == request.Event) ? request.Event.Split('=', 2)
-            : [request.Event];
-
+        var seen = ColumnOption.Parse(request.Event, tables[0].AllColumns);
         var options = new DraftOptions
         {
             Study = StudyName(request),
@@ -42,8 +39,8 @@ internal static class StudyDrafter
             Time = request.Time,
             FurtherTimes = request.FurtherTimes,
             Start = request.Start,
-            Event = request.Censored.Length > 0 ? request.Censored : seen[0],
-            EventValues = seen is [_, var values] ? values.Split(',', StringSplitOptions.TrimEntries) : [],
+            Event = request.Censored.Length > 0 ? request.Censored : seen.Column,
+            EventValues = seen.Values?.Split(',', StringSplitOptions.TrimEntries) ?? [],
             IsEventCensoring = request.Censored.Length > 0,
             Positive = request.Positive,
             IsOutcomeNumber = request.IsOutcomeNumber,
@@ -58,10 +55,7 @@ internal static class StudyDrafter
             Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
             Predictors = request.Predictors,
             IsPilot = request.IsPilot,
-            KeepsAllColumns = request.KeepsAllColumns,
-            KeepsDoubtfulValues = request.KeepsDoubtfulValues,
             Confirmed = request.Confirmed,
-            BegunCriteria = request.BegunCriteria,
         };
         if (request.Planned?.Extraction is { } plan)
             options = options with { BagDimension = plan.Dimension, HasTiles = true, BagContract = plan.ContractSha256, Extraction = plan };
@@ -110,7 +104,7 @@ internal static class StudyDrafter
         {
             var bags = linked.GetValueOrDefault(place);
             table = bags is null ? table : WithLinks(table, bags);
-            return request.KeepsDoubtfulValues ? table : WithKinds(table, bags?.ListNames() ?? ListStoredNames(table.Store));
+            return WithKinds(table, bags?.ListNames() ?? ListStoredNames(table.Store));
         }
     }
 
@@ -216,8 +210,8 @@ internal static class StudyDrafter
 
     private static string StudyName(StudyDraftRequest request)
     {
-        var name = Path.GetFileNameWithoutExtension(request.Output.Length > 0 ? request.Output : request.Tables[0]).ToLowerInvariant()
-            .Replace(' ', '-');
+        var file = request.IsPilot ? PilotMap.ProtocolName : request.Output;
+        var name = Path.GetFileNameWithoutExtension(file.Length > 0 ? file : request.Tables[0]).ToLowerInvariant().Replace(' ', '-');
         return SiteId.IsValid(name) ? name : "my-study";
     }
 

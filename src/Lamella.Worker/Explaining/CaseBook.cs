@@ -91,4 +91,22 @@ internal sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMo
         MissingSlides.AddRange(describer.MissingSlides);
         return book.Write(explained.ToIndex(Patients), cancellation);
     }
+
+    /// <summary>Explains patients by the main model, and writes only the files for QuPath.</summary>
+    /// <inheritdoc cref="Write" path="/param"/>
+    public void WriteMaps(IReadOnlyList<Example> patients, Action<int> progress, CancellationToken cancellation)
+    {
+        using var explained = new ExplainedPatients(protocol, [models[0]], outcome, patients);
+        var book = new CaseBookFolder(folder, Files);
+        var describer = new CaseDescriber(Files, outcome, new SimilarTiles([]), book);
+        foreach (var (place, patient) in patients.Index())
+        {
+            cancellation.ThrowIfCancellationRequested();
+            var tiles = PatientBag.Load(patient);
+            describer.AddMaps(tiles, explained.Explain(place, tiles)[0].Contributions);
+            progress(place + 1);
+        }
+
+        book.WriteMaps(explained.MainRange);
+    }
 }

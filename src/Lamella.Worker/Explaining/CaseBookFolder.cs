@@ -32,7 +32,8 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
     public static void Require(string folder)
     {
         var entries = Directory.Exists(folder) ? Directory.EnumerateFileSystemEntries(folder) : [];
-        if (entries.Any(entry => Path.GetFileName(entry) != ExtractedName) && !new CaseBookFiles(folder).IsUsed)
+        var finished = entries.Where(entry => !entry.EndsWith(DurableFile.TemporaryExtension, StringComparison.Ordinal));
+        if (finished.Any(entry => Path.GetFileName(entry) != ExtractedName) && !new CaseBookFiles(folder).IsUsed)
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' contains other files.",
                 "Choose an empty folder with --out.");
     }
@@ -80,13 +81,20 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
     {
         WriteTiles(cancellation);
         WriteScript(Index, "book.open(", index);
-        foreach (var (name, map) in maps)
-            map.Write(Path.Combine(folder, name), index.Range[0]);
         if (maps.Count > 0)
-            ViewerFiles.WriteTo(Path.Combine(folder, QuPath), [CaseBookFiles.QuPathScript]);
+            WriteMaps(index.Range[0]);
         ViewerFiles.WriteTo(folder, CaseBookFiles.Viewer);
         new CaseBookFiles(folder).DeletePatientsExcept(current);
         return Path.Combine(folder, CasesJob.Page);
+    }
+
+    /// <summary>Writes the maps for QuPath, with the script that shows them.</summary>
+    /// <param name="range">Contribution at which colours end.</param>
+    public void WriteMaps(double range)
+    {
+        foreach (var (name, map) in maps)
+            map.Write(Path.Combine(folder, name), range);
+        ViewerFiles.WriteTo(Path.Combine(folder, QuPath), [CaseBookFiles.QuPathScript]);
     }
 
     private string Name(string name)

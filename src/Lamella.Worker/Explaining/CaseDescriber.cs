@@ -23,7 +23,7 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
         string? notice = null;
         for (var s = 0; s < slideNames.Count; s++)
         {
-            int[] own = [.. Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == s)];
+            var own = ListTiles(tiles, s);
             var (record, side) = (files.Find(slideNames[s]), files.SideOf(tiles, s));
             var extent = files.ExtentOf(tiles, s);
             var places = PlacesOf(tiles, own, side);
@@ -56,11 +56,8 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
                 }
             }
 
-            var corner = files.ScannedAreaOf(slideNames[s]) is { } area ? (area.X, area.Y) : default;
             if (record is not null && own.Length > 0 && tiles.Coordinates is not null)
-                book.AddMap(record, new QuPathMap(extent, outcome.Output,
-                    [.. own.Zip(places, (t, p) => (p.X - corner.X, p.Y - corner.Y, (double)contributions[0][t] * tiles.Count))],
-                    [.. top[0].Where(t => t.Slide == s).Select(t => t.Tile)]));
+                book.AddMap(record, CreateMap(tiles, s, own, contributions[0]));
 
             double[] OfSlide(float[] values) => [.. own.Select(t => Round(values[t] * tiles.Count))];
         }
@@ -69,6 +66,31 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
             .Take(TopTiles).Concat(t.Where(x => x.Contribution < 0).OrderBy(x => x.Contribution).Take(TopTiles)).ToImmutableArray())],
             Regions: null)
         { Notice = notice };
+    }
+
+    /// <summary>Adds only the maps for QuPath, for which no slide is opened.</summary>
+    public void AddMaps(FeatureBag tiles, float[] contributions)
+    {
+        foreach (var (place, name) in tiles.SlideNames.Index())
+        {
+            var own = ListTiles(tiles, place);
+            if (files.Find(name) is { } record && own.Length > 0 && tiles.Coordinates is not null)
+                book.AddMap(record, CreateMap(tiles, place, own, contributions));
+        }
+    }
+
+    private static int[] ListTiles(FeatureBag tiles, int slide) =>
+        [.. Enumerable.Range(0, tiles.Count).Where(tile => (tiles.SlideIndex?[tile] ?? 0) == slide)];
+
+    /// <param name="own">The numbers of the slide's tiles in the bag.</param>
+    private QuPathMap CreateMap(FeatureBag tiles, int slide, int[] own, float[] contributions)
+    {
+        var corner = files.ScannedAreaOf(tiles.SlideNames[slide]) is { } area ? (area.X, area.Y) : default;
+        var places = PlacesOf(tiles, own, files.SideOf(tiles, slide));
+        var placed = own.Zip(places, (tile, place) => (place.X - corner.X, place.Y - corner.Y, (double)contributions[tile] * tiles.Count));
+        var ranked = Enumerable.Range(0, own.Length).OrderByDescending(tile => contributions[own[tile]]).ToList();
+        var decisive = ranked.Take(TopTiles).Union(ranked.TakeLast(TopTiles));
+        return new QuPathMap(files.ExtentOf(tiles, slide), outcome.Output, [.. placed], [.. decisive]);
     }
 
     /// <summary>Names a slide's pictures; null if its file is missing.</summary>

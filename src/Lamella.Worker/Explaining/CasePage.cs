@@ -38,7 +38,10 @@ internal static class CasePage
             Locator = locator,
             Placed = job.Map.Placed,
         };
-        book.Write(book.Choose(test, count), done => progress(new JobProgress(done, count)), cancellation);
+        if (job.Choices.IsForQuPath)
+            book.WriteMaps(book.Choose(test, count), done => progress(new JobProgress(done, count)), cancellation);
+        else
+            book.Write(book.Choose(test, count), done => progress(new JobProgress(done, count)), cancellation);
         if (book.UnusedRegions is [var first, ..] unused)
             cautions.Add($"Not used: {Readable.Counted(unused.Count, "region file")}, for example '{first}'. No slide on the page has "
                 + "that name, or the region covers no tile.");

@@ -11,6 +11,9 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
     private readonly List<double>[] range = [.. models.Select(_ => new List<double>())];
     private readonly List<double>[] attentionRange = [.. models.Select(_ => new List<double>())];
 
+    /// <summary>Gets the contribution at which the main model's colours end, after the patients were explained.</summary>
+    public double MainRange => EndOf(range[0]);
+
     /// <summary>Gets whether a patient who trains is explained by the model of a fold that lacks her.</summary>
     public static bool IsHeldOut(StudyProtocol protocol, Example patient) => FoldFits.AveragesFolds(protocol) && patient.Fold is not null;
 

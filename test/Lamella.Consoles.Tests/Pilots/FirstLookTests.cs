@@ -1,12 +1,10 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.Consoles.Tests;
 
 [Trait("Tier", "long")]
 public sealed class FirstLookTests : ProjectTests
 {
     [Fact]
-    public async Task A_cohort_of_the_first_look_is_tested_again_by_the_printed_command()
+    public async Task A_cohort_of_the_first_look_also_tests_the_model_on_all_tiles()
     {
         Paint("first", seed: 1);
         Paint("second", seed: 2);
@@ -20,10 +18,7 @@ public sealed class FirstLookTests : ProjectTests
 
         var sequel = await RunAsync(typed: null, [.. pilot, "--budget", "overnight"]);
         Assert.DoesNotContain("2 studies", sequel);
-        Assert.NotNull(cohort.WarnOfNewerModel());
-        var again = await RunAsync(typed: null, "validate", Regex.Match(sequel, @"on it: \S+ validate (\S+)").Groups[1].Value);
-
-        Assert.True(again.Contains("The pilot's report has it as its external validation"), again);
+        Assert.Equal(24, ReadFigure(Pilot, "external").GetProperty("patients").GetInt32());
         Assert.DoesNotContain("may miss small lesions", ReadReport(cohort.FullName));
         Assert.Null(cohort.WarnOfNewerModel());
     }

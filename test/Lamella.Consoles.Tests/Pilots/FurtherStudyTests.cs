@@ -60,6 +60,7 @@ public sealed class FurtherStudyTests : ProjectTests
         await person.InspectAsync("pilot-cohort");
         await person.ClickAsync("Back to");
         await person.ClickAsync("pilot/studies/response-others");
+        await person.ClickAsync("Open the report");
         await person.SeeAsync("On the 24 patients of the external cohort");
         await person.InspectAsync("pilot-further-report");
 

@@ -45,7 +45,7 @@ public sealed class PilotCheckTests : PilotTests
         var file = Path.Combine(Output, "study.yaml");
         File.WriteAllText(file, File.ReadAllText(file).Replace("Prediction of Result", "My title"));
         Assert.Contains("patients with a usable slide, and there are 0", (await RunAsync(typed: "")).Output);
-        Assert.Contains("would replace your edits", (await RunAsync(typed: "", "--positive", "good")).Output);
+        Assert.Contains("Positive: good", (await RunAsync(typed: "", "--positive", "good")).Output);
         Assert.StartsWith("My title", ReadProtocol().Title);
     }
 

@@ -283,13 +283,13 @@ public sealed class PilotInventoryTests : FolderTests
     {
         using var output = new StringWriter();
         using var person = typed is null ? null : new StringReader(typed);
-        using var folder = new PilotFolder(Output);
+        var folder = PilotProject.Open(Output);
         var draft = (options ?? TableOptions.None with { Outcome = "response" }) with { Tables = [Table] };
         var slides = new SlidesJob { Slides = Features, Encoders = Folder, SlideColumn = draft.SlideColumn };
         var request = new PilotRequest(draft, slides, job => job, null, IsUnconfined: true);
         try
         {
-            await new PilotRun(request, folder, new PilotTerminal(person, output, default), default).CheckAsync();
+            await new PilotRun(request, folder, new PilotTerminal(person, output, default)).CheckAsync(default);
         }
         catch (LamellaException fault)
         {

@@ -88,17 +88,34 @@ public sealed class PilotJourneyTests : PilotTests
         await person.ClickAsync("Review the tissue");
         await person.ClickAsync("Start");
         var tiles = new TileReviewFolder(Path.Combine(Output, "tissue")).ReadKey().Tiles;
+
+        // A slide is excluded while the review is open, so the report must wait for its answers.
+        var store = Path.Combine(Output, "store");
+        var slide = SlideStore.ReadRows(store)[0].Slide;
+        Correct(CorrectionKind.Exclude);
         foreach (var tile in tiles)
             await person.Page.Keyboard.PressAsync(tile.Kind == TileKind.Random ? "2" : "3");
         await person.ClickAsync("See the galleries");
         await person.SeeAsync("They are saved with your answers");
         await person.ClickAsync("Pilot");
+        await person.SeeAsync("lacks the newest cohort or tissue review, which is saved");
+        await person.InspectAsync("pilot-corrected");
+        Correct(CorrectionKind.Include);
+        await person.Page.ReloadAsync();
         await person.SeeAsync("relies most on lymphocytes");
+        await Assertions.Expect(person.Page.GetByText("from before your corrections")).ToHaveCountAsync(0);
         await person.InspectAsync("pilot");
         await person.ClickAsync("Open the report");
         await person.SeeAsync("relies most on lymphocytes");
         await person.InspectAsync("pilot-report");
         await person.ClickAsync("Back to");
+
+        void Correct(CorrectionKind kind)
+        {
+            var contract = ExtractionContract.Read(Path.Combine(store, SlideStoreFolder.ContractName));
+            using var opened = SlideStore.OpenForWriting(store, contract);
+            new SlideCorrector(opened).Save(new SlideCorrection(slide, kind));
+        }
     }
 
     private async Task CompareHeatmapsAsync()
@@ -129,8 +146,10 @@ public sealed class PilotJourneyTests : PilotTests
 
     private async Task DownloadForQuPathAsync()
     {
-        using var files = await ZipFile.OpenReadAsync(await person.DownloadAsync("Download for QuPath"));
+        await person.ClickAsync("Download for QuPath");
+        using var files = await ZipFile.OpenReadAsync(await person.DownloadAsync("Download"));
         Assert.NotNull(files.GetEntry($"{CaseBookFiles.QuPath}/{CaseBookFiles.QuPathScript}"));
+        await person.ClickAsync("Pilot");
     }
 
     private async Task PredictAsync(string slide)

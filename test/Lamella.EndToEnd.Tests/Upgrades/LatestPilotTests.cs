@@ -10,15 +10,19 @@ public sealed class LatestPilotTests : IDisposable
     [Fact]
     public async Task Repeating_it_encodes_and_trains_nothing_and_keeps_cohort_and_review()
     {
-        string[][] kept = [["store", "bags"], ["results", "models"], ["cohorts", "other"], ["tissue"]];
+        string[][] kept =
+            [["store", "bags"], ["results", "models"], ["cohorts", "other", "results", "predictions"], ["tissue", "readers"]];
         var before = kept.Select(HashFiles).ToList();
 
-        var output = await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--outcome", "response", "--include", "consent=yes",
-            "--yes", "--out", PathOf("pilot"), LamellaCommand.Unconfined);
+        var output = await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--yes", "--out", PathOf("pilot"),
+            LamellaCommand.Unconfined);
 
         Assert.Contains("Slides encoded: 0;", output);
         Assert.All(kept.Zip(before), pair => Assert.Empty(pair.Second.Except(HashFiles(pair.First))));
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
+        Assert.Equal(["consent=yes"], PilotProject.Open(PathOf("pilot")).Project.Read().Criteria);
+        Assert.NotNull(ValidationFolder.Find(PathOf("pilot", "cohorts", "other"))!.ReadAdjustment());
+        Assert.True(new TileReviewFolder(PathOf("pilot", "tissue")).HasAnswers);
         var results = PathOf("pilot", "results");
         var findings = ReportFindings.Read(results, ResultsProtocol.Read(results));
         Assert.NotNull(findings.Tissue);

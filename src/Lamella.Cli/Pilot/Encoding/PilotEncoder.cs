@@ -29,7 +29,7 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
     /// <exception cref="LamellaException">The encoder is unknown or invalid, or its download fails.</exception>
     public async Task<RegisteredEncoder?> FindAsync(string wanted, CancellationToken cancellation)
     {
-        if (wanted is EncoderContractVerb.BuiltIn or StudyExtraction.BuiltInName or BuiltInEncoder.Id)
+        if (wanted is EncoderSetup.BuiltIn or StudyExtraction.BuiltInName or BuiltInEncoder.Id)
             return null;
         if (Path.Exists(wanted))
             return await AddAsync(HuggingFaceCache.Enter(wanted), cancellation);
@@ -71,7 +71,7 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
         var choices = new EncoderChoices(null, known) { Precision = Precision };
         try
         {
-            return EncoderAddVerb.Add(registry, new(path, licence, Name: null, choices, request.IsUnconfined), cancellation).Encoder;
+            return EncoderSetup.Add(registry, new(path, licence, Name: null, choices, request.IsUnconfined), cancellation).Encoder;
         }
         catch (LamellaException fault) when (fault.Remedy.Contains(" --", StringComparison.Ordinal))
         {

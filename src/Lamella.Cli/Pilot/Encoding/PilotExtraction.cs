@@ -1,6 +1,6 @@
 namespace Lamella.Cli;
 
-/// <summary>Decides how a pilot's slides are extracted: with which encoder, in which precision, and how many tiles of each.</summary>
+/// <summary>Extracts a pilot's slides, and decides with which encoder, in which precision, and how many tiles of each.</summary>
 internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, PilotTerminal terminal, ConfinedJobs workers)
 {
     public const string GoingOn = "To go on with all tiles, add to the command: --budget overnight";
@@ -33,7 +33,7 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
             return;
 
         var hasAll = SlideStoreFolder.IsStore(folder.FullStore);
-        folder.Save(folder.Read() with { IsFirstLook = request.Budget == TileBudget.Quick && !hasAll });
+        folder.Update(entry => entry with { IsFirstLook = request.Budget == TileBudget.Quick && !hasAll });
         if (hasAll && ReadStored(folder.FullStore)!.MaxTiles != request.Budget.MaxTiles)
             terminal.Say($"The features in {folder.FullStore} keep their tiles. Another --budget needs another --out.");
     }
@@ -70,7 +70,7 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         var trial = await TryPrecisionAsync(job, cancellation);
         if (trial?.Time > LongTime && await WantsFirstLookAsync(trial))
         {
-            folder.Save(folder.Read() with { IsFirstLook = true });
+            folder.Update(entry => entry with { IsFirstLook = true });
             Use(contract!.WithBudget(TileBudget.Quick));
             trial = await TryPrecisionAsync(job, cancellation);
         }
@@ -84,11 +84,49 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         return job;
     }
 
+    /// <returns>The files, with what the extraction has made of each.</returns>
+    /// <exception cref="LamellaException">A slide cannot be reached, or too few are usable.</exception>
+    public async Task<LinkedFiles> ExtractAsync(LinkedFiles files, CancellationToken cancellation)
+    {
+        var job = files.Extraction!;
+        InheritCorrections();
+        var count = job.UsesCuda ? CardView.Count() : 1;
+        var report = await JobProgressBar.ShowAsync("slides", progress =>
+            new SlideExtraction(workers, count, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true }
+                .ExtractAsync(job, cancellation));
+
+        using var store = SlideStore.OpenForReading(folder.Store);
+        var stored = store.Catalogue.Slides();
+        SlideVerdictWriter.WriteFindings(terminal.Output, stored.Select(slide => (Path.GetFileName(slide.File), slide.Findings)));
+        var summary = report.Summary;
+        terminal.Say($"Slides encoded: {summary.Made:N0}; kept from earlier: {summary.Kept:N0}; refused: {summary.Refused:N0}.");
+        var earlier = stored.Count(slide => slide is { IsForStudies: true, IsArchived: false } && !Path.Exists(slide.File));
+        if (earlier > 0)
+            terminal.Say($"The study keeps {Readable.Counted(earlier, "slide")} of earlier batches, whose files are gone.");
+        if (summary.Unreachable > 0)
+        {
+            throw new LamellaException(ErrorCodes.SlideUnreachable, $"{Readable.Counted(summary.Unreachable, "slide")} could not be read.",
+                "Correct what is listed above, then repeat the command. The other slides are kept.");
+        }
+
+        var completed = StoredFiles.Complete(files.Inventory.Files, job.Slides, stored);
+        PilotPatients.RequirePatients(completed.Where(file => file.IsUsedSlide).DistinctBy(file => file.Patient).Count(), "a usable slide");
+        return files with { Inventory = files.Inventory with { Files = completed } };
+    }
+
     private static ExtractionContract? ReadStored(string store) =>
         SlideStoreFolder.IsStore(store) ? ExtractionContract.Read(Path.Combine(store, SlideStoreFolder.ContractName)) : null;
 
     private static ExtractionContract ReadContract(SlidesJob job) =>
         job.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual;
+
+    /// <summary>A new store begins with what was corrected on the project's slides.</summary>
+    private void InheritCorrections()
+    {
+        var stores = folder.Project.List().Select(study => study.Store).Prepend(folder.FirstLookStore);
+        if (!SlideStoreFolder.IsStore(folder.Store) && stores.FirstOrDefault(SlideStore.HasCatalogue) is { } corrected)
+            new StoredCorrections(corrected).PassOn(folder.Store);
+    }
 
     private async Task ChooseContractAsync(CancellationToken cancellation)
     {
@@ -116,7 +154,7 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
     private void Begin(RegisteredEncoder? encoder)
     {
         var budget = folder.Read().IsFirstLook ? TileBudget.Quick : request.Budget ?? TileBudget.Default;
-        var usual = EncoderContractVerb.CreateUsual(encoder).WithBudget(budget);
+        var usual = EncoderSetup.CreateUsual(encoder).WithBudget(budget);
         if (encoder is null)
         {
             Use(usual);

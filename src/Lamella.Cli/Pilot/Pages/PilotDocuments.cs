@@ -5,26 +5,24 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Lamella.Cli;
 
-/// <summary>Serves the reports of a pilot's project, and the files that its first page offers.</summary>
-internal sealed class PilotDocuments(PilotStudy pilot, CancellationToken stop)
+/// <summary>Serves the reports of a study, of its cohorts and of its replaced results, and its model.</summary>
+internal sealed class PilotDocuments(ServedProject served)
 {
-    public const string Model = "model.zip", QuPath = "qupath.zip";
+    public const string Model = "model.zip";
 
-    private static readonly SemaphoreSlim Writing = new(1);
-
-    /// <summary>Gets the address of the report in a row of the <see cref="StudyTable"/>.</summary>
-    public static string ReportOfRow(int row) => $"project/{row}/{ReportWriter.FileName}";
+    public static string ReportOfEarlier(string results) => $"earlier/{NameEarlier(results)}/{ReportWriter.FileName}";
 
     public static string ReportOfCohort(SiteId cohort) => $"cohorts/{cohort}/{ReportWriter.FileName}";
 
     public void Map(RouteGroupBuilder pages)
     {
-        MapReports(pages, _ => pilot.Folder.Results);
-        MapReports(pages.MapGroup("/project/{row:int}"), FindRow);
+        MapReports(pages, call => served.FindStudy(call).Folder.Results);
+        MapReports(pages.MapGroup("/earlier/{number}"), FindEarlier);
         MapReports(pages.MapGroup("/cohorts/{cohort}"), FindCohort);
-        pages.MapGet($"/{Model}", () => Zip(ResultsPassport.Find(pilot.Folder.Results), Model));
-        pages.MapGet($"/{QuPath}", ZipQuPathAsync);
+        pages.MapGet($"/{Model}", (HttpContext call) => Zip(ResultsPassport.Find(served.FindStudy(call).Folder.Results)));
     }
+
+    private static string NameEarlier(string results) => Path.GetFileName(Path.GetDirectoryName(results))!;
 
     /// <summary>Maps a report, and those of single models to which it links.</summary>
     private static void MapReports(RouteGroupBuilder pages, Func<HttpContext, string> findResults)
@@ -42,40 +40,18 @@ internal sealed class PilotDocuments(PilotStudy pilot, CancellationToken stop)
     private static DocumentResult Show(HttpContext call, string results) =>
         DocumentResult.Read(Path.Combine(results, ReportWriter.FileName), call.GetHome());
 
-    private static IResult Zip(string folder, string name)
+    private static IResult Zip(string passport)
     {
         var archive = new MemoryStream();
-        ZipFile.CreateFromDirectory(folder, archive, CompressionLevel.Fastest, includeBaseDirectory: true);
+        ZipFile.CreateFromDirectory(passport, archive, CompressionLevel.Fastest, includeBaseDirectory: true);
         archive.Position = 0;
-        return Results.File(archive, "application/zip", name);
+        return Results.File(archive, "application/zip", Model);
     }
 
-    private string FindRow(HttpContext call)
-    {
-        var studies = PilotProject.Of(pilot.Folder).ListRun();
-        return studies.ElementAtOrDefault(int.Parse(call.GetValue("row")))?.Results ?? throw Problems.CreateNotFound();
-    }
+    private string FindEarlier(HttpContext call) =>
+        served.FindFolder(call).ListRun().Find(results => NameEarlier(results) == call.GetValue("number"))
+            ?? throw Problems.CreateNotFound();
 
     private string FindCohort(HttpContext call) =>
-        pilot.ListCohorts().Find(cohort => cohort.Name.Value == call.GetValue("cohort"))?.Results ?? throw Problems.CreateNotFound();
-
-    /// <summary>The files are written with the page of heatmaps, once for all requests.</summary>
-    private async Task<IResult> ZipQuPathAsync()
-    {
-        if (!pilot.HasHeatmaps)
-            throw Problems.CreateNotFound();
-
-        await Writing.WaitAsync(stop);
-        try
-        {
-            await pilot.Explained.WriteAsync(pilot.Hospitals[0], pilot.Folder.Heatmaps, pilot.IsUnconfined, stop);
-        }
-        finally
-        {
-            Writing.Release();
-        }
-
-        var folder = Path.Combine(pilot.Folder.Heatmaps, CaseBookFiles.QuPath);
-        return Directory.Exists(folder) ? Zip(folder, QuPath) : throw Problems.CreateNotFound();
-    }
+        served.FindStudy(call).FindCohort(call.GetValue("cohort"))?.Results ?? throw Problems.CreateNotFound();
 }

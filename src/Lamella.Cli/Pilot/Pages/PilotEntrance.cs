@@ -26,10 +26,12 @@ internal sealed class PilotEntrance
 
         call.Request.PathBase = $"/{Secret}";
         path.StartsWithSegments(call.Request.PathBase, out var rest);
-        if (!rest.HasValue)
+        call.Request.Path = rest;
+        if (rest.HasValue)
+            ServedProject.Enter(call.Request);
+        if (!call.Request.Path.HasValue)
             return Results.Redirect(call.GetHome()).ExecuteAsync(call);
 
-        call.Request.Path = rest;
         call.User = Visit.CreatePrincipal(Environment.UserName, Environment.UserName, [ViewerVisit.Pathologist]);
         return next(call);
     }

@@ -4,24 +4,26 @@ using static Lamella.Evidence.Html;
 namespace Lamella.Cli;
 
 /// <summary>The home of a project: the summary of one study, the table of all, and what to do next.</summary>
-internal sealed class PilotHomePage(PilotStudy pilot)
+/// <param name="findAddress">Finds the address of a study's first page.</param>
+internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> findAddress)
 {
     private readonly List<ValidationFolder> cohorts = pilot.ListCohorts();
 
-    /// <param name="notice">Why the report is not up to date; null if it is.</param>
-    public TablePage Build(string? notice) => new(pilot.Protocol.Title, El(
+    /// <param name="notices">Why its results are not up to date.</param>
+    public TablePage Build(List<string> notices) => new(pilot.Protocol.Title, El(
         "main",
         El("p", Class("kicker"), "Pilot"),
         El("h1", pilot.Protocol.Title),
         El("p", Class("lead"), "Everything here stays on this computer."),
-        notice is null ? null : El("p", Class("notice"), notice),
+        notices.Select(notice => El("p", Class("notice"), notice)),
         BuildAnswers(),
         El("section", Class("card"), El("h2", "Next steps"), El("ul", Class("items tasks"), ListSteps())),
         BuildHospitals(),
         BuildCohorts(),
         BuildStudies(),
         El("section", Class("card"), El("h2", "Files"), El("ul", Class("items tasks"), ListFiles())),
-        BuildInvitation()));
+        BuildInvitation(),
+        PageForms.Includes));
 
     private static XElement Step(string words, params IEnumerable<XElement?> links) =>
         El("li", El("span", words), El("span", Class("links"), links));
@@ -108,8 +110,9 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         At("id", "cohorts"),
         El("h2", "External cohorts"),
         cohorts.Count == 0 ? null : El("ul", Class("items tasks"), cohorts.Select(BuildCohort)),
+        ListUntested(),
         El("p", "This command tests the model on another cohort, and adds the result to the report. Then reload this page."),
-        Command(ValidateVerb.Suggest(pilot.Folder)));
+        Command(pilot.Folder.ValidateCommand));
 
     private XElement BuildCohort(ValidationFolder cohort)
     {
@@ -118,18 +121,37 @@ internal sealed class PilotHomePage(PilotStudy pilot)
         var figure = findings.Headline is { } headline
             ? $"{ReportFormat.Metric(findings.Metric)} {ReportFormat.ValueWithInterval(headline)}, {headline.Patients:N0} patients."
             : "No figure.";
-        var adjustment = cohort.ReadAdjustment()?.Describe() ?? cohort.OfferAdjustment();
+        var adjustment = cohort.ReadAdjustment();
         var hospitals = cohort.HasHeatmaps ? cohort.Hospitals : [];
-        var heatmaps = hospitals.SelectMany(site => LinkHeatmaps(new ViewedPatients(site, IsCohort: true), ReportFormat.Quote(site.Value)));
+        var heatmaps = hospitals.SelectMany(site => LinkHeatmaps(new ViewedPatients(site, cohort.Name), ReportFormat.Quote(site.Value)));
+        var state = adjustment is null ? null : El("p", Class("soft"), El("b", "An adjustment is in force. "), adjustment.Describe());
+        if (cohort.NeedsAdjustment())
+            state = El("p", Class("soft"), "The model\u2019s risks are too low or too high for these patients.");
         return El(
             "li",
-            El("span", El("b", $"{name}:"), $" {figure} {adjustment}".TrimEnd()),
-            El("span", Class("links"), Link("Report", PilotDocuments.ReportOfCohort(cohort.Name), name), heatmaps));
+            El("div", El("b", $"{name}:"), $" {figure}", state, state is null ? null : BuildAdjustment(name, adjusts: adjustment is null)),
+            El("span", Class("links"), Link("Report", PilotDocuments.ReportOfCohort(cohort.Name), name), heatmaps,
+                adjustment is null ? null : Link("Predict, adjusted", $"predict?cohort={name}", name)));
+    }
+
+    private static XElement BuildAdjustment(string cohort, bool adjusts)
+    {
+        var words = adjusts ? "Adjust the risks" : "Remove the adjustment";
+        var field = El("input", At("type", "hidden"), At("name", "adjusts"), At("value", adjusts ? "yes" : "no"));
+        var button = El("button", At("aria-label", $"{words} of {cohort}"), words);
+        return PageForms.Form($"cohorts/{cohort}/adjustment", "Saving", button, field);
+    }
+
+    private IEnumerable<XElement> ListUntested()
+    {
+        var untested = pilot.Folder.ListCohorts().Where(cohort => cohort.Request.Files is not null);
+        foreach (var cohort in untested.ExceptBy(cohorts.Select(tested => tested.Name), cohort => cohort.Name))
+            yield return El("p", Class("notice"), $"The report lacks the cohort {cohort.Name}. To test it: ", El("code", cohort.Command));
     }
 
     private XElement BuildStudies()
     {
-        var rows = new StudyTable(PilotProject.Of(pilot.Folder)).Rows;
+        var rows = new StudyTable(pilot.Folder.Project).Rows;
         string[] heads = ["Study", "Outcome", "Inputs", "Cross-validation", "Held out"];
         return El(
             "section",
@@ -139,16 +161,18 @@ internal sealed class PilotHomePage(PilotStudy pilot)
                 El("thead", El("tr", heads.Select(head => El("th", At("scope", "col"), head)))),
                 El("tbody", rows.Select(BuildRow))),
             rows.Count > 1 ? El("p", Class("soft"), StudyTable.Caution) : null,
-            El("p", "To add a study, stop this pilot with Ctrl-C, and repeat its command with another ", El("code", "--outcome"), " or ",
-                El("code", "--encoder"), ", or with other features. No model is lost, and a study\u2019s command opens it again."));
+            El("p", "To add a study, run this command with another ", El("code", "--outcome"), " or ", El("code", "--encoder"),
+                ", or with other features. Then reload this page."),
+            Command($"{pilot.Folder.Project.First.Command} --open false"));
 
-        XElement BuildRow(StudyRow row, int place)
+        XElement BuildRow(StudyRow row)
         {
             XElement Cell(int column, params object?[] content) => El("td", At("data-label", heads[column]), content);
             var isShown = row.Study.Results == pilot.Folder.Results;
+            var address = findAddress(row.Study.Folder) + (row.Study.IsReplaced ? PilotDocuments.ReportOfEarlier(row.Study.Results) : "");
             return El(
                 "tr",
-                El("th", At("scope", "row"), El("a", At("href", PilotDocuments.ReportOfRow(place)), row.Name), isShown ? " (above)" : null),
+                El("th", At("scope", "row"), El("a", At("href", address), row.Name), isShown ? " (above)" : null),
                 Cell(1, row.Outcome),
                 Cell(2, row.Inputs),
                 Cell(3, row.Figure, row.Remark.Length == 0 ? null : El("p", Class("soft"), row.Remark)),
@@ -160,12 +184,8 @@ internal sealed class PilotHomePage(PilotStudy pilot)
     {
         var risk = ModelRiskTexts.WarnResearcher(pilot.Protocol);
         yield return Step($"The model with its passport and ONNX file. {risk}", Link("Download the model", PilotDocuments.Model));
-        if (pilot.HasHeatmaps)
-        {
-            var words = $"The heatmaps of up to {PageArguments.UsualCases} patients, with a script that shows them in QuPath. "
-                + "Preparing them can take minutes.";
-            yield return Step(words, Link("Download for QuPath", PilotDocuments.QuPath));
-        }
+        if (pilot.HasHeatmaps || cohorts.Exists(cohort => cohort.HasHeatmaps))
+            yield return Step("The heatmaps of all patients, or of chosen ones.", Link(QuPathDownloads.Title, QuPathDownloads.Page));
     }
 
     private XElement BuildInvitation() => El(

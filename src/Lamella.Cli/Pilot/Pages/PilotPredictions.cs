@@ -1,112 +1,133 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Routing;
+
 namespace Lamella.Cli;
 
-/// <summary>Applies a pilot's primary model to the slides that its page uploads or names. Each prediction has a folder.</summary>
-internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
+/// <summary>Applies a study's primary model to the slides that its page uploads or names.</summary>
+internal sealed class PilotPredictions(ServedProject served)
 {
-    private const string RecordName = "prediction.json", UploadsName = "slides";
+    private const string UploadsName = "slides";
 
     private readonly Preparations<string> running = new(maxCount: 100);
 
-    /// <summary>Lists the finished predictions, the newest first.</summary>
-    public List<PilotPrediction> List()
+    public void Map(RouteGroupBuilder pages)
     {
-        if (!Directory.Exists(pilot.Folder.Predictions))
-            return [];
-
-        var records = Directory.GetDirectories(pilot.Folder.Predictions).Select(place => Path.Combine(place, RecordName));
-        var newestFirst = records.Where(File.Exists).OrderByDescending(File.GetLastWriteTimeUtc);
-        return [.. newestFirst.Select(file => JsonFile.Read<PilotPrediction>(file)!)];
+        pages.MapGet("/predict", (HttpContext call, string? cohort) => new PilotPredictPage(served.FindStudy(call), cohort).Build());
+        pages.MapPut("/predictions/{id:guid}/files/{name}", (HttpContext call, Guid id, string name) =>
+            ReceiveAsync(PilotPrediction.PlaceOf(served.FindFolder(call), id), name, call.Request.Body))
+            .WithMetadata(new DisableRequestSizeLimitAttribute());
+        pages.MapPost("/predictions/{id:guid}", (HttpContext call, Guid id, PredictionForm form, CaseLists lists) =>
+        {
+            var study = served.FindStudy(call);
+            var predicting = running.Get($"{id}", progress => PredictAsync(study, id, form, lists, progress));
+            return ViewerRoutes.AnswerAsync(predicting, page => Results.Json(page));
+        });
     }
 
-    /// <exception cref="LamellaException">There is no such prediction.</exception>
-    public ViewerWork Find(string id)
+    /// <summary>The page has neither options nor a map, so a remedy that names one becomes a change of the table or the files.</summary>
+    private static string AdviseOnPage(LamellaException fault)
     {
-        var saved = Guid.TryParse(id, out var valid) ? JsonFile.Read<PilotPrediction>(Path.Combine(PlaceOf(valid), RecordName)) : null;
-        return new ViewerWork(id, saved?.Job ?? throw Problems.CreateNotFound(), pilot.IsUnconfined);
+        if (fault.Step?.OnPage is { } own)
+            return own;
+        if (!fault.Remedy.Contains("--", StringComparison.Ordinal) && !fault.Remedy.Contains(" map", StringComparison.Ordinal))
+            return fault.Remedy;
+
+        return "Write the table as in the study: with the same columns, codes and units, and an empty cell for an unknown value. "
+            + "Name each file after its patient, or add a column with each slide's file name.";
     }
 
     /// <summary>Stores one file of a patient's slides.</summary>
     /// <exception cref="LamellaException">Its name is invalid.</exception>
-    public async Task ReceiveAsync(Guid id, string name, Stream content)
+    private async Task ReceiveAsync(string place, string name, Stream content)
     {
         if (name != Path.GetFileName(name) || name.StartsWith('.'))
             throw new LamellaException(ErrorCodes.UsageWrong, "The file's name is invalid.", "Rename the file.");
 
-        var folder = Path.Combine(PlaceOf(id), UploadsName);
+        var folder = Path.Combine(place, UploadsName);
         DurableFile.CreateFolder(folder);
         try
         {
             await using var file = File.Create(Path.Combine(folder, name));
-            await content.CopyToAsync(file, stop);
+            await content.CopyToAsync(file, served.Stop);
         }
         catch (Exception fault) when (fault is IOException or OperationCanceledException)
         {
-            DurableFile.Delete(PlaceOf(id));
+            DurableFile.Delete(place);
             throw;
         }
     }
 
-    /// <summary>Gets the work that ends in the address of the results.</summary>
-    public Preparation<string> Prepare(Guid id, PredictionForm form, CaseLists lists) => running.Get($"{id}", async progress =>
+    /// <returns>The address of the results.</returns>
+    private async Task<string> PredictAsync(PilotStudy study, Guid id, PredictionForm form, CaseLists lists, Action<JobProgress> progress)
     {
-        var place = PlaceOf(id);
+        var place = PilotPrediction.PlaceOf(study.Folder, id);
         try
         {
             DurableFile.CreateFolder(place);
-            var prediction = new PilotPrediction(id, form.Patient ?? form.Slides ?? "", await CreateJobAsync(place, form, progress));
-            await lists.ReadPredictionsAsync(new ViewerWork($"{id}", prediction.Job, pilot.IsUnconfined));
-            JsonFile.Replace(Path.Combine(place, RecordName), prediction);
+            var prediction = new PilotPrediction(id, form.Patient ?? form.Slides ?? "", await CreateJobAsync(study, place, form, progress))
+            {
+                Time = TimeProvider.System.GetLocalNow(),
+                Entered = [.. form.Describe(study.Primary.Inputs.Clinical)],
+            };
+            await lists.ReadPredictionsAsync(new ViewerWork($"{id}", prediction.Job, served.IsUnconfined));
+            prediction.Save();
             return prediction.GetPage();
         }
         catch (LamellaException fault)
         {
             // The copy of a slide is large, and the page sends it again.
             DurableFile.Delete(place);
-            throw new LamellaException(fault.Code, fault.Fault, fault.Step?.OnPage ?? fault.Remedy, fault);
+            throw new LamellaException(fault.Code, fault.Fault, AdviseOnPage(fault), fault);
         }
-    });
+    }
 
-    private string PlaceOf(Guid id) => Path.Combine(pilot.Folder.Predictions, $"{id}");
-
-    private async Task<ViewerJob> CreateJobAsync(string place, PredictionForm form, Action<JobProgress> progress)
+    private async Task<ViewerJob> CreateJobAsync(PilotStudy study, string place, PredictionForm form, Action<JobProgress> progress)
     {
-        var files = form.Patient is null ? new NewPatientFiles(form.Slides, form.Table) : WriteTable(place, form.Patient, form.Values);
-        var passport = ResultsPassport.Find(pilot.Folder.Results);
-        var nobody = new PilotTerminal(input: null, TextWriter.Null, stop);
-        var mapper = new NewPatientMapper(pilot.Folder.Results, place, ConfinedWorker.CreateJobs(pilot.IsUnconfined), progress)
+        var cohort = study.FindCohort(form.Cohort);
+        var adjustment = cohort?.ReadAdjustment();
+        if (form.Cohort is not null && adjustment is null)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The risks are no longer adjusted to '{form.Cohort}'.", "Reload the page.");
+
+        var files = form.Patient is null ? new NewPatientFiles(form.Slides, form.Table) : WriteTable(study, place, form);
+        var passport = ResultsPassport.Find(study.Folder.Results);
+        var nobody = new PilotTerminal(input: null, TextWriter.Null, served.Stop);
+        var workers = ConfinedWorker.CreateJobs(served.IsUnconfined);
+        var mapper = new NewPatientMapper(cohort?.FullName ?? study.Folder.Results, place, workers, progress)
         {
             IsInStudyTerms = form.Patient is not null,
             Match = form.Patient is null ? new PredictionMatcher(passport, nobody, matches: []).MatchAsync : null,
         };
-        var use = new StudyUse(CohortService.JsonOf(pilot.Protocol), pilot.Hospitals[0], Secret: null, TriesLeak: false);
-        var map = await mapper.MapAsync(files with { MicronsPerPixel = SlideArguments.RequireResolution(form.Mpp) }, stop);
+        var use = new StudyUse(CohortService.JsonOf(study.Protocol), study.Hospitals[0], Secret: null, TriesLeak: false);
+        var map = await mapper.MapAsync(files with { MicronsPerPixel = SlideArguments.RequireResolution(form.Mpp) }, served.Stop);
         var job = new ViewerJob
         {
-            Study = use with { Model = StudyFiles.ModelOf(pilot.Folder.Results, pilot.Protocol) },
+            Study = use with { Model = StudyFiles.ModelOf(study.Folder.Results, study.Protocol) },
             Passport = passport,
             Model = Path.Combine(passport, StartSpec.ModelName),
-            Seed = pilot.Protocol.Seeds[0],
-            Map = map with { Confirmed = form.AcceptsUnlike ? [DataChecks.UnlikeSlides] : [] },
+            Seed = study.Protocol.Seeds[0],
+            Map = map with { Confirmed = form.Unlike is null ? [] : [DataChecks.UnlikeSlides] },
             MapFile = NewPatientMapper.MapName,
             Output = place,
             Edition = "1",
+            Adjustment = adjustment,
             Tested = TestedSlidesFile.ReadAll(passport),
         };
         return job with { Slides = SlideFolders.Find(job) };
     }
 
     /// <summary>Writes a row for each uploaded file of one patient.</summary>
-    /// <param name="values">The clinical values, in the order of the model's variables.</param>
-    private NewPatientFiles WriteTable(string place, string patient, IReadOnlyList<string> values)
+    private static NewPatientFiles WriteTable(PilotStudy study, string place, PredictionForm form)
     {
         const string PatientColumn = "new patient", SlideColumn = "uploaded file";
 
         var uploads = Path.Combine(place, UploadsName);
-        var variables = pilot.Primary.Inputs.Clinical;
-        if (!Directory.Exists(uploads) || values.Count != variables.Length)
+        var variables = study.Primary.Inputs.Clinical;
+        if (!Directory.Exists(uploads) || form.Values.Count != variables.Length)
             throw new LamellaException(ErrorCodes.UsageWrong, "The form is incomplete.", "Reload the page, and choose the slide again.");
 
-        var rows = Directory.GetFiles(uploads).Select(file => Line([patient, Path.GetFileName(file), .. values]));
+        var rows = Directory.GetFiles(uploads).Select(file => Line([form.Patient!, Path.GetFileName(file), .. form.Values]));
         var table = Path.Combine(place, "patient.csv");
         DurableFile.ReplaceText(table, Line([PatientColumn, SlideColumn, .. variables]) + string.Concat(rows));
         return new NewPatientFiles(uploads, table) { PatientColumn = PatientColumn, SlideColumn = SlideColumn };
@@ -115,15 +136,33 @@ internal sealed class PilotPredictions(PilotStudy pilot, CancellationToken stop)
     }
 }
 
-/// <summary>Names one patient, whose slides were uploaded, or the paths of a folder and a table.</summary>
-internal sealed record PredictionForm(string? Patient, IReadOnlyList<string> Values, string? Slides, string? Table, double? Mpp)
+/// <summary>Names one patient, whose slides were uploaded, or the paths of a folder and a table. What a form lacks is null.</summary>
+internal sealed record PredictionForm
 {
-    /// <summary>Gets whether slides that are unlike the study's get a result too.</summary>
-    public bool AcceptsUnlike { get; init; }
-}
+    public string? Patient { get; init; }
 
-/// <param name="Name">The patient, or the folder of slides.</param>
-internal sealed record PilotPrediction(Guid Id, string Name, ViewerJob Job)
-{
-    public string GetPage() => $"predictions/{Id}/results";
+    /// <summary>Gets her clinical values, in the order of the model's variables.</summary>
+    public IReadOnlyList<string> Values { get; init; } = [];
+
+    public string? Slides { get; init; }
+
+    public string? Table { get; init; }
+
+    public double? Mpp { get; init; }
+
+    /// <summary>Gets the tick by which slides that are unlike the study's get a result too.</summary>
+    public string? Unlike { get; init; }
+
+    /// <summary>Gets the cohort to which the risks are adjusted.</summary>
+    public string? Cohort { get; init; }
+
+    public IEnumerable<string> Describe(IEnumerable<string> variables)
+    {
+        foreach (var (variable, value) in variables.Zip(Values))
+            yield return $"{variable}: {(value.Length > 0 ? value : "not known")}";
+        if (Table is not null)
+            yield return $"table: {Table}";
+        if (Cohort is not null)
+            yield return $"adjusted to: {Cohort}";
+    }
 }

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -14,10 +13,11 @@ internal static class PilotServer
 {
     /// <param name="port">Null to let the system choose a free one.</param>
     /// <exception cref="LamellaException">The port is in use.</exception>
-    public static async Task ServeAsync(PilotStudy pilot, PilotTerminal terminal, int? port, CancellationToken cancellation)
+    public static async Task ServeAsync(ServedProject served, PilotTerminal terminal, int? port)
     {
+        var cancellation = served.Stop;
         var entrance = new PilotEntrance();
-        await using var app = Build(pilot, entrance, port ?? 0, cancellation);
+        await using var app = Build(served, entrance, port ?? 0);
         await app.ListenAsync(cancellation);
 
         var output = terminal.Output;
@@ -27,7 +27,7 @@ internal static class PilotServer
         if (port is not null || !HasScreen())
             output.WriteLine($"From another computer, first run there: {DescribeTunnel(new Uri(address).Port)}");
         if (terminal.IsLive && HasScreen())
-            StartBrowser(Path.Combine(pilot.Folder.Pages, "open.html"), address);
+            StartBrowser(Path.Combine(served.Project.Pages, "open.html"), address);
         await app.ServeAsync(cancellation);
     }
 
@@ -41,28 +41,43 @@ internal static class PilotServer
     private static string DescribeTunnel(int port) =>
         $"ssh -N -L {port}:{IPAddress.Loopback}:{port} {ShellWord.Quote($"{Environment.UserName}@{Dns.GetHostName()}")}";
 
-    private static WebApplication Build(PilotStudy pilot, PilotEntrance entrance, int port, CancellationToken cancellation)
+    private static WebApplication Build(ServedProject served, PilotEntrance entrance, int port)
     {
         // Nobody signs in, so no session lasts.
         var address = new WebAddress(new IPEndPoint(IPAddress.Loopback, port), new Uri($"http://{IPAddress.Loopback}:{port}"));
-        var builder = WebProgram.CreateBuilder(address, "pilot", Path.Combine(pilot.Folder.Pages, "state"), session: TimeSpan.Zero);
-        var predictions = new PilotPredictions(pilot, cancellation);
-        var source = new PilotViewerSource(pilot, predictions, cancellation);
+        var builder = WebProgram.CreateBuilder(address, "pilot", Path.Combine(served.Project.Pages, "state"), session: TimeSpan.Zero);
+        var predictions = new PilotPredictions(served);
         builder.Logging.AddHostConsole().SetMinimumLevel(LogLevel.Error);
-        builder.Services.AddSingleton<IViewerSource>(source).AddSingleton(ConfinedWorker.ChooseSandbox(pilot.IsUnconfined));
-        ViewerProgram.AddWorkers(builder.Services, hidden: pilot.Folder.Pages);
+        builder.Services.AddSingleton<IViewerSource>(new PilotViewerSource(served));
+        builder.Services.AddSingleton(ConfinedWorker.ChooseSandbox(served.IsUnconfined));
+        ViewerProgram.AddWorkers(builder.Services, hidden: served.Project.Pages);
 
         var app = builder.BuildWeb(typeof(ViewerProgram).Assembly, entrance.AdmitAsync);
         app.MapPathology();
         var pages = app.MapGroup("").Allow(ViewerVisit.Pathologist);
-        pages.MapGet("/", () => new PilotHomePage(pilot).Build(source.Notice));
-        new PilotDocuments(pilot, cancellation).Map(pages);
-        pages.MapGet("/predict", () => new PilotPredictPage(pilot).Build(predictions.List()));
-        pages.MapPut("/predictions/{id:guid}/files/{name}", (Guid id, string name, HttpRequest upload) =>
-            predictions.ReceiveAsync(id, name, upload.Body)).WithMetadata(new DisableRequestSizeLimitAttribute());
-        pages.MapPost("/predictions/{id:guid}", (Guid id, PredictionForm form, CaseLists lists) =>
-            ViewerRoutes.AnswerAsync(predictions.Prepare(id, form, lists), page => Results.Json(page)));
+        pages.MapGet("/", (HttpContext call) =>
+        {
+            var study = served.FindStudy(call);
+            var notices = served.Refresh(study);
+            return new PilotHomePage(study, folder => ServedProject.AddressOf(call, folder)).Build(notices);
+        });
+        pages.MapPost("/cohorts/{cohort}/adjustment", (HttpContext call, AdjustmentForm form) => AdjustAsync(served, call, form));
+        new PilotDocuments(served).Map(pages);
+        new QuPathDownloads(served).Map(pages);
+        predictions.Map(pages);
         return app;
+    }
+
+    /// <returns>The address of the page that shows the change.</returns>
+    private static async Task<IResult> AdjustAsync(ServedProject served, HttpContext call, AdjustmentForm form)
+    {
+        using var reservation = await served.ReserveAsync();
+        var cohort = served.FindStudy(call).FindCohort(call.GetValue("cohort")) ?? throw Problems.CreateNotFound();
+        if (form.Adjusts == "yes")
+            cohort.Adjust();
+        else
+            cohort.RemoveAdjustment();
+        return Results.Json(call.GetHome());
     }
 
     /// <summary>Other users can read a browser's command line, so it gets a private file that leads to the address.</summary>
@@ -79,4 +94,6 @@ internal static class PilotServer
             // This computer has no browser, and the address is printed already.
         }
     }
+
+    private sealed record AdjustmentForm(string Adjusts);
 }

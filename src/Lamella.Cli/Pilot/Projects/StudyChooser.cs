@@ -6,106 +6,124 @@ namespace Lamella.Cli;
 /// </summary>
 internal sealed class StudyChooser(PilotProject project, PilotRequest request, PilotTerminal terminal)
 {
-    private readonly List<PilotFolder> finished = project.ListFinished();
+    /// <summary>The studies that have had results, each with its present or else its last ones.</summary>
+    private readonly List<ProjectStudy> studies =
+        [.. project.ListRun().GroupBy(run => run.Folder.Number, (_, runs) => runs.FirstOrDefault(run => !run.IsReplaced) ?? runs.Last())];
+
     private readonly bool hasFeatures = PatientSheets.HasFeatures(request.Slides.Slides);
 
-    /// <summary>Opens and reserves the study's folder; null if it is the project's first.</summary>
-    /// <exception cref="LamellaException">The encoder is unknown, or the folder is in use.</exception>
-    public async Task<PilotFolder?> OpenAsync(CancellationToken cancellation)
-    {
-        if (!project.First.IsFinished)
-            return null;
+    private List<DraftColumn> Columns =>
+        field ??= new PatientSheets(new StoredRequest(project.First.Read(), terminal).AddReading(request.Draft)).Columns;
 
-        var source = hasFeatures ? DescribeFeatures() : await FindEncoderAsync(cancellation);
-        var ofSource = finished.FindAll(study => Reads(study, source.Id));
-        var ofOutcome = finished.FindAll(HasOutcome);
+    /// <exception cref="LamellaException">The encoder is unknown.</exception>
+    public async Task<PilotFolder> ChooseAsync(CancellationToken cancellation)
+    {
+        if (studies is not [{ Folder.Number: 0 } first, ..])
+            return project.First;
+
+        var (ofSource, source) = hasFeatures ? FindFeatures() : await FindEncoderAsync(cancellation);
+        var ofOutcome = studies.FindAll(HasOutcome);
         if (ofSource.Intersect(ofOutcome).FirstOrDefault() is { } same)
-            return same == project.First ? null : new PilotFolder(same.FullName);
+            return same.Folder;
 
         var name = DraftSites.IdOf(NameOutcome());
-        if (!ofSource.Contains(project.First))
-            name += $"-{DraftSites.IdOf(source.Name)}";
-        return Begin(name, like: ofOutcome.FirstOrDefault() ?? project.First, hasFeatures ? null : ofSource.FirstOrDefault());
-    }
+        if (!ofSource.Contains(first))
+            name += $"-{DraftSites.IdOf(source)}";
 
-    private static StudyProtocol ReadProtocol(PilotFolder study) => ResultsProtocol.Read(study.Results);
-
-    private static string? FindEncoder(PilotFolder study)
-    {
-        var contract = Path.Combine(study.Store, SlideStoreFolder.ContractName);
-        return File.Exists(contract) ? ExtractionContract.Read(contract).Encoder : null;
-    }
-
-    /// <summary>Starts a further study with the answers of an earlier one, so that nothing is asked twice.</summary>
-    /// <param name="owner">The study whose store it shares; null for none.</param>
-    private PilotFolder Begin(string name, PilotFolder like, PilotFolder? owner)
-    {
-        var places = Enumerable.Range(1, int.MaxValue).Select(number => project.PlaceOf(number == 1 ? name : $"{name}-{number}"));
-        var study = new PilotFolder(places.First(place => PilotFolder.Find(place) is not { IsFinished: true }));
-        if (!File.Exists(study.Protocol))
-        {
-            // A column that the project has used as a time of survival is not known at diagnosis.
-            var record = like.Read();
-            var later = finished.Select(one => ReadProtocol(one).Task).OfType<SurvivalTask>().SelectMany(task => task.OutcomeVariables);
-            study.Save(record with
-            {
-                Predictors = HasOutcome(like) ? record.Predictors : record.Predictors.RemoveRange(later),
-                DraftSha256 = null,
-                OptionsSha256 = null,
-                Number = finished.Count,
-                Store = owner is null ? null : Path.GetRelativePath(study.FullName, owner.FullStore),
-                IsFirstLook = owner is not null && !SlideStoreFolder.IsStore(owner.FullStore),
-            });
-        }
-
+        var places = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? name : $"{name}-{number}");
+        var place = places.Select(own => Path.Combine(project.StudiesFolder, own)).First(IsFree);
+        var study = PilotProject.FindStudy(place) ?? project.Add(place);
+        if (study.Read().Request is null)
+            Inherit(study, like: ofOutcome.FirstOrDefault() ?? first, ofSource.FirstOrDefault()?.Folder);
         terminal.Say($"This is a further study of the project, in {study.FullName}. The other studies stay as they are.");
         return study;
     }
 
-    private (string Id, string Name) DescribeFeatures()
+    private static string? FindEncoder(PilotFolder study)
+    {
+        var contract = Path.Combine(study.Store, SlideStoreFolder.ContractName);
+        if (!File.Exists(contract))
+            contract = Path.Combine(study.FirstLookStore, SlideStoreFolder.ContractName);
+        return File.Exists(contract) ? ExtractionContract.Read(contract).Encoder : null;
+    }
+
+    /// <summary>An unfinished study of the same name goes on.</summary>
+    private bool IsFree(string place) =>
+        PilotProject.FindStudy(place) is null ? !DurableFile.IsTaken(place) : !studies.Exists(study => study.Folder.FullName == place);
+
+    /// <summary>Starts a further study with the request and the edits of an earlier one, so that nothing is asked or lost.</summary>
+    /// <param name="ofSource">A study with the same features or encoder; null for none.</param>
+    private void Inherit(PilotFolder study, ProjectStudy like, PilotFolder? ofSource)
+    {
+        var entry = like.Folder.Read();
+        if (entry.Request is not { } stored)
+            return;
+        if (new DraftFiles(like.Folder).Read() is { } files)
+            new DraftFiles(study).Write(files);
+
+        // A column that the project has used as a time of survival is not known at diagnosis.
+        var tasks = HasOutcome(like) ? [] : studies.Select(other => other.Protocol.Task);
+        var later = tasks.OfType<SurvivalTask>().SelectMany(task => task.OutcomeVariables);
+        var source = ofSource?.Read();
+        var owner = hasFeatures ? null : source?.StoreOwner ?? ofSource?.Number;
+        var inherited = new StudyEntry
+        {
+            Request = stored with
+            {
+                Include = project.Read().Criteria,
+                Predictors = [.. (stored.Predictors ?? []).Except(later)],
+                Encoder = source?.Request?.Encoder ?? "",
+                Bags = hasFeatures && ofSource?.Number == like.Folder.Number ? [request.Slides.Slides] : stored.Bags,
+            },
+            ArePredictorsGuessed = entry.ArePredictorsGuessed,
+            OutcomeSha256 = entry.OutcomeSha256,
+            Slides = source?.Slides ?? entry.Slides,
+            SlidesOfFeatures = source?.SlidesOfFeatures,
+            StoreOwner = owner,
+            IsFirstLook = owner is not null && !SlideStoreFolder.IsStore(ofSource!.FullStore),
+        };
+        study.Update(_ => inherited);
+    }
+
+    /// <summary>Finds the studies that have read some of the folder's files, or else those whose features it has replaced.</summary>
+    private (List<ProjectStudy> Studies, string Name) FindFeatures()
     {
         var folder = Path.TrimEndingDirectorySeparator(request.Slides.Slides);
-        return (folder, request.Draft.Encoder.Length > 0 ? request.Draft.Encoder : Path.GetFileName(folder));
+        var stamps = BagFiles.List(SlideStoreFolder.BagsIn(folder)).Select(RosterWriter.StampOfFile).ToList();
+        var found = studies.FindAll(study => SimulatedRosters.ListStamps(study.Results).Overlaps(stamps));
+        if (found.Count == 0)
+            found = studies.FindAll(study => study.Folder.Read().Request?.Bags is [var own] && Path.GetRelativePath(own, folder) == ".");
+        return (found, request.Draft.Encoder.Length > 0 ? request.Draft.Encoder : Path.GetFileName(folder));
     }
 
     /// <summary>Without an option, slides get the encoder of the first study.</summary>
-    private async Task<(string Id, string Name)> FindEncoderAsync(CancellationToken cancellation)
+    private async Task<(List<ProjectStudy> Studies, string Name)> FindEncoderAsync(CancellationToken cancellation)
     {
         var named = await new PilotEncoder(request, terminal).FindNamedAsync(cancellation);
-        return named ?? (FindEncoder(project.First) ?? BuiltInEncoder.Id, StudyExtraction.BuiltInName);
-    }
-
-    /// <param name="source">The folder of the features, or the encoder of the slides.</param>
-    private bool Reads(PilotFolder study, string source)
-    {
-        if (!hasFeatures)
-            return FindEncoder(study) == source;
-        if (SlideStoreFolder.IsStore(study.Store))
-            return study.Store == source;
-
-        // Features that are gone from their place have been moved, or replaced on purpose.
-        var earlier = study.Read().Answers?.Bags[0];
-        return !Directory.Exists(earlier) || Path.TrimEndingDirectorySeparator(earlier) == source;
+        var (id, name) = named ?? (FindEncoder(project.First) ?? BuiltInEncoder.Id, StudyExtraction.BuiltInName);
+        return (studies.FindAll(study => FindEncoder(study.Folder) == id), name);
     }
 
     /// <summary>Without an option, the outcome is that of the first study.</summary>
-    private bool HasOutcome(PilotFolder study)
+    private bool HasOutcome(ProjectStudy study)
     {
-        var task = ReadProtocol(study).Task;
-        var draft = request.Draft;
-        var first = ReadProtocol(project.First).Task;
-        var isNamed = PilotInterview.NamesOutcome(draft);
+        var task = study.Protocol.Task;
+        var first = studies[0].Protocol.Task;
+        var isNamed = StoredRequest.NamesOutcome(request.Draft);
         var isSurvival = isNamed ? ListSurvivalColumns().Count > 0 : first is SurvivalTask;
-        var columns = isSurvival ? ListSurvivalColumns() : [draft.Outcome];
+        var columns = isSurvival ? ListSurvivalColumns() : [request.Draft.Outcome];
         if (!isNamed)
             columns = [.. first.OutcomeVariables];
 
-        var hasColumns = columns.TrueForAll(column => task.OutcomeVariables.Contains(column, StringComparer.OrdinalIgnoreCase));
-        return hasColumns && (task is SurvivalTask) == isSurvival && HasCodes(study, task);
+        // A protocol may have other names for the columns from which a time is calculated.
+        var stored = study.Folder.Read().Request;
+        List<string> own = [.. task.OutcomeVariables, stored?.Outcome ?? "", stored?.Time ?? ""];
+        var hasColumns = columns.TrueForAll(column => own.Contains(column, StringComparer.OrdinalIgnoreCase));
+        return hasColumns && (task is SurvivalTask) == isSurvival && HasCodes(stored, task);
     }
 
     /// <summary>Gets whether the options divide the outcome's codes as a study did, if they say anything about that.</summary>
-    private bool HasCodes(PilotFolder study, TaskSpec task)
+    private bool HasCodes(StudyDraftRequest? stored, TaskSpec task)
     {
         var draft = request.Draft;
         if (draft.IsOutcomeNumber)
@@ -114,7 +132,7 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
             return true;
 
         var wanted = draft.Positive.SelectMany(codes => codes.Split(',')).Select(CodeNormaliser.KeyOf).ToHashSet();
-        var earlier = (study.Read().Answers?.Positive ?? []).SelectMany(codes => codes.Split(',')).ToList();
+        var earlier = (stored?.Positive ?? []).SelectMany(codes => codes.Split(',')).ToList();
         if (earlier.Count == 0 && task is BinaryTask guessed)
             earlier = [guessed.PositiveName];
         return wanted.SetEquals(earlier.Select(CodeNormaliser.KeyOf));
@@ -124,16 +142,19 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
     private List<string> ListSurvivalColumns()
     {
         var draft = request.Draft;
-        var eventColumn = (draft.Event + draft.Censored).Split('=')[0];
-        if (OutcomeBesideTime.IsEvent(draft.Outcome, draft.Time, eventColumn))
-            return [draft.Time, draft.Outcome];
-        return draft.Outcome.Length > 0 ? [] : [.. new[] { draft.Time, eventColumn }.Where(column => column.Length > 0)];
+        var isEvent = OutcomeBesideTime.IsEvent(draft.Outcome, draft.Time, draft.Event + draft.Censored);
+        if (draft.Outcome.Length > 0 && !isEvent)
+            return [];
+
+        var written = isEvent ? draft.Outcome : draft.Event + draft.Censored;
+        var eventColumn = written.Contains('=') ? ColumnOption.Parse(written, Columns).Column : written;
+        return [.. new[] { draft.Time, eventColumn }.Where(column => column.Length > 0)];
     }
 
     private string NameOutcome()
     {
-        if (!PilotInterview.NamesOutcome(request.Draft))
-            return ReadProtocol(project.First).Task.OutcomeVariables[0];
+        if (!StoredRequest.NamesOutcome(request.Draft))
+            return studies[0].Protocol.Task.OutcomeVariables[0];
         return ListSurvivalColumns().FirstOrDefault(request.Draft.Outcome);
     }
 }

@@ -12,9 +12,9 @@ internal sealed class StudyTable
     /// <exception cref="LamellaException">A file of the results is damaged.</exception>
     public StudyTable(PilotProject project)
     {
-        tried = project.CountTried();
         var studies = project.ListRun();
-        var above = Path.GetDirectoryName(project.First.FullName) ?? project.First.FullName;
+        tried = ProjectStudy.CountTried(studies);
+        var above = Path.GetDirectoryName(project.Root) ?? project.Root;
         var figures = studies.ConvertAll(study => ReadFigure(study, Path.GetRelativePath(above, Path.GetDirectoryName(study.Results)!)));
         var current = figures.Where((_, place) => !studies[place].IsReplaced).ToList();
         var firsts = current.ToDictionary(figure => figure.Study.Name, figure => current.First(first => IsSameOutcome(first, figure)));
@@ -61,9 +61,25 @@ internal sealed class StudyTable
         var heldOut = figure.Study.Primary.HeldOut.FirstOrDefault(held => held.Value is not null);
         return new StudyRow(study, figure.Study.Name, NameOutcome(study.Protocol.Task), NameInputs(study), Show(figure))
         {
-            HeldOut = heldOut is null ? "" : Show(figure with { Figure = heldOut }),
+            HeldOut = heldOut is null ? "" : Show(figure with { Figure = heldOut }) + DescribeCohorts(study, figure.Model),
             Remark = remark,
         };
+    }
+
+    /// <summary>Names the cohorts behind a held-out figure, and gives each its own if it pools several.</summary>
+    private static string DescribeCohorts(ProjectStudy study, string? model)
+    {
+        var names = CohortPredictions.List(study.Results);
+        if (names.Length < 2)
+            return names.IsEmpty ? "" : $", in the cohort '{names[0]}'";
+
+        var figures = names.Select(name =>
+        {
+            var rows = CohortPredictions.Read(study.Results, name, model ?? study.Protocol.Strategies[0].Name);
+            var own = PatientMetric.Measure(study.Protocol.Task, PredictionTable.Score(rows));
+            return own is null ? $"'{name}' (no figure)" : $"'{name}' ({own.Value:0.000})";
+        });
+        return $", pooled from the cohorts {string.Join(", ", figures)}";
     }
 
     private static string Show(ComparedFigure figure) => $"{figure.DescribeValue()} ({figure.DescribeBasis()})";
@@ -78,7 +94,7 @@ internal sealed class StudyTable
     private static string NameInputs(ProjectStudy study)
     {
         var inputs = study.Protocol.Inputs;
-        var folder = study.Folder.Read().Answers?.Bags[0];
+        var folder = study.Folder.Read().Request?.Bags.FirstOrDefault();
         var features = folder is null ? "features" : $"the features in '{Path.GetFileName(Path.TrimEndingDirectorySeparator(folder))}'";
         if (inputs.Bags?.Extraction is { } extraction)
             features = extraction.IsBuiltIn ? "the built-in encoder" : $"the encoder {extraction.Encoder}";

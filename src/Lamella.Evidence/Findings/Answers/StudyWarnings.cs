@@ -22,10 +22,7 @@ internal static class StudyWarnings
             yield return new(WarningKind.Origin, firstLook, "First look.");
 
         if (model.TriedStudies > 1)
-        {
-            var text = $"This project has tried {model.TriedStudies} studies. The best of several flatters, so report all of them.";
-            yield return new(WarningKind.Origin, text, "One of several.");
-        }
+            yield return TriedStudies.Warn(model.TriedStudies);
     }
 
     private static IEnumerable<ReportWarning> ListData(ResultIndex results)

@@ -8,7 +8,7 @@ internal static class ProvenanceSection
         var model = view.Model;
         List<EnvironmentFact> hashes = [new("Protocol", model.Results.ProtocolSha256)];
         if (model.DataSha256 is not null)
-            hashes.Add(new("Tables, maps and bags", model.DataSha256));
+            hashes.Add(new("Values and slides of the patients", model.DataSha256));
 
         return Section(
             "provenance",

@@ -31,11 +31,11 @@ internal static class RosterWriter
     }
 
     /// <returns>Null if the bag is missing.</returns>
-    public static string? StampOf(StudySlide slide)
+    public static string? StampOf(StudySlide slide) => File.Exists(slide.BagFile) ? StampOfFile(slide.BagFile) : null;
+
+    public static string StampOfFile(string path)
     {
-        if (!File.Exists(slide.BagFile))
-            return null;
-        using var file = File.OpenHandle(slide.BagFile);
+        using var file = File.OpenHandle(path);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         var block = new byte[BlockBytes];
         var last = Math.Max(0, RandomAccess.GetLength(file) - BlockBytes);

@@ -95,7 +95,7 @@ internal static class CodeSpellings
 
     private static string RespellCriterion(string criterion, IReadOnlyList<DraftTable> tables)
     {
-        var (column, values) = DraftCriteria.Split(criterion);
+        var (column, values) = DraftCriteria.Split(criterion, tables[0].Columns);
         var respelled = RespellList(values, column, tables);
         return respelled == values ? criterion : $"{column}={respelled}";
     }

@@ -32,7 +32,7 @@ internal static class MissingOutcomes
     /// <param name="outcome">The column with the cells of all hospitals.</param>
     private static List<string> Find(DraftColumn outcome, bool isEvent, DraftOptions options)
     {
-        var included = options.Include.Select(DraftCriteria.Split)
+        var included = options.Include.Select(text => DraftCriteria.Split(text, [outcome]))
             .Where(criterion => criterion.Column.Equals(outcome.Name, StringComparison.OrdinalIgnoreCase))
             .Select(criterion => criterion.Values);
         var named = included.Concat(options.Positive).Concat(options.EventValues).SelectMany(text => text.Split(',').Append(text));

@@ -51,7 +51,7 @@ internal static class SelectedCodes
     private static List<DraftTable> ReduceEach(List<DraftTable> tables, List<string> ids, DraftOptions options,
         Func<DraftColumn, string, string[]?> findCodes)
     {
-        foreach (var (name, values) in options.Include.Select(DraftCriteria.Split))
+        foreach (var (name, values) in options.Include.Select(text => DraftCriteria.Split(text, tables[0].Columns)))
         {
             if (tables.Exists(table => CommonColumns.Find(table, name) is null))
                 continue;

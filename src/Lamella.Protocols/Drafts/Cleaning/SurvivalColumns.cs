@@ -177,7 +177,7 @@ internal static partial class SurvivalColumns
             + $"If 1 means the event, write: --event {YamlText.Of(column.Name)}=1");
 
     private static bool MayDropZeros(DraftColumn time, DraftOptions options) =>
-        !options.KeepsDoubtfulValues && !options.Confirmed.Contains(time.Name, StringComparer.OrdinalIgnoreCase);
+        !options.Confirmed.Contains(time.Name, StringComparer.OrdinalIgnoreCase);
 
     private static string Event(DraftTable table, DraftColumn column, string cell, DraftOptions options)
     {

@@ -15,8 +15,7 @@ internal static class TableCleaner
             return table with { Columns = table.Columns.Replace(own, change(table, own)) };
         });
 
-        if (!options.KeepsAllColumns)
-            plain = CodeSpellings.Merge(plain, patients, options);
+        plain = CodeSpellings.Merge(plain, patients, options);
         options = CodeSpellings.Respell(options, plain);
 
         var written = new CommonColumns(plain);
@@ -38,7 +37,7 @@ internal static class TableCleaner
             var isOutcome = column == common.Named(options.Outcome) || column == common.Named(options.Event)
                 || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
             var odd = OddCells.Find(column, isOutcome);
-            var keepsZeros = options.KeepsDoubtfulValues || options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase);
+            var keepsZeros = options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase);
             foreach (var value in keepsZeros ? [] : Placeholders.FindImpossible(column.Name, DraftGuess.ValuesOf(column, [])))
                 odd[$"{value}"] = "";
             if (odd.Count > 0)
@@ -52,8 +51,7 @@ internal static class TableCleaner
             Change(outcome, (table, own) => OrderedCodes.ToNumber(table, own, outcome));
         }
 
-        if (!options.KeepsAllColumns)
-            plain = SelectedCodes.MergeRare(plain, patients, options);
+        plain = SelectedCodes.MergeRare(plain, patients, options);
         plain = DraftSelection.Apply(plain, patients, options);
         return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], options.Site))
             .Select(table => SurvivalColumns.DropImpossibleTimes(SurvivalColumns.CalculateTimes(table, options), options))];

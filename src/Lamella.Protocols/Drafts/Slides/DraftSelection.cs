@@ -32,12 +32,14 @@ internal sealed class DraftSelection
         var tables = SelectedCodes.Apply(slides.ConvertAll(hospital => hospital.Table), ids, options);
         var patients = tables.Zip(ids, (table, id) => VisitRows.ListPatients(table, id, options.Site)).ToList();
 
-        var included = options.Include.Select(text => DraftCriteria.Split(text).Column).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var ofRows = options.Include.Where(text => SelectsRows(DraftCriteria.Split(text).Column));
+        var included = options.Include.Select(ColumnOf).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var ofRows = options.Include.Where(text => SelectsRows(ColumnOf(text)));
         var criteria = new DraftCriteria([.. ofRows], tables, new CommonColumns(tables));
         var hospitals = tables.Select((table, i) => new DraftSelection(slides[i], table, patients[i], criteria, included)).ToList();
         var stain = options.BagDimension > 0 ? ChooseStain(hospitals) : null;
         return hospitals.ConvertAll(hospital => hospital.Select(stain, options.IsPilot));
+
+        string ColumnOf(string criterion) => DraftCriteria.Split(criterion, tables[0].Columns).Column;
 
         // An outcome belongs to the whole patient.
         bool SelectsRows(string name)

@@ -9,14 +9,13 @@ internal static class DraftSpecimen
     /// <summary>Finds the next criterion that parts a mixture, as <c>--include</c> spells it, and the note that explains it.</summary>
     /// <param name="tables">The tables after <see cref="DraftSelection"/>.</param>
     /// <returns>Null if there is none.</returns>
-    public static (string Criterion, string Note)? FindCriterion(IReadOnlyList<DraftTable> tables, DraftOptions options)
+    public static (string Criterion, string Note)? FindCriterion(IReadOnlyList<DraftTable> tables)
     {
         var kinds = tables.SelectMany(table => table.Selection.Kinds);
         foreach (var column in kinds.GroupBy(kind => kind.Column, kind => kind.Values, StringComparer.OrdinalIgnoreCase))
         {
             var isEverywhere = tables.All(table => CommonColumns.Find(table, column.Key) is not null);
-            var isAllowed = options.BegunCriteria?.Contains(column.Key, StringComparer.OrdinalIgnoreCase) ?? true;
-            if (!isEverywhere || !isAllowed || column.Key.Contains('=') || Choose([.. column]) is not { } chosen)
+            if (!isEverywhere || column.Key.Contains('=') || Choose([.. column]) is not { } chosen)
                 continue;
 
             var criterion = $"{column.Key}={string.Join(',', chosen)}";

@@ -8,8 +8,6 @@ internal sealed record PilotMap(string Text, string Folder)
 {
     public const string ProtocolName = "study.yaml", StoreName = "store";
 
-    private static readonly string[] KeysByVariable = ["columns", "codes", "missingIn", "times", "convert", "always"];
-
     /// <summary>Gets whether a folder has a protocol, with maps beside it.</summary>
     public static bool IsPilot(string folder) => File.Exists(Path.Combine(folder, ProtocolName))
         && Directory.Exists(Path.Combine(folder, Path.GetFileNameWithoutExtension(ProtocolName)));
@@ -70,7 +68,7 @@ internal sealed record PilotMap(string Text, string Folder)
     /// <summary>A map may name only the variables of its question.</summary>
     private static void KeepVariables(JsonObject map, HashSet<string> names)
     {
-        foreach (var section in KeysByVariable.Select(key => map[key]).OfType<JsonObject>())
+        foreach (var section in DraftEdits.KeysByVariable.Select(key => map[key]).OfType<JsonObject>())
         {
             foreach (var other in section.Select(entry => entry.Key).Except(names).ToList())
                 section.Remove(other);

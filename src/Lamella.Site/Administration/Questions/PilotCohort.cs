@@ -17,8 +17,11 @@ internal static class PilotCohort
     /// <summary>Lists the folders at which the paths of a pilot's map may begin: those above its table, or above the pilot.</summary>
     public static List<string> ListRoots(string pilot)
     {
-        var record = JsonFile.Read<RecordedPilot>(Path.Combine(pilot, SlideStoreFolder.PilotName), JsonSerializerOptions.Web);
-        var aboveTables = (record?.Answers?.Tables ?? []).Where(File.Exists).SelectMany(ListParents);
+        // The record of a further study is that of its project.
+        var files = new[] { pilot, Path.GetFullPath("../..", pilot) }.Select(folder => Path.Combine(folder, SlideStoreFolder.PilotName));
+        var records = files.Select(file => JsonFile.Read<RecordedPilot>(file, JsonSerializerOptions.Web, version: 2));
+        var requests = records.SelectMany(record => (record?.Studies?.Values.Select(own => own.Request) ?? []).Prepend(record?.Answers));
+        var aboveTables = requests.SelectMany(request => request?.Tables ?? []).Where(File.Exists).SelectMany(ListParents);
         return [.. aboveTables, .. ListParents(pilot), pilot];
     }
 
@@ -29,7 +32,10 @@ internal static class PilotCohort
     }
 
     /// <summary>The part of a pilot's record that says where its table is.</summary>
-    private sealed record RecordedPilot(RecordedAnswers? Answers);
+    /// <param name="Answers">The request of a pilot up to 0.6.0.</param>
+    private sealed record RecordedPilot(RecordedAnswers? Answers, Dictionary<int, RecordedStudy>? Studies);
+
+    private sealed record RecordedStudy(RecordedAnswers? Request);
 
     private sealed record RecordedAnswers(IReadOnlyList<string>? Tables);
 }

@@ -1,6 +1,6 @@
 'use strict';
-// Sends a form of new patients to a pilot, shows how far the prediction is, and opens its results.
-class PredictionForm {
+// Sends a form to a pilot, shows how far its work is, and opens the address with which the pilot answers.
+class PilotForm {
   #form;
 
   /** @param {HTMLFormElement} form */
@@ -16,7 +16,7 @@ class PredictionForm {
     const button = /** @type {HTMLButtonElement} */ (this.#form.querySelector('button'));
     button.disabled = true;
     try {
-      location.assign(await this.#predict(new FormData(this.#form)));
+      location.assign(await this.#ask(new FormData(this.#form)));
       this.#say('', '');
     } catch (error) {
       this.#say(/** @type {Error} */ (error).message, 'notice bad');
@@ -28,28 +28,36 @@ class PredictionForm {
    * @param {FormData} fields
    * @returns {Promise<string>} The address of the results.
    */
-  async #predict(fields) {
-    const address = `predictions/${crypto.randomUUID()}`;
+  async #ask(fields) {
+    const { address = '', doing } = this.#form.dataset;
+    const own = address.replace('{id}', crypto.randomUUID());
     for (const file of /** @type {File[]} */ (fields.getAll('files'))) {
       this.#say(`Copying ${file.name} …`, 'notice');
-      await PredictionForm.#send(`${address}/files/${encodeURIComponent(file.name)}`, { method: 'PUT', body: file });
+      await PilotForm.#send(`${own}/files/${encodeURIComponent(file.name)}`, { method: 'PUT', body: file });
     }
 
-    const question = {
-      patient: fields.get('patient'),
-      values: fields.getAll('value'),
-      slides: fields.get('slides'),
-      table: fields.get('table'),
-      mpp: Number(fields.get('mpp')) || null,
-      acceptsUnlike: fields.has('unlike'),
-    };
-    const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(question) };
+    const body = JSON.stringify(PilotForm.#read(fields));
+    this.#say(`${doing} …`, 'notice');
     for (;;) {
-      const response = await PredictionForm.#send(address, request);
+      const response = await PilotForm.#send(own, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
       const answer = await response.json();
       if (response.status !== 202) return answer;
-      this.#say(answer.steps > 1 ? `Reading slides: ${answer.done} of ${answer.steps}` : 'Predicting …', 'notice');
+      if (answer.steps > 1) this.#say(`${doing}: ${answer.done} of ${answer.steps}`, 'notice');
     }
+  }
+
+  /**
+   * Reads the fields whose names end in [] as lists, and leaves out other empty ones.
+   * @param {FormData} fields
+   */
+  static #read(fields) {
+    /** @type {Record<string, unknown>} */
+    const values = {};
+    fields.forEach((value, name) => {
+      if (name.endsWith('[]')) values[name.slice(0, -2)] = fields.getAll(name);
+      else if (typeof value === 'string' && value) values[name] = value;
+    });
+    return values;
   }
 
   /**
@@ -72,4 +80,4 @@ class PredictionForm {
   }
 }
 
-document.querySelectorAll('form').forEach(form => new PredictionForm(form));
+document.querySelectorAll('form').forEach(form => new PilotForm(form));
