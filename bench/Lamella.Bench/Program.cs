@@ -7,6 +7,8 @@ if (args is [ShapesCommand.Name or ShapesCommand.Alias, ..])
     return await BenchCommand.RunAsync(stop => ShapesCommand.RunAsync(args[1..], stop));
 if (args is [UntidyCommand.Name, ..])
     return await BenchCommand.RunAsync(stop => UntidyCommand.RunAsync(args[1..], stop));
+if (args is [HistoriesCommand.Name, ..])
+    return await BenchCommand.RunAsync(stop => HistoriesCommand.RunAsync(args[1..], stop));
 if (args is [ResultsCommand.Name, ..])
     return ResultsCommand.Run(args[1..]);
 
@@ -29,6 +31,7 @@ if (options.ListOnly)
     Console.WriteLine($"{StudiesCommand.Name,-12} {StudiesCommand.Summary}");
     Console.WriteLine($"{ShapesCommand.Name,-12} {ShapesCommand.Summary}");
     Console.WriteLine($"{UntidyCommand.Name,-12} {UntidyCommand.Summary}");
+    Console.WriteLine($"{HistoriesCommand.Name,-12} {HistoriesCommand.Summary}");
     Console.WriteLine($"{ResultsCommand.Name,-12} {ResultsCommand.Summary}");
     return 0;
 }

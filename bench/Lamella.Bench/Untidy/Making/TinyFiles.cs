@@ -38,10 +38,13 @@ internal sealed class TinyFiles(CohortKind kind, UntidyChance chance)
     }
 
     /// <summary>Makes a NumPy file from the features of one tile after another.</summary>
-    public byte[] MakeBag(IReadOnlyCollection<float> values)
+    public byte[] MakeBag(IReadOnlyCollection<float> values) => MakeBag(values, Features);
+
+    /// <inheritdoc cref="MakeBag(IReadOnlyCollection{float})"/>
+    public static byte[] MakeBag(IReadOnlyCollection<float> values, int features)
     {
         // The header is padded so that the values begin at byte 128.
-        var shape = $"({values.Count / Features}, {Features})";
+        var shape = $"({values.Count / features}, {features})";
         var header = $"{{'descr': '<f4', 'fortran_order': False, 'shape': {shape}, }}".PadRight(117) + "\n";
         var bytes = values.SelectMany(BitConverter.GetBytes);
         return [0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0, .. Encoding.ASCII.GetBytes(header), .. bytes];
