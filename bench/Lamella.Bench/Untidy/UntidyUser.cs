@@ -85,6 +85,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     {
         var line = string.Join(' ', words.Select(ShellWord.Quote));
         var pilot = PilotProject.Open(output);
+        using var reservation = pilot.Project.TryReserve();
         using var printed = new StringWriter();
         var slides = new SlidesJob { Slides = cohort.Folder, Store = pilot.Store, Encoders = pilot.PathOf("encoders") };
         var request = new PilotRequest(ReadRequest(cohort), slides, AddDevice: job => job, Licence: null, IsUnconfined: true);

@@ -134,13 +134,10 @@ internal sealed class ValidationFolder
     /// <exception cref="LamellaException">They are too few.</exception>
     public void Adjust()
     {
-        var protocol = ResultsProtocol.Read(Results);
-        RiskAdjustment.RequireTwoClasses(protocol.Task);
-        var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
-        var rows = PredictionsCsv.Read(Path.Combine(Results, PredictionsCsv.FolderName, file)).Rows;
+        RiskAdjustment.RequireTwoClasses(ResultsProtocol.Read(Results).Task);
         try
         {
-            var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(Passport), rows.Select(row => (row.Scores[0], row.Outcome)));
+            var adjustment = RiskAdjustment.Fit(AdjustmentFile.Identify(Passport), ReadRisks());
             Save(Request with { Adjusts = true });
             AdjustmentFile.Write(AdjustmentPath, adjustment with { Cohort = Name.Value });
         }
@@ -161,9 +158,8 @@ internal sealed class ValidationFolder
     /// <summary>Gets whether its report warns of the risks' level, and its patients are enough for an adjustment that it lacks.</summary>
     public bool NeedsAdjustment()
     {
-        var findings = ReadFindings();
-        var isOff = findings.Warnings.Any(warning => warning.Text.EndsWith(CalibrationText.AdjustmentOffer, StringComparison.Ordinal));
-        return isOff && findings.Patients >= RiskAdjustment.MinPatients && ReadAdjustment() is null;
+        var isOff = ReadFindings().Warnings.Any(own => own.Text.EndsWith(CalibrationText.AdjustmentOffer, StringComparison.Ordinal));
+        return isOff && ReadAdjustment() is null && RiskAdjustment.FindShortage(ReadRisks()) is null;
     }
 
     /// <summary>Warns if the tested model has been replaced where it came from; otherwise null.</summary>
@@ -192,6 +188,14 @@ internal sealed class ValidationFolder
         DurableFile.Delete(Heatmaps);
         DurableFile.PlaceFolder(Results, place);
         return place;
+    }
+
+    private List<(float Risk, float Outcome)> ReadRisks()
+    {
+        var protocol = ResultsProtocol.Read(Results);
+        var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
+        var rows = PredictionsCsv.Read(Path.Combine(Results, PredictionsCsv.FolderName, file)).Rows;
+        return [.. rows.Select(row => (row.Scores[0], row.Outcome))];
     }
 
     /// <summary>Finds its store or its folder of features; null if its model reads no slides.</summary>

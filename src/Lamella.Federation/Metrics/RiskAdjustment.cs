@@ -46,25 +46,25 @@ internal sealed record RiskAdjustment(string Model, double Shift, int Patients, 
     public static RiskAdjustment Fit(string model, IEnumerable<(float Risk, float Outcome)> patients)
     {
         var known = patients.Where(patient => float.IsFinite(patient.Risk + patient.Outcome)).ToList();
-        if (known.Count < MinPatients)
-        {
-            var fault = $"An adjustment needs {MinPatients} patients with an outcome, and there are {known.Count}.";
-            throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Add patients with their outcomes, or do without an adjustment.");
-        }
-
-        var positives = known.Count(patient => patient.Outcome == 1);
-        var rarer = Math.Min(positives, known.Count - positives);
-        if (rarer < MinOfClass)
-        {
-            var fault = $"An adjustment needs {MinOfClass} patients with each outcome, and the rarer one has {rarer}.";
-            throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Add patients with that outcome, or do without an adjustment.");
-        }
+        if (FindShortage(known) is { } shortage)
+            throw new LamellaException(ErrorCodes.CohortEmpty, shortage, "Add such patients, or do without an adjustment.");
 
         var folds = Math.Min(MaxFolds, known.Count);
         var shifts = Enumerable.Range(0, folds).Select(fold => FindShift([.. known.Where((_, i) => i % folds != fold)])).ToList();
         var brier = known.Average(patient => Math.Pow(patient.Outcome - patient.Risk, 2));
         var adjusted = known.Select((patient, i) => Math.Pow(patient.Outcome - Move(patient.Risk, shifts[i % folds]), 2)).Average();
         return new RiskAdjustment(model, FindShift(known), known.Count, brier, adjusted);
+    }
+
+    /// <summary>Says why patients with an outcome are too few for an adjustment; null if they are enough.</summary>
+    public static string? FindShortage(List<(float Risk, float Outcome)> patients)
+    {
+        if (patients.Count < MinPatients)
+            return $"An adjustment needs {MinPatients} patients with an outcome, and there are {patients.Count}.";
+
+        var positives = patients.Count(patient => patient.Outcome == 1);
+        var rarer = Math.Min(positives, patients.Count - positives);
+        return rarer < MinOfClass ? $"An adjustment needs {MinOfClass} patients with each outcome, and the rarer one has {rarer}." : null;
     }
 
     public float Apply(float risk) => (float)Move(risk, Shift);

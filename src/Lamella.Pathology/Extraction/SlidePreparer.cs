@@ -5,6 +5,8 @@ namespace Lamella.Pathology;
 /// </summary>
 internal sealed class SlidePreparer
 {
+    private static readonly string Above = $"..{Path.DirectorySeparatorChar}";
+
     private readonly ExtractionJob job;
     private readonly SlideStore store;
     private readonly CancellationToken cancellationToken;
@@ -357,8 +359,15 @@ internal sealed class SlidePreparer
         old.Slide == record.Slide && old.File != record.File && old.BagSha256.Length > 0 && !present.Contains(old.File) && Exists(old));
 
     /// <summary>Returns true if a row's slide is still on disk, or is among those that this run takes from an archive.</summary>
-    private bool Exists(SlideRecord old) =>
-        File.Exists(old.File) || (job.Archive is { } archive && archive.Lists(old.File) && !archive.HasDropped(old.File));
+    private bool Exists(SlideRecord old)
+    {
+        // A pilot follows its slides to a copy of their folder, although the first one still exists.
+        if (job is { SkipsUnlinked: true, Archive: null } && IsOutside(old.File))
+            return false;
+        return File.Exists(old.File) || (job.Archive is { } archive && archive.Lists(old.File) && !archive.HasDropped(old.File));
+    }
+
+    private bool IsOutside(string file) => Path.GetRelativePath(job.SlideFolder, file).StartsWith(Above, StringComparison.Ordinal);
 
     private bool IsWithdrawn(string file) => withdrawn.Count > 0 && withdrawn.Contains(PatientOf(file));
 

@@ -98,12 +98,12 @@ internal sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMo
     {
         using var explained = new ExplainedPatients(protocol, [models[0]], outcome, patients);
         var book = new CaseBookFolder(folder, Files);
-        var describer = new CaseDescriber(Files, outcome, new SimilarTiles([]), book);
+        var maps = new QuPathMapper(Files, outcome, book);
         foreach (var (place, patient) in patients.Index())
         {
             cancellation.ThrowIfCancellationRequested();
             var tiles = PatientBag.Load(patient);
-            describer.AddMaps(tiles, explained.Explain(place, tiles)[0].Contributions);
+            maps.Add(tiles, explained.Explain(place, tiles)[0].Contributions);
             progress(place + 1);
         }
 

@@ -5,7 +5,7 @@ namespace Lamella.Worker;
 internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, SimilarTiles similar, ICasePictures book)
 {
     /// <summary>Tiles that are shown for and against a result.</summary>
-    private const int TopTiles = 12;
+    public const int TopTiles = 12;
 
     /// <summary>Pixels on each side of a tile's picture, and the most at full size.</summary>
     private const int TilePixels = 224, MaxTilePixels = 2048;
@@ -56,41 +56,26 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
                 }
             }
 
-            if (record is not null && own.Length > 0 && tiles.Coordinates is not null)
-                book.AddMap(record, CreateMap(tiles, s, own, contributions[0]));
-
             double[] OfSlide(float[] values) => [.. own.Select(t => Round(values[t] * tiles.Count))];
         }
 
+        new QuPathMapper(files, outcome, book).Add(tiles, contributions[0]);
         return new CaseData([.. slides], [.. top.Select(t => t.Where(x => x.Contribution > 0).OrderByDescending(x => x.Contribution)
             .Take(TopTiles).Concat(t.Where(x => x.Contribution < 0).OrderBy(x => x.Contribution).Take(TopTiles)).ToImmutableArray())],
             Regions: null)
         { Notice = notice };
     }
 
-    /// <summary>Adds only the maps for QuPath, for which no slide is opened.</summary>
-    public void AddMaps(FeatureBag tiles, float[] contributions)
-    {
-        foreach (var (place, name) in tiles.SlideNames.Index())
-        {
-            var own = ListTiles(tiles, place);
-            if (files.Find(name) is { } record && own.Length > 0 && tiles.Coordinates is not null)
-                book.AddMap(record, CreateMap(tiles, place, own, contributions));
-        }
-    }
-
-    private static int[] ListTiles(FeatureBag tiles, int slide) =>
+    /// <summary>Lists the numbers that a slide's tiles have in their bag.</summary>
+    public static int[] ListTiles(FeatureBag tiles, int slide) =>
         [.. Enumerable.Range(0, tiles.Count).Where(tile => (tiles.SlideIndex?[tile] ?? 0) == slide)];
 
-    /// <param name="own">The numbers of the slide's tiles in the bag.</param>
-    private QuPathMap CreateMap(FeatureBag tiles, int slide, int[] own, float[] contributions)
+    /// <summary>Gets where tiles are on their slide; a square of them in their own order if the bag does not say.</summary>
+    public static (double X, double Y)[] PlacesOf(FeatureBag tiles, int[] own, double side)
     {
-        var corner = files.ScannedAreaOf(tiles.SlideNames[slide]) is { } area ? (area.X, area.Y) : default;
-        var places = PlacesOf(tiles, own, files.SideOf(tiles, slide));
-        var placed = own.Zip(places, (tile, place) => (place.X - corner.X, place.Y - corner.Y, (double)contributions[tile] * tiles.Count));
-        var ranked = Enumerable.Range(0, own.Length).OrderByDescending(tile => contributions[own[tile]]).ToList();
-        var decisive = ranked.Take(TopTiles).Union(ranked.TakeLast(TopTiles));
-        return new QuPathMap(files.ExtentOf(tiles, slide), outcome.Output, [.. placed], [.. decisive]);
+        var columns = (int)Math.Ceiling(Math.Sqrt(own.Length));
+        return tiles.Places is { } at ? [.. own.Select(t => ((double)at[2 * t], (double)at[(2 * t) + 1]))]
+            : [.. own.Index().Select(t => (t.Index % columns * side, t.Index / columns * side))];
     }
 
     /// <summary>Names a slide's pictures; null if its file is missing.</summary>
@@ -126,14 +111,6 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
         var side = files.SideOf(slide, contract);
         return book.AddTile(record, slide, x, y, side,
             isShown ? Math.Clamp((int)Math.Round(side), TilePixels, MaxTilePixels) : TilePixels);
-    }
-
-    /// <summary>Gets where tiles are on their slide; a square of them in their own order if the bag does not say.</summary>
-    private static (double X, double Y)[] PlacesOf(FeatureBag tiles, int[] own, double side)
-    {
-        var columns = (int)Math.Ceiling(Math.Sqrt(own.Length));
-        return tiles.Places is { } at ? [.. own.Select(t => ((double)at[2 * t], (double)at[(2 * t) + 1]))]
-            : [.. own.Index().Select(t => (t.Index % columns * side, t.Index / columns * side))];
     }
 
     /// <summary>Gets the extent of a slide that is missing, from its tiles.</summary>

@@ -1,3 +1,5 @@
+using Lamella.Simulation;
+
 namespace Lamella.Consoles.Tests;
 
 /// <summary>A project keeps its criteria, edits and cohorts, and knows its studies by their content.</summary>

@@ -120,11 +120,12 @@ public sealed class PilotInventoryTests : FolderTests
         WriteTable("patient,months,status", i => $"K-{i:000},{9 + i},{1 - (i % 2)}");
         var request = TableOptions.None with { Tables = [Table] };
         var answers = request with { Tables = [PathOf("first.csv")], Patients = ["patient"], Time = "months", Event = "status=0" };
-        Task<StudyDraftRequest> RecallAsync(StudyDraftRequest earlier)
+        async Task<StudyDraftRequest> RecallAsync(StudyDraftRequest earlier)
         {
             var script = new PilotTerminal(input: null, TextWriter.Null, default);
-            var interview = new PilotInterview(new PatientSheets(request), new() { Answers = earlier }, script);
-            return interview.CompleteAsync(request, external: null);
+            var hash = StoredRequest.HashOutcome(new PatientSheets(earlier).Table, earlier);
+            var interview = new PilotInterview(new PatientSheets(request), new() { Request = earlier, OutcomeSha256 = hash }, script);
+            return (await interview.CompleteAsync(request, external: null, Folder)).Request;
         }
 
         await Assert.ThrowsCodeAsync(ErrorCodes.UsageWrong, () => RecallAsync(answers), "Which value of status");
@@ -284,12 +285,15 @@ public sealed class PilotInventoryTests : FolderTests
         using var output = new StringWriter();
         using var person = typed is null ? null : new StringReader(typed);
         var folder = PilotProject.Open(Output);
+        using var reservation = folder.Project.TryReserve();
         var draft = (options ?? TableOptions.None with { Outcome = "response" }) with { Tables = [Table] };
         var slides = new SlidesJob { Slides = Features, Encoders = Folder, SlideColumn = draft.SlideColumn };
         var request = new PilotRequest(draft, slides, job => job, null, IsUnconfined: true);
         try
         {
-            await new PilotRun(request, folder, new PilotTerminal(person, output, default)).CheckAsync(default);
+            var terminal = new PilotTerminal(person, output, default);
+            var encoding = new PilotExtraction(request, folder, terminal, ConfinedWorker.CreateJobs(isUnconfined: true));
+            await new PilotCheck(request, folder, encoding, terminal).RunAsync(default);
         }
         catch (LamellaException fault)
         {

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Net;
+using Lamella.Pathology;
 using Microsoft.Playwright;
 
 namespace Lamella.Consoles.Tests;

@@ -48,7 +48,7 @@ public sealed class ValidationTests : ProjectTests
         var passport = PathOf("mail", "passport");
         Directory.CreateDirectory(PathOf("mail"));
         Directory.Move(Path.Combine(Pilot, "results", "passport"), passport);
-        WriteTable(Second, "Nr,Alter,Ansprechen", Others, i => $"{IdOf(i)},{i - 60},{(i % 10 == 1 ? "R-" : "R+")}");
+        WriteTable(Second, "Nr,Alter,Ansprechen", Others, i => $"{IdOf(i)},{i - 60},{(i % 6 == 1 ? "R-" : "R+")}");
         WriteBags("second", Others);
         string[] output = ["--out", PathOf("mine")];
 
@@ -58,7 +58,7 @@ public sealed class ValidationTests : ProjectTests
         Assert.Contains("Overlap with the training patients was not checked", ReadReport(PathOf("mine")));
         var again = await RunAsync(typed: null, "validate", PathOf("mine"), "--adjust");
         Assert.Contains("Out of fold", again);
-        Assert.DoesNotContain("--adjust", again);
+        Assert.DoesNotContain("To adjust", again);
 
         var adjusted = await PredictAsync(PathOf("mine"));
         Assert.EndsWith("warnings,adjusted probability of yes", File.ReadLines(adjusted).First());

@@ -22,7 +22,6 @@ public sealed class LatestPilotTests : IDisposable
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
         Assert.Equal(["consent=yes"], PilotProject.Open(PathOf("pilot")).Project.Read().Criteria);
         Assert.NotNull(ValidationFolder.Find(PathOf("pilot", "cohorts", "other"))!.ReadAdjustment());
-        Assert.True(new TileReviewFolder(PathOf("pilot", "tissue")).HasAnswers);
         var results = PathOf("pilot", "results");
         var findings = ReportFindings.Read(results, ResultsProtocol.Read(results));
         Assert.NotNull(findings.Tissue);
@@ -38,6 +37,7 @@ public sealed class LatestPilotTests : IDisposable
         await DoAsync("predict", PathOf("pilot", "cohorts", "other"), "--slides", PathOf("other"), "--table", PathOf("other.csv"),
             "--out", PathOf("now"), LamellaCommand.Unconfined);
 
+        Assert.Single(Directory.GetDirectories(PathOf("pilot", "cohorts")));
         var now = PathOf("now", ModelJob.Predictions);
         ReleaseFolders.AssertSamePredictions(PathOf("predicted.csv"), now, column: 1);
         ReleaseFolders.AssertSamePredictions(PathOf("predicted.csv"), now, column: ^1);

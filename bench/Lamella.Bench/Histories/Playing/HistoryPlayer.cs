@@ -79,7 +79,7 @@ internal sealed class HistoryPlayer(HistoryPlan plan, ExpectedProject project, H
     private Task ChangeOptionAsync()
     {
         var study = PickStudy();
-        return RunAsync(Open(study, new OptionChooser(chance).Draw(study.Choices)));
+        return RunAsync(Open(study, new OptionChooser(chance).Draw(study.Choices, isFirst: false)));
     }
 
     private Task EditAsync()
@@ -185,7 +185,8 @@ internal sealed class HistoryPlayer(HistoryPlan plan, ExpectedProject project, H
         await TypeAsync(first, second);
     }
 
-    private ChosenOptions MaybeChange(HistoryChoices choices) => chance.OneIn(3) ? new OptionChooser(chance).Draw(choices) : new(choices);
+    private ChosenOptions MaybeChange(HistoryChoices choices) =>
+        chance.OneIn(3) ? new OptionChooser(chance).Draw(choices, isFirst: !project.Studies.Any()) : new(choices);
 
     private ExpectedStudy PickStudy() => chance.Pick(project.Studies);
 

@@ -12,12 +12,13 @@ internal sealed class OptionChooser(UntidyChance chance)
     public static ChosenOptions RequireConsent(HistoryChoices choices) =>
         Include(choices, choices.Criteria with { NeedsConsent = true }, HistoryCriteria.Consent);
 
-    public ChosenOptions Draw(HistoryChoices choices) => chance.Between(1, 8) switch
+    /// <param name="isFirst">Whether they begin the project. Later, another positive code would make a further study.</param>
+    public ChosenOptions Draw(HistoryChoices choices, bool isFirst) => chance.Between(1, 8) switch
     {
         1 or 2 => RequireConsent(choices),
         3 or 4 => LimitAges(choices, chance.Pick("40..", "..78")),
         5 => Include(choices, default, "none"),
-        6 when choices.HasClasses => Reverse(choices),
+        6 when isFirst && choices.HasClasses => Reverse(choices),
         _ => Predict(choices, chance.Pick("age", "size", HistoryChoices.UsualPredictors)),
     };
 

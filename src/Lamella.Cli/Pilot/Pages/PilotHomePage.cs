@@ -124,9 +124,9 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
         var adjustment = cohort.ReadAdjustment();
         var hospitals = cohort.HasHeatmaps ? cohort.Hospitals : [];
         var heatmaps = hospitals.SelectMany(site => LinkHeatmaps(new ViewedPatients(site, cohort.Name), ReportFormat.Quote(site.Value)));
-        var state = adjustment is null ? null : El("p", Class("soft"), El("b", "An adjustment is in force. "), adjustment.Describe());
+        var state = adjustment is null ? null : El("p", El("b", "An adjustment is in force. "), adjustment.Describe());
         if (cohort.NeedsAdjustment())
-            state = El("p", Class("soft"), "The model\u2019s risks are too low or too high for these patients.");
+            state = El("p", "The model\u2019s risks are too low or too high for these patients.");
         return El(
             "li",
             El("div", El("b", $"{name}:"), $" {figure}", state, state is null ? null : BuildAdjustment(name, adjusts: adjustment is null)),

@@ -19,6 +19,7 @@ internal sealed class PilotMigration(PilotProject project)
         var studies = project.List();
         foreach (var study in studies)
             KeepDraft(study);
+        var move = new FolderMove(Read().Home, project.Root);
         project.Update(record => record);
 
         foreach (var study in studies)
@@ -26,11 +27,22 @@ internal sealed class PilotMigration(PilotProject project)
             if (study.Number > 0)
                 PilotProject.WriteFile(study.FullName, new StudyMark(study.Number));
             foreach (var cohort in study.ListCohorts())
-                cohort.Save(cohort.Request);
+                cohort.Save(AddStamps(cohort, move));
         }
     }
 
     private static EarlierRecord ReadEarlier(PilotFolder study) => PilotProject.ReadFile<EarlierRecord>(study.FullName) ?? new();
+
+    /// <summary>Gets a cohort's request with the present paths, and with the stamps of the slides that its store has read.</summary>
+    private static ValidationRequest AddStamps(ValidationFolder cohort, FolderMove move)
+    {
+        var request = cohort.Request.WithPaths(move.Follow) with { Model = cohort.Request.Model };
+        if (request.Store is null || !request.Stamps.IsEmpty)
+            return request;
+
+        var files = SlideStore.ReadRows(Path.Combine(cohort.Extracted, request.Store)).Select(row => move.Follow(row.File));
+        return request with { Stamps = [.. files.Where(File.Exists).Select(RosterWriter.StampOfFile).Order(StringComparer.Ordinal)] };
+    }
 
     private static StudyEntry ToEntry(PilotFolder study, List<PilotFolder> all)
     {
