@@ -11,7 +11,8 @@ public sealed class PilotServiceTests
     [InlineData("Predictions")]
     public void No_stage_calls_a_verb(string folder)
     {
-        var files = Directory.GetFiles(Path.Combine(Repository.Root, "src", "Lamella.Cli", folder), "*.cs", SearchOption.AllDirectories);
+        var source = Path.Combine(SharedData.RepositoryRoot, "src", "Lamella.Cli", folder);
+        var files = Directory.GetFiles(source, "*.cs", SearchOption.AllDirectories);
         var stages = files.Where(file => !file.EndsWith("Verb.cs", StringComparison.Ordinal)).ToList();
 
         Assert.NotEmpty(stages);
