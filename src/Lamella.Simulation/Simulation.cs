@@ -28,10 +28,7 @@ public static class Simulation
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {options.Output} already has a study. One with a "
                 + "custom strategy never continues, because its code may have changed.", "Delete the folder, or choose an empty one.");
 
-        // Seeds that the folder already contains stay in the results.
-        var asked = options.Seeds.Count == 0 ? protocol.Seeds : options.Seeds;
-        var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
-        study = NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study;
+        (study, var seeds) = AddSeeds(study, options.Output, options.Seeds.Count == 0 ? protocol.Seeds : options.Seeds);
         protocol = study.Protocol;
 
         // A study that has begun keeps its slides.
@@ -116,6 +113,15 @@ public static class Simulation
         }
 
         string PlaceOf(StudyProtocol model) => SimulatedReports.PlaceOf(protocol, model);
+    }
+
+    /// <summary>Gets the seeds of a run, with its study. Seeds that the folder already contains stay in the results.</summary>
+    internal static (Study Study, List<ulong> Seeds) AddSeeds(Study study, string output, IEnumerable<ulong> asked)
+    {
+        var protocol = study.Protocol;
+        var begun = OutputFolder.SeedsIn(Path.Combine(output, SimulatedReports.PlaceOf(protocol, protocol)));
+        var seeds = begun.Union(asked).Order().ToList();
+        return (NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study, seeds);
     }
 
     /// <summary>Stops a new study whose data would give a false result, and says its warnings. A study that has begun runs on.</summary>

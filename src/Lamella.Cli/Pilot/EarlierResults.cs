@@ -15,6 +15,10 @@ internal sealed class EarlierResults(PilotFolder study)
     /// <summary>Lists the results, the oldest first.</summary>
     public IEnumerable<string> List() => ListPlaces().Select(place => Within(place, study.Results)).Where(Directory.Exists);
 
+    /// <summary>Lists the folders with the predictions that were made with them.</summary>
+    public IEnumerable<string> ListPredictions() =>
+        ListPlaces().Select(place => Within(place, study.Predictions)).Where(DurableFile.IsTaken);
+
     /// <summary>Gives the study's folder the results of this protocol on these data, or else none.</summary>
     public void Prepare(Study wanted, PilotTerminal terminal)
     {
@@ -22,7 +26,7 @@ internal sealed class EarlierResults(PilotFolder study)
         {
             if (StudyContent.IsIn(study.Results, wanted))
                 return;
-            terminal.Say($"The study or its data have changed. The earlier results are in {SetAside()}, with any tissue review.");
+            terminal.Say($"The study or its data have changed. The earlier results, with any review and predictions, are in {SetAside()}");
         }
 
         if (List().LastOrDefault(results => StudyContent.IsIn(results, wanted)) is not { } same)

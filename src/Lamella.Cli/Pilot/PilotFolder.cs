@@ -81,6 +81,14 @@ internal sealed class PilotFolder(PilotProject project, string fullName, int num
         return [.. folders.OfType<ValidationFolder>().Where(cohort => cohort.Request.Model == fullName).DistinctBy(cohort => cohort.Name)];
     }
 
+    /// <summary>Lists those with a table of their own that have tested some model of the project, so no failed first attempt.</summary>
+    public List<ValidationFolder> ListWantedCohorts()
+    {
+        var all = project.List().SelectMany(study => study.ListCohorts());
+        var tested = all.Where(cohort => Directory.Exists(cohort.Passport)).Select(cohort => cohort.Name).ToHashSet();
+        return ListCohorts().FindAll(cohort => cohort.Request.Files is not null && tested.Contains(cohort.Name));
+    }
+
     /// <summary>Gets the folder that a cohort has, or would get.</summary>
     public string PlaceOfCohort(SiteId name) => ListCohorts().Find(own => own.Name == name)?.FullName ?? Path.Combine(Cohorts, name.Value);
 

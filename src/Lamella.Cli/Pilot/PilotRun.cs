@@ -84,6 +84,7 @@ internal sealed class PilotRun
         var entry = earlier with
         {
             Request = chosen,
+            IsInherited = false,
             ArePredictorsGuessed = study.Request.Predictors is null,
             OutcomeSha256 = StoredRequest.HashOutcome(new PatientSheets(study.Request).Table, chosen),
             Slides = job is null ? null : SlideReading.Of(job),

@@ -60,6 +60,28 @@ internal sealed record NewPatientFiles(string? Slides, string? Table)
         };
     }
 
+    /// <summary>Checks the options about the table, so that a wrong one is not stored.</summary>
+    /// <exception cref="LamellaException">One does not fit it.</exception>
+    public void RequireFitting()
+    {
+        if (!File.Exists(Table))
+            return;
+
+        var sheets = new PatientSheets(ToRequest());
+        foreach (var column in new[] { PatientColumn, SlideColumn, SiteColumn }.OfType<string>().Where(name => !sheets.Has(name)))
+            CommonColumns.Named(sheets.Table, column);
+        try
+        {
+            foreach (var criterion in Include)
+                sheets.ToFilter(criterion);
+        }
+        catch (LamellaException fault)
+        {
+            var remedy = $"{fault.Remedy}\nTo drop the criteria that you gave before, add: --include {PilotInterview.None}";
+            throw new LamellaException(fault.Code, fault.Fault, remedy, fault);
+        }
+    }
+
     /// <summary>Drops the word by which an option has cleared its earlier choice.</summary>
     public NewPatientFiles WithoutNone() => this with
     {

@@ -45,10 +45,24 @@ internal sealed class PredictVerb
         // That of slides was shown before their extraction, and the summary names those who then got no result.
         if (slides is null)
             InventoryWriter.Write(inventory, file, hasMap: !job.HasDerivedMap, terminal.Output);
+        else
+            NameRefused(slides, job.Map, terminal);
 
         ModelSummary.Write(applied, job.Output, terminal.Output);
         if (ValidationFolder.Find(parsed.GetRequiredValue(model))?.WarnOfNewerModel() is { } warning)
             terminal.Say(warning);
+    }
+
+    /// <summary>Names the slides that the inventory has shown as used, and that the extraction has then refused.</summary>
+    private static void NameRefused(Inventory slides, SiteMap map, PilotTerminal terminal)
+    {
+        var stored = SlideStore.ReadRows(SlideStoreFolder.FindStoreOf(map.Bags)!).Select(StoredFiles.Describe);
+        var shown = slides.Files.Where(file => file.IsUsedSlide).Select(file => Path.GetFileName(file.Path)).ToHashSet();
+        foreach (var file in stored.Where(file => !file.IsUsed && file.Patient.Length > 0 && shown.Contains(Path.GetFileName(file.Path))))
+        {
+            terminal.Say($"Left out: '{Path.GetFileName(file.Path)}' ({file.Reason}). Any result of {file.Patient} is from her other "
+                + "slides. To use this one, replace its file, and repeat the command.");
+        }
     }
 
     /// <returns>The job, and the inventory of the folder of slides if these were extracted.</returns>

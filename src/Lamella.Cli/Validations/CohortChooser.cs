@@ -38,15 +38,22 @@ internal sealed class CohortChooser(ValidationRequest given, bool isUnconfined, 
         }
     }
 
-    /// <summary>Finds the folder of this cohort, or a new one.</summary>
-    public async Task<string> FindFolderAsync()
+    /// <summary>Finds the folder of this cohort, or a new one. Among a study's cohorts, it has only one.</summary>
+    /// <param name="named">The folder that a person has named; null for none.</param>
+    public async Task<string> FindFolderAsync(string? named)
     {
+        var isNewName = named is not null && Path.GetDirectoryName(named) == pilot?.Cohorts && ValidationFolder.Find(named) is null;
+        if (named is not null && !isNewName)
+            return named;
+
         foreach (var known in pilot?.ListCohorts() ?? ListUsual())
         {
-            if (await IsSameAsync(known.Request, isNamed: false))
+            if ((named is null || known.IsFinished) && await IsSameAsync(known.Request, isNamed: false))
                 return known.FullName;
         }
 
+        if (named is not null)
+            return named;
         if (pilot is null)
             return Path.GetFullPath(Number(UsualFolder).First(place => ValidationFolder.Find(place) is null));
 
@@ -66,7 +73,7 @@ internal sealed class CohortChooser(ValidationRequest given, bool isUnconfined, 
         var name = isSame || (earlier is not null && isNamed) ? earlier!.Name : Name(place, isNamed);
         var request = given with { Name = name };
         if (!isSame && await FindInProjectAsync() is { } shared)
-            request = request.Recall(shared.ForModel(given.Model));
+            request = request.Recall(shared.ForModel(given.Model) with { Adjusts = null });
 
         var folder = ValidationFolder.Open(place, request, isSame);
         if (isSame)
@@ -97,10 +104,10 @@ internal sealed class CohortChooser(ValidationRequest given, bool isUnconfined, 
     private List<ValidationRequest> ListOfProject() =>
         [.. (pilot?.Project.List() ?? []).SelectMany(study => study.ListCohorts(), (_, cohort) => cohort.Request)];
 
-    /// <summary>Finds the same cohort among those of the project's other studies.</summary>
+    /// <summary>Finds the same cohort among those of all studies of the project.</summary>
     private async Task<ValidationRequest?> FindInProjectAsync()
     {
-        foreach (var known in ListOfProject().Where(cohort => cohort.Model != given.Model))
+        foreach (var known in ListOfProject())
         {
             if (await IsSameAsync(known, isNamed: false))
                 return known;

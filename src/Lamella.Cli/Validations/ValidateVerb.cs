@@ -127,14 +127,17 @@ internal sealed class ValidateVerb
         var isRepeated = named != source && patients.Read(parsed).Table is null;
         var chooser = isRepeated ? null : new CohortChooser(ReadRequest(source, parsed), parsed.GetValue(unconfined), cancellation);
         var given = FullPath(parsed.GetValue(output)) is { } path ? Path.TrimEndingDirectorySeparator(path) : null;
-        var place = chooser is null ? named : given ?? await chooser.FindFolderAsync();
+        var place = chooser is null ? named : await chooser.FindFolderAsync(given);
+        if (chooser is not null && given is not null && place != given)
+            terminal.Say($"The project has this cohort already, in {place}.");
         ValidationFolder.RequireFree(place);
-        DurableFile.CreateFolder(place);
+        if (pilot is null)
+            DurableFile.CreateFolder(place);
         using var own = pilot is null ? await FolderLock.TakeAsync(place, terminal.Output, cancellation) : null;
 
         // The command that had the folder before may have given it to another cohort.
-        if (chooser is not null && given is null && pilot is null)
-            place = await chooser.FindFolderAsync();
+        if (chooser is not null && pilot is null)
+            place = await chooser.FindFolderAsync(given);
         var folder = chooser is null ? Repeat(named, parsed) : await chooser.OpenAsync(place, isNamed: given is not null);
         if (parsed.GetValue(adjust) is false)
             terminal.Say($"The risks for the cohort '{folder.Name}' are no longer adjusted.");

@@ -70,22 +70,32 @@ internal sealed class ValidationFolder
 
     /// <summary>Opens or creates the folder, and saves the request.</summary>
     /// <param name="isSameCohort">Whether the folder's earlier run was on this cohort, so that its answers and slides still count.</param>
-    /// <exception cref="LamellaException">It has other files.</exception>
+    /// <exception cref="LamellaException">It has other files, or an option does not fit the table. Nothing is saved.</exception>
     public static ValidationFolder Open(string path, ValidationRequest request, bool isSameCohort)
     {
         RequireFree(path);
-        DurableFile.CreateFolder(path);
         var folder = new ValidationFolder(path);
         var earlier = Find(path)?.Request;
         if (earlier is not null && isSameCohort)
             request = request.Recall(earlier.ForModel(request.Model));
+
+        request = request with { Files = request.Files?.WithoutNone(), TableSha256 = ValidationRequest.HashTable(request.Files?.Table) };
+        request.Files?.RequireFitting();
+        DurableFile.CreateFolder(path);
         if (earlier is not null && !isSameCohort)
             DurableFile.Delete(folder.Extracted);
         if (!isSameCohort || request.Adjusts is not true)
             DurableFile.Delete(folder.AdjustmentPath);
 
-        folder.Save(request with { Files = request.Files?.WithoutNone(), TableSha256 = ValidationRequest.HashTable(request.Files?.Table) });
+        folder.Save(request);
         return folder;
+    }
+
+    /// <summary>Saves the request of another folder in a new one, unless that path has other files.</summary>
+    public static void Create(string path, ValidationRequest request)
+    {
+        if (!DurableFile.IsTaken(path))
+            new ValidationFolder(path).Save(request);
     }
 
     /// <exception cref="LamellaException">The path is neither new nor that of a validation.</exception>
@@ -169,7 +179,9 @@ internal sealed class ValidationFolder
             return null;
         if (Identify(ResultsPassport.Find(pilot.Results)) == Identify(Passport))
             return null;
-        return $"Warning: this is the model that the cohort has tested, and its pilot now has another. To test that one: {Command}";
+
+        const string Warning = "Warning: this is the model that the cohort has tested, and its pilot now has another.";
+        return Request.Rows is null ? $"{Warning} To test that one: {Command}" : Warning;
 
         static (string Weights, string? Contract) Identify(string passport) =>
             (AdjustmentFile.Identify(passport), PassportFolder.Open(passport).ReadProtocol().Inputs.Bags?.ContractSha256);

@@ -29,12 +29,11 @@ internal sealed class DocumentMerge(IReadOnlyCollection<string> replaced)
         if (edited is null || AreSame(before, drafted))
             return edited;
 
-        var isListOfMaps = edited.Elements is [{ Kind: NodeKind.Map }, ..];
-        if (drafted is null && !isListOfMaps)
-            return null;
-
         // Numbers, such as thresholds, make sense only together.
         var isWhole = edited.Kind == NodeKind.Scalar || edited.Elements.Exists(element => element.Number is not null);
+        var isNamed = NamingKeys.Any(key => edited[key]?.Text is not null);
+        if (drafted is null && (isWhole || isNamed))
+            return null;
         if (isWhole || (drafted is not null && drafted.Kind != edited.Kind))
             return edited;
         return MergeParts(ListParts(before), edited, ListParts(drafted), path);

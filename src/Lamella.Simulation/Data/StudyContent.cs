@@ -25,9 +25,11 @@ internal sealed class StudyContent
         var lines = new List<string?>();
         foreach (var loader in loaders)
         {
+            var cohort = cohorts[loader.Site.Id];
             var secret = Convert.ToHexString(loader.Source.Secret ?? []);
             lines.AddRange(loader.Site.Id.Value, secret, loader.Source.Map.DeclaredContract?.Hash());
-            lines.Add(Describe(RosterWriter.Create(Key, [(seed, cohorts[loader.Site.Id])]), slide => slide.Signature ?? slide.Stamp));
+            lines.Add(cohort.UsedSlides.FirstOrDefault()?.ReadSignature().Header?.Contract?.Hash());
+            lines.Add(Describe(RosterWriter.Create(Key, [(seed, cohort)]), slide => slide.Signature ?? slide.Stamp));
         }
 
         Sha256 = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(lines)));
@@ -40,6 +42,10 @@ internal sealed class StudyContent
     public static bool IsIn(string results, Study study)
     {
         study = study.AsBegunIn(results);
+
+        // Up to 0.6.0, a pilot whose seeds were edited also ran those of its replaced results.
+        if (OutputFolder.ReadIdentity(results) is { ContentSha256: null })
+            study = Simulation.AddSeeds(study, results, study.Protocol.Seeds).Study;
         if (OutputFolder.ReadProtocolHash(results) != study.ProtocolSha256)
             return false;
         return new StudyContent(study.WithSlidesOf(results)).IsOf(results);

@@ -33,10 +33,11 @@ internal static class DraftInventory
 
     /// <summary>Lists the ids of the patients whom a draft would use.</summary>
     /// <exception cref="LamellaException">The draft or its data are invalid.</exception>
-    public static IEnumerable<string> ListPatients(ProtocolDraft draft, string data)
+    public static IEnumerable<string> ListPatients(string draft, IReadOnlyDictionary<string, string> maps, string data)
     {
-        var protocol = draft.Checked ?? ProtocolReader.ParseOrThrow(draft.Protocol, "the draft");
-        var cohorts = protocol.Sites.Select(site => Read(protocol, site, draft.Maps[site.Id.Value], data, readsValues: true).Cohort);
+        var protocol = ProtocolReader.ParseOrThrow(draft, "the draft");
+        var mapped = protocol.Sites.Where(site => maps.ContainsKey(site.Id.Value));
+        var cohorts = mapped.Select(site => Read(protocol, site, maps[site.Id.Value], data, readsValues: true).Cohort);
         return cohorts.SelectMany(cohort => cohort.Patients, (_, patient) => patient.Id);
     }
 

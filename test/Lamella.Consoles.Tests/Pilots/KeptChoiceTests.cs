@@ -86,6 +86,42 @@ public sealed class KeptChoiceTests : ProjectTests
     }
 
     [Fact]
+    public async Task A_filter_in_the_map_holds_when_the_hospitals_are_divided_and_pooled_again()
+    {
+        var all = Enumerable.Range(0, 60).ToList();
+        WriteTable(Table, "patient,age,response,consent,ward", all, i => $"{DescribePatient(i)},{Answer(i % 10 > 0)},{"AB"[i / 30]}");
+        WriteBags("features", all);
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
+        File.AppendAllText(Directory.GetFiles(Path.Combine(Pilot, "study"))[0], "where: {consent: [yes]}\n");
+
+        foreach (var hospitals in new[] { "ward", "none" })
+        {
+            await RunPilotAsync("features", "--site", hospitals);
+            Assert.Equal(54, SimulatedRosters.ListPatients(Path.Combine(Pilot, "results")).Count());
+        }
+    }
+
+    [Fact]
+    public async Task A_failed_validation_leaves_neither_a_cohort_nor_its_wrong_option()
+    {
+        await RunFirstStudyAsync();
+        var others = Enumerable.Range(100, 20).ToList();
+        WriteTable(PathOf("graz.csv"), "patient,age,response", others, DescribePatient);
+        WriteTable(PathOf("porto.csv"), "patient,Alter,Antwort", others, DescribePatient);
+        WriteBags("graz", others);
+        WriteBags("porto", others, encoder: 2);
+        string[] graz = ["validate", Pilot, "--slides", PathOf("graz"), "--table", PathOf("graz.csv")];
+        await RunAsync(typed: null, graz);
+
+        Assert.Contains("no column 'foo'", await RunAsync(typed: null, [.. graz, "--include", "foo=1"]));
+        Assert.Contains("--match", await RunAsync(typed: null, [.. graz.Select(word => word.Replace("graz", "porto"))]));
+
+        Assert.DoesNotContain("lacks", await RunPilotAsync("features"));
+        var named = await RunAsync(typed: null, [.. graz, "--out", Path.Combine(Pilot, "cohorts", "second")]);
+        Assert.Matches("(?s)has this cohort already.*has it as its external validation", named);
+    }
+
+    [Fact]
     public async Task Training_patients_are_recognised_however_the_model_is_named()
     {
         await RunFirstStudyAsync();

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Lamella.Pathology;
 using Microsoft.Playwright;
 
 namespace Lamella.Consoles.Tests;
@@ -33,6 +34,7 @@ public sealed class ProjectPagesTests : ProjectTests
         Assert.Empty(await person.LeaveAsync());
         await output.Stop.CancelAsync();
         Assert.Equal(0, await running);
+        RequireSlidesAfterMove();
     }
 
     private static string DescribeOwn(int i) => $"{DescribePatient(i)},{(i < Own / 2 ? "Alder" : "Birch")}";
@@ -91,7 +93,12 @@ public sealed class ProjectPagesTests : ProjectTests
         Assert.Contains("damaged", File.ReadAllText(typed));
 
         var cohort = Path.Combine(Pilot, "cohorts", "graz");
-        await RunAsync(typed: null, "predict", cohort, "--slides", slide, "--table", PathOf("graz.csv"), "--out", PathOf("new"));
+        var folder = Directory.CreateDirectory(PathOf("both")).FullName;
+        File.Copy(slide, Path.Combine(folder, $"{IdOf(Own)}_a.tif"));
+        File.Copy(damaged, Path.Combine(folder, $"{IdOf(Own)}_b.tif"));
+        string[] files = ["--slides", folder, "--table", PathOf("graz.csv"), "--out", PathOf("new")];
+        var said = await RunAsync(typed: null, ["predict", cohort, .. files]);
+        Assert.Contains($"Left out: '{IdOf(Own)}_b.tif'", said);
         Assert.Equal(ReadAdjusted(PathOf("new", ModelJob.Predictions)), ReadAdjusted(typed), 1e-5);
 
         await person.ClickAsync("Pilot");
@@ -100,7 +107,8 @@ public sealed class ProjectPagesTests : ProjectTests
         await person.InspectAsync("project-predictions");
         await person.ClickAsync("Pilot");
 
-        static double ReadAdjusted(string file) => double.Parse(File.ReadLines(file).First(row => row.StartsWith(IdOf(Own))).Split(',')[^1]);
+        static double ReadAdjusted(string file) =>
+            double.Parse(File.ReadLines(file).First(row => row.StartsWith(IdOf(Own))).Split(',')[^1]);
     }
 
     private async Task DownloadForQuPathAsync()
@@ -129,6 +137,17 @@ public sealed class ProjectPagesTests : ProjectTests
         await person.SeeAsync("Prediction of relapse");
         await person.ClickAsync("Pilot");
         await person.Page.GetByRole(AriaRole.Link, new() { Name = "pilot", Exact = true }).ClickAsync();
+    }
+
+    private void RequireSlidesAfterMove()
+    {
+        Directory.Move(Pilot, PathOf("moved"));
+        var study = PilotProject.Open(PathOf("moved"));
+        using var reservation = study.Project.TryReserve();
+
+        var job = PilotPrediction.Find(study, $"{PilotPrediction.List(study)[0].Id}").Job;
+        var rows = SlideStore.ReadRows(SlideStoreFolder.FindStoreOf(job.Map.Bags)!);
+        Assert.Equal(2, rows.Count(row => File.Exists(row.File)));
     }
 
     private async Task RemoveAdjustmentAsync()

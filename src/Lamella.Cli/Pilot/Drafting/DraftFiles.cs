@@ -61,16 +61,27 @@ internal sealed record DraftState(DraftTexts? Drafted, DraftTexts Current)
 
     /// <summary>Gets the state after a new draft, which has the same edits.</summary>
     /// <inheritdoc cref="DocumentMerge" path="/param"/>
+    /// <exception cref="LamellaException">Edits of a map would be lost.</exception>
     public DraftState CarryTo(DraftTexts draft, IReadOnlyCollection<string> replaced)
     {
         var protocol = new DraftEdits(Drafted!.Protocol, Current.Protocol).ApplyToProtocol(draft.Protocol, replaced);
-        var maps = draft.Maps;
-        foreach (var (site, edited) in Current.Maps)
+        var edits = Current.Maps.Where(map => Drafted.Maps.ContainsKey(map.Key))
+            .ToDictionary(map => map.Key, map => new DraftEdits(Drafted.Maps[map.Key], map.Value));
+        var losesEdits = edits.Any(own => !draft.Maps.ContainsKey(own.Key) && own.Value.HasChanges);
+        var maps = Current.Maps.RemoveRange(Drafted.Maps.Keys);
+        foreach (var (site, drafted) in draft.Maps.Where(map => !maps.ContainsKey(map.Key)))
         {
-            if (!Drafted.Maps.TryGetValue(site, out var before))
-                maps = maps.SetItem(site, edited);
-            else if (maps.TryGetValue(site, out var drafted))
-                maps = maps.SetItem(site, new DraftEdits(before, edited).ApplyToMap(drafted, protocol, replaced));
+            // A new hospital's map gets the edits that all others have.
+            List<DraftEdits> sources = edits.TryGetValue(site, out var own) ? [own] : [.. edits.Values];
+            var texts = sources.ConvertAll(source => source.ApplyToMap(drafted, protocol, replaced));
+            var areAlike = texts.TrueForAll(text => !new DraftEdits(texts[0], text).HasChanges);
+            if (!areAlike && losesEdits)
+            {
+                throw new LamellaException(ErrorCodes.UsageWrong, "The hospitals change, and you have edited their maps in different ways.",
+                    "Make the same edits in all maps. To draft protocol and maps without your edits, add: --force");
+            }
+
+            maps = maps.SetItem(site, areAlike ? texts.FirstOrDefault(drafted) : drafted);
         }
 
         return new DraftState(draft, new DraftTexts(protocol, maps));

@@ -68,12 +68,11 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
         state = state with { Drafted = state.Drafted ?? earlier ?? texts };
         files.Write(state);
 
-        var isSameDraft = JsonSerializer.Serialize(earlier) == JsonSerializer.Serialize(texts);
-        if (isSameDraft && DescribesResults(draft, choices.Request))
-            return;
-
         var replaced = choices.ListReplaced(written ?? choices, hasResults: folder.ListRun().Count > 0);
-        files.Write(state.CarryTo(texts, replaced).PointAt(places));
+        var carried = state.CarryTo(texts, replaced).PointAt(places);
+        var isSameDraft = earlier is not null && !new DraftState(earlier, texts).HasEdits();
+        if (!isSameDraft || !DescribesResults(carried.Current, choices.Request))
+            files.Write(carried);
     }
 
     /// <returns>Null if the choices do not fit the table as it is now.</returns>
@@ -90,7 +89,7 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     }
 
     /// <summary>Gets whether the files as they are give the study's results, and hide no patient whom a new draft would take.</summary>
-    private bool DescribesResults(ProtocolDraft draft, StudyDraftRequest request)
+    private bool DescribesResults(DraftTexts draft, StudyDraftRequest request)
     {
         try
         {
@@ -104,7 +103,7 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
                 return true;
 
             var known = SimulatedRosters.ListPatients(folder.Results).Select(patient => patient.Id);
-            return !DraftInventory.ListPatients(draft, data).Except(known).Any();
+            return !DraftInventory.ListPatients(draft.Protocol, draft.Maps, data).Except(known).Any();
         }
         catch (LamellaException)
         {

@@ -5,12 +5,12 @@ namespace Lamella.Cli;
 
 /// <summary>The home of a project: the summary of one study, the table of all, and what to do next.</summary>
 /// <param name="findAddress">Finds the address of a study's first page.</param>
-internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> findAddress)
+/// <param name="notices">Why its results are not up to date.</param>
+internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> findAddress, List<string> notices)
 {
     private readonly List<ValidationFolder> cohorts = pilot.ListCohorts();
 
-    /// <param name="notices">Why its results are not up to date.</param>
-    public TablePage Build(List<string> notices) => new(pilot.Protocol.Title, El(
+    public TablePage Build() => new(pilot.Protocol.Title, El(
         "main",
         El("p", Class("kicker"), "Pilot"),
         El("h1", pilot.Protocol.Title),
@@ -86,6 +86,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
     private string DescribeReview(SiteId site) => pilot.CountUnnamed(site) switch
     {
         null => "Name tiles without knowing which are decisive, best before you see a heatmap. The answer enters the report.",
+        0 when notices.Count == 0 && pilot.ReadFindings().Tissue is null => "All tiles are named, but they are too few for a result.",
         0 => "All tiles are named.",
         { } left => $"The review has {Readable.Counted(left, "tile")} left.",
     };
@@ -100,7 +101,9 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
         {
             var name = CasePage.NameOf(pilot.Protocol, site);
             var review = pilot.HasReview ? Link("Review the tissue", $"studies/{site}/review", name) : null;
-            return El("li", El("b", name), El("span", Class("links"), review, LinkHeatmaps(new ViewedPatients(site), name)));
+            var heatmaps = LinkHeatmaps(new ViewedPatients(site), name);
+            var state = pilot.CountUnnamed(site) is null ? null : $" {DescribeReview(site)}";
+            return El("li", El("span", El("b", name), state), El("span", Class("links"), review, heatmaps));
         }
     }
 
@@ -144,8 +147,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
 
     private IEnumerable<XElement> ListUntested()
     {
-        var untested = pilot.Folder.ListCohorts().Where(cohort => cohort.Request.Files is not null);
-        foreach (var cohort in untested.ExceptBy(cohorts.Select(tested => tested.Name), cohort => cohort.Name))
+        foreach (var cohort in pilot.Folder.ListWantedCohorts().ExceptBy(cohorts.Select(tested => tested.Name), cohort => cohort.Name))
             yield return El("p", Class("notice"), $"The report lacks the cohort {cohort.Name}. To test it: ", El("code", cohort.Command));
     }
 

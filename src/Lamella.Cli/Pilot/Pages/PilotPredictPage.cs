@@ -5,7 +5,7 @@ using static Lamella.Evidence.Html;
 namespace Lamella.Cli;
 
 /// <summary>Takes a new patient's slide and clinical values, or the folder and table of several patients.</summary>
-/// <param name="cohort">The cohort whose adjustment is chosen at first; null for the only one.</param>
+/// <param name="cohort">The cohort whose adjustment is chosen at first; null for none.</param>
 internal sealed class PilotPredictPage(PilotStudy pilot, string? cohort)
 {
     private const string Title = "Predict for a new patient", Address = "predictions/{id}", Doing = "Predicting";
@@ -21,6 +21,7 @@ internal sealed class PilotPredictPage(PilotStudy pilot, string? cohort)
         El("section", Class("card"), El("h2", "One patient"), BuildForOne()),
         El("section", Class("card"), El("h2", "Several patients"), BuildForSeveral()),
         BuildList(PilotPrediction.List(pilot.Folder)),
+        new EarlierResults(pilot.Folder).ListPredictions().Select(place => El("p", $"The predictions of a replaced model are in {place}")),
         Includes));
 
     private static XElement Input(string name, params XAttribute[] more) => El("input", At("name", name), At("required", ""), more);
@@ -46,9 +47,8 @@ internal sealed class PilotPredictPage(PilotStudy pilot, string? cohort)
         if (adjusted.Count == 0)
             return null;
 
-        var chosen = cohort ?? (adjusted is [var only] ? only.Name.Value : null);
         var options = adjusted.Select(own => own.Name.Value).Select(name =>
-            El("option", At("value", name), name == chosen ? At("selected", "") : null, $"Adjusted to the cohort {name}"));
+            El("option", At("value", name), name == cohort ? At("selected", "") : null, $"Adjusted to the cohort {name}"));
         var control = El("select", At("name", "cohort"), El("option", At("value", ""), "Only the model\u2019s own"), options);
         return Field(id, "Risks", control, "Choose a cohort only for patients like its own. The model\u2019s own risk is shown beside.");
     }

@@ -36,7 +36,7 @@ internal sealed record PilotPrediction(Guid Id, string Name, ViewerJob Job)
             Model = move.Follow(saved.Job.Model),
             Map = MapReader.WithPaths(saved.Job.Map, move.Follow),
         };
-        return saved with { Job = job };
+        return saved with { Job = job with { Slides = [.. job.Slides.Select(move.Follow)] } };
     }
 
     public string GetPage() => $"predictions/{Id}/results";

@@ -59,7 +59,7 @@ internal static class PilotServer
         {
             var study = served.FindStudy(call);
             var notices = served.Refresh(study);
-            return new PilotHomePage(study, folder => ServedProject.AddressOf(call, folder)).Build(notices);
+            return new PilotHomePage(study, folder => ServedProject.AddressOf(call, folder), notices).Build();
         });
         pages.MapPost("/cohorts/{cohort}/adjustment", (HttpContext call, AdjustmentForm form) => AdjustAsync(served, call, form));
         new PilotDocuments(served).Map(pages);

@@ -11,7 +11,7 @@ internal sealed class PilotViewerSource(ServedProject served) : IViewerSource
 
     public string HomeName => "Pilot";
 
-    public string AfterReview => "The pilot's first page has the result.";
+    public string AfterReview => "The pilot's first page says whether they give a result.";
 
     public Task<ViewerWork> FindStudyAsync(HttpContext call, string study)
     {

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Http;
 namespace Lamella.Cli;
 
 /// <summary>
-/// The project whose pages are open. Commands may change it meanwhile, so each request reads its study anew. The pages of a study lie below
-/// <c>study-NUMBER</c>, and those of the command's own study also below no such part.
+/// The project whose pages are open. Commands may change it meanwhile, so each request reads its study again. A study's pages lie
+/// below <c>study-NUMBER</c>, and those of the command's own study also below no such part.
 /// </summary>
 /// <param name="opened">The study of the command.</param>
 internal sealed class ServedProject(PilotFolder opened, PilotRequest request, CancellationToken stop)

@@ -117,6 +117,7 @@ internal sealed class PilotProject
         try
         {
             var home = ReadFile<ProjectRecord>(Root)?.Home;
+            MovedStores.Follow(this, new FolderMove(Read().Home, Root));
             if (home is null)
                 new PilotMigration(this).Apply();
             else if (home != Root)

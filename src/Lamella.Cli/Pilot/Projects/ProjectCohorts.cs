@@ -12,7 +12,7 @@ internal sealed class ProjectCohorts(PilotFolder study, PilotTerminal terminal, 
             await TestHeldOutAsync(heldOut, cancellation);
 
         Inherit();
-        foreach (var cohort in study.ListCohorts().Where(cohort => cohort.Request.Files is not null && !IsTested(cohort)))
+        foreach (var cohort in study.ListWantedCohorts().Where(cohort => !IsTested(cohort)))
         {
             terminal.Say($"\nTesting the models on the cohort '{cohort.Name}'");
             try
@@ -57,7 +57,7 @@ internal sealed class ProjectCohorts(PilotFolder study, PilotTerminal terminal, 
 
                 own.Add(cohort.Name);
                 var request = cohort.ForModel(study.FullName) with { Files = files with { Contract = null } };
-                ValidationFolder.Open(study.PlaceOfCohort(cohort.Name), request, isSameCohort: false);
+                ValidationFolder.Create(study.PlaceOfCohort(cohort.Name), request);
             }
         }
 

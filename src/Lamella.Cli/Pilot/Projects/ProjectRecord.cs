@@ -29,6 +29,9 @@ internal sealed record StudyEntry
     /// <summary>Gets the options and answers from which each run starts; null before the first that has passed its checks.</summary>
     public StudyDraftRequest? Request { get; init; }
 
+    /// <summary>Gets whether that request is another study's, because no run of this one has passed its checks.</summary>
+    public bool IsInherited { get; init; }
+
     /// <summary>Gets whether nobody has named the request's predictors. A draft then chooses among them, and among no others.</summary>
     public bool ArePredictorsGuessed { get; init; }
 

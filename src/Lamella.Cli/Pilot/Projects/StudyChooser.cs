@@ -33,7 +33,7 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
         var places = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? name : $"{name}-{number}");
         var place = places.Select(own => Path.Combine(project.StudiesFolder, own)).First(IsFree);
         var study = PilotProject.FindStudy(place) ?? project.Add(place);
-        if (study.Read().Request is null)
+        if (study.Read() is { Request: null } or { IsInherited: true })
             Inherit(study, like: ofOutcome.FirstOrDefault() ?? first, ofSource.FirstOrDefault()?.Folder);
         terminal.Say($"This is a further study of the project, in {study.FullName}. The other studies stay as they are.");
         return study;
@@ -58,7 +58,9 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
         var entry = like.Folder.Read();
         if (entry.Request is not { } stored)
             return;
-        if (new DraftFiles(like.Folder).Read() is { } files)
+
+        // She may have edited its own files after a run that has stopped.
+        if (new DraftFiles(study).Read()?.HasEdits() is not true && new DraftFiles(like.Folder).Read() is { } files)
             new DraftFiles(study).Write(files);
 
         // A column that the project has used as a time of survival is not known at diagnosis.
@@ -75,6 +77,7 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
                 Encoder = source?.Request?.Encoder ?? "",
                 Bags = hasFeatures && ofSource?.Number == like.Folder.Number ? [request.Slides.Slides] : stored.Bags,
             },
+            IsInherited = true,
             ArePredictorsGuessed = entry.ArePredictorsGuessed,
             OutcomeSha256 = entry.OutcomeSha256,
             Slides = source?.Slides ?? entry.Slides,

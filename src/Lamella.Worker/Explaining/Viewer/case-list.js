@@ -93,7 +93,7 @@ class CaseList {
       .sort((a, b) => (by === 'name' ? 0 : b.rank[by] - a.rank[by]) || names.compare(a.name, b.name));
     this.body.replaceChildren();
     this.#drawn = [];
-    this.count.textContent = this.#shown.length === this.#rows.length ? `${this.#rows.length} cases`
+    this.count.textContent = this.#shown.length === this.#rows.length ? `${this.#rows.length} ${this.#rows.length === 1 ? 'case' : 'cases'}`
       : this.#shown.length === 0 ? `not among the ${this.#rows.length} cases of this page`
       : `${this.#shown.length} of ${this.#rows.length} cases${words.includes('wrong') ? `, wrong by ${this.main}` : ''}`;
     this.mark(this.current);
