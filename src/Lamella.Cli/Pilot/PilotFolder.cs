@@ -55,7 +55,7 @@ internal sealed class PilotFolder(PilotProject project, string fullName, int num
         get
         {
             var entry = Read();
-            var source = entry.Slides is { } slides ? slides.Folder : entry.Request?.Bags[0];
+            var source = entry.Slides?.Folder ?? entry.Features;
             string[] words = [source ?? "SLIDES", entry.Request?.Tables[0] ?? "TABLE", "--out", fullName];
             return $"{CommandName.Current} pilot {string.Join(' ', words.Select(ShellWord.Quote))}";
         }

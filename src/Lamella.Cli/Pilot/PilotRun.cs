@@ -92,7 +92,7 @@ internal sealed class PilotRun
         var setsCriteria = request.Draft.Include.Count > 0 || !chosen.Include.SequenceEqual(earlier.Request?.Include ?? []);
         var follow = FolderMove.Replace(
             (earlier.Request?.Tables[0], chosen.Tables[0]),
-            (earlier.Request?.Bags.FirstOrDefault(), chosen.Bags.FirstOrDefault()),
+            (earlier.Features, entry.Features),
             (earlier.Slides?.Folder, job?.Slides));
         folder.Project.Update(record => record with
         {

@@ -11,7 +11,7 @@ internal sealed class PilotStudy
         Primary = StudyFiles.ModelOf(folder.Results, Protocol) is { } name ? Protocol.ForModel(name) : Protocol;
 
         var entry = folder.Read();
-        var source = entry.Slides is null ? entry.Request?.Bags.FirstOrDefault() : folder.Store;
+        var source = entry.Slides is null ? entry.Features : folder.Store;
         Store = source is not null && SlideStoreFolder.IsStore(source) ? source : null;
     }
 

@@ -56,6 +56,10 @@ internal sealed record StudyEntry
     /// <summary>Gets the folders of its validations outside the project, which keep their own requests.</summary>
     public ImmutableArray<string> OuterCohorts { get; init; } = [];
 
+    /// <summary>Gets the folder of the features that it is given; null if it reads slides.</summary>
+    [JsonIgnore]
+    public string? Features => Request?.Bags is [var folder] ? folder : null;
+
     public StudyEntry WithPaths(Func<string, string> change) => this with
     {
         Request = Request is null ? null : Request with

@@ -95,7 +95,7 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
         var stamps = BagFiles.List(SlideStoreFolder.BagsIn(folder)).Select(RosterWriter.StampOfFile).ToList();
         var found = studies.FindAll(study => SimulatedRosters.ListStamps(study.Results).Overlaps(stamps));
         if (found.Count == 0)
-            found = studies.FindAll(study => study.Folder.Read().Request?.Bags is [var own] && Path.GetRelativePath(own, folder) == ".");
+            found = studies.FindAll(study => study.Folder.Read().Features is { } own && Path.GetRelativePath(own, folder) == ".");
         return (found, request.Draft.Encoder.Length > 0 ? request.Draft.Encoder : Path.GetFileName(folder));
     }
 

@@ -94,7 +94,7 @@ internal sealed class StudyTable
     private static string NameInputs(ProjectStudy study)
     {
         var inputs = study.Protocol.Inputs;
-        var folder = study.Folder.Read().Request?.Bags.FirstOrDefault();
+        var folder = study.Folder.Read().Features;
         var features = folder is null ? "features" : $"the features in '{Path.GetFileName(Path.TrimEndingDirectorySeparator(folder))}'";
         if (inputs.Bags?.Extraction is { } extraction)
             features = extraction.IsBuiltIn ? "the built-in encoder" : $"the encoder {extraction.Encoder}";
