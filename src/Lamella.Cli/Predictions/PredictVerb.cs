@@ -27,11 +27,8 @@ internal sealed class PredictVerb
         var terminal = patients.OpenTerminal(parsed, person: null, cancellation);
         var passport = ResultsPassport.Find(parsed.GetRequiredValue(model));
         var (job, slides) = await CreateJobAsync(passport, parsed, terminal, cancellation);
-        job = job with
-        {
-            Adjustment = AdjustmentFile.Read(AdjustmentFile.Beside(passport), passport),
-            Tested = TestedSlidesFile.ReadAll(passport),
-        };
+        var validation = ValidationFolder.Find(Path.GetFullPath("..", Path.GetFullPath(passport)));
+        job = job with { Adjustment = validation?.ReadAdjustment(), Tested = TestedSlidesFile.ReadAll(passport) };
         var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
 
         // A store knows nothing of the files that its extraction skipped.
@@ -49,7 +46,7 @@ internal sealed class PredictVerb
             NameRefused(slides, job.Map, terminal);
 
         ModelSummary.Write(applied, job.Output, terminal.Output);
-        if (ValidationFolder.Find(parsed.GetRequiredValue(model))?.WarnOfNewerModel() is { } warning)
+        if (validation?.WarnOfNewerModel() is { } warning)
             terminal.Say(warning);
     }
 

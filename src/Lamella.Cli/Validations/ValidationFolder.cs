@@ -138,7 +138,8 @@ internal sealed class ValidationFolder
 
     public ReportFindings ReadFindings() => ReportFindings.Read(Results, ResultsProtocol.Read(Results));
 
-    public RiskAdjustment? ReadAdjustment() => IsFinished ? AdjustmentFile.Read(AdjustmentPath, Passport) : null;
+    /// <summary>Reads the adjustment that is in force; null for none. A folder of 0.6.0 may have the file of another cohort.</summary>
+    public RiskAdjustment? ReadAdjustment() => IsFinished && Request.Adjusts is true ? AdjustmentFile.Read(AdjustmentPath, Passport) : null;
 
     /// <summary>Fits the adjustment to the tested patients, of whom none has trained the model, and puts it in force.</summary>
     /// <exception cref="LamellaException">They are too few.</exception>

@@ -14,6 +14,8 @@ internal sealed class ServedProject(PilotFolder opened, PilotRequest request, Ca
     /// <summary>A page waits this long for a command that works in the project.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
+    private readonly Lock refreshing = new();
+
     public PilotProject Project => opened.Project;
 
     public PilotRequest Request => request;
@@ -75,6 +77,7 @@ internal sealed class ServedProject(PilotFolder opened, PilotRequest request, Ca
     /// <summary>Brings a study's report up to date if that is possible now, and lists what a reader must know about its results.</summary>
     public List<string> Refresh(PilotStudy study)
     {
+        using var turn = refreshing.EnterScope();
         using var reservation = Project.TryReserve();
         if (reservation is null)
             return ["A command is working in this project. Reload the page when it has finished."];
