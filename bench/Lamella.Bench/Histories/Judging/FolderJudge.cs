@@ -58,10 +58,13 @@ internal sealed class FolderJudge(ExpectedProject project)
         }
 
         Require(models != study.Models, HistoryError.StaleResults, $"{study} has kept its models, although its data have changed.");
+
+        // Models that come back leave the earlier results, so their number stays. They may be from before its choices last changed.
+        var hasBroughtBack = study.Trainings.Contains(models);
         if (study.Versions.Contains(study.Wanted))
-            Require(study.Trainings.Contains(models), HistoryError.NeedlessTraining, $"{study} has not brought its earlier models back.");
+            Require(hasBroughtBack, HistoryError.NeedlessTraining, $"{study} has not brought its earlier models back.");
         else
-            Require(hasSetAside, HistoryError.StaleResults, $"{study} has not set its earlier results aside.");
+            Require(hasSetAside || hasBroughtBack, HistoryError.StaleResults, $"{study} has not set its earlier results aside.");
     }
 
     private static void NoteTraining(ExpectedStudy study, ModelFiles models, int earlierCount)
