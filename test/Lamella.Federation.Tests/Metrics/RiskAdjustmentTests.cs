@@ -24,15 +24,21 @@ public sealed class RiskAdjustmentTests
     }
 
     [Fact]
-    public void Patients_of_one_outcome_give_a_bounded_shift_that_changes_no_rank()
+    public void Patients_with_mostly_one_outcome_give_a_bounded_shift_that_changes_no_rank()
     {
-        var adjustment = Fit(25, patient => (patient + 1) / 50f, _ => 1);
+        var adjustment = Fit(25, patient => (patient + 1) / 50f, patient => patient < 5 ? 0 : 1);
 
         var risks = Enumerable.Range(0, 1001).Select(step => adjustment.Apply(step / 1000f)).ToList();
         Assert.InRange(adjustment.Shift, 1, 4);
         Assert.Equal((0, 1), (risks[0], risks[^1]));
         Assert.All(risks.Zip(risks.Skip(1)), pair => Assert.True(pair.First < pair.Second));
     }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(4)]
+    public void Each_outcome_needs_five_patients(int negatives) =>
+        Assert.ThrowsCode(ErrorCodes.CohortEmpty, () => Fit(30, _ => 0.3f, i => i < negatives ? 0 : 1), $"the rarer one has {negatives}");
 
     [Fact]
     public void Only_patients_with_an_outcome_count() =>
