@@ -46,7 +46,7 @@ public sealed class ProjectPagesTests : ProjectTests
 
     private void Paint()
     {
-        var options = new PaintedSlideOptions { OutputFolder = PathOf("painted"), Slides = Own + Graz + Porto, Width = 480, Seed = 3 };
+        var options = new PaintedSlideOptions { OutputFolder = PathOf("painted"), Slides = Own + Graz + Porto, Width = 640, Seed = 3 };
         PaintedSlideBuilder.Build(options);
         foreach (var (place, slide) in Directory.GetFiles(PathOf("painted", "slides")).Order().Index())
         {
