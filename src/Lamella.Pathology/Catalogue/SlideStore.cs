@@ -17,7 +17,8 @@ internal sealed class SlideStore : IDisposable
     private SlideStore(string folder, FileStream? held)
     {
         (Folder, this.held) = (folder, held);
-        var (key, catalogue) = (KeyIn(folder), Path.Combine(PrivateFolder, "catalogue.db"));
+        var key = KeyIn(folder);
+        var catalogue = Path.Combine(PrivateFolder, "catalogue.db");
         if (File.Exists(catalogue) && !File.Exists(key))
             throw new LamellaException(ErrorCodes.StoreUnusable, $"The pseudonym key of '{folder}' is missing.",
                 "Restore private/pseudonym.key from a backup. With a new key, all slides would get new pseudonyms.");
