@@ -15,7 +15,8 @@ internal static partial class ColumnName
     /// <summary>Gets whether a column names hospitals. A "site" may be a place in the body, and a "cohort" a period.</summary>
     internal static bool IsOfHospital(string name) => Hospital().IsMatch(ToWords(name));
 
-    [GeneratedRegex(@"^(study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
+    [GeneratedRegex(@"^(study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|klinik|zentrum|krankenhaus|ziekenhuis)"
+        + @"( (id|name|code))?\z")]
     private static partial Regex Hospital();
 
     // A single small letter belongs to the capitals after it, as in pCR.

@@ -140,7 +140,7 @@ internal sealed partial class ColumnClassifier
     }
 
     [GeneratedRegex(@"^((study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|cohort)|data ?set|study|trial|lab(oratory)?"
-        + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
+        + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus|ziekenhuis)( (id|name|code))?\z")]
     private static partial Regex Hospital();
 
     [GeneratedRegex(@"^((cv|k|outer|inner) ?)?(fold|split|partition)( ?(id|index|number|[0-9]+))?\z|^(is|in) (train|test|val)\w*\z")]
