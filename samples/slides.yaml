@@ -33,7 +33,7 @@ models:   # lbfgs reads only the rounds; a fit ends earlier when it has converge
     strategy: {kind: lbfgs, chooseRidge: true, blendRidge: true}
   - name: network
     fusion: late
-    model: {head: attention, leaky: true, clinicalSpeed: 6.7, clinicalSteps: 16, clinicalPenalty: 0.21}
+    model: {head: attention, leaky: true, averageWith: regression, clinicalSpeed: 6.7, clinicalSteps: 16, clinicalPenalty: 0.21}
     training:
       rounds: 24
       roundSteps: 8
@@ -41,7 +41,7 @@ models:   # lbfgs reads only the rounds; a fit ends earlier when it has converge
       tilesPerStep: 256
       optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 4.2, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
-primary: result   # the model on slides with the best figure answers the study; or name one
+primary: network   # answers the study
 # Secure aggregation hides each hospital's updates, so that only their sum can be read.
 secureAggregation: {deadlineHours: 72, attempts: 3, commonCode: 30}   # regressions also get perturbation: secret weights and a little noise
 analyses:   # figures and curves over all hospitals, from masked totals

@@ -75,7 +75,8 @@ internal sealed class FederationCoordinator
     /// <exception cref="LamellaException">The protocol has a retired key.</exception>
     internal static void RequireCurrent(StudyProtocol protocol)
     {
-        if (RetiredKeys.Find(protocol).FirstOrDefault() is { } key)
+        var retired = protocol.ChoosesByResult() ? RetiredKeys.ChoiceByResult : RetiredKeys.Find(protocol).FirstOrDefault();
+        if (retired is { } key)
             throw new LamellaException(ErrorCodes.RequestRefused, $"The protocol has a retired setting: {key.Name}.", key.Remedy);
     }
 

@@ -13,7 +13,7 @@ internal static class ProtocolReader
     /// </param>
     public static ProtocolReading Read(string text, IEnumerable<string>? overrides = null) => Read(text, "the protocol", overrides);
 
-    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides)
+    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides, bool mayBeFinished = false)
     {
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)
@@ -29,6 +29,8 @@ internal static class ProtocolReader
         if (Build(root, faults) is not { } written)
             return new ProtocolReading(null, faults.Sorted()) { IsDeployed = isDeployed };
         var protocol = Complete(DefaultSettings.Apply(written), root, faults);
+        if (protocol?.ChoosesByResult() is true && !mayBeFinished)
+            faults.AddRetired(root["primary"]!, "primary", RetiredKeys.ChoiceByResult.Name, RetiredKeys.ChoiceByResult.Remedy);
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
         {
             IsDeployed = isDeployed,
@@ -36,9 +38,10 @@ internal static class ProtocolReader
         };
     }
 
+    /// <param name="mayBeFinished">Whether the caller itself refuses <see cref="RetiredKeys.ChoiceByResult"/> in a new study.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>.</exception>
-    public static ProtocolReading ReadFile(string path, IEnumerable<string>? overrides = null) =>
-        Read(SourceFile.ReadText(path, "study protocol"), path, overrides);
+    public static ProtocolReading ReadFile(string path, IEnumerable<string>? overrides = null, bool mayBeFinished = false) =>
+        Read(SourceFile.ReadText(path, "study protocol"), path, overrides, mayBeFinished);
 
     /// <summary>Reads a protocol from a file, or throws with all its faults.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
@@ -108,6 +111,8 @@ internal static class ProtocolReader
             return null;
 
         var protocol = ApplyRecipe(asked);
+        if (protocol is { Models: null, IsEvaluation: false, Model.AverageWith: not null })
+            faults.Add(root["model"]!, "model.averageWith", "The study has one model.", "Allowed: with models only.");
         foreach (var (key, fault, allowed) in MaskRequirements.FindConflicts(protocol))
             faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
         return protocol;

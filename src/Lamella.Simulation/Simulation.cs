@@ -18,8 +18,7 @@ public static class Simulation
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
         study = study.AsBegunIn(options.Output);
         var protocol = study.Protocol;
-        if (RetiredKeys.Find(protocol).FirstOrDefault() is { } retired)
-            throw new LamellaException(ErrorCodes.ProtocolInvalid, $"The study has '{retired.Name}', which is retired.", retired.Remedy);
+        RequireCurrent(protocol, options.Output);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Parallel, 1);
         if (protocol.Plan.Methods.FirstOrDefault(m => m.Custom is { Code: null }) is { } lacking)
             throw new LamellaException(ErrorCodes.UsageWrong, $"The custom strategy '{lacking.Name}' has no code.",
@@ -74,22 +73,15 @@ public static class Simulation
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
 
-        // A model on slides is compared with its clinical baseline, which therefore comes first.
-        var ordered = models.OrderBy(m => protocol.ClinicalBaselineOf(m.Protocol.Strategies[0].Name) is not null);
-        var choice = protocol.Models is not null && protocol.Plan.Recipe.PermitsExactTotals ? new SimulatedChoice(protocol) : null;
-        var undecided = new List<SimulatedModel>();
+        // A model on slides is compared with its clinical baseline, and a network may be averaged with a regression. These come first.
+        var ordered = models.OrderBy(m => protocol.ClinicalBaselineOf(m.Name) is not null)
+            .ThenBy(m => m.Protocol.Model.AverageWith is not null);
         foreach (var (i, model) in ordered.Index())
         {
             if (protocol.Models is not null)
                 options.Progress.WriteNote($"Model {i + 1} of {models.Count}: {ModelWords.Describe(model.Protocol)}");
-            if (!await TrainAsync(model))
-                undecided.Add(model);
-        }
-
-        foreach (var model in undecided)
-        {
-            options.Progress.WriteNote($"Last totals: {ModelWords.Describe(model.Protocol)}");
-            await TrainAsync(model);
+            var trainer = new ArmTrainer(options, gate, bags) { Context = GetContext(model) };
+            await model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), trainer, cancellation);
         }
 
         if (folder.IsLocal && !protocol.IsEvaluation)
@@ -102,14 +94,16 @@ public static class Simulation
             folder.CopyModel(PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol), protocol.Study);
         return reporting.Write(reports, keepsEarlier: true);
 
-        Task<bool> TrainAsync(SimulatedModel model)
+        ModelContext GetContext(SimulatedModel model)
         {
-            var trainer = new ArmTrainer(options, gate, bags)
+            var regression = protocol.Models is null ? null : models.Find(other => other.Name == model.Protocol.Model.AverageWith);
+            return new ModelContext
             {
-                Choice = choice,
+                IsPrimary = protocol.Models is null || protocol.Primary == model.Name,
                 ReadClinical = reporting.FindClinical(model.Protocol),
+                ReadRegression = regression is null ? null
+                    : seed => regression.ReadAsAveraged(model.Protocol, folder.Enter(PlaceOf(regression.Protocol)), seed),
             };
-            return model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), trainer, cancellation);
         }
 
         string PlaceOf(StudyProtocol model) => SimulatedReports.PlaceOf(protocol, model);
@@ -122,6 +116,15 @@ public static class Simulation
         var begun = OutputFolder.SeedsIn(Path.Combine(output, SimulatedReports.PlaceOf(protocol, protocol)));
         var seeds = begun.Union(asked).Order().ToList();
         return (NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study, seeds);
+    }
+
+    /// <summary>Refuses retired keys. A finished study whose result chose its primary model trains nothing, so it still opens.</summary>
+    private static void RequireCurrent(StudyProtocol protocol, string output)
+    {
+        var isFinished = File.Exists(Path.Combine(output, ResultsFile.ResultsName));
+        var retired = protocol.ChoosesByResult() && !isFinished ? RetiredKeys.ChoiceByResult : RetiredKeys.Find(protocol).FirstOrDefault();
+        if (retired is not null)
+            throw new LamellaException(ErrorCodes.ProtocolInvalid, $"The study has '{retired.Name}', which is retired.", retired.Remedy);
     }
 
     /// <summary>Stops a new study whose data would give a false result, and says its warnings. A study that has begun runs on.</summary>

@@ -46,7 +46,7 @@ public sealed class Study
     /// <param name="overrides"><c>key=value</c> pairs that replace parts of the protocol.</param>
     public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null)
     {
-        var reading = ProtocolReader.ReadFile(protocolFile, overrides);
+        var reading = ProtocolReader.ReadFile(protocolFile, overrides, mayBeFinished: true);
         return Locate(ProtocolReader.Require(reading, protocolFile), protocolFile, dataFolder, reading.Begun);
     }
 

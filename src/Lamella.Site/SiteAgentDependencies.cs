@@ -35,6 +35,6 @@ internal sealed record SiteAgentDependencies
     /// <summary>Gets the site's own clock, in milliseconds since 1970 UTC.</summary>
     internal long Now() => Time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>Gets the function that adds to an order what a simulation's other ledgers say. It returns null to put it off.</summary>
-    internal Func<RoundOrder, RoundOrder?> AmendOrder { get; init; } = order => order;
+    /// <summary>Gets the function that adds to an order what a simulation's other ledgers say.</summary>
+    internal Func<RoundOrder, RoundOrder> AmendOrder { get; init; } = order => order;
 }

@@ -51,7 +51,7 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
         if (!Regressions().IsMatch(text))
             throw new InvalidOperationException("The draft does not have regressions and a network. Compare with 0.4.0 or later.");
         if (isNetworkOnly)
-            text = Regressions().Replace(text, "").Replace("primary: result", "primary: network");
+            text = Regressions().Replace(text, "").Replace("averageWith: regression, ", "").Replace("primary: result", "primary: network");
         await File.WriteAllTextAsync(file, text);
         var maps = Directory.GetFiles(Path.Combine(folder, Study), "*" + MapEnding).Order(StringComparer.Ordinal);
         return [.. maps.Select(map => Path.GetFileName(map)[..^MapEnding.Length])];

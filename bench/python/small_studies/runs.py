@@ -14,11 +14,15 @@ from cohort import FOLDS, Cohort
 from small_studies import calibration, files
 from small_studies.draws import Patient, read_rows
 
-LAMELLA_MODELS = ("clinical", "regression", "network")
-CALIBRATED_MODELS = ("regression", "network")
+# The name of each model here, and in Lamella's draft. The primary model is the mean of a network and the regression.
+LAMELLA_MODELS = {"clinical": "clinical", "regression": "regression", "primary": "network"}
+CALIBRATED_MODELS = ("regression", "primary")
 BASELINES = {"ridge": models.ridge, "pytorch": models.attention}
 
-# The AUC or C-index of each model under its name, and such figures as "network, slope".
+# A written probability can be rounded to 0, which has no logarithm.
+MIN_PROBABILITY = 1e-12
+
+# The AUC or C-index of each model under its name, and such figures as "primary, slope".
 Figures = dict[str, float]
 
 
@@ -37,14 +41,17 @@ class Study:
             return json.loads(kept.read_text())
 
         results = self.simulate(seed)
-        predictions = {model: self.read_predictions(results, model, seed) for model in LAMELLA_MODELS}
-        figures = {model: judge(self.cohort, rows) for model, rows in predictions.items()}
-        primary = json.loads((results / "findings.json").read_text())["model"]
-        figures["primary"] = figures[primary]
+        predictions = {model: self.read_predictions(results, drafted, seed) for model, drafted in LAMELLA_MODELS.items()}
+        if json.loads((results / "findings.json").read_text())["model"] != LAMELLA_MODELS["primary"]:
+            sys.exit(f"{self.folder.name} has another primary model than its draft.")
+
+        outputs = {model: read_outputs(self.cohort, rows) for model, rows in predictions.items()}
+        outputs["network"] = 2 * outputs["primary"] - outputs["regression"]
+        figures = {model: self.cohort.measure(values) for model, values in outputs.items()}
         if has_baselines:
             for model in CALIBRATED_MODELS:
                 figures |= {f"{model}, {name}": value for name, value in judge_calibration(self.cohort, predictions[model]).items()}
-            figures |= self.measure_baselines([int(row["fold"]) for row in predictions[primary]], seed)
+            figures |= self.measure_baselines([int(row["fold"]) for row in predictions["primary"]], seed)
         kept.write_text(json.dumps(figures))
         return figures
 
@@ -87,10 +94,11 @@ class Study:
         return [tested[patient.name] for patient in self.patients]
 
 
-def judge(cohort: Cohort, rows: list[dict[str, str]]) -> float:
+def read_outputs(cohort: Cohort, rows: list[dict[str, str]]) -> torch.Tensor:
+    """Returns the linear scores: log hazards, or logits up to a constant for each patient."""
     if cohort.times is not None:
-        return cohort.measure(read_scores(rows))
-    return cohort.measure(read_probabilities(rows).log())
+        return read_scores(rows)
+    return read_probabilities(rows).clamp(min=MIN_PROBABILITY).log()
 
 
 def judge_calibration(cohort: Cohort, rows: list[dict[str, str]]) -> Figures:

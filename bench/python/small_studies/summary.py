@@ -51,6 +51,7 @@ def summarise(studies: dict[str, list[Figures]]) -> list[Line]:
     lines = [Line(model, [study[model] for study in real]) for model in real[0] if "," not in model]
     lines += [
         Line("primary minus ridge", subtract(real, "primary", "ridge"), low=-0.005),
+        Line("primary minus network", subtract(real, "primary", "network")),
         Line("regression minus ridge", subtract(real, "regression", "ridge")),
         Line("network minus ridge", network_gains, low=-0.015),
         Line("network minus ridge, worst study", [min(network_gains)], low=-0.08),

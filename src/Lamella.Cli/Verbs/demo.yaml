@@ -43,7 +43,7 @@ models:
     strategy: {kind: lbfgs, chooseRidge: true, blendRidge: true}
   - name: network
     fusion: late
-    model: {head: attention, leaky: true, clinicalSpeed: 6.7, clinicalSteps: 16, clinicalPenalty: 0.18}
+    model: {head: attention, leaky: true, averageWith: regression, clinicalSpeed: 6.7, clinicalSteps: 16, clinicalPenalty: 0.18}
     training:
       rounds: 24
       roundSteps: 8
@@ -51,7 +51,7 @@ models:
       tilesPerStep: 256
       optimiser: {kind: adamW, learningRate: 0.015, weightDecay: 3.6, risingDecay: true, schedule: cosine, keepState: true}
     strategy: {kind: fedavg}
-primary: result               # the model on slides with the best figure answers the study
+primary: network              # answers the study
 secureAggregation: {deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
 analyses:                     # figures and curves over all hospitals, from masked totals
   version: 2

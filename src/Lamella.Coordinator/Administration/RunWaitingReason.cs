@@ -19,6 +19,8 @@ internal static class RunWaitingReason
                 $"its fits are trained with seed {leader.Seed}",
             RunPhase.Queued when Quorum.GetApprovalShortfall(state, state.StudyOf(run.Run), now) is { } missing =>
                 $"{missing} have approved{DescribeRevoked(state, state.StudyOf(run.Run), now)}",
+            RunPhase.Queued when attempt is null && AveragedRegression.FindRun(state.StudyOf(run.Run).Protocol, run.Run) is { } needed =>
+                $"it follows the model '{needed.Strategy}', with which it is averaged",
             RunPhase.Collecting or RunPhase.Waiting when DescribeSmallSum(state, run) is { } tooSmall => tooSmall,
             RunPhase.Collecting => Outstanding(run),
             RunPhase.Waiting => $"{attempt ?? run.WaitingReason}: {Outstanding(run)}",

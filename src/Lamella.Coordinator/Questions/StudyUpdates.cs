@@ -15,15 +15,17 @@ internal static class StudyUpdates
     {
         RequireFinished(state, study);
         var earlier = study.Protocol;
+        var primary = StudyModels.FindPrimary(state, study);
         var copy = Adapt(earlier with
         {
             Study = ChooseName(state, earlier),
             Title = ChooseTitle(earlier),
             Sites = ChooseSites(state, study, choices),
             Updates = Readable.Hash(study.Study),
+            Primary = earlier.ChoosesByResult() ? primary : earlier.Primary,
         });
 
-        var comparing = NameEarlierModel(copy, StudyModels.FindPrimary(state, study) ?? earlier.Strategies[0].Name);
+        var comparing = NameEarlierModel(copy, primary ?? earlier.Strategies[0].Name);
         var canCompare = EarlierModel.Find(state, comparing) is not null;
         var text = ProtocolYaml.Write(canCompare ? comparing : copy, copy.Seeds);
         var notes = ListWarnings(earlier, AnswerDrafter.Read(text)).ToList();

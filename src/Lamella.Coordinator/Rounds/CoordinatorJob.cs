@@ -14,6 +14,9 @@ internal abstract record CoordinatorJob
 internal sealed record PrepareRun(RunId Run) : CoordinatorJob
 {
     public override RunId Run { get; init; } = Run;
+
+    /// <summary>Gets the files of the run's <see cref="AveragedRegression"/>; null for none.</summary>
+    public StartSpec? Regression { get; init; }
 }
 
 /// <summary>Checks an update.</summary>

@@ -11,7 +11,7 @@ internal sealed class RoundJobExecutor(IBlobStore blobs)
             var sum = new SumJobs(blobs, plan);
             return job switch
             {
-                PrepareRun => sum.Prepare(),
+                PrepareRun start => sum.Prepare(start),
                 JudgeUpdate check => sum.Validate(check, run),
                 AggregateRound => sum.Aggregate(run),
                 _ => throw new ArgumentException($"Unknown job: {job.GetType().Name}.", nameof(job)),

@@ -45,7 +45,7 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
 
         attempts.KeepCurrent(id, now);
         if (Stands(RunPhase.Queued) && rules.CanOpen(ledger.State, Run(), now))
-            jobs.Enqueue(new PrepareRun(id), plan, Run());
+            Prepare(plan, Run());
 
         // R1 open
         if (Stands(RunPhase.Ready) && FindNextRound(plan, Run()) is { } next)
@@ -95,6 +95,23 @@ internal sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, I
     {
         foreach (var late in ledger.State.RunOf(id).LateUpdates)
             ledger.Append(new UpdateLate(id, late.Round, late.Site, late.Update, LateUse.SetAside, Norm: 0, "its round is over"));
+    }
+
+    /// <summary>Has the first model made. That of an averaged network contains its regression, so it waits for that run to end.</summary>
+    private void Prepare(RunPlan plan, RunState run)
+    {
+        if (AveragedRegression.FindRun(ledger.State.StudyOf(run.Run).Protocol, run.Run) is not { } needed)
+        {
+            jobs.Enqueue(new PrepareRun(run.Run), plan, run);
+            return;
+        }
+
+        if (ledger.State.Runs.GetValueOrDefault(needed) is not { Phase: RunPhase.Ended } regression)
+            return;
+        if (regression.IsScorable)
+            jobs.Enqueue(new PrepareRun(run.Run) { Regression = new StartSpec(regression.Model, regression.Aggregates) }, plan, run);
+        else
+            ledger.Append(new RunEnded(run.Run, RunStatus.Failed, "", regression.Reason));
     }
 
     /// <summary>Gets the round that can open now; null while the run waits for a key, or for the models that it is compared with.</summary>

@@ -18,6 +18,9 @@ internal sealed record RunPlan
     /// <summary>Gets the number of training rounds.</summary>
     public required int TotalRounds { get; init; }
 
+    /// <summary>Gets the <see cref="AveragedRegression"/> in a simulation, where the network has a ledger of its own.</summary>
+    public float[]? Regression { get; init; }
+
     /// <exception cref="LamellaException">The protocol's model is invalid.</exception>
     public static RunPlan Of(StudyProtocol protocol, RunId run)
     {

@@ -5,12 +5,17 @@ internal sealed class SumJobs(IBlobStore blobs, RunPlan plan)
 {
     private readonly MaskedLayout layout = plan.Protocol.Plan[plan.Run.Strategy].Layout;
     private readonly ModelAggregator aggregator = new(plan.Strategy, plan.Manifest, blobs);
+    private readonly AveragedFiles averaged = new(blobs, plan);
 
     /// <summary>Creates the first model and server state.</summary>
-    public ModelCreated Prepare()
+    public ModelCreated Prepare(PrepareRun job)
     {
         if (layout.Fits is { } fits)
-            return Save(fits.Encode(fits.Start(plan.Run.Seed)));
+        {
+            var files = fits.Encode(fits.Start(plan.Run.Seed));
+            return Save(averaged.Begin(files[0], job.Regression), files[1..]);
+        }
+
         StartModel.Require(plan.Protocol, blobs);
         var model = plan.Protocol.Start?.Model ?? Save(file =>
             Safetensors.Write(file, plan.Manifest, plan.Model.InitialWeights(plan.Run.Seed).AsMemory(0, plan.Manifest.TotalCount)));
@@ -46,7 +51,9 @@ internal sealed class SumJobs(IBlobStore blobs, RunPlan plan)
         if (round.Kind == RoundKind.Training && layout.Fits is null)
             return AggregateNetwork(round);
         var step = MaskedStep.Compute(layout, round, run.Masks!.Dropped, blobs.OpenRead);
-        return (step.Files.IsEmpty ? new ModelCreated(round.Base, round.ServerState) : Save(step.Files)) with
+        var next = step.Files.IsEmpty ? new ModelCreated(round.Base, round.ServerState)
+            : Save(averaged.Continue(step.Files[0], round.Base), step.Files[1..]);
+        return next with
         {
             Aggregates = step.Aggregates is null ? null : Save(step.Aggregates),
             Totals = step.Totals,
@@ -73,7 +80,7 @@ internal sealed class SumJobs(IBlobStore blobs, RunPlan plan)
         }
     }
 
-    private ModelCreated Save(ImmutableArray<byte[]> files) => new(Save(files[0]), [.. files.Skip(1).Select(Save)]);
+    private ModelCreated Save(byte[] model, ImmutableArray<byte[]> state) => new(Save(model), [.. state.Select(Save)]);
 
     private string Save(byte[] content) => Save(file => file.Write(content));
 

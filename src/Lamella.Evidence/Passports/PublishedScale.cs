@@ -37,8 +37,15 @@ internal static class PublishedScale
     public static double GetBagNoise(StudyProtocol model, ColumnSums bags) => GetNoise(bags, HidesBags(model, UpdateLayout.ShapeOf(model)));
 
     /// <summary>Gets the weights that give a model's outputs from inputs with another scale.</summary>
-    public static float[] Convert(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to) =>
-        [.. weights.Chunk(UpdateLayout.ShapeOf(model).Manifest.TotalCount).SelectMany(member => ConvertMember(model, member, from, to))];
+    public static float[] Convert(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to)
+    {
+        var shape = UpdateLayout.ShapeOf(model);
+        var headCount = shape.Heads.TotalCount;
+        var heads = weights[..headCount].Chunk(shape.Manifest.TotalCount).SelectMany(member => ConvertMember(model, member, from, to));
+
+        // An averaged regression reads no input that the sums scale.
+        return [.. heads, .. weights[headCount..]];
+    }
 
     private static float[] ConvertMember(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to)
     {

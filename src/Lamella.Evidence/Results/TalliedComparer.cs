@@ -9,7 +9,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private readonly StudyProtocol protocol = model.Report.Protocol;
 
-    /// <summary>Where these figures choose the primary model, verdicts have Bonferroni's correction for two candidates.</summary>
+    /// <summary>Where these figures chose a stored study's primary model, verdicts have Bonferroni's correction for two.</summary>
     private readonly bool isChosen = ChoosesByResult(study);
 
     private double? Level => isChosen ? 0.975 : null;
@@ -28,7 +28,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     }
 
     /// <summary>Gets whether the figures choose the primary model among several.</summary>
-    public static bool ChoosesByResult(StudyProtocol study) => study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
+    public static bool ChoosesByResult(StudyProtocol study) => study.ChoosesByResult() && study.ListCandidates().Length > 1;
 
     /// <summary>Says why a study has no comparison with own models; null if it has one.</summary>
     public static string? GetBlockingReason(StudyProtocol protocol) => protocol.Sites.Count(site => site.Role == SiteRole.Train) < 2

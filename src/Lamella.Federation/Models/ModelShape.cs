@@ -43,11 +43,18 @@ internal sealed record ModelShape
     /// <summary>Gets the number of heads of this shape whose outputs the finished model averages.</summary>
     internal int Members { get; init; } = 1;
 
-    /// <summary>Gets the parameters of the finished model: those of each member, one after the other.</summary>
-    internal ParameterManifest Finished => Members == 1 ? Manifest : new(
+    /// <summary>Gets the shape of the <see cref="AveragedRegression"/>; null for none.</summary>
+    internal ModelShape? Regression { get; init; }
+
+    /// <summary>Gets the parameters of each member, one after the other.</summary>
+    internal ParameterManifest Heads => Members == 1 ? Manifest : new(
         from member in Enumerable.Range(0, Members)
         from parameter in Manifest.Parameters
         select parameter with { Name = $"member{member}.{parameter.Name}" });
+
+    /// <summary>Gets the parameters of the finished model: its heads, and then those of its regression.</summary>
+    internal ParameterManifest Finished => Regression is null ? Heads
+        : new(Heads.Parameters.Concat(Regression.Heads.Parameters.Select(p => p with { Name = AveragedRegression.Prefix + p.Name })));
 
     /// <summary>Gets the name of the last linear layer, which gives the outputs their size; null if there is no such layer.</summary>
     public string? OutputLayer => OutputLayerOf(Blocks);

@@ -39,5 +39,7 @@ internal static class UpdateLayout
         : ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length) with
         {
             Members = FoldFits.CountMembers(protocol),
+            Regression = protocol is { Model.AverageWith: not null, Inputs.Bags: not null } ? ShapeOf(AveragedRegression.Describe(protocol))
+                : null,
         };
 }

@@ -56,6 +56,10 @@ internal static class RetiredKeys
     public static readonly RetiredKey PrivateSteps = new("a key of privacy beside epsilon",
         "Remove the key. The private regression has no other setting.");
 
+    /// <summary>No new study may have it. <see cref="Find"/> omits it, because stored studies keep their rules and reports.</summary>
+    public static readonly RetiredKey ChoiceByResult = new("primary: result",
+        "Name the model that answers the study. Drafts have 'primary: network', and 'averageWith: regression' in that network's model.");
+
     /// <summary>Lists what is retired in a protocol.</summary>
     public static IEnumerable<RetiredKey> Find(StudyProtocol study)
     {

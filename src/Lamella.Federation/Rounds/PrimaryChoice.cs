@@ -1,6 +1,9 @@
 namespace Lamella.Federation;
 
-/// <summary>Chooses the primary model in the middle of the tally, because only that model gets exact tables of outcomes.</summary>
+/// <summary>
+/// Says which model is the primary one, because only that gets exact tables of outcomes. A stored study with
+/// <see cref="StudyModels.ByResult"/> chooses it in the middle of the tally.
+/// </summary>
 internal static class PrimaryChoice
 {
     /// <summary>Gets whether the next round of a run's tally depends on the choice.</summary>
@@ -16,10 +19,6 @@ internal static class PrimaryChoice
         var candidates = study.Protocol.ListCandidates().Select(model => FindTallied(state, study, model)).OfType<RunState>();
         return candidates.Any(other => other.Phase != RunPhase.Ended && !IsDue(study, other));
     }
-
-    /// <summary>Gets whether results decide between a model and others. Studies with exact totals have no validation loss.</summary>
-    public static bool HasRivals(StudyProtocol study, string model) =>
-        study.Primary == StudyModels.ByResult && study.ListCandidates() is { Length: > 1 } candidates && candidates.Contains(model);
 
     /// <summary>Records the choice when a candidate begins a round that needs it. It holds for the study, also in later attempts.</summary>
     public static RunState Record(FederationState state, RunState run)
@@ -45,8 +44,12 @@ internal static class PrimaryChoice
         return HasRivals(study, model) ? model == chosen : model == study.ListCandidates()[0];
     }
 
+    /// <summary>Gets whether results decide between a model and others. Studies with exact totals have no validation loss.</summary>
+    private static bool HasRivals(StudyProtocol study, string model) =>
+        study.ChoosesByResult() && study.ListCandidates() is { Length: > 1 } candidates && candidates.Contains(model);
+
     /// <summary>Reads minus a model's figure over all patients; null if it has none, or its run has failed.</summary>
-    public static double? ReadLoss(FederationState state, StudyState study, string model)
+    private static double? ReadLoss(FederationState state, StudyState study, string model)
     {
         var run = FindTallied(state, study, model);
         if (run is null or { Phase: RunPhase.Ended, IsScorable: false } || !IsDue(study, run))

@@ -37,6 +37,12 @@ public sealed record ModelSpec
     public int? Members { get; init; }
 
     /// <summary>
+    /// Gets the study's regression with which the finished network is averaged: the model's raw output is the mean of both. The network
+    /// trains without it. Null: none.
+    /// </summary>
+    public string? AverageWith { get; init; }
+
+    /// <summary>
     /// Gets the first steps of training, in which the slides' part of the output is held at 0. Only the last bias and the clinical weights
     /// of a late fusion then learn, and AdamW never decays these. Null: none.
     /// </summary>

@@ -8,7 +8,10 @@ internal static class StudyModels
     /// <summary>The value of <see cref="StudyProtocol.Primary"/> that lets validation patients choose.</summary>
     public const string ByValidation = "validation";
 
-    /// <summary>The value of <see cref="StudyProtocol.Primary"/> that lets the figure over all patients choose.</summary>
+    /// <summary>
+    /// The value of <see cref="StudyProtocol.Primary"/> that lets the figure over all patients choose, which flatters that figure. Only
+    /// stored studies have it.
+    /// </summary>
     public const string ByResult = "result";
 
     /// <summary>By how much a model's figure must exceed that of one that is listed before it, to replace it.</summary>
@@ -85,6 +88,9 @@ internal static class StudyModels
     /// <summary>Gets whether a rule chooses the primary model. Older studies may have named a model like the rule.</summary>
     internal static bool ChoosesPrimary(this StudyProtocol study) =>
         study.Primary is ByValidation or ByResult && study.Models!.Value.All(m => m.Name != study.Primary);
+
+    /// <summary>Gets whether a stored study lets its result choose the primary model.</summary>
+    internal static bool ChoosesByResult(this StudyProtocol study) => study.Primary == ByResult && study.ChoosesPrimary();
 
     /// <summary>Gets the primary model of a deployed study by its ledger; null in a study with one model, and while it trains.</summary>
     public static string? FindPrimary(FederationState state, StudyState study)

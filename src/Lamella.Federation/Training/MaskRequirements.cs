@@ -15,6 +15,7 @@ internal static class MaskRequirements
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
         .SelectMany(model => model.Plan.Recipe.ListRequirements(study.Strategies.Length))
+        .Concat(AveragedRegression.ListRequirements(study))
         .Where(row => row.Applies).Select(row => row.Conflict).Distinct();
 
     internal static IEnumerable<(bool Applies, MaskConflict Conflict)> OfTestSet(StudyProtocol p)

@@ -92,6 +92,8 @@ internal sealed class LocalTrainer : IDisposable
     /// <summary>Predicts raw outputs without dropout: logits, log-risks or numbers [patients x outputs], row-major.</summary>
     public float[] Predict(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, CancellationToken cancellation = default)
     {
+        if (AveragedModel.Of(shape, weights) is { } averaged)
+            return averaged.Predict(examples, Predict(averaged.Heads, examples, cancellation), cancellation);
         if (MembersOf(weights) is { } members)
             return members.Predict(examples, shape.Outputs, (head, some) => Predict(head, some, cancellation));
         Load(weights);
@@ -120,6 +122,8 @@ internal sealed class LocalTrainer : IDisposable
     /// </summary>
     public float[]? TileScores(ReadOnlySpan<float> weights, Example example)
     {
+        if (AveragedModel.Of(shape, weights) is { } averaged)
+            return TileScores(averaged.Heads, example);
         if (MembersOf(weights) is { } members)
             return members.Average(example, head => TileScores(head, example));
         Load(weights);
@@ -137,6 +141,8 @@ internal sealed class LocalTrainer : IDisposable
     /// <exception cref="ArgumentException">The head does not read tiles.</exception>
     public TileExplanation ExplainTiles(ReadOnlySpan<float> weights, Example example)
     {
+        if (AveragedModel.Of(shape, weights) is { } averaged)
+            return averaged.Explain(example, ExplainTiles(averaged.Heads, example));
         if (MembersOf(weights) is { } members)
             return members.Explain(example, head => ExplainTiles(head, example));
         Load(weights);

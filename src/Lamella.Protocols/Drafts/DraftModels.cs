@@ -2,8 +2,12 @@ namespace Lamella.Protocols;
 
 /// <summary>
 /// Chooses the models of a draft. There are at most three: a regression on the clinical variables alone, a regression on all inputs, and
-/// a network on tiles.
+/// a network on tiles, which is averaged with that regression.
 /// </summary>
+/// <remarks>
+/// The network finds what shows in a few tiles, but useless slides cost it much. The regression is the opposite. Their mean does well in
+/// both cases, and the better of the two would flatter its own figure.
+/// </remarks>
 internal sealed class DraftModels
 {
     private const string MainRegression = "regression";
@@ -24,13 +28,13 @@ internal sealed class DraftModels
 
     public bool HasBags => options.BagDimension > 0;
 
-    /// <summary>Gets whether a network competes with the regression on slides.</summary>
+    /// <summary>Gets whether a network joins the regression on slides.</summary>
     public bool HasNetwork => HasBags && options.HasTiles && !IsRegressionOnly;
 
     public bool IsSingle => !HasNetwork && !HasClinicalModel;
 
-    /// <summary>Gets the one of several models that answers the study's question, or the rule that will choose it.</summary>
-    public string Primary => HasNetwork ? StudyModels.ByResult : MainRegression;
+    /// <summary>Gets the one of several models that answers the study's question.</summary>
+    public string Primary => HasNetwork ? NetworkRecipe.Name : MainRegression;
 
     private bool IsRegressionOnly => options.Head is "linear" or "logistic" or "cox";
 
@@ -54,7 +58,11 @@ internal sealed class DraftModels
         });
 
         if (HasNetwork)
-            models.Add(NetworkRecipe.Build(options, GetOutcomeScale(), IsFused, patients));
+        {
+            var network = NetworkRecipe.Build(options, GetOutcomeScale(), IsFused, patients);
+            models.Add(network with { Model = network.Model with { AverageWith = MainRegression } });
+        }
+
         return [.. models];
     }
 

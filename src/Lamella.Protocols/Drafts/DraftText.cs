@@ -30,6 +30,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     private static string Fuse(Fusion fusion) => fusion == Fusion.None ? "" : $"fusion: {Of(fusion)}";
 
     private static string Model(ModelSpec model) => "model: " + MapOf([$"head: {model.Head}{NetworkRecipe.OptionsOf(model.Head)}",
+        model.AverageWith is { } regression ? $"averageWith: {regression}" : "",
         model.ClinicalSpeed is { } speed ? $"clinicalSpeed: {speed}" : "",
         model.ClinicalSteps is { } steps ? $"clinicalSteps: {steps}" : "",
         model.ClinicalPenalty is { } penalty ? $"clinicalPenalty: {penalty}" : "",
@@ -116,8 +117,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             .. models.SelectMany(m => ((string[])[m.Reads == ModelInputs.All ? "" : $"reads: {Of(m.Reads)}", Pool(m.Pool), Fuse(m.Fusion),
                 Model(m.Model), .. Training(m.Training), $"strategy: {Strategy(study.Plan[m.Name])}"])
                 .Where(key => key.Length > 0).Select(key => "    " + key).Prepend($"  - name: {m.Name}")),
-            $"primary: {study.Primary}   # " + (study.Primary == StudyModels.ByResult
-                ? "the model on slides with the best figure answers the study; or name one" : "answers the study"),
+            $"primary: {study.Primary}   # answers the study",
         ];
 
     private static IEnumerable<string> Analyses(AnalysesSpec analyses)

@@ -14,6 +14,8 @@ namespace Lamella.Protocols;
 /// </remarks>
 internal static class NetworkRecipe
 {
+    public const string Name = "network";
+
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>
     private const double ClinicalRate = 0.1;
 
@@ -93,7 +95,7 @@ internal static class NetworkRecipe
             TilesPerStep = 256,
             Optimiser = optimiser,
         };
-        return new StudyModel { Name = "network", Fusion = isFused ? Fusion.Late : Fusion.None, Model = model, Training = training };
+        return new StudyModel { Name = Name, Fusion = isFused ? Fusion.Late : Fusion.None, Model = model, Training = training };
     }
 
     /// <summary>The decay rises, because a strong one at the start would keep attention from finding a rare pattern.</summary>

@@ -13,12 +13,22 @@ internal static class DraftWords
         ("Variables", Join(study.Inputs.Clinical.DefaultIfEmpty("None"))),
         ("Slides", DescribeSlides(study.Inputs.Bags)),
         ("Models", string.Join(' ', study.EachModel().Select(DescribeModel))
-            + (study.Models is null ? "" : study.ChoosesPrimary() ? " The better model on slides answers the study."
-                : $" The {study.Primary} on slides answers the study.")),
+            + DescribePrimary(study)),
         ("Testing", DescribeTesting(study.Split)),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
         ("Protection", $"{DescribeMasks(study)} {DescribePrivacy(study)}"),
     ];
+
+    private static string DescribePrimary(StudyProtocol study)
+    {
+        if (study.Models is null)
+            return "";
+        if (study.ChoosesPrimary())
+            return " The better model on slides answers the study.";
+        if (study.ForModel(study.Primary!).Model.AverageWith is not null)
+            return " The mean of the network and the regression on slides answers the study.";
+        return $" The {study.Primary} on slides answers the study.";
+    }
 
     private static string DescribePrivacy(StudyProtocol study)
     {

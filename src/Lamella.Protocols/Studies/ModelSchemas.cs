@@ -73,6 +73,7 @@ internal static class ModelSchemas
         new("maxBagMegabytes", Count(1_000_000), "The maximum memory for training on the largest bag. Default: 4096."),
         new("members", Count(MaskRequirements.MaxFits - 1),
             "In the test of a finished model: the number of heads whose outputs it averages."),
+        new("averageWith", Id, "The study's regression on pooled tiles with whose raw output this network's is averaged."),
         new("clinicalSteps", Count(10_000_000), "In so many first steps, only the last bias and late fusion's clinical weights learn."),
         new("clinicalPenalty", Rate, "Late fusion: a penalty that shrinks small clinical weights, and spares large ones."),
         new("clinicalSpeed", Rate,

@@ -66,7 +66,7 @@ internal static class SeveralModelsReader
         else if (primary?.Text != StudyModels.ByResult && !names.Contains(primary?.Text))
         {
             faults.Add(primary ?? root["models"]!, "primary", "'primary' must say beforehand which model answers the study.",
-                $"Allowed: {named}, {StudyModels.ByResult} or {StudyModels.ByValidation}.");
+                $"Allowed: {named} or {StudyModels.ByValidation}.");
         }
     }
 

@@ -12,6 +12,9 @@ internal sealed record ArmContext(
     Study Study, ModelShape Shape, StudyData Data, OutputFolder Folder, SemaphoreSlim Gate, BagCache Bags, SimulationOptions Options,
     InProcessFederation? Federation, StudyHandlers Handlers)
 {
+    /// <inheritdoc cref="ModelContext.ReadRegression"/>
+    public Func<ulong, float[]>? ReadRegression { get; init; }
+
     /// <summary>Gets the receiver of progress reports.</summary>
     public ISimulationProgress Progress => Options.Progress;
 

@@ -90,9 +90,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         }
         else
         {
-            if (await new FederatedArm(context, key, strategy).RunAsync(cancellation) is not { } finished)
-                return;
-
+            var finished = await new FederatedArm(context, key, strategy).RunAsync(cancellation);
             model = finished.Model;
             status = finished.Run.Status;
             outcomes = [.. finished.Run.Rounds];

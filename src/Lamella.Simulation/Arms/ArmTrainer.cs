@@ -8,48 +8,43 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     /// <summary>Gets the path of what the ledger has about the tally of the first strategy.</summary>
     public static string TallyFile { get; } = Path.Combine("state", "tally.json");
 
-    /// <inheritdoc cref="StudyHandlers.ReadClinical"/>
-    public Func<ulong, PredictionTable>? ReadClinical { get; init; }
-
-    /// <summary>Gets the choice among the study's models; null unless their tallies need it.</summary>
-    public SimulatedChoice? Choice { get; init; }
+    public ModelContext Context { get; init; } = new();
 
     /// <summary>Trains the arms that are not finished.</summary>
     /// <param name="data">The patients for each seed.</param>
-    /// <returns>False if an arm waits for the <see cref="Choice"/>.</returns>
-    public async Task<bool> TrainAsync(Study study, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder,
+    public async Task TrainAsync(Study study, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder,
         CancellationToken cancellation)
     {
         var protocol = study.Protocol;
         var shape = UpdateLayout.ShapeOf(protocol);
-        using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options) { ReadClinical = ReadClinical };
+        using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options) { ReadClinical = Context.ReadClinical };
         if (folder.IsLocal)
         {
             await RunArmsAsync(among: null);
-            return true;
+            return;
         }
 
         var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
-            options.Time, options.Policy, Choice);
+            options.Time, options.Policy, Context);
         foreach (var file in study.ModelFiles)
             federation.Import(file);
         await RunArmsAsync(federation);
-        if (federation.AwaitsChoice)
-            return false;
 
         handlers.OnTested();
         var state = await federation.WhenScoredAsync(cancellation);
         var run = new RunId(study.ProtocolSha256, protocol.Strategies[0].Name, data.Keys.Min());
-        Choice?.Record(state, run);
         if (state.Runs.GetValueOrDefault(run) is { } ended && StudyTally.Read(state.StudyOf(run), ended) is { } tally)
             JsonFile.Replace(folder.PathOf(TallyFile), tally);
-        return true;
 
         Task RunArmsAsync(InProcessFederation? among)
         {
             List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
-                new ArmContext(study, shape, seed.Value, folder, gate, bags, options, among, handlers), seed.Key))];
+                new ArmContext(study, shape, seed.Value, folder, gate, bags, options, among, handlers)
+                {
+                    ReadRegression = Context.ReadRegression,
+                },
+                seed.Key))];
             seeds.ForEach(seed => seed.ReportPlan());
             return RunSeedsAsync(seeds, cancellation);
         }

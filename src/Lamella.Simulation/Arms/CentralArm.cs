@@ -7,7 +7,11 @@ internal sealed class CentralArm(ArmContext context, StudyProtocol protocol, Arm
     /// <summary>Runs the rest of the arm.</summary>
     public ArmModel Run(CancellationToken cancellation)
     {
-        var training = new CentralTraining(protocol, context.Shape, draws, key.Seed, hospitals, context.Bags);
+        var training = new CentralTraining(protocol, context.Shape, draws, key.Seed, hospitals, context.Bags)
+        {
+            // In a local study, this arm is the study's model. Baselines fit their own regression.
+            Regression = key.Arm == ArmNames.Federated ? context.ReadRegression?.Invoke(key.Seed) : null,
+        };
         var (weights, units, curve) = training.Run(context.Folder.PathOf("state", "arms", key.FileName + ".checkpoint"), this,
             cancellation);
         return new ArmModel(units, weights, curve);

@@ -8,8 +8,7 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
     private readonly RunId run = new(context.Study.ProtocolSha256, spec.Name, key.Seed);
 
     /// <summary>Runs the rest of the arm.</summary>
-    /// <returns>Null if it waits for the choice of the primary model.</returns>
-    public async Task<(ArmModel Model, FinishedRun Run)?> RunAsync(CancellationToken cancellation)
+    public async Task<(ArmModel Model, FinishedRun Run)> RunAsync(CancellationToken cancellation)
     {
         var rounds = RunLength.Rounds(protocol, spec);
         Directory.CreateDirectory(context.Handlers.FolderOf(run));
@@ -17,8 +16,6 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
             run,
             round => context.Progress.OnUnitFinished(key.Label, round.Round, rounds),
             cancellation);
-        if (result is null)
-            return null;
         if (result.Status is RunStatus.Failed or RunStatus.Cancelled)
             throw Failed(result.Reason);
 

@@ -14,7 +14,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
 
     private readonly Channel<Action> queue = Channel.CreateUnbounded<Action>(new UnboundedChannelOptions { SingleReader = true });
     private readonly Dictionary<RunId, List<RoundOutcome>> outcomes = [];
-    private readonly Dictionary<RunId, TaskCompletionSource<FinishedRun?>> waiting = [];
+    private readonly Dictionary<RunId, TaskCompletionSource<FinishedRun>> waiting = [];
     private readonly Dictionary<RunId, Action<RoundOutcome>> listeners = [];
     private readonly SortedDictionary<SiteId, InProcessSite> sites = [];
     private readonly HashSet<string> incoming = [];
@@ -24,10 +24,9 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     private readonly FederationCoordinator coordinator;
     private readonly TrainingPlan trainingPlan;
     private readonly long[] trainingPatients;
-    private readonly SimulatedChoice? choice;
+    private readonly ModelContext context;
     private readonly Task loop;
     private Exception? broken;
-    private RunId? undecided;
     private bool awaitsScores;
 
     /// <summary>Opens the folder's federation; if it is new, proposes the study and approves it for the sites.</summary>
@@ -35,14 +34,14 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     /// <param name="samples">Minimum and maximum number of training patients of each site over all seeds.</param>
     /// <param name="work">Does the sites' work.</param>
     /// <param name="policy">The policy of every site; null allows everything.</param>
-    /// <param name="choice">Says whether the protocol's model is its study's primary one; null if the ledger can tell.</param>
+    /// <param name="context">What the protocol's model needs from its study; null if the ledger has the whole study.</param>
     public InProcessFederation(string folder, StudyProtocol protocol, IReadOnlyDictionary<SiteId, (long Least, long Most)> samples,
-        ISimulatedWork work, TimeProvider time, SitePolicy? policy = null, SimulatedChoice? choice = null)
+        ISimulatedWork work, TimeProvider time, SitePolicy? policy = null, ModelContext? context = null)
     {
         Directory.CreateDirectory(folder);
         trainingPlan = protocol.Plan;
         trainingPatients = [.. protocol.MainSites.Select(site => samples.GetValueOrDefault(site).Most)];
-        this.choice = choice;
+        this.context = context ?? new ModelContext();
         Blobs = new FileBlobStore(Path.Combine(folder, "blobs"));
         jobs = new RoundJobExecutor(Blobs);
         store = new SqliteEventStore(Path.Combine(folder, "ledger.db"));
@@ -70,9 +69,6 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
 
     public StepChecker Steps { get; } = new();
 
-    /// <summary>Gets whether a run has stopped until the study's other models have their figures.</summary>
-    public bool AwaitsChoice => undecided is not null;
-
     /// <summary>Gets the coordinator; use it only on the queue's thread.</summary>
     public FederationCoordinator Coordinator => coordinator;
 
@@ -89,10 +85,9 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     /// <param name="finished">
     /// Receives each training round of this run, including earlier ones; the models before and after the last one still exist.
     /// </param>
-    /// <returns>Null if the run waits for the choice of the primary model.</returns>
-    public async Task<FinishedRun?> RunAsync(RunId run, Action<RoundOutcome> finished, CancellationToken cancellation)
+    public async Task<FinishedRun> RunAsync(RunId run, Action<RoundOutcome> finished, CancellationToken cancellation)
     {
-        var result = new TaskCompletionSource<FinishedRun?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var result = new TaskCompletionSource<FinishedRun>(TaskCreationOptions.RunContinuationsAsynchronously);
         Post(() =>
         {
             waiting[run] = result;
@@ -116,19 +111,12 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     /// <summary>Runs an action on the federation's thread.</summary>
     public void Post(Action action) => queue.Writer.TryWrite(action);
 
-    /// <summary>Tells a site's order whether its model is the primary one; returns null while that is open.</summary>
-    public RoundOrder? AddChoice(RoundOrder order)
+    /// <summary>Tells a site's order whether its model is the primary one. A ledger with one model always takes it for that.</summary>
+    public RoundOrder AddPrimary(RoundOrder order)
     {
-        // In a ledger with one model, every round that needs the choice takes that model for the primary one.
-        if (choice is null || order.Attempt is not { Exact: { IsPrimary: true } exact } attempt)
+        if (context.IsPrimary || order.Attempt is not { Exact: { } exact } attempt)
             return order;
-        if (choice.Decide(coordinator.State, order.Run) is { } isPrimary)
-            return order with { Attempt = attempt with { Exact = exact with { IsPrimary = isPrimary } } };
-
-        undecided = order.Run;
-        foreach (var run in waiting.Keys)
-            CompleteIfEnded(run);
-        return null;
+        return order with { Attempt = attempt with { Exact = exact with { IsPrimary = false } } };
     }
 
     /// <summary>Waits until the sites have scored the models of all ended runs.</summary>
@@ -164,7 +152,8 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         try
         {
-            var result = jobs.Execute(job, plan with { Strategy = FindStrategy(plan.Run) }, run);
+            var regression = job is PrepareRun ? context.ReadRegression?.Invoke(plan.Run.Seed) : null;
+            var result = jobs.Execute(job, plan with { Strategy = FindStrategy(plan.Run), Regression = regression }, run);
             Post(() => coordinator.CompleteJob(job, result));
         }
         catch (Exception fault)
@@ -228,8 +217,6 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         if (broken is not null)
             waiting.GetValueOrDefault(run)?.TrySetException(broken);
-        if (undecided == (FoldFits.FindLeader(trainingPlan.Study, run) ?? run))
-            waiting.GetValueOrDefault(run)?.TrySetResult(null);
         if (coordinator.State.Runs.GetValueOrDefault(run) is { Phase: RunPhase.Ended } ended)
             waiting.GetValueOrDefault(run)?.TrySetResult(
                 new FinishedRun(ended.Status, ended.Reason, ended.Model, outcomes.GetValueOrDefault(run) ?? [], ended.Masks?.Fits));

@@ -35,7 +35,7 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
             ScoresModels = work.ScoresModels,
             Policy = policy,
             Masks = masks,
-            AmendOrder = federation.AddChoice,
+            AmendOrder = federation.AddPrimary,
             Connection = this,
             Time = time,
         });

@@ -20,6 +20,8 @@ internal sealed class SimulatedModel
 
     public StudyProtocol Protocol => study.Protocol;
 
+    public string Name => Protocol.Strategies[0].Name;
+
     /// <summary>Gets the lowest seed, which the report's figures are about, with its data.</summary>
     public KeyValuePair<ulong, StudyData> First => data.MinBy(seed => seed.Key);
 
@@ -39,21 +41,26 @@ internal sealed class SimulatedModel
     public StudyWriter CreateWriter(OutputFolder folder) => new(study, options, folder, data);
 
     /// <summary>Trains and tests the arms that are not finished.</summary>
-    /// <returns>False if the model waits for the choice of the primary one.</returns>
-    public async Task<bool> TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
+    public async Task TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
     {
         EarlierReports.Keep(folder.FullName);
         loader.PrepareBags(data.Values, cancellation);
         options.Progress.OnPlanned(data.Keys.Sum(seed => CountUnits(seed, folder.IsLocal)));
-        if (!await trainer.TrainAsync(study, data, folder, cancellation))
-            return false;
+        await trainer.TrainAsync(study, data, folder, cancellation);
         if (Protocol.Baselines.Ensemble)
         {
             foreach (var (seed, seedData) in data)
                 EnsembleArm.Score(Protocol, seed, seedData, folder);
         }
+    }
 
-        return true;
+    /// <summary>Reads the finished model of this regression, as a network that is averaged with it has it.</summary>
+    /// <param name="folder">The regression's own folder.</param>
+    public float[] ReadAsAveraged(StudyProtocol network, OutputFolder folder, ulong seed)
+    {
+        var key = new ArmKey(ArmNames.Federated, Name, seed);
+        using var file = File.OpenRead(folder.PathOf(ArmRunner.ModelFile(key)));
+        return AveragedRegression.Read(network, file, data[seed].Totals);
     }
 
     private int CountUnits(ulong seed, bool isLocal)

@@ -8,7 +8,7 @@ internal sealed class TrainingScheduler(SiteId site, IWorkPolicy? policy, Action
     private int edition;
 
     /// <inheritdoc cref="SiteAgentDependencies.AmendOrder"/>
-    public Func<RoundOrder, RoundOrder?> AmendOrder { get; init; } = order => order;
+    public Func<RoundOrder, RoundOrder> AmendOrder { get; init; } = order => order;
 
     public RetrySchedule Retries { get; } = new();
 
@@ -30,7 +30,7 @@ internal sealed class TrainingScheduler(SiteId site, IWorkPolicy? policy, Action
             Stop();
         if (Current is not null || !mayBegin)
             return null;
-        var readyOrders = SiteRules.GetRoundOrders(view, site, now).Where(CanStart).Select(AmendOrder).OfType<RoundOrder>();
+        var readyOrders = SiteRules.GetRoundOrders(view, site, now).Where(CanStart).Select(AmendOrder);
         return queue.TakeNext(readyOrders, order => order.Run.ProtocolSha256);
 
         bool CanStart(RoundOrder order) => Retries.CanRetry(order.Run, order.Round, now)

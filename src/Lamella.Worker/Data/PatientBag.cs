@@ -3,8 +3,11 @@ namespace Lamella.Worker;
 /// <summary>A patient's rows as the model receives them: each column scaled.</summary>
 /// <param name="rows">Tiles, or one row that describes them.</param>
 /// <param name="scale">Scales the columns; null: as they are.</param>
-internal sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSource
+internal sealed class PatientBag(IBagSource rows, Standardiser? scale) : IDescribedBag
 {
+    /// <summary>The rows without a tile that are computed together.</summary>
+    private const int RowsAtOnce = 256;
+
     public int Count => rows.Count;
 
     public int Dimension => rows.Dimension;
@@ -36,6 +39,13 @@ internal sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSou
 
     /// <summary>Gets the row that describes all tiles; null if the model receives the tiles themselves.</summary>
     internal PooledBag? Pooled => rows as PooledBag;
+
+    /// <summary>Gets the unscaled row that an <see cref="AveragedRegression"/> reads.</summary>
+    internal PooledBag Statistics => field ??= new PooledBag(Tiles, AveragedRegression.Pool);
+
+    public ReadOnlyMemory<float> Describe() => Statistics.GetRow();
+
+    public IEnumerable<float[]> DescribeWithoutEach() => Statistics.WithoutEach(RowsAtOnce).SelectMany(some => some);
 
     /// <summary>Prepares tiles for a study's model.</summary>
     /// <param name="scale">The scale from sums; null: not scaled.</param>

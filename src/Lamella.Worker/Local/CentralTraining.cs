@@ -13,6 +13,9 @@ internal sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, 
     IReadOnlyList<SiteExamples> hospitals,
     BagCache? bags = null)
 {
+    /// <summary>Gets the study's <see cref="AveragedRegression"/> if it was fitted on the same patients; null fits one here.</summary>
+    public float[]? Regression { get; init; }
+
     private int Batch => protocol.Baselines.Batch > 0 ? protocol.Baselines.Batch : protocol.Training.Batch;
 
     /// <summary>Trains the remaining passes.</summary>
@@ -41,7 +44,8 @@ internal sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, 
             watch.OnUnitFinished(fold + 1, count);
         }
 
-        return ([.. folds.SelectMany(fold => fold.Weights)], folds.Max(fold => fold.Units), folds[0].Curve);
+        var averaged = shape.Regression is null ? [] : Regression ?? RegressionFit.FitAveraged(protocol, hospitals, cancellation);
+        return ([.. folds.SelectMany(fold => fold.Weights), .. averaged], folds.Max(fold => fold.Units), folds[0].Curve);
     }
 
     /// <summary>Fits a linear head to its end, whatever the budget of the federated runs; null for a model that trains in steps.</summary>

@@ -21,13 +21,13 @@ internal static class FoldModels
     internal static SiteExamples Divide(IReadOnlyList<Example> patients, int? fold) => new(
         [.. patients.Where(p => p.Fold != fold && p.ValidatedFold != fold)], [.. patients.Where(p => p.ValidatedFold == fold)]);
 
-    /// <summary>Gets the model that leaves out a fold; with null, the finished model.</summary>
+    /// <summary>Gets the head that leaves out a fold; with null, the finished model.</summary>
     public static float[] Select(StudyProtocol protocol, float[] models, int? fold)
     {
         if (protocol.Plan.Methods[0] is PrivateRegression method)
             return models[..method.Shape.Manifest.TotalCount];
         if (FoldFits.AveragesFolds(protocol))
-            return fold is null ? models : models.Chunk(models.Length / FoldFits.FoldsOf(protocol)).ElementAt(fold.Value);
+            return fold is null ? models : models.Chunk(protocol.Plan.Methods[0].Shape.Manifest.TotalCount).ElementAt(fold.Value);
         var size = models.Length / (1 + FoldFits.FoldsOf(protocol));
         return size == models.Length ? models : [.. models.AsSpan((fold + 1 ?? 0) * size, size)];
     }

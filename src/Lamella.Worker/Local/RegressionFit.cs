@@ -37,6 +37,24 @@ internal static class RegressionFit
         }, 0, MaxSteps, all.Sum(h => h.Count));
     }
 
+    /// <summary>Fits the <see cref="AveragedRegression"/> of a network on that network's patients, whose statistics also scale it.</summary>
+    internal static float[] FitAveraged(StudyProtocol network, IReadOnlyList<SiteExamples> hospitals, CancellationToken cancellation)
+    {
+        var method = AveragedRegression.Describe(network).Plan.Methods[0];
+        var rows = AllCores.Select([.. hospitals.SelectMany(h => h.Train)], patient => GetStatistics(patient).GetRow());
+        var width = method.Shape.Input.Width;
+        var (sums, squares) = (new double[width], new double[width]);
+        foreach (var row in rows)
+            ColumnArithmetic.AddMoments(row.Span, 1, sums, squares);
+
+        var totals = new ColumnSums([.. Enumerable.Repeat((long)rows.Count, width)], [.. sums], [.. squares]);
+        var scale = Standardiser.FromSums([totals]);
+        var scaled = hospitals.Select(h => h.Train.Select(p => p with { Bag = new PatientBag(GetStatistics(p), scale) }).ToList());
+        return AveragedRegression.Unscale(method.Shape, Choose(method, scaled, cancellation).Weights, scale);
+
+        static PooledBag GetStatistics(Example patient) => ((PatientBag)patient.Bag!).Statistics;
+    }
+
     /// <summary>Fits the model with no more steps than the study has rounds.</summary>
     internal static float[] RunRounds(TrainingMethod method, IEnumerable<IReadOnlyList<Example>> hospitals) =>
         Fit(method.Model, method.Regression!, method.Shape, hospitals,

@@ -11,13 +11,12 @@ internal static class OnnxInputs
         return measured.Apply("IsNaN").Apply("Where", measured.Constant(0f), scale is null ? measured : Scale(measured, scale));
     }
 
-    /// <summary>Adds the input with tiles.</summary>
+    /// <summary>Prepares the tiles for a head.</summary>
     /// <param name="isVector">Whether the head takes one row.</param>
-    public static OnnxValue AddTiles(OnnxGraph graph, BagInput bags, bool isVector, Standardiser? scale)
+    public static OnnxValue PrepareTiles(OnnxValue tiles, BagInput bags, bool isVector, Standardiser? scale)
     {
-        var tiles = graph.AddInput(OnnxModel.Tiles, null, bags.Dimension);
         if (bags.ModelPool is { } pool)
-            tiles = graph.Apply("Concat", [.. pool.Select(statistic => Pool(tiles, statistic, bags, scale))], ("axis", 1L));
+            tiles = tiles.Graph.Apply("Concat", [.. pool.Select(statistic => Pool(tiles, statistic, bags, scale))], ("axis", 1L));
         if (scale is not null)
             tiles = Scale(tiles, bags.AddShares(scale));
         return isVector && bags.Pool is null ? tiles.To<double>().Mean().To<float>() : tiles;

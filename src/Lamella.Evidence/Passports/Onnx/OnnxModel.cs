@@ -48,19 +48,39 @@ internal static class OnnxModel
     {
         OnnxValue? covariates = shape.Covariates > 0
             ? OnnxInputs.AddCovariates(graph, shape.Covariates, scales.GetCovariateScale(protocol)) : null;
-        var input = protocol.Inputs.Bags is { } bags
-            ? OnnxInputs.AddTiles(graph, bags, shape.Input.Stage == Stage.Vector, scales.Bags) : covariates!.Value;
-        var output = shape.Finished.Parameters.Chunk(shape.Manifest.Parameters.Length).Select(member => new OnnxHead(graph, shape,
+        var bags = protocol.Inputs.Bags;
+        OnnxValue? tiles = bags is null ? null : graph.AddInput(Tiles, null, bags.Dimension);
+        var input = bags is null ? covariates!.Value
+            : OnnxInputs.PrepareTiles(tiles!.Value, bags, shape.Input.Stage == Stage.Vector, scales.Bags);
+        var output = shape.Heads.Parameters.Chunk(shape.Manifest.Parameters.Length).Select(member => new OnnxHead(graph, shape,
                 shape.Manifest.Parameters.Zip(member).ToDictionary(p => p.First.Name, p => parameters[p.Second.Name]))
                     .Apply(input, covariates))
             .Aggregate((sum, next) => sum + next);
         if (shape.Members > 1)
             output *= 1f / shape.Members;
+        if (shape.Regression is { } regression)
+        {
+            var statistics = OnnxInputs.PrepareTiles(tiles!.Value, bags! with { Pool = AveragedRegression.Pool }, isVector: true, scale: null);
+            var row = covariates is null ? statistics : graph.Apply("Concat", [statistics, covariates.Value], ("axis", 1L));
+            output = (output + ApplyRegression(regression, row, parameters)) * 0.5f;
+        }
+
         graph.AddOutput(Output, output, shape.Outputs);
         if (protocol.Task is BinaryTask)
             graph.AddOutput(Probability, output.Apply("Sigmoid"), shape.Outputs);
         if (protocol.Task is MulticlassTask)
             graph.AddOutput(Probability, output.Softmax(), shape.Outputs);
+    }
+
+    /// <summary>Averages the members in double precision, because the terms of unscaled statistics are large, and mostly cancel.</summary>
+    private static OnnxValue ApplyRegression(ModelShape regression, OnnxValue row, Dictionary<string, OnnxValue> parameters)
+    {
+        var inputs = row.To<double>();
+        var weights = regression.Heads.Parameters.Select(p => parameters[AveragedRegression.Prefix + p.Name].To<double>());
+
+        // Each member has a matrix and a bias.
+        var members = weights.Chunk(2).Select(member => inputs.MatMul(member[0].Transpose()) + member[1]);
+        return members.Aggregate((sum, next) => sum + next).To<float>() * (1f / regression.Members);
     }
 
     /// <summary>Gets what a user of the file needs to know; lists are in JSON.</summary>

@@ -21,7 +21,7 @@ internal abstract class FitPlan
 
     private protected FitPlan(TrainingMethod method, int extra, int vectors) : this(method.Shape, FoldFits.Count(method.Model),
         method.Model.Task is RegressionTask task ? method.Model.Dictionary.First(v => v.Name == task.Outcome) : null, extra, vectors,
-        method.Shape.Finished)
+        method.Shape.Heads)
     {
     }
 
