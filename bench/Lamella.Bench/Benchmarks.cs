@@ -10,7 +10,7 @@ internal static class Benchmarks
         new PrecisionBenchmark(), new ReadingBenchmark(), new OvernightBenchmark(), new ArchiveBenchmark(), new ArtefactsBenchmark(),
         new TcgaStudyBenchmark(),
         new UnitsBenchmark(200), new AnswersBenchmark(), new LargeTableBenchmark(),
-        new CopiesBenchmark(), new AdjustmentBenchmark(), new TenthStudyBenchmark(),
+        new CopiesBenchmark(), new AdjustmentBenchmark(), new TenthStudyBenchmark(), new ShuffledBenchmark(),
         new InventoryBenchmark(), new TinyHospitalsBenchmark(), new ScaleLeakBenchmark(), new PassportLeakBenchmark(),
         new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
         new ExactBenchmark(800), new TotalsAttackBenchmark(), new DisclosureBenchmark(200), new MapsBenchmark(),

@@ -80,6 +80,16 @@ public sealed class RetiredKeyTests : FolderTests
     }
 
     [Fact]
+    public void A_result_cannot_choose_the_primary_model()
+    {
+        var sample = Path.Combine(SharedData.RepositoryRoot, "samples", "slides.yaml");
+
+        var fault = Assert.Single(ProtocolReader.ReadFile(sample, ["primary=result"]).Faults);
+
+        Assert.Equal("'primary: result' is retired.", fault.Wrong);
+    }
+
+    [Fact]
     public void Editors_are_offered_no_retired_key()
     {
         string[] retired = ["tune", "aggregation", "late", "keepLocal", "leftOut", "cyclic", "harmonised", "reusable", "blur", "sharedBy"];

@@ -9,7 +9,7 @@ internal static class AveragedRegression
     /// <summary>The start of the names of its parameters in the network's file.</summary>
     public const string Prefix = "regression.";
 
-    private const string Key = "models.averageWith", WithoutKey = "or a network without averageWith";
+    private const string Key = "models.averageWith";
 
     /// <summary>Gets the statistics of the tiles that it reads.</summary>
     public static ImmutableArray<TileStatistic> Pool => NoisySums.Pool;
@@ -27,8 +27,11 @@ internal static class AveragedRegression
     };
 
     /// <summary>Finds the run of the regression that a network's run needs first; null for none.</summary>
-    public static RunId? FindRun(StudyProtocol study, RunId network) =>
-        study.Models?.First(model => model.Name == network.Strategy).Model.AverageWith is { } name ? network with { Strategy = name } : null;
+    public static RunId? FindRun(StudyProtocol study, RunId network)
+    {
+        var name = study.Models?.First(model => model.Name == network.Strategy).Model.AverageWith;
+        return name is null ? null : network with { Strategy = name };
+    }
 
     /// <summary>Reads the regression's finished model, as the network's file has it.</summary>
     /// <param name="totals">The sums that scaled the regression's inputs; null if nothing scaled them.</param>
@@ -40,7 +43,7 @@ internal static class AveragedRegression
         return totals is null ? weights : Unscale(shape, weights, regression.Inputs.Bags!.GetScale(totals));
     }
 
-    /// <summary>Gets the weights that give the same outputs from unscaled statistics: w (x - m) / d + b = (w / d) x + b - (w / d) m.</summary>
+    /// <summary>Gets the weights for unscaled statistics: w (x - m) / d + b = (w / d) x + b - (w / d) m.</summary>
     public static float[] Unscale(ModelShape regression, float[] weights, Standardiser scale)
     {
         var columns = regression.Input.Width + regression.Covariates;
@@ -71,19 +74,20 @@ internal static class AveragedRegression
         foreach (var network in (study.Models ?? []).Where(model => model.Model.AverageWith is not null))
         {
             var own = study.ForModel(network.Name);
+            var withoutKey = $"the model alone, with 'models.{network.Name}.model.averageWith=~'";
             var readsTiles = own.Inputs.Bags is { Kind: BagKind.Tiles, Pool: null } && !own.Plan.HasRegression;
-            yield return (!readsTiles, new(Key, $"The model '{network.Name}' is no network on tiles.", "that model without averageWith"));
+            yield return (!readsTiles, new(Key, $"The model '{network.Name}' is no network on tiles.", withoutKey));
 
             var regression = study.Models!.Value.FirstOrDefault(model => model.Name == network.Model.AverageWith);
             var fits = regression is { Pool: { } pool } && pool.SequenceEqual(Pool) && regression.Reads == network.Reads
                 && regression.Fusion != Fusion.Late && study.Plan[regression.Name].ChoosesRidge;
             yield return (!fits, new(Key, $"The network cannot be averaged with '{network.Model.AverageWith}'.",
-                $"a regression on the same inputs, with pool: [mean, spread, quartiles] and chooseRidge: true; {WithoutKey}"));
+                $"a regression on the same inputs, with pool: [mean, spread, quartiles] and chooseRidge: true; or {withoutKey}"));
 
             // The copy has one set of weights for all hospitals, and a passport changes a scale that comes from exact sums.
             var hasOneScale = own.Inputs.Bags?.Standardise != Standardisation.Site && own.Inputs.Standardise != Standardisation.Federated;
             yield return (!hasOneScale, new(Key, "The network and the regression cannot be averaged under this scale.",
-                $"inputs.standardise: declared, and inputs.bags.standardise: noisy; {WithoutKey}"));
+                $"inputs.standardise: declared, and inputs.bags.standardise: noisy; or {withoutKey}"));
         }
     }
 }

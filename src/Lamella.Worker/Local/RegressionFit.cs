@@ -37,7 +37,7 @@ internal static class RegressionFit
         }, 0, MaxSteps, all.Sum(h => h.Count));
     }
 
-    /// <summary>Fits the <see cref="AveragedRegression"/> of a network on that network's patients, whose statistics also scale it.</summary>
+    /// <summary>Fits the <see cref="AveragedRegression"/> of a network on its patients, whose statistics also scale it.</summary>
     internal static float[] FitAveraged(StudyProtocol network, IReadOnlyList<SiteExamples> hospitals, CancellationToken cancellation)
     {
         var method = AveragedRegression.Describe(network).Plan.Methods[0];

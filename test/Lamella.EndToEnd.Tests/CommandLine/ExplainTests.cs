@@ -20,7 +20,7 @@ public sealed class ExplainTests : FolderTests
             "--out", PathOf("study.yaml")]);
         await DoAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf("out"), "--seed", "42", "--set",
             "title=Lesions", "question=Which slides show a lesion?", "split={kind: seeded, testShare: 0.3}", "primary=regression",
-            "models.regression.strategy.chooseRidge=false", "models.network.training.rounds=6");
+            "models.regression.strategy.chooseRidge=false", "models.network.model.averageWith=~", "models.network.training.rounds=6");
         var page = await DoAsync("explain", PathOf("out"), "--data", PathOf("data"), "--site", "alder", "--without",
             PathOf("data", "alder", "truth"), "--out", PathOf("cases"), LamellaCommand.Unconfined);
         Assert.Contains(PathOf("cases", CasesJob.Page), page);

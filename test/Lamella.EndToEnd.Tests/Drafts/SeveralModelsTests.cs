@@ -93,6 +93,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Theory]
     [InlineData("primary=best", "primary")]
     [InlineData("primary=validation", "primary")]
+    [InlineData("primary=result", "primary")]
     [InlineData("model={head: deepmil}", "model")]
     [InlineData("models.network.name=clinical", "models[2]")]
     [InlineData("models.network.fusion=~", "models[2].fusion")]

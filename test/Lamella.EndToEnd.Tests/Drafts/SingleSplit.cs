@@ -23,6 +23,8 @@ internal static class SingleSplit
 
         // Penalties are chosen in folds.
         settings.Add(models is null ? "strategies=[{kind: lbfgs}]" : "models.regression.strategy={kind: lbfgs}");
+        if (models?.Any(model => model.Model.AverageWith is not null) is true)
+            settings.Add(Network + "model.averageWith=~");
         if (validates)
             settings.AddRange(WithValidation);
 

@@ -15,9 +15,12 @@ internal sealed class PassportWeights
         var passport = PassportFolder.Open(folder);
         var protocol = passport.ReadProtocol();
         deviations = InputScales.FromTotals(protocol, passport.ReadTotals(protocol)).Bags!.Deviation;
-        var manifest = UpdateLayout.ShapeOf(protocol).Finished;
+        var shape = UpdateLayout.ShapeOf(protocol);
         using var file = passport.OpenWeights();
-        var weights = Safetensors.Read(file, manifest, "The model");
+        var weights = Safetensors.Read(file, shape.Finished, "The model");
+
+        // The regression with which a network is averaged reveals what its own passport does.
+        var manifest = shape.Heads;
         foreach (var (index, layer) in manifest.Parameters.Index().Where(parameter => parameter.Item.Shape.Length == 2))
         {
             var values = weights.Skip(manifest.Offsets[index]).Take(layer.Count).Select(weight => (double)weight);

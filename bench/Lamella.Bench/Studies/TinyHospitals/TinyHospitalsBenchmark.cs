@@ -53,7 +53,7 @@ internal sealed class TinyHospitalsBenchmark : IBenchmark
         // Only the network is measured, so the regression on slides would waste time.
         File.WriteAllText(draft.File, Regex.Replace(File.ReadAllText(draft.File), "(?s)- name: regression.*?(?=- name: network)", ""));
         var results = Path.ChangeExtension(table, "results");
-        string[] changes = ["primary=network", "baselines.local=false", "baselines.ensemble=false", .. settings];
+        string[] changes = ["models.network.model.averageWith=~", "baselines.local=false", "baselines.ensemble=false", .. settings];
         var run = draft.Run(["simulate", draft.File, "--data", draft.Data, "--out", results, "--seed", $"{seed}", "--set", .. changes]);
         return run.Exit == 0 ? results : throw new InvalidOperationException(run.Output);
     }

@@ -60,7 +60,8 @@ internal static class OnnxModel
             output *= 1f / shape.Members;
         if (shape.Regression is { } regression)
         {
-            var statistics = OnnxInputs.PrepareTiles(tiles!.Value, bags! with { Pool = AveragedRegression.Pool }, isVector: true, scale: null);
+            var pooled = bags! with { Pool = AveragedRegression.Pool };
+            var statistics = OnnxInputs.PrepareTiles(tiles!.Value, pooled, isVector: true, scale: null);
             var row = covariates is null ? statistics : graph.Apply("Concat", [statistics, covariates.Value], ("axis", 1L));
             output = (output + ApplyRegression(regression, row, parameters)) * 0.5f;
         }
