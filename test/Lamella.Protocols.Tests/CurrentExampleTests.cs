@@ -11,7 +11,7 @@ public sealed partial class CurrentExampleTests
     [Theory]
     [InlineData("response.yaml", "1d62fdc3cfebdd83")]
     [InlineData("response-private.yaml", "c0a3957898748617")]
-    [InlineData("slides.yaml", "fc36999f65c0c7dd")]
+    [InlineData("slides.yaml", "f2c24748bb6138d2")]
     public void A_sample_for_hospitals_is_a_current_draft_and_keeps_its_hash(string file, string hash)
     {
         var sample = ProtocolReader.ReadOrThrow(Locate($"samples/{file}"));

@@ -34,8 +34,7 @@ internal static class StudySchema
         { Unless = "models" },
         new("models", new ListSchema(StudyModelSchema(), 1, 10),
             "Several models that are compared on the same patients, from simple to complex; instead of model, training and strategies."),
-        new("primary", Id, "The name of the model that answers the study. With "
-            + "validation, the validation patients do."),
+        new("primary", Id, "The name of the model that answers the study. With validation, the validation patients choose it."),
         new("baselines", TrainingSchemas.Baselines, "The other ways of training with which the federated model is compared."),
         new("quorum", RoundSchemas.Quorum, "The conditions for closing a round, all of which must hold."),
         new("secureAggregation", RoundSchemas.SecureAggregation, "Settings of the masks, with which only the sum of updates can be read."),
