@@ -7,7 +7,7 @@ public sealed partial class CurrentExampleTests
 {
     private static readonly string[] Hospitals = ["alder", "birch", "cedar"];
 
-    /// <summary>The hashes are those of 0.6.0. Results and approvals of its drafts rely on them.</summary>
+    /// <summary>Results and approvals of drafts rely on their hashes.</summary>
     [Theory]
     [InlineData("response.yaml", "1d62fdc3cfebdd83")]
     [InlineData("response-private.yaml", "c0a3957898748617")]
@@ -18,6 +18,16 @@ public sealed partial class CurrentExampleTests
 
         AssertIsDraft(sample);
         Assert.StartsWith(hash, ProtocolEncoding.Hash(sample));
+    }
+
+    [Fact]
+    public void A_draft_of_0_6_0_whose_result_chose_its_model_keeps_its_hash()
+    {
+        string[] earlier = ["primary=result", "models.network.model.averageWith=~"];
+
+        var reading = ProtocolReader.ReadFile(Locate("samples/slides.yaml"), earlier, mayBeFinished: true);
+
+        Assert.StartsWith("fc36999f65c0c7dd", ProtocolEncoding.Hash(reading.Protocol!));
     }
 
     [Theory]

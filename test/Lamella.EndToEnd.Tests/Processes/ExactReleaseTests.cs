@@ -66,10 +66,10 @@ public sealed class ExactReleaseTests : DraftTests
         await ApproveAsync("small", All[..2]);
         await consortium.FetchAsync();
 
-        // The simulation is interrupted when the network has ended, and its rival still waits for the choice.
+        // The simulation is interrupted between the regression and the network that is averaged with it.
         using var stop = new CancellationTokenSource();
         var loaded = Study.Load(study.File, Folder, ShortNetwork).WithDrawsOf(consortium.PathOf());
-        var options = new SimulationOptions { Output = consortium.PathOf("simulated"), Progress = new StopBeforeLastTotals(stop) };
+        var options = new SimulationOptions { Output = consortium.PathOf("simulated"), Progress = new StopBeforeNetwork(stop) };
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Simulation.Simulation.RunAsync(loaded, options, stop.Token));
         await consortium.SimulateAsync(policy: "starting");
 
@@ -166,11 +166,11 @@ public sealed class ExactReleaseTests : DraftTests
         return ledger.Aggregate(FederationState.Empty, (before, entry) => before.Apply(entry));
     }
 
-    private sealed class StopBeforeLastTotals(CancellationTokenSource stop) : ISimulationProgress
+    private sealed class StopBeforeNetwork(CancellationTokenSource stop) : ISimulationProgress
     {
         public void WriteNote(string text)
         {
-            if (text.StartsWith("Last totals", StringComparison.Ordinal))
+            if (text.StartsWith("Model 3 of 3", StringComparison.Ordinal))
                 stop.Cancel();
         }
     }
