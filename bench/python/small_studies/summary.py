@@ -12,6 +12,9 @@ from small_studies.runs import CALIBRATED_MODELS, Figures
 # A shuffled study's AUC has a standard deviation of about 0.07. This is two standard errors of the mean of three.
 CHANCE_MARGIN = 0.08
 
+# The regression hardly sees one region, so the primary model, which is half regression, has a lower target than its network.
+MIN_PLANTED = {"primary": 0.95, "network": 0.97}
+
 
 @dataclass(frozen=True)
 class Line:
@@ -61,9 +64,9 @@ def summarise(studies: dict[str, list[Figures]]) -> list[Line]:
         slope = statistics.median(study[f"{model}, slope"] for study in real)
         brier = f"{model}, Brier score"
         lines += [Line(f"{model}, median slope", [slope]), Line(brier, [study[brier] for study in real if brier in study])]
-    for model in ("primary", "network"):
+    for model, least in MIN_PLANTED.items():
         lines += [
-            Line(f"planted, {model}", [study[model] for study in studies["planted"]], low=0.97),
+            Line(f"planted, {model}", [study[model] for study in studies["planted"]], low=least),
             Line(f"useless, {model} minus clinical", subtract(studies["useless"], model, "clinical"), low=-0.015),
             Line(f"shuffled, {model}", [study[model] for study in studies["shuffled"]], 0.5 - CHANCE_MARGIN, 0.5 + CHANCE_MARGIN),
         ]
