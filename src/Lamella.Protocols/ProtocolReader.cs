@@ -38,7 +38,7 @@ internal static class ProtocolReader
         };
     }
 
-    /// <param name="mayBeFinished">Whether the caller itself refuses <see cref="RetiredKeys.ChoiceByResult"/> in a new study.</param>
+    /// <param name="mayBeFinished">Whether it may have <see cref="RetiredKeys.ChoiceByResult"/>, as a finished study may.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>.</exception>
     public static ProtocolReading ReadFile(string path, IEnumerable<string>? overrides = null, bool mayBeFinished = false) =>
         Read(SourceFile.ReadText(path, "study protocol"), path, overrides, mayBeFinished);

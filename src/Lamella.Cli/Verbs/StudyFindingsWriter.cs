@@ -104,7 +104,8 @@ internal static class StudyFindingsWriter
             Func<StudyProtocol, string> describe = isLocal ? ModelWords.Describe : ModelWords.DescribeRelease;
             foreach (var model in models)
                 output.WriteLine($"  model       {model.Name}, {describe(protocol.ForModel(model.Name))}");
-            output.WriteLine("  primary     " + (protocol.ChoosesPrimary() ? "chosen on validation patients" : protocol.Primary));
+            output.WriteLine("  primary     " + (!protocol.ChoosesPrimary() ? protocol.Primary
+                : protocol.Primary == StudyModels.ByResult ? "the model on slides with the best figure" : "chosen on validation patients"));
             return;
         }
 

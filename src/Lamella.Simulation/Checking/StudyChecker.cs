@@ -10,7 +10,9 @@ internal static class StudyChecker
     /// <exception cref="LamellaException">A file or the folder is missing, or the policy is invalid.</exception>
     public static StudyFindings Check(string file, string? data, IReadOnlyList<string> settings, string? policyFile)
     {
-        var reading = ProtocolReader.ReadFile(file, settings);
+        // The protocol of a finished pilot, which lies beside its results, can still be checked for what it gives away.
+        var isPilot = OutputFolder.IsStarted(Path.Combine(Path.GetDirectoryName(file) ?? "", "results"));
+        var reading = ProtocolReader.ReadFile(file, settings, mayBeFinished: isPilot);
         if (reading.Protocol is not { } protocol)
             return new StudyFindings(reading);
         if (data is not null && !Directory.Exists(data))
