@@ -35,15 +35,16 @@ internal sealed class FetchedResults : IDisposable
         try
         {
             var folder = CreatePath();
-            var (report, _, _) = await StudyDownload.FetchAsync(client, progress.Study, folder, CancellationToken.None);
+            await StudyDownload.FetchAsync(client, progress.Study, folder, CancellationToken.None);
             if (progress.Study.Retired is { } notice)
                 return new FetchedStudy(progress.Study, folder, new ReportAnswers([], [notice])) { Summary = "" };
 
-            var findings = await File.ReadAllBytesAsync(Path.Combine(folder, ReportFindings.FileName));
+            var findings = ResultsFile.Read<ReportFindings>(Path.Combine(folder, ReportFindings.FileName));
+            var view = new ReportView(ProtocolReader.ReadFinished(Path.Combine(folder, ProtocolYaml.FileName)), findings);
             var address = $"{StudyPage.AddressOf(progress.Study.Study)}/results/{ReportWriter.FileName}";
-            return new FetchedStudy(progress.Study, folder, ReportAnswers.Read(findings))
+            return new FetchedStudy(progress.Study, folder, ReportAnswers.Of(findings))
             {
-                Summary = WrittenSummary.Read(report, address).ToString(SaveOptions.DisableFormatting),
+                Summary = SummarySection.BuildForPage(view, address).ToString(SaveOptions.DisableFormatting),
             };
         }
         finally

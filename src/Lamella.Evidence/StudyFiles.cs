@@ -8,120 +8,42 @@ internal static class StudyFiles
     /// <summary>Name of the folder with the complete output of each model, in a study with several.</summary>
     public const string ByModelName = "by-model";
 
-    /// <summary>Writes all files.</summary>
-    /// <param name="folder">The output folder; created if missing. A report that it has goes to <see cref="EarlierReports"/>.</param>
-    /// <param name="model">The report without what follows from its runs.</param>
-    public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs) =>
-        Write(folder, RunSummaries.Add(model, runs), LeakWarning.OfFigure(folder, model), keepsEarlier: true);
-
-    /// <param name="tooGood">The warning that a model on the study's clinical data is too good; null for none.</param>
-    private static StudyOutcome Write(string folder, ReportModel model, string? tooGood, bool keepsEarlier)
-    {
-        var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
-        var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
-        model = model with { Figures = model.Figures with { LeakWarning = warning } };
-        var view = new ReportView(PublicReport.Of(model));
-        if (keepsEarlier)
-            EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, view));
-        else
-            WriteFiles(folder, model, view);
-        return new StudyOutcome(folder, model.Results) { Written = view.Findings };
-    }
-
-    /// <param name="view">The model as the public report shows it.</param>
-    private static void WriteFiles(string folder, ReportModel model, ReportView view)
-    {
-        Directory.CreateDirectory(folder);
-        // These files of an earlier release would contradict the new ones. They are kept with its report.
-        File.Delete(Path.Combine(folder, ComparisonsImport.FileName));
-        File.Delete(Path.Combine(folder, ComparisonsImport.TableName));
-        ResultsFile.Write(Path.Combine(folder, ReportFindings.FileName), view.Findings);
-        StudyTables.WriteSummary(folder, model);
-        StudyTables.WriteCurves(folder, model);
-        CoefficientTable.Write(folder, model);
-        WriteText(Path.Combine(folder, ProtocolYaml.FileName),
-            ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
-        var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), view);
-        if (model.HasTotals)
-        {
-            StudyTables.WriteTotals(folder, model);
-            EffectTables.Write(folder, view.Findings);
-            WritePatients(folder, view);
-            WriteChecklists(folder, new ReportContents(view, page));
-            WriteFigures(Path.Combine(folder, FigureFiles.FolderName), view, page);
-            WriteMembersReport(folder, model, page);
-        }
-
-        SharingNote.Write(folder, view);
-        ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
-    }
-
-    /// <summary>Writes the table of patients from the totals. Where they have none, only a simulation knows the patients.</summary>
-    private static void WritePatients(string folder, ReportView view)
-    {
-        var path = Path.Combine(folder, PatientTable.FileName);
-        if (!view.Model.SummedPatients.IsEmpty)
-        {
-            var summed = new SummedPatientTable(view);
-            StudyTables.Write(path, summed.Heads, summed.ListRows());
-        }
-        else if (!view.Model.Patients.IsEmpty)
-        {
-            var patients = new PatientTable(view.Model);
-            StudyTables.Write(path, patients.Heads(id => id), patients.Rows());
-        }
-    }
-
-    private static void WriteChecklists(string folder, ReportContents contents)
-    {
-        WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(contents));
-        if (contents.View.Protocol.Task is BinaryTask or SurvivalTask)
-            WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(contents));
-    }
-
-    private static void WriteFigures(string figures, ReportView view, XElement page)
-    {
-        Directory.CreateDirectory(figures);
-        FigureFiles.Write(figures, page);
-        foreach (var (name, figure) in view.Setting.ListFurtherFigures(view))
-            FigureFiles.WriteAs(figures, name, figure);
-    }
-
-    /// <summary>Gives members what the public report withholds. A figure that only they get keeps its public file, with a notice.</summary>
-    private static void WriteMembersReport(string folder, ReportModel model, XElement publicPage)
-    {
-        var path = Path.Combine(folder, FileAudiences.MembersReport);
-        if (!FileAudiences.IsPublic(model) || model.ToWithhold.IsEmpty)
-        {
-            File.Delete(path);
-            return;
-        }
-
-        var page = ReportWriter.Write(path, new ReportView(model));
-        foreach (var name in FigureFiles.ListNames(page).Except(FigureFiles.ListNames(publicPage)))
-            FigureFiles.WriteWithheld(Path.Combine(folder, FigureFiles.FolderName), name);
-    }
-
     /// <summary>Writes the files of the primary model and, in a study with several, those of each in a folder of its own.</summary>
-    /// <param name="folder">The output folder.</param>
+    /// <param name="folder">The output folder; created if missing.</param>
     /// <param name="models">The models, after <see cref="ModelComparer"/>.</param>
     /// <param name="keepsEarlier">Whether a report that the folder has goes to <see cref="EarlierReports"/>.</param>
-    public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models, bool keepsEarlier = true)
+    public static StudyOutcome Write(string folder, IReadOnlyList<ReportModel> models, bool keepsEarlier = true)
     {
         var primary = models.Single(model => model.IsPrimary);
-        if (primary.Report.Figures.Model is null)
+        var hasSeveral = primary.Figures.Model is not null;
+        string FolderOf(ReportModel model) => hasSeveral ? Path.Combine(folder, ByModelName, model.Name) : folder;
+        var tooGood = models.Select(model => LeakWarning.OfFigure(FolderOf(model), model)).OfType<string>().FirstOrDefault();
+        foreach (var model in hasSeveral ? models : [])
+            Write(FolderOf(model), model with { Course = model.Course with { IsInModelFolder = true } }, tooGood, keepsEarlier);
+        return Write(folder, primary, tooGood, keepsEarlier);
+    }
+
+    /// <summary>Changes what the stored records of a study say about its course, and writes their reports again.</summary>
+    /// <returns>False if an earlier release wrote them, and they do not suffice for a report.</returns>
+    public static bool Revise(string folder, StudyProtocol study, Func<StudyCourse, StudyCourse> change)
+    {
+        if (ReportFindings.Read(folder, study).Course.Version.Length == 0)
+            return false;
+
+        ReportView Read(string file)
         {
-            var only = RunSummaries.Add(primary.Report, primary.Runs);
-            return Write(folder, only, LeakWarning.OfFigure(folder, primary.Report), keepsEarlier);
+            var record = ResultsFile.Read<ReportFindings>(file);
+            return Conclusions.Draw(study, record with { Course = change(record.Course) });
         }
 
+        var byModel = Path.Combine(folder, ByModelName);
+        foreach (var place in Directory.Exists(byModel) ? Directory.GetDirectories(byModel).Append(folder) : [folder])
+        {
+            var ofMembers = Path.Combine(place, FileAudiences.MembersFindings);
+            ReportFiles.Write(place, Read(Path.Combine(place, ReportFindings.FileName)), File.Exists(ofMembers) ? Read(ofMembers) : null);
+        }
 
-        string FolderOf(ModelReport model) => Path.Combine(folder, ByModelName, model.Name);
-
-        var tooGood = models.Select(model => LeakWarning.OfFigure(FolderOf(model), model.Report)).OfType<string>().FirstOrDefault();
-        foreach (var model in models)
-            Write(FolderOf(model), model.Report with { ModelsLink = ".." }, tooGood, keepsEarlier);
-        return Write(folder, primary.Report, tooGood, keepsEarlier);
+        return true;
     }
 
     /// <summary>Gets the model that an output folder is about; null in a study with one.</summary>
@@ -149,11 +71,36 @@ internal static class StudyFiles
             && (Has(ResultsPassport.FolderName, PassportFolder.Facts) || Has(ResultsPassport.ReasonName));
     }
 
-    private static void WriteText(string path, string text) =>
-        DurableFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
-}
+    /// <param name="tooGood">The warning that a model on the study's clinical data is too good; null for none.</param>
+    private static StudyOutcome Write(string folder, ReportModel model, string? tooGood, bool keepsEarlier)
+    {
+        var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
+        var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
+        var members = FindingsReader.Read(model with { Figures = model.Figures with { LeakWarning = warning } });
+        var shown = PublicRecord.Of(members, model.ToWithhold);
+        if (keepsEarlier)
+            EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, shown, members));
+        else
+            WriteFiles(folder, model, shown, members);
+        return new StudyOutcome(folder, model.Results) { Written = shown.Findings };
+    }
 
-/// <summary>A federated run as its report shows it.</summary>
-/// <param name="Status">How it ended.</param>
-/// <param name="Detail">What a reader should know about its end; may be empty.</param>
-internal sealed record FederatedRun(string Strategy, ulong Seed, IReadOnlyList<RoundOutcome> Rounds, RunStatus Status, string Detail = "");
+    private static void WriteFiles(string folder, ReportModel model, ReportView shown, ReportView members)
+    {
+        Directory.CreateDirectory(folder);
+
+        // These files of an earlier release would contradict the new ones. They are kept with its report.
+        File.Delete(Path.Combine(folder, ComparisonsImport.FileName));
+        File.Delete(Path.Combine(folder, ComparisonsImport.TableName));
+        StudyTables.WriteSummary(folder, model);
+        StudyTables.WriteCurves(folder, model);
+        CoefficientTable.Write(folder, model);
+        if (shown.HasResults)
+            StudyTables.WriteTotals(folder, model);
+
+        DurableFile.ReplaceText(Path.Combine(folder, ProtocolYaml.FileName), ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
+        ReportFiles.Write(folder, shown, shown.Findings.Clearance is { HasMembersReport: true } ? members : null);
+        SharingNote.Write(folder, shown);
+        ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
+    }
+}

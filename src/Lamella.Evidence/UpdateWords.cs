@@ -11,7 +11,7 @@ internal static class UpdateWords
     {
         if (protocol.Updates is not { } earlier)
             return null;
-        if (protocol.Setting.FindRetrainedStudy(protocol) is null)
+        if (protocol.RetrainedStudy is null)
             return $"Only patients who were not in the study {earlier} are tested. A hospital can take part without any.";
 
         return $"This study repeats the study {earlier} with further patients, so the two are not independent. "
@@ -21,7 +21,7 @@ internal static class UpdateWords
     /// <summary>Gets the short form with which a steward's page begins. The details follow before she signs.</summary>
     public static string? Summarise(StudyProtocol protocol)
     {
-        if (protocol.Setting.FindRetrainedStudy(protocol) is null)
+        if (protocol.RetrainedStudy is null)
             return Describe(protocol);
         return "It repeats an earlier study with further patients.";
     }

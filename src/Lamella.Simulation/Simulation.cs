@@ -97,9 +97,9 @@ public static class Simulation
         SimulatedReports.Remember(options);
         var reports = reporting.Describe(models, content.Sha256);
         foreach (var (writer, report) in writers.Zip(reports))
-            writer.WriteModel(report.Report);
+            writer.WriteModel(report);
         if (protocol.Models is not null)
-            folder.CopyModel(PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol), protocol.Study);
+            folder.CopyModel(PlaceOf(reports.Single(r => r.IsPrimary).Protocol), protocol.Study);
         return reporting.Write(reports, keepsEarlier: true);
 
         Task<bool> TrainAsync(SimulatedModel model)

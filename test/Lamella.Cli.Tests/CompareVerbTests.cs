@@ -44,19 +44,16 @@ public sealed class CompareVerbTests : FolderTests
     {
         var protocol = ProtocolReader.ReadOrThrow(Sample, overrides);
         var hash = ProtocolEncoding.Hash(protocol);
-        var figure = new ArmSummary(ArmNames.Federated, "FedAvg", ScopeNames.Pooled, value, 0, value - 0.05, value + 0.05, 5, 129);
-        var difference = new ArmComparison
+        var figure = new ArmFigure(ArmId.Federated("FedAvg"), PatientScope.Overall)
         {
-            Strategy = "FedAvg",
-            Against = StudyComparisons.OwnModel,
-            Arm = ArmNames.OwnModels,
-            Scope = ScopeNames.MeanOfSites,
-            Mean = 0.02,
-            Verdict = VerdictKind.Better,
-            N = 129,
-            PerSeed = [],
+            Value = value,
+            Low = value - 0.05,
+            High = value + 0.05,
+            Seeds = 5,
+            Patients = 129,
         };
-        var comparisons = new StudyComparisons(protocol.Study, hash, metric, [figure], [difference]);
+        var difference = new ArmDifference("FedAvg", new ArmId(ArmKind.OwnModels)) { Value = 0.02, Verdict = VerdictKind.Better };
+        var comparisons = new ModelFigures(protocol.Study, hash, metric) { Arms = [figure], Differences = [difference] };
         ResultsFile.Write(PathOf(name, ResultsFile.ResultsName), new StudyResults(protocol.Study, hash, []));
         File.WriteAllText(PathOf(name, ComparisonsImport.FileName), JsonSerializer.Serialize(comparisons, ResultsFile.Options));
         File.WriteAllText(PathOf(name, ProtocolYaml.FileName), ProtocolYaml.Write(protocol, protocol.Seeds));

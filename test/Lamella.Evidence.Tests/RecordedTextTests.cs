@@ -47,7 +47,7 @@ public sealed class RecordedTextTests
 
     /// <summary>Totals of too few patients would give no figures, and so no methods.</summary>
     private static ReportView ViewReport(StudyProtocol model) =>
-        new(ExampleReports.Model(model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 120));
+        FindingsReader.Read(ExampleReports.Model(model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 120));
 
     /// <summary>Gets a line for each value, and for each record of values.</summary>
     private static IEnumerable<string> Flatten(string path, JsonElement node) => node.ValueKind switch

@@ -85,9 +85,9 @@ internal static class FolderFigures
 
     private static IEnumerable<BenchmarkRow> ReadShortcuts(string results)
     {
-        if (StudyFiles.Read(results)?.Findings.Comparisons is not { Shortcuts: { } shortcuts, Metric: var metric })
+        if (StudyFiles.Read(results)?.Findings.AllFigures is not { Shortcuts: { } shortcuts, Metric: var metric })
             return [];
-        return shortcuts.Select(shortcut => BenchmarkRow.Plain($"{shortcut.Scope}/{metric}/{shortcut.Arm}", shortcut.Mean, metric));
+        return shortcuts.Select(one => BenchmarkRow.Plain($"{RowNames.Of(one.Scope)}/{metric}/{one.ArmName}", one.Value, metric));
     }
 
     private static BenchmarkRow[] ReadHeatmaps(string cases)

@@ -50,7 +50,7 @@ internal sealed record PairedPredictions(List<PredictionRow> First, List<Predict
         var file = Path.Combine(Directory.Exists(ofModel) ? ofModel : results, PredictionsCsv.FolderName, name);
 
         // Under other splits, a figure is a mean over seeds or folds, which one file does not give.
-        if (!protocol.Setting.TestsEveryPatient(protocol) || !File.Exists(file))
+        if (!protocol.TestsEveryPatient || !File.Exists(file))
             return [];
 
         var table = PredictionsCsv.Read(file, model).WithoutFolds();

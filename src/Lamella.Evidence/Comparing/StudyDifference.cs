@@ -110,7 +110,7 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
     }
 
     private static bool HasNoisyCount(StudyProtocol study) =>
-        !study.Setting.TestsEveryPatient(study);
+        !study.TestsEveryPatient;
 
     private static string DescribePatients(ComparedFigure row)
     {

@@ -49,7 +49,7 @@ internal static class DeployedStudy
         ModelPassport? DescribeModel()
         {
             var found = DescribeModels(history, "", scheme.ProvesIdentity).Find(m => model is null ? m.IsPrimary : m.Name == model);
-            return found is null ? null : ModelPassport.Of(found.Report, found.Runs);
+            return found is null ? null : ModelPassport.Of(found);
         }
     }
 
@@ -58,32 +58,27 @@ internal static class DeployedStudy
         $"{study.Runs.Max(run => state.RunOf(run).EndIndex)}-{study.Runs.Sum(run => state.RunOf(run).Scores.Length)}-"
         + $"{study.TileReviews.Count + (study.AskedTissue is null ? 0 : 1)}-{study.Answers.Values.Sum(answer => answer.Number)}";
 
-    private static List<ModelReport> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
+    private static List<ReportModel> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
         [.. CompareModels(whole, command, provesIdentity).Select(model => AddTissue(whole, model))];
 
     /// <summary>Adds the tile review to the report of the reviewed model, and to the study's main report.</summary>
-    private static ModelReport AddTissue(DeployedHistory whole, ModelReport model)
+    private static ReportModel AddTissue(DeployedHistory whole, ReportModel model)
     {
         var study = whole.Study;
         if (TissueQuestion.FindRun(whole.State, study)?.Run is not { } run)
             return model;
-        var isReviewed = model.Report.Protocol.Strategies.Any(strategy => strategy.Name == run.Strategy);
+        var isReviewed = model.Protocol.Strategies.Any(strategy => strategy.Name == run.Strategy);
         if (!isReviewed && !model.IsPrimary)
             return model;
-        var reviews = study.TileReviews.Values.Where(review => review.Run == run);
-        var report = model.Report with
-        {
-            TileReviews = [.. reviews.Select(review => new SiteTiles(review.Site, review.Counts))],
-            CanAskTissue = study.Cancellation is null && TissueQuestion.ReadsTiles(study.Protocol.ForModel(run.Strategy)),
-            TissueQuestion = TissueQuestion.Of(study),
-            ReviewedModel = isReviewed ? null : run.Strategy,
-        };
-        return model with { Report = report };
+        var reviews = study.TileReviews.Values.Where(review => review.Run == run).Select(review => new SiteTiles(review.Site, review.Counts));
+        var tissue = new TissueEvidence(TissueQuestion.Of(study), [.. reviews], isReviewed ? null : run.Strategy);
+        var canAsk = study.Cancellation is null && TissueQuestion.ReadsTiles(study.Protocol.ForModel(run.Strategy));
+        return canAsk || !tissue.Reviews.IsEmpty ? model with { Tissue = tissue } : model;
     }
 
-    private static IReadOnlyList<ModelReport> CompareModels(DeployedHistory whole, string command, bool provesIdentity)
+    private static List<ReportModel> CompareModels(DeployedHistory whole, string command, bool provesIdentity)
     {
-        var models = whole.EachModel().Select(history => new ModelReport(Describe(history, command, provesIdentity), RunsOf(history)));
+        var models = whole.EachModel().Select(history => Describe(history, command, provesIdentity));
         return ModelComparer.Compare(whole.Study.Protocol, [.. models], [.. whole.ListEarlierTrainings().Select(Count)]);
     }
 
@@ -104,15 +99,19 @@ internal static class DeployedStudy
             Results = figures.Results(),
             Figures = figures.Measure(),
             Sites = [.. history.Study.Protocol.Sites.OrderBy(s => s.Id).Select(s => Site(history, s))],
-            Curves = [.. history.Runs.SelectMany(r => r.Rounds.Where(o => o.Round > 0)
-                .Select(o => new LearningCurvePoint(ArmNames.Federated, r.Strategy, r.Seed, o.Round, o.Loss, o.HoldoutLoss)))],
-            RerunCommand = command,
-            DroppedColumns = [.. history.Runs.SelectMany(r => r.State.Masks?.Dropped ?? []).Distinct()],
-            Attempts = history.Study.Attempt?.Number ?? 0,
-            Failures = history.Study.Failures,
+            Runs = RunsOf(history),
             Tally = tally,
-            Deployment = DescribeLedger(history, provesIdentity),
-            Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",
+            Course = new StudyCourse
+            {
+                Curves = [.. history.Runs.SelectMany(r => r.Rounds.Where(o => o.Round > 0)
+                    .Select(o => new LearningCurvePoint(ArmNames.Federated, r.Strategy, r.Seed, o.Round, o.Loss, o.HoldoutLoss)))],
+                RerunCommand = command,
+                DroppedColumns = [.. history.Runs.SelectMany(r => r.State.Masks?.Dropped ?? []).Distinct()],
+                Attempts = history.Study.Attempt?.Number ?? 0,
+                Failures = [.. history.Study.Failures.Select(failure => new SiteFailure(failure.Key, failure.Value))],
+                Deployment = DescribeLedger(history, provesIdentity),
+                Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",
+            },
         };
     }
 
@@ -133,7 +132,8 @@ internal static class DeployedStudy
             Head = history.State.Head,
             CoordinatorKey = Fingerprint(history.State.CoordinatorKey),
             ProvesIdentity = proves,
-            Proposal = (history.Proposal.Entry, Date(history.Proposal.Time)),
+            ProposalEntry = history.Proposal.Entry,
+            ProposalDate = Date(history.Proposal.Time),
             Consents = [.. sites.Select(s => Consent(history, s))],
             ScoringStatuses = [.. sites.Select(s => CreateScoringStatus(history, s))],
         };

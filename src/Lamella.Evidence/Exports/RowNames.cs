@@ -9,7 +9,7 @@ internal static class RowNames
         (ArmKind.Ensemble, ArmNames.Ensemble),
         (ArmKind.Pooled, ArmNames.Pooled),
         (ArmKind.OwnModels, ArmNames.OwnModels),
-        (ArmKind.ClinicalModel, StudyComparisons.ClinicalModel),
+        (ArmKind.ClinicalModel, "clinical-model"),
         (ArmKind.HospitalShortcut, ShortcutNames.Hospital),
         (ArmKind.TileShortcut, ShortcutNames.TileCount),
         (ArmKind.ClinicalShortcut, ShortcutNames.Clinical),

@@ -29,9 +29,9 @@ internal static class RunRows
         public ArmId ArmId => RowNames.ReadArm(point.Arm, point.Strategy);
     }
 
-    extension(ArmTraffic traffic)
+    extension(TrainedRun run)
     {
-        public ArmId ArmId => RowNames.ReadArm(traffic.Arm, traffic.Strategy);
+        public ArmId ArmId => RowNames.ReadArm(run.Arm, run.Strategy);
     }
 
     extension(StudyResults results)

@@ -12,12 +12,12 @@ internal static class StudyTables
     public static void WriteSummary(string folder, ReportModel model) => Write(
         Path.Combine(folder, SummaryName),
         ["arm", "strategy", "scope", "metric", "mean", "sd", "low", "high", "seeds", "patients", "withheld", "level"],
-        ComparisonsExport.ListSummaries(model.Figures).SelectMany(arm => ListSummaryRows(model, arm)));
+        model.Figures.Arms.SelectMany(arm => ListSummaryRows(model, arm)));
 
     /// <summary>Writes the learning curves.</summary>
     public static void WriteCurves(string folder, ReportModel model) => Write(
         Path.Combine(folder, CurvesName), ["arm", "strategy", "seed", "round", "loss", "validationLoss"],
-        model.Curves.Select(p => (object?[])[p.Arm, p.Strategy, p.Seed, p.Round, p.Loss, p.ValidationLoss]));
+        model.Course.Curves.Select(p => (object?[])[p.Arm, p.Strategy, p.Seed, p.Round, p.Loss, p.ValidationLoss]));
 
     /// <summary>Writes a table; null becomes an empty cell.</summary>
     public static void Write(string path, IEnumerable<string> head, IEnumerable<object?[]> rows) => DurableFile.Replace(path, stream =>
@@ -35,10 +35,10 @@ internal static class StudyTables
         from cell in total.Cells.Index()
         select (object?[])[null, total.Name, cell.Index, cell.Item]);
 
-    private static IEnumerable<object?[]> ListSummaryRows(ReportModel model, ArmSummary arm)
+    private static IEnumerable<object?[]> ListSummaryRows(ReportModel model, ArmFigure arm)
     {
-        var runs = model.Results.Runs.Where(run => run.Arm == arm.Arm && run.Strategy == arm.Strategy);
-        var measured = runs.SelectMany(run => run.Metrics).Where(value => value.Scope == arm.Scope).ToLookup(value => value.Name);
+        var runs = model.Results.Runs.Where(run => run.ArmId == arm.Arm);
+        var measured = runs.SelectMany(run => run.Metrics).Where(value => value.Scope == RowNames.Of(arm.Scope)).ToLookup(value => value.Name);
         foreach (var metric in MetricSet.For(model.Protocol.Task).Metrics.Select(metric => metric.Name))
         {
             if (metric == model.Figures.Metric)
@@ -53,15 +53,15 @@ internal static class StudyTables
 
             // Only the figure of a single run has an interval.
             var only = values.Count == 1 ? values[0] : null;
-            var spread = Spread.Of(values.Select(value => value.Value));
-            var overRuns = arm with { Mean = spread.Mean, Sd = spread.Deviation, Seeds = spread.Count };
+            var overRuns = arm.OverSeeds(Spread.Of(values.Select(value => value.Value)));
             yield return BuildSummaryRow(metric, overRuns with { Low = only?.Low, High = only?.High, Level = null });
         }
     }
 
-    private static object?[] BuildSummaryRow(string metric, ArmSummary arm)
+    private static object?[] BuildSummaryRow(string metric, ArmFigure arm)
     {
         double? level = arm.Low is null ? null : arm.Level ?? ReportFormat.UsualLevel;
-        return [arm.Arm, arm.Strategy, arm.Scope, metric, arm.Mean, arm.Sd, arm.Low, arm.High, arm.Seeds, arm.N, arm.Withheld, level];
+        object?[] figure = [arm.Value, arm.SeedDeviation, arm.Low, arm.High];
+        return [arm.ArmName, arm.Strategy, RowNames.Of(arm.Scope), metric, .. figure, arm.Seeds, arm.Patients, arm.Withheld, level];
     }
 }

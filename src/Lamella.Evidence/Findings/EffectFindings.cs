@@ -55,7 +55,7 @@ internal sealed record EffectFindings
     public bool HasExactCurves { get; init; }
 
     /// <summary>Gets whether they have a step at each event, so that they are known between their points too.</summary>
-    [JsonIgnore]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasEveryEvent { get; init; }
 
     /// <summary>Gets the predicted beside the observed survival of the risk groups; null without exact curves.</summary>

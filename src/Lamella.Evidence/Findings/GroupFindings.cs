@@ -15,6 +15,8 @@ internal sealed record GroupFindings(PatientGroup Group)
     /// <summary>Gets the clinical model's figure within hospitals, to which that difference adds up; null if unknown.</summary>
     public double? ClinicalWithin { get; init; }
 
+    public GroupTotals Totals { get; init; } = new();
+
     /// <summary>Gets the flow of patients; null under differential privacy.</summary>
     public FlowCounts? Flow { get; init; }
 
@@ -42,7 +44,7 @@ internal sealed record GroupFindings(PatientGroup Group)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsExact => Flow is { CountNoise: 0 };
 
-    /// <inheritdoc cref="TalliedFigures.Objection"/>
+    /// <summary>Gets why the totals are not exact; null if they are, or if the protocol permits no exact ones.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ExactObjection? Objection { get; init; }
 
@@ -50,4 +52,43 @@ internal sealed record GroupFindings(PatientGroup Group)
 
     /// <summary>Gets the curves of the clinical model on the same patients; null without one.</summary>
     public PredictionCurves? ClinicalCurves { get; init; }
+}
+
+/// <summary>How a group's totals came about, and what they lack.</summary>
+internal sealed record GroupTotals
+{
+    public int Hospitals { get; init; }
+
+    /// <summary>Gets whether the hospitals agreed to exact totals.</summary>
+    public bool IsExact { get; init; }
+
+    /// <summary>Gets whether the flow of patients, their outcomes and their table have no noise.</summary>
+    public bool HasExactCounts { get; init; }
+
+    /// <summary>Gets the standard deviation of the noise on a count.</summary>
+    public double CountNoise { get; init; }
+
+    /// <summary>Gets that on any other sum.</summary>
+    public double SumNoise { get; init; }
+
+    /// <inheritdoc cref="Estimate.VarianceFactor"/>
+    public double VarianceFactor { get; init; }
+
+    /// <summary>Gets the patients of a group that is too small for any other totals; else null.</summary>
+    public ShownCount? OnlySize { get; init; }
+
+    /// <summary>Gets whether a hospital is left out, because too few others would hide its few patients.</summary>
+    public bool LacksSmallHospital { get; init; }
+
+    /// <summary>Gets whether the intervals assume shares of the outcomes, from which the true ones could otherwise be solved.</summary>
+    public bool AssumesShares { get; init; }
+
+    /// <summary>Gets whether a private R² has a wider interval because of outliers.</summary>
+    public bool HasOutliers { get; init; }
+
+    /// <summary>Gets whether the events, or the patients of the rarest class, are fewer than recommended.</summary>
+    public bool HasRareOutcome { get; init; }
+
+    /// <summary>Gets their number; null if they are enough, or if it is withheld.</summary>
+    public int? Rarest { get; init; }
 }

@@ -34,8 +34,6 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
 
     public static GroupWords Of(GroupFindings group) => group.IsOfAddedCohorts ? Cohort : Of(group.Group);
 
-    public static GroupWords Of(TalliedFigures group) => group.IsOfAddedCohorts ? Cohort : Of(group.Group);
-
     /// <summary>Lists the held-out groups under the names that they have in a study.</summary>
     public static IEnumerable<GroupWords> ListHeldOut(StudyProtocol protocol) =>
         protocol.AddedCohorts.IsEmpty ? HeldOut : HeldOut.Skip(1).Prepend(Cohort);
@@ -53,6 +51,10 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
     public static string NameMain(StudyProtocol protocol)
     {
         var hasHeldOut = !protocol.Plan.Groups.Further.IsEmpty || protocol.MainSites.Length < protocol.Sites.Length;
-        return hasHeldOut ? protocol.Texts.Findings.NameMainGroup() : Everybody;
+        if (!hasHeldOut)
+            return Everybody;
+        if (protocol.IsPrivate)
+            return Development.Name;
+        return protocol.Split is CrossValidation ? "cross-validation" : "training hospitals";
     }
 }

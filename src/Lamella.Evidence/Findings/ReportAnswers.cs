@@ -4,9 +4,10 @@ namespace Lamella.Evidence;
 internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadOnlyList<string> Warnings)
 {
     /// <param name="json">The content of <c>findings.json</c>.</param>
-    public static ReportAnswers Read(ReadOnlySpan<byte> json)
+    public static ReportAnswers Read(ReadOnlySpan<byte> json) => Of(ResultsFile.Parse<ReportFindings>(ReportFindings.FileName, json));
+
+    public static ReportAnswers Of(ReportFindings findings)
     {
-        var findings = ResultsFile.Parse<ReportFindings>(ReportFindings.FileName, json);
         var together = findings.ShownTogether;
         ReportAnswer?[] answers =
             [findings.Update?.Answer, findings.Accuracy, together, findings.Slides, findings.Tissue?.Answer, findings.SampleSize?.Answer];

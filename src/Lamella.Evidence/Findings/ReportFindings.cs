@@ -3,10 +3,11 @@ using System.Text.Json.Serialization;
 namespace Lamella.Evidence;
 
 /// <summary>
-/// What a study found about one model. The report, the terminal, the consoles, the passport and the page of cases read this record.
-/// <c>findings.json</c> has it too, with its curves and tables (docs/findings.schema.json).
+/// The record of one model of a study: what happened, what was measured, and what follows from that. It is stored as
+/// <c>findings.json</c> (docs/findings.schema.json). The report, its checklists, the model card and all pages read only this and the
+/// protocol.
 /// </summary>
-public sealed partial record ReportFindings
+public sealed record ReportFindings
 {
     internal const string FileName = ResultModels.FindingsName;
 
@@ -86,13 +87,26 @@ public sealed partial record ReportFindings
     [JsonInclude]
     internal ImmutableArray<EffectFindings> Effects { get; init; } = [];
 
-    /// <summary>Gets the figures of every arm and model, but for what the report withholds.</summary>
-    internal ModelFigures AllFigures { get; init; } = ModelFigures.None;
+    /// <summary>Gets the patients of each hospital.</summary>
+    [JsonInclude]
+    internal HospitalPatients ByHospital { get; init; } = new();
+
+    /// <summary>Gets what happened.</summary>
+    [JsonInclude]
+    internal StudyCourse Course { get; init; } = new();
+
+    /// <summary>Gets what was withheld to clear this record for the public; null if it was not cleared.</summary>
+    [JsonInclude]
+    internal Clearance? Clearance { get; init; }
+
+    /// <summary>Gets the figures of every arm and model.</summary>
+    [JsonInclude]
+    [JsonRequired]
+    [JsonPropertyName("comparisons")]
+    internal ModelFigures AllFigures { get; init; } = new(Study: "", ProtocolSha256: "", Metric: "");
 
     /// <summary>Gets <see cref="Together"/> where pages show it; null in a local study.</summary>
     internal ReportAnswer? ShownTogether => IsLocal ? null : Together;
-
-    internal StudySetting GetSetting(StudyProtocol protocol) => IsLocal ? protocol.Setting.OnOneComputer : protocol.Setting;
 
     /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
     internal static ReportFindings Read(string folder, StudyProtocol protocol)
@@ -114,6 +128,10 @@ public sealed partial record ReportFindings
             .FirstOrDefault(figure => figure.Value is not null && !external.Intersect(figure.Sites ?? []).Any());
     }
 }
+
+/// <param name="HasMembersReport">Whether members get a report with more figures.</param>
+/// <param name="HidesCounts">Whether counts are withheld because they are too close to those of an earlier study.</param>
+internal sealed record Clearance(bool HasMembersReport, bool HidesCounts);
 
 /// <summary>The patients of a group, counted with noise.</summary>
 /// <param name="Tested">Those of the analysed patients who were tested.</param>

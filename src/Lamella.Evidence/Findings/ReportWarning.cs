@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>Something that a reader must know beside the answers.</summary>
@@ -5,6 +7,7 @@ namespace Lamella.Evidence;
 public sealed record ReportWarning(WarningKind Kind, string Text, string Title = "")
 {
     /// <summary>Gets the few words that name it on the first page.</summary>
+    [JsonInclude]
     internal string Brief { get; init; } = Text;
 
     /// <summary>Gets the title and the text.</summary>

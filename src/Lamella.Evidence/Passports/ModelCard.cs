@@ -6,7 +6,7 @@ internal static class ModelCard
     public static XElement Of(ModelPassport passport, StudyProtocol protocol)
     {
         var names = passport.Hospitals.ToDictionary(h => ScopeNames.Site(new SiteId(h.Site)), h => h.Name.Length > 0 ? h.Name : h.Site);
-        var everybody = protocol.Setting.Everybody;
+        var everybody = protocol.Setting.IsJoint ? "all hospitals" : "the study";
         names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? everybody : "the cross-validation";
         foreach (var group in GroupWords.HeldOut)
             names[group.Key] = $"the {group.Name} (released model)";
@@ -68,7 +68,7 @@ internal static class ModelCard
             rows.Add([hospital.Name.Length > 0 ? hospital.Name : hospital.Site, hospital.Role, $"{rounds}", size]);
         }
 
-        string[] heads = ["Hospital", "Part", "Rounds", protocol.Texts.Findings.NameTrainingCounts()];
+        string[] heads = ["Hospital", "Part", "Rounds", protocol.IsPrivate ? "Patients, with noise, rounded up" : "Training patients"];
         var caption = $"{ReportFormat.Count(passport.Rounds.Length, "round")} of training.";
         return Section("training", "Who trained it", Table(caption, heads, rows));
     }

@@ -84,13 +84,11 @@ internal sealed record ModelPassport
     public IEnumerable<MetricResult> MainResults => Results.Where(r => r.Name == Results[0].Name);
 
     /// <summary>Describes the main federated model of a study under its first seed; null before one was trained and tested.</summary>
-    /// <param name="model">The study's report.</param>
-    /// <param name="runs">How its models were trained.</param>
-    internal static ModelPassport? Of(ReportModel model, IReadOnlyCollection<FederatedRun> runs)
+    public static ModelPassport? Of(ReportModel model)
     {
         var result = model.Results.Runs.FirstOrDefault(r => r.Arm == ArmNames.Federated && r.ModelSha256 is not null);
         if (model.Protocol.IsEvaluation || result is null or { Metrics.IsEmpty: true }
-            || runs.FirstOrDefault(r => r.Strategy == result.Strategy && r.Seed == result.Seed) is not { } run)
+            || model.Runs.FirstOrDefault(r => r.Strategy == result.Strategy && r.Seed == result.Seed) is not { } run)
             return null;
         return Of(model, run, result.Metrics);
     }
@@ -102,10 +100,13 @@ internal sealed record ModelPassport
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
         var protocol = model.Protocol;
-        var published = new PublicReport(model);
-        var findings = FindingsReader.Read(published.ForPassport());
-        if (model.HasTotals)
+        var view = PublicRecord.Of(FindingsReader.Read(model), model.ToWithhold);
+        var findings = view.Findings;
+        var withheld = model.ToWithhold;
+        if (view.HasResults)
             results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
+
+        long CountPatients(Participation part) => withheld.Sizes.Contains(part.Site) ? 0 : part.Samples;
         var passport = new ModelPassport
         {
             Study = protocol.Study,
@@ -120,20 +121,16 @@ internal sealed record ModelPassport
             Hospitals = [.. protocol.Sites.Select(s => new PassportHospital(s.Id.Value, s.Name, RoleOf(s.Id, run, results)))],
             Rounds = [.. run.Rounds.Where(r => r.Round > 0).Select(r => new PassportRound(r.Round,
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
-                    .ToImmutableSortedDictionary(s => s.Site.Value, s => published.HideSize(s.Site, s.Samples), StringComparer.Ordinal)))],
-            Results = [.. results.Select(published.Hide)],
+                    .ToImmutableSortedDictionary(s => s.Site.Value, CountPatients, StringComparer.Ordinal)))],
+            Results = [.. results.Select(result => Hide(result, protocol, withheld))],
             Answer = AnswerOf(findings),
-            Privacy =
-            [
-                $"In training, {Disclosure.Describe(protocol)}.",
-                .. protocol.Texts.ListPassportTerms(model),
-            ],
+            Privacy = [$"In training, {Disclosure.Describe(protocol)}.", .. protocol.Texts.ListPassportTerms(view)],
             Limits = findings.Limits,
-            Written = model.Written,
-            Features = protocol.Inputs.Bags is null ? null : model.Features,
+            Written = view.Course.Written,
+            Features = protocol.Inputs.Bags is null ? null : view.Course.Features,
         };
-        passport = model.Basis.AddOrigin(passport);
-        if (model.Basis.WarnOfModel(protocol) is { } ofModel)
+        passport = AddOrigin(passport, view);
+        if (FileAudiences.WarnOfModel(protocol, view.IsSimulated) is { } ofModel)
             passport = passport with { Privacy = passport.Privacy.Add(ofModel) };
 
         // The figures behind a warning of calibration can describe a few patients, which only a local report may.
@@ -141,7 +138,7 @@ internal sealed record ModelPassport
             .Select(warning => warning.Kind == WarningKind.Calibration ? warning.Brief : warning.Text);
         if (findings.Slides is { Verdict: VerdictKind.Worse } slides)
             warnings = warnings.Append($"{slides.Question} {slides.Headline}");
-        if (MethodsSection.DescribeDropped(model) is { } rare)
+        if (MethodsSection.DescribeDropped(view) is { } rare)
             warnings = warnings.Append(rare.Trim());
         return passport with { Limits = [.. warnings, .. passport.Limits] };
     }
@@ -153,6 +150,43 @@ internal sealed record ModelPassport
         SurvivalTask => "A score of risk. It ranks patients; it is no probability of survival.",
         _ => $"The value of {task.OutcomeVariables[0]}.",
     };
+
+    private static ModelPassport AddOrigin(ModelPassport passport, ReportView view)
+    {
+        if (view.Course.Deployment is { } ledger)
+        {
+            var privacy = passport.Privacy.Insert(0, "Slides, tables and names stayed at the hospitals.");
+            return passport with { Federation = ledger.Federation, Ledger = ledger.Head, Privacy = privacy };
+        }
+
+        if (!view.IsLocal)
+        {
+            var privacy = passport.Privacy.Insert(0, "One computer read the data of all hospitals. No hospital approved the study.");
+            return passport with { IsSimulated = true, Privacy = privacy, Limits = passport.Limits.Insert(0, SimulationNotice) };
+        }
+
+        return passport with
+        {
+            IsSimulated = true,
+            Hospitals = [passport.Hospitals[0] with { Role = "trained and tested" }],
+
+            // The hospital's figure repeats the main one.
+            Results = passport.Results.RemoveAll(result => result is { Value: not null, IsOfHospital: true } && result.Name == view.Metric),
+            Privacy = ["The model was fitted directly to the patients, with all their rare values.", MaskedTexts.NoGuarantee],
+            Limits = passport.Limits.Insert(0, view.Setting.Unsigned),
+        };
+    }
+
+    private static MetricResult Hide(MetricResult result, StudyProtocol protocol, Withholding withheld)
+    {
+        if (result.Scope == ScopeNames.MeanOfSites && withheld.HidesMean(protocol))
+            return result with { Low = null, High = null, N = withheld.Sizes.IsEmpty ? result.N : 0 };
+        if (RowNames.ReadScope(result.Scope).Site is not { } site)
+            return result;
+
+        var counted = withheld.Sizes.Contains(site) ? result with { N = 0 } : result;
+        return withheld.Figures.Contains(site) ? counted with { Value = null, Low = null, High = null, Withheld = Withholding.Reason } : counted;
+    }
 
     /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>
     private static string RoleOf(SiteId site, FederatedRun run, ImmutableArray<MetricResult> results)

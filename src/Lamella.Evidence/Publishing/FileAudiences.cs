@@ -14,6 +14,9 @@ internal static class FileAudiences
     /// <summary>The report with the figures that the public one withholds.</summary>
     public const string MembersReport = "members-report.html";
 
+    /// <summary>The record from which it is written.</summary>
+    public const string MembersFindings = "members-findings.json";
+
     private static readonly string[] OfReport =
     [
         ReportWriter.FileName, FigureFiles.FolderName, ReportFindings.FileName, PatientTable.FileName, EffectTables.EffectsName,
@@ -22,32 +25,37 @@ internal static class FileAudiences
 
     private static readonly string[] OfMembers =
     [
-        MembersReport, ResultsFile.ResultsName, StudyTables.SummaryName, StudyTables.CurvesName, StudyTables.TotalsName,
+        MembersReport, MembersFindings, ResultsFile.ResultsName, StudyTables.SummaryName, StudyTables.CurvesName, StudyTables.TotalsName,
         CoefficientTable.FileName, ProtocolYaml.FileName, ResultsPassport.FolderName, ResultsPassport.ReasonName, "ledger.txt",
     ];
 
     /// <param name="name">A file or folder at the top of the results, or of one model's results.</param>
-    public static Audience Of(string name, ReportModel report)
+    public static Audience Of(string name, ReportView view)
     {
+        // A researcher clears the report of her own study herself.
         if (OfReport.Contains(name))
-            return report.Setting.GetAudience(report);
-        if (name == "models")
-            return report.Basis.AudienceOfModels;
+            return view.IsLocal || IsCleared(view) ? Audience.Public : Audience.Members;
+
+        // A simulation also has each hospital's own model, which never leaves a real one.
+        if (name == ResultsModels.FolderName)
+            return view.IsSimulated ? Audience.Home : Audience.Members;
         return OfMembers.Contains(name) ? Audience.Members : Audience.Home;
     }
 
-    /// <inheritdoc cref="StudySetting.IsCleared"/>
-    public static bool IsPublic(ReportModel report) => report.Setting.IsCleared(report);
+    /// <summary>Gets whether Lamella clears a study's report of small groups.</summary>
+    public static bool IsCleared(ReportView view) => FindObstacle(view) is null;
 
-    /// <summary>Says why a report between hospitals cannot be cleared; null if it can.</summary>
-    public static string? FindObstacle(ReportModel report)
+    /// <summary>Says why a report cannot be cleared; null if it can.</summary>
+    public static string? FindObstacle(ReportView view)
     {
-        var protocol = report.Protocol;
+        var protocol = view.Protocol;
         if (protocol.Reporting.MinimumCell <= 1)
             return "its protocol sets no smallest cell";
-        if (!report.HasTotals)
+        if (!view.HasResults)
             return "it has no masked totals over all hospitals";
-        return report.Setting.FindObstacleOfDesign(report);
+        if (!protocol.TestsEveryPatient)
+            return "it counts the training and test patients of each hospital apart";
+        return view.IsSimulated && protocol.RetrainedStudy is not null ? "a simulation cannot compare it with the study that it retrains" : null;
     }
 
     /// <summary>Says who may have a model; null if differential privacy protects it. Anybody can repeat a simulation's noise.</summary>

@@ -6,18 +6,17 @@ internal static class SharingNote
     public const string FileName = "SHARING.md";
 
     /// <summary>Says who may have a report, and which of its parts describe single patients.</summary>
-    public static string DescribeReport(ReportView view) =>
-        string.Join(' ', view.Setting.ListSinglePatients(view).Prepend(view.Setting.DescribeSharing(view.Model)));
-
-    /// <summary>Says whether Lamella has cleared a report between hospitals of small groups.</summary>
-    public static string DescribeClearing(ReportModel report)
+    public static string DescribeReport(ReportView view)
     {
-        if (FileAudiences.FindObstacle(report) is { } obstacle)
+        const string Exact = "This report has your exact figures, and some of them describe single patients.";
+        if (view.IsLocal)
+            return string.Join(' ', SinglePatients.List(view).Prepend(Exact));
+        if (FileAudiences.FindObstacle(view) is { } obstacle)
             return $"This report is for members of the consortium. Lamella has not cleared it of small groups, because {obstacle}.";
-        if (report.Withheld is null)
+        if (view.Findings.Clearance is null)
             return $"This report is for members of the consortium, because it can describe small groups. Publish {ReportWriter.FileName}.";
 
-        var cell = report.Protocol.Reporting.MinimumCell;
+        var cell = view.Protocol.Reporting.MinimumCell;
         return $"This report may be published. It withholds what would count fewer than {cell} patients of a hospital, an outcome or a "
             + $"characteristic. Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
     }
@@ -37,7 +36,7 @@ internal static class SharingNote
         // The results are written last, because they mark the folder as finished. Earlier reports come and go.
         var names = new DirectoryInfo(folder).GetFileSystemInfos().Select(entry => entry.Name).Union([ResultsFile.ResultsName]);
         var listed = names.Except([FileName, StudyFiles.ByModelName, EarlierReports.FolderName]).Where(name => !name.StartsWith('.'));
-        var byAudience = listed.Order(StringComparer.Ordinal).ToLookup(name => FileAudiences.Of(name, view.Model));
+        var byAudience = listed.Order(StringComparer.Ordinal).ToLookup(name => FileAudiences.Of(name, view));
 
         List<string> paragraphs = ["# Who may have these files"];
         if (!view.Figures.Models.IsEmpty)
@@ -55,7 +54,7 @@ internal static class SharingNote
     private static IEnumerable<string> Introduce(Audience audience, ReportView view) => audience switch
     {
         Audience.Public => IntroducePublic(view),
-        Audience.Members => IntroduceMembers(view.Model),
+        Audience.Members => IntroduceMembers(view),
         _ =>
         [
             "## Stay at home",
@@ -65,16 +64,18 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return $"## {view.Setting.PublicHeading}";
+        yield return view.IsLocal ? "## For the public, after your own check" : "## For the public";
         yield return MarkdownText.Escape(DescribeReport(view));
-        if (FileAudiences.IsPublic(view.Model))
+        if (FileAudiences.IsCleared(view))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";
     }
 
-    private static IEnumerable<string> IntroduceMembers(ReportModel report) =>
-    [
-        $"## {report.Setting.MembersHeading}",
-        "Counts of a few patients can be read or calculated from these files. Do not publish them.",
-        .. report.Setting.DescribeModelSharing(report).Select(MarkdownText.Escape),
-    ];
+    private static IEnumerable<string> IntroduceMembers(ReportView view)
+    {
+        const string Protected = "Differential privacy protects the model. The consortium decides who gets its passport.";
+        yield return view.IsLocal ? "## For members of your project" : "## For members of the consortium";
+        yield return "Counts of a few patients can be read or calculated from these files. Do not publish them.";
+        if (!view.Setting.IsTest)
+            yield return MarkdownText.Escape(FileAudiences.WarnOfModel(view.Protocol, view.IsSimulated) ?? Protected);
+    }
 }

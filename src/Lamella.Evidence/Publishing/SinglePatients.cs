@@ -14,7 +14,7 @@ internal static class SinglePatients
     public static IEnumerable<string> List(ReportView view)
     {
         var parts = view.Findings.Groups.SelectMany(ListCounts).Concat(ListSubgroups(view.Findings)).Distinct().ToList();
-        if (view.Model.Sites.SelectMany(site => site.Notes).Any(note => ParticipationSection.CountsFew(note, MinPatients)))
+        if (view.Findings.ByHospital.Notes.Any(note => note.CountsFew(MinPatients)))
             parts.Add("the notes on the data");
         if (parts.Count > 0)
             yield return $"These parts count fewer than {MinPatients} patients: {string.Join("; ", parts)}.";

@@ -7,12 +7,12 @@ internal sealed class StudyCountsReader(IReadOnlyList<ReportModel> models)
     private readonly StudyProtocol protocol = models[0].Protocol;
     private readonly int smallestCell = models[0].Protocol.Reporting.MinimumCell;
 
-    private bool IsSimulated => first.Deployment is null;
+    private bool IsSimulated => first.Course.Deployment is null;
 
     public StudyCounts Read()
     {
         var counts = new StudyCounts(smallestCell, FiguresShowOutcomes: protocol.Task is BinaryTask or MulticlassTask, Groups: []);
-        var signsOnlyNoise = first.Basis.FindOmissionOfHospitals(protocol) is not null;
+        var signsOnlyNoise = !IsSimulated && protocol.IsPrivate;
         if (smallestCell <= 1 || signsOnlyNoise)
             return counts;
 

@@ -20,6 +20,12 @@ internal sealed record Withholding
     /// <summary>Gets the hospitals without a public number of patients.</summary>
     public ImmutableHashSet<SiteId> Sizes { get; init; } = [];
 
+    /// <summary>Gets these, and the hospitals whose part of the test set is not public, because one has too few patients in it.</summary>
+    public ImmutableHashSet<SiteId> Wholes { get; init; } = [];
+
+    /// <summary>Gets the number of training hospitals whose public size is too small for a model of their own.</summary>
+    public int VisiblySmall { get; init; }
+
     /// <summary>Gets the few patients whom no other hospital hides. The study's size is stated without them.</summary>
     public int UncountedPatients { get; init; }
 
@@ -54,7 +60,14 @@ internal sealed record Withholding
     {
         var groups = Counts.Where(count => count.Key.Kind == CountKind.Outcomes).Select(count => count.Group);
         var shares = groups.ToImmutableDictionary(group => group, group => EarlierShares.GetValueOrDefault(group, []));
-        return report with { ToWithhold = this, Tally = report.Tally is { } tally ? tally with { AssumedShares = shares } : null };
+        var training = report.Sites.Where(site => report.Protocol.MainSites.Contains(site.Site)).ToList();
+        var hasSmallTestSet = training.Exists(site => ShownCount.IsSmall(site.HeldOutPatients, report.Protocol.Reporting.MinimumCell));
+        var withholding = this with
+        {
+            Wholes = hasSmallTestSet ? Sizes.Union(training.Select(site => site.Site)) : Sizes,
+            VisiblySmall = training.Count(site => site.TrainPatients < TallyRules.MinOwnPatients && !Sizes.Contains(site.Site)),
+        };
+        return report with { ToWithhold = withholding, Tally = report.Tally is { } tally ? tally with { AssumedShares = shares } : null };
     }
 
     public Withholding AddFigures(IEnumerable<SiteId> sites) =>
@@ -69,10 +82,6 @@ internal sealed record Withholding
 
     public bool Hides(PatientGroup group, CountKind kind, string variable = "") => Counts.Contains((group, new CountKey(kind, variable)));
 
-    /// <summary>States the number of all patients of the study.</summary>
-    public string DescribeSize(int patients)
-    {
-        var counted = ReportFormat.Count(patients - UncountedPatients, "patient");
-        return UncountedPatients == 0 ? counted : $"more than {counted}";
-    }
+    /// <summary>Gets whether the mean of the hospitals that have a figure would give a withheld one away.</summary>
+    public bool HidesMean(StudyProtocol protocol) => Figures.Overlaps(protocol.MainSites);
 }

@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says in words what an epsilon bounds, and on what it depends.</summary>
-internal class EpsilonWords(TrainingPlan plan)
+internal sealed class EpsilonWords(TrainingPlan plan)
 {
     private readonly PrivacySpec guarantee = plan.Guarantee!;
 
@@ -54,21 +54,24 @@ internal class EpsilonWords(TrainingPlan plan)
         }
     }
 
-    public virtual string DescribeTraining(ReportModel report)
+    public string DescribeTraining(ReportView view)
     {
+        if (view.IsSimulated)
+            return $"Training imitated differential privacy with epsilon {guarantee.Epsilon}, with public noise and so without a guarantee.";
+
         var promise = $"Training had differential privacy with epsilon {guarantee.Epsilon}.";
-        return string.Join(' ', DescribeAttempts(report.Attempts).Prepend(promise));
+        return string.Join(' ', DescribeAttempts(view.Course.Attempts).Prepend(promise));
     }
 
-    /// <summary>Lists why results have less than the protocol's guarantee.</summary>
-    public virtual IEnumerable<string> ListLimits(ReportModel report) => DescribeAttempts(report.Attempts);
-
     /// <summary>Describes the guarantee of a released model.</summary>
-    public virtual string DescribeModel(ReportModel report)
+    public string DescribeModel(ReportView view)
     {
+        if (view.IsSimulated)
+            return $"Differential privacy: none. {Simulated} The model may reveal information about single patients.";
+
         var promise = $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {plan.Recipe.DescribeGuarantee()}";
         const string Counts = "The numbers of training patients have noise, and are rounded up.";
-        return string.Join(' ', [promise, Counts, .. DescribeAttempts(report.Attempts)]);
+        return string.Join(' ', [promise, Counts, .. DescribeAttempts(view.Course.Attempts)]);
     }
 
     private string DescribeReliance(NoiseReliance reliance, int attempts)

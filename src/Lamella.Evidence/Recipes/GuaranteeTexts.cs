@@ -7,11 +7,14 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 {
     public const string Testing = "Each training patient was tested without her own contribution to the model\u2019s coefficients.";
 
+    public const string Noisy = "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";
+
+    public const string TissueCounts = "Tissue counts are outside the study\u2019s differential privacy. They have no noise, so only "
+        + "hospitals with the consortium\u2019s agreement send them.";
+
     private const string Outside = "Differential privacy does not cover a hospital's decisions and failed checks, tissue counts that a "
         + "steward sends under an agreement, other studies, or the dictionary's codes, typical values and spreads if they were drafted "
         + "from these patients. Answers to questions cost extra. So does a new attempt, which needs a new approval.";
-
-    public override RecipeFindings Findings => new GuaranteeFindings(Protocol);
 
     private double Epsilon => Plan.Guarantee!.Epsilon;
 
@@ -22,11 +25,6 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     // 1. The checks
 
     public override string? NameBasisOfApproval() => null;
-
-    public override string SummariseNoise() => "Figures and counts have the noise of differential privacy.";
-
-    public override string MarkTissueCounts() => "Tissue counts are outside the study\u2019s differential privacy. They have no noise, "
-        + "so only hospitals with the consortium\u2019s agreement send them.";
 
     public override string NameNoise() => $"differential privacy with epsilon {Epsilon:0.##}";
 
@@ -223,44 +221,16 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         .. RiskTexts.OfTissue(Protocol),
     ];
 
-    // 4. The report's methods
+    // 4. The report and the released model
 
-    public override string DescribeSplit()
+    public override IEnumerable<string> DescribePrivacy(ReportView view)
     {
-        var marks = Protocol.Split.ReadsMarks
-            ? "The hospitals\u2019 tables say who is in the test set, which took no part in training. " : "";
-        return $"{marks}{Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
-    }
-
-    public override string DescribeExchange(ReportModel report) =>
-        $"{Protocol.Setting.DescribeExchange()} {report.Basis.GetEpsilonWords(Plan).DescribeTraining(report)}";
-
-    public override string DescribeScopes() => "over all hospitals";
-
-    public override string DescribeIntervals(ReportFindings findings) =>
-        "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
-
-    public override string DescribeMissingValues() =>
-        "A missing number counted as its declared typical value, and a missing code as none of the codes.";
-
-    public override IEnumerable<string> DescribeTraining(ReportView view)
-    {
-        var blocks = InputBlock.List(Protocol).Count > 1 ? "Slides and clinical data each got a score: their" : "The";
-        yield return $"The model was fitted from sums with noise, in {PrivateRegression.Rounds} rounds. {blocks} inputs were centred, "
-            + "whitened with a ridge penalty, and weighted by their covariance with the outcome. Gradient descent on the loss then gave "
-            + "the intercept and the weight of each score.";
-    }
-
-    public override IEnumerable<string> DescribeBaselines(BaselineSpec trained) => ["No other model was trained."];
-
-    public override IEnumerable<string> DescribePrivacy(ReportModel report)
-    {
-        foreach (var sentence in MaskingText.Describe(Protocol))
+        foreach (var sentence in DescribeMasks())
             yield return sentence;
 
         const string Mechanism = "each patient added a vector of length at most 1 to each sum, the hospitals added Gaussian noise, and "
             + "the sums were composed by Gaussian differential privacy (Dong et al. 2022).";
-        if (report.Deployment is null)
+        if (view.IsSimulated)
         {
             yield return $"As between real hospitals, {Mechanism} {Words.Simulated}";
             yield break;
@@ -268,25 +238,11 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
         yield return $"The model and the figures over all hospitals have differential privacy (epsilon {Epsilon}, delta 1e-5): {Mechanism}";
         yield return Promise.Replace('\'', '\u2019');
-        foreach (var sentence in Words.DescribeAttempts(report.Attempts))
+        foreach (var sentence in Words.DescribeAttempts(view.Course.Attempts))
             yield return sentence;
     }
 
-    public override IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures) =>
-        [$"{TallyText.DescribeMainResult(Protocol, metric)}.", DescribeFigures()];
-
-    private string DescribeFigures()
-    {
-        var variance = Protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
-        if (Protocol.Task is MulticlassTask)
-            variance += " times K / (K \u2212 1) for K classes";
-        return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
-            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added.";
-    }
-
-    // 5. The limits
-
-    public override IEnumerable<string> ListLimits(ReportModel report)
+    public override IEnumerable<string> ListLimits(ReportView view)
     {
         yield return "The privacy budget pays for few figures. The study has no curves, ratios or subgroups, and does not check "
             + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
@@ -300,13 +256,13 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         if (Protocol.MainSites.Length > 1)
             yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
 
-        foreach (var limit in report.Basis.GetEpsilonWords(Plan).ListLimits(report))
+        foreach (var limit in view.IsSimulated ? [Words.Simulated] : Words.DescribeAttempts(view.Course.Attempts))
             yield return limit;
     }
 
-    public override IEnumerable<string> ListPassportTerms(ReportModel report)
+    public override IEnumerable<string> ListPassportTerms(ReportView view)
     {
-        yield return report.Basis.GetEpsilonWords(Plan).DescribeModel(report);
+        yield return Words.DescribeModel(view);
         yield return "The figures have noise, which their intervals include.";
     }
 }

@@ -3,12 +3,10 @@ using static Lamella.Evidence.ProtectionTexts;
 namespace Lamella.Evidence;
 
 /// <summary>What the <see cref="MaskedRecipe"/> tells researchers and hospitals. MaskedTexts.Report.cs continues with the report.</summary>
-internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protocol)
+internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protocol)
 {
     /// <summary>The share of recognised patients from which the risk is grave.</summary>
     private const int GravePercent = 50;
-
-    public override RecipeFindings Findings => new(Protocol);
 
     private bool MayBeExact => Plan.Recipe.PermitsExactTotals;
 
@@ -38,7 +36,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) =>
         AuditTexts.DescribeTrial(Protocol, risk, isOneHospital);
 
-    public override string? WarnOfModel() => Protocol.Setting.WarnOfModel(Protocol);
+    public override string? WarnOfModel() => Protocol.IsEvaluation ? null : ModelRiskTexts.Warn(Protocol);
 
     // 2. The approval
 
@@ -116,7 +114,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             yield return $"The difference from another study's sums describes this hospital's patients{(isAlone ? " alone" : "")}.";
         }
 
-        if (Protocol.Setting.FindRetrainedStudy(Protocol) is not null)
+        if (Protocol.RetrainedStudy is not null)
         {
             var published = WithholdsSmallGroups ? "; the public report withholds such counts" : "";
             yield return "Members can subtract the earlier study's totals, which can reveal a few new patients' outcomes and values"

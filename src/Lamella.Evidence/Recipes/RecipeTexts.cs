@@ -6,9 +6,6 @@ namespace Lamella.Evidence;
 /// </summary>
 internal abstract class RecipeTexts(StudyProtocol protocol)
 {
-    /// <summary>Gets how the report reads and words the recipe's figures.</summary>
-    public abstract RecipeFindings Findings { get; }
-
     protected StudyProtocol Protocol => protocol;
 
     protected TrainingPlan Plan => protocol.Plan;
@@ -120,50 +117,16 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     /// <summary>Lists the risks that remain when all protections work (docs/explanations/threat-model.md).</summary>
     public abstract List<DossierLine> ListRisks(DossierSubject subject);
 
-    // 4. The report's methods
+    // 4. The report and the released model
 
-    public abstract string DescribeSplit();
-
-    public abstract string DescribeExchange(ReportModel report);
-
-    /// <summary>Says where performance is measured.</summary>
-    public abstract string DescribeScopes();
-
-    /// <summary>Says what the intervals of figures from totals allow for.</summary>
-    public abstract string DescribeIntervals(ReportFindings findings);
-
-    public abstract string DescribeMissingValues();
-
-    public abstract IEnumerable<string> DescribeTraining(ReportView view);
-
-    /// <summary>Describes the models that the federated one is compared with.</summary>
-    public abstract IEnumerable<string> DescribeBaselines(BaselineSpec trained);
-
-    /// <summary>Describes masks and noise.</summary>
-    public abstract IEnumerable<string> DescribePrivacy(ReportModel report);
-
-    /// <summary>Describes how the main result, the comparisons and their intervals follow from the totals, in paragraphs.</summary>
-    public abstract IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures);
-
-    /// <summary>Describes the small regressions behind ratios.</summary>
-    public virtual string DescribeFits() => TallyText.DescribeFits(protocol);
-
-    // 5. The limits of the report and of the released model
+    /// <summary>Describes masks and noise, for the methods.</summary>
+    public abstract IEnumerable<string> DescribePrivacy(ReportView view);
 
     /// <summary>Lists what a reader must not conclude from a study that trains.</summary>
-    public abstract IEnumerable<string> ListLimits(ReportModel report);
-
-    /// <summary>Lists the further limits of figures from totals.</summary>
-    public virtual IEnumerable<string> ListLimitsOfTotals() => [];
-
-    /// <summary>Says on the report's first page that all its numbers have noise; null if not all do.</summary>
-    public virtual string? SummariseNoise() => null;
-
-    /// <summary>Says how the counts of a tissue review differ from the study's other figures; null if they do not.</summary>
-    public virtual string? MarkTissueCounts() => null;
+    public abstract IEnumerable<string> ListLimits(ReportView view);
 
     /// <summary>Lists what a model's passport says about noise and withheld results.</summary>
-    public abstract IEnumerable<string> ListPassportTerms(ReportModel report);
+    public abstract IEnumerable<string> ListPassportTerms(ReportView view);
 
     public bool Trains(SiteId? site) => !protocol.IsEvaluation && (site is null || protocol.MainSites.Contains(site.Value));
 
@@ -187,6 +150,18 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
         };
         var exception = protocol.Plan.Recipe.PermitsExactTotals ? ", unless all hospitals agree to exact counts" : "";
         return $"{readers} Random noise is added{exception}.";
+    }
+
+    /// <param name="exceptions">Sentences about what left without masks.</param>
+    protected IEnumerable<string> DescribeMasks(params string[] exceptions)
+    {
+        if (protocol.Sites.Length == 1)
+            return ["A single hospital has no partner for masks, so only noise protected its sums."];
+
+        const string FullNoise = "With fewer than three hospitals, masks hide nothing from a partner, so each added the full noise.";
+        var masks = $"Hospitals masked their {(protocol.IsEvaluation ? "totals" : "updates")} in pairs (ECDH on P-256, AES-256 in counter "
+            + "mode), so that only the sum over all of them could be read.";
+        return NoiseShares.EachAddsAll(protocol) ? [masks, .. exceptions, FullNoise] : [masks, .. exceptions];
     }
 
     protected DossierLine DescribeSignedInLine()

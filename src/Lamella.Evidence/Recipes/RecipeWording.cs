@@ -1,12 +1,25 @@
 namespace Lamella.Evidence;
 
-/// <summary>The one place that finds the texts of a recipe (ADR 44).</summary>
+/// <summary>What the texts need to know about a protocol, and the one place that finds those of its recipe (ADR 44).</summary>
 internal static class RecipeWording
 {
     extension(StudyProtocol protocol)
     {
-        /// <inheritdoc cref="StudySetting.Of"/>
-        public StudySetting Setting => StudySetting.Of(protocol);
+        public StudySetting Setting =>
+            new(IsJoint: protocol.IsEvaluation ? !protocol.IsOwnValidation : protocol.Sites.Length > 1, IsTest: protocol.IsEvaluation);
+
+        /// <summary>Gets whether differential privacy covers all that leaves a hospital.</summary>
+        public bool IsPrivate => protocol.Plan.Guarantee is not null;
+
+        /// <summary>Gets whether every patient of the main hospitals is tested, so that their number is known exactly.</summary>
+        public bool TestsEveryPatient => protocol.IsEvaluation || protocol.Split is CrossValidation;
+
+        /// <summary>Gets the study that it trains again with further patients; null for none.</summary>
+        public string? RetrainedStudy => protocol.IsEvaluation ? null : protocol.Updates;
+
+        /// <summary>Gets the study of one hospital as its own computer runs it, where nothing is withheld.</summary>
+        public StudyProtocol WithoutWithholding() =>
+            protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 }, IsOwnValidation = protocol.IsEvaluation };
 
         /// <summary>Gets what hospitals and readers are told. There is no default, which could promise what a recipe lacks.</summary>
         public RecipeTexts Texts => protocol.Plan.Recipe switch

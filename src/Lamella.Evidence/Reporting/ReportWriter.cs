@@ -6,19 +6,15 @@ internal static class ReportWriter
     /// <summary>Name of the report in the output folder.</summary>
     public const string FileName = "report.html";
 
-    /// <summary>Writes the report atomically.</summary>
-    /// <param name="path">The file; an existing report is replaced.</param>
-    /// <returns>The page.</returns>
-    public static XElement Write(string path, ReportModel model) => Write(path, new ReportView(PublicReport.Of(model)));
-
-    internal static XElement Write(string path, ReportView view)
+    /// <summary>Writes the report atomically, and returns its page.</summary>
+    public static XElement Write(string path, ReportView view)
     {
         var body = El(
             "body",
             Class("paper"),
             El("a", At("href", $"#{SummarySection.Id}"), Class("skip"), "Skip to the summary"),
             BuildHeader(view),
-            view.Model.HasTotals ? BuildReport(view) : StatusPage.Build(view),
+            view.HasResults ? BuildReport(view) : StatusPage.Build(view),
             El("footer", El("p", $"Lamella study report, {view.Protocol.Study}. For research, not for diagnosis.")));
         var page = El("html", At("lang", "en"), Head(view.Protocol.Title), body);
         DurableFile.Replace(path, stream => Html.Write(stream, page));
@@ -55,21 +51,29 @@ internal static class ReportWriter
             yield return ("Subgroups", NameMainGroup(view, section.BuildSubgroups()));
         }
 
-        foreach (var heldOut in view.Protocol.Texts.Findings.SelectDetailed(findings.Groups))
+        // Under differential privacy, the summary has all that is known about a held-out group.
+        foreach (var heldOut in view.Protocol.IsPrivate ? [] : findings.Groups.Skip(1))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
-        foreach (var section in view.Setting.ListHospitalSections(view))
-            yield return section;
+        if (!view.IsLocal)
+            yield return ("By hospital", SitesSection.Build(view));
+        if (!view.IsLocal && !view.Setting.IsTest)
+            yield return ("Disease or hospital?", ShortcutSection.Build(view));
         yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));
     }
 
     private static IEnumerable<(string Title, XElement? Section)> ListSupplement(ReportView view)
     {
         yield return ("Supplement", SupplementSection.Build(view));
-        foreach (var section in view.Setting.ListRunSections(view))
-            yield return section;
+        var hasRounds = !view.IsLocal && !view.Setting.IsTest;
+        if (hasRounds)
+            yield return ("Rounds", ParticipationSection.BuildRoundsSection(view));
+        if (hasRounds || (view.IsLocal && !view.Course.Curves.IsEmpty))
+            yield return ("Learning", LearningSection.Build(view));
+        if (!view.IsLocal)
+            yield return ("Network", TrafficSection.Build(view));
         yield return ("Sharing", BuildSharing(view));
         yield return ("Terms", GlossarySection.Build(view));
-        yield return (view.Basis.Words.OriginTitle, ProvenanceSection.Build(view));
+        yield return (ProvenanceSection.GetTitle(view), ProvenanceSection.Build(view));
     }
 
     /// <summary>Says whom a section is about, where held-out groups have figures of the same names.</summary>
@@ -88,28 +92,38 @@ internal static class ReportWriter
 
     private static XElement BuildHeader(ReportView view) => El(
         "header",
-        El("p", Class("kicker"), $"{view.Basis.Words.Kicker} \u00B7 {view.Protocol.Study}"),
+        El("p", Class("kicker"), $"{NameKind(view)} \u00B7 {view.Protocol.Study}"),
         El("h1", view.Protocol.Title),
-        El("p", Class("question"), GetQuestion(view.Protocol)),
+        El("p", Class("question"), view.Protocol.Question.Length > 0 ? view.Protocol.Question : Ask(view)),
         El("p", Class("byline"), string.Join(" \u00B7 ", ListByline(view))),
         view.Findings.Warnings.Where(warning => warning.Kind == WarningKind.Origin).Select(WarningsSection.BuildNotice),
         ModelsSection.BuildSubject(view));
 
-    private static string GetQuestion(StudyProtocol protocol) =>
-        protocol.Question.Length > 0 ? protocol.Question : protocol.Setting.Ask(protocol.Title);
+    private static string NameKind(ReportView view) =>
+        view.IsLocal ? "Study report" : view.IsSimulated ? "Federated study report" : "Deployed federated study report";
+
+    /// <summary>Gets the question of a study whose protocol asks none.</summary>
+    private static string Ask(ReportView view) => view.Setting switch
+    {
+        { IsTest: true, IsJoint: true } => "How well does a finished model work for the patients of these hospitals?",
+        { IsTest: true } => "How well does a finished model work for these patients?",
+        { IsJoint: true } =>
+            $"Does a model for {ReportFormat.Quote(view.Protocol.Title)} improve when hospitals train it together instead of alone?",
+        _ => $"How well does a model for {ReportFormat.Quote(view.Protocol.Title)} predict?",
+    };
 
     private static IEnumerable<string> ListByline(ReportView view)
     {
-        if (view.Setting.CountHospitals(view.Protocol) is { } hospitals)
-            yield return hospitals;
-        yield return view.Basis.DescribeSize(view);
-        if (!view.Model.Cohorts.IsEmpty)
-            yield return ReportFormat.Count(view.Model.Cohorts.Sum(cohort => cohort.Patients), "external patient");
+        if (!view.IsLocal)
+            yield return ReportFormat.Count(view.Protocol.Sites.Length, "hospital");
+        yield return MethodsSection.CountPatients(view) ?? $"federation {view.Course.Deployment!.Federation}";
+        if (!view.Course.Cohorts.IsEmpty)
+            yield return ReportFormat.Count(view.Course.Cohorts.Sum(cohort => cohort.Patients), "external patient");
         if (view.Protocol.Seeds.Length > 1)
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
-        if (view.Model.Written.Length > 0)
-            yield return view.Model.Written;
-        foreach (var restriction in view.Setting.ListRestrictions(view.Model))
-            yield return restriction;
+        if (view.Course.Written.Length > 0)
+            yield return view.Course.Written;
+        if (!view.IsLocal && view.Findings.Clearance is null)
+            yield return "for members only, not for publication";
     }
 }

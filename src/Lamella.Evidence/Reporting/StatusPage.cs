@@ -5,17 +5,18 @@ internal static class StatusPage
 {
     public static XElement Build(ReportView view)
     {
-        var status = view.Findings.Accuracy!;
-        var summary = Section(
-            SummarySection.Id,
-            "Status",
-            El("p", Class("headline"), status.Headline),
-            status.Sentences.Select(sentence => El("p", sentence)));
         var hospitals = Section(
             "participation",
             "Who took part",
             ParticipationSection.BuildHospitals(view),
-            ParticipationSection.BuildEndings(view.Model.Endings));
-        return El("main", summary, hospitals, ProvenanceSection.Build(view));
+            ParticipationSection.BuildEndings(view.Course.Endings));
+        return El("main", BuildSummary(view), hospitals, ProvenanceSection.Build(view));
+    }
+
+    public static XElement BuildSummary(ReportView view)
+    {
+        var status = view.Findings.Accuracy!;
+        var sentences = status.Sentences.Select(sentence => El("p", sentence));
+        return Section(SummarySection.Id, "Status", El("p", Class("headline"), status.Headline), sentences);
     }
 }

@@ -100,7 +100,7 @@ internal sealed class ArmComparer
             : SeedBootstrap.Difference(protocol.Task, metric, [.. pairs.Select(p => p.Scores)], protocol.Seeds[0],
                 Math.Max(1, protocol.Reporting.Bootstrap));
         var interval = result.Mean is null ? null : result.Interval;
-        return new ArmDifference(federated[0].Strategy ?? "", other[0].ArmId, PatientScope.Overall)
+        return new ArmDifference(federated[0].Strategy ?? "", other[0].ArmId)
         {
             Value = result.Mean,
             SeedDeviation = Spread.Of(result.PerSeed).Deviation,

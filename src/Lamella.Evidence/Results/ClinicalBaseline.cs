@@ -7,9 +7,9 @@ namespace Lamella.Evidence;
 /// </summary>
 internal static class ClinicalBaseline
 {
-    public static IReadOnlyList<ModelReport> Share(StudyProtocol study, IReadOnlyList<ModelReport> models)
+    public static IReadOnlyList<ReportModel> Share(StudyProtocol study, IReadOnlyList<ReportModel> models)
     {
-        var tallied = models.Where(model => model.Report.HasTotals).ToList();
+        var tallied = models.Where(model => model.HasTotals).ToList();
         var onSlides = tallied.FindAll(model => study.ClinicalBaselineOf(model.Name) is not null);
         var clinical = tallied.Find(model => onSlides.Exists(other => study.ClinicalBaselineOf(other.Name) == model.Name));
         if (clinical is null)
@@ -18,31 +18,31 @@ internal static class ClinicalBaseline
         // A hospital that has left between two models makes their totals differ in patients.
         onSlides.RemoveAll(model => !ListSites(model).SequenceEqual(ListSites(clinical)));
         var within = Reconcile(clinical, onSlides);
-        var baseline = clinical.Report with { Tally = clinical.Report.Tally! with { ClinicalWithin = within } };
+        var baseline = clinical with { Tally = clinical.Tally! with { ClinicalWithin = within } };
         return [.. models.Select(Connect)];
 
-        ModelReport Connect(ModelReport model)
+        ReportModel Connect(ReportModel model)
         {
             if (model.Name == clinical.Name)
-                return model with { Report = baseline };
+                return baseline;
             if (!onSlides.Exists(other => other.Name == model.Name))
                 return model;
-            var tally = model.Report.Tally! with { ClinicalWithin = within };
-            return model with { Report = model.Report with { Tally = tally, Clinical = baseline } };
+            var tally = model.Tally! with { ClinicalWithin = within };
+            return model with { Tally = tally, Clinical = baseline };
         }
     }
 
-    private static IEnumerable<SiteId> ListSites(ModelReport model)
+    private static IEnumerable<SiteId> ListSites(ReportModel model)
     {
-        var tally = model.Report.Tally!;
+        var tally = model.Tally!;
         return tally.Hospitals.Concat(tally.Further.SelectMany(group => group.Hospitals)).Select(hospital => hospital.Site);
     }
 
-    private static ImmutableDictionary<PatientGroup, double> Reconcile(ModelReport clinical, List<ModelReport> onSlides)
+    private static ImmutableDictionary<PatientGroup, double> Reconcile(ReportModel clinical, List<ReportModel> onSlides)
     {
         var within = new Dictionary<PatientGroup, double>();
-        var othersByGroup = onSlides.SelectMany(model => model.Report.ListGroups()).ToLookup(figures => figures.Group);
-        foreach (var baseline in clinical.Report.ListGroups().Where(figures => figures.Within is not null))
+        var othersByGroup = onSlides.SelectMany(model => model.ListGroups()).ToLookup(figures => figures.Group);
+        foreach (var baseline in clinical.ListGroups().Where(figures => figures.Within is not null))
         {
             var others = othersByGroup[baseline.Group].Where(figures => figures.Within is not null).ToList();
             if (others.Exists(figures => figures.OverClinical?.Hospitals != baseline.Within!.Hospitals))

@@ -7,36 +7,31 @@ namespace Lamella.Evidence;
 internal static class ModelComparer
 {
     /// <summary>Adds to each model's results what follows from its totals and rounds, and the overview of all models.</summary>
-    public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models) => Compare(study, models, []);
-
     /// <param name="earlier">The counts of the studies that this one retrains, from the oldest.</param>
-    internal static IReadOnlyList<ModelReport> Compare(
-        StudyProtocol study, IReadOnlyList<ModelReport> models, IReadOnlyList<StudyCounts> earlier)
+    public static List<ReportModel> Compare(StudyProtocol study, IReadOnlyList<ReportModel> models, params StudyCounts[] earlier)
     {
-        var own = new StudyCountsReader([.. models.Select(model => model.Report)]).Read();
-        var withholding = Withholding.Decide([.. earlier, own]);
-        var marked = models.Select(model => model with { Report = withholding.AttachTo(model.Report) }).ToList();
+        var withholding = Withholding.Decide([.. earlier, new StudyCountsReader(models).Read()]);
+        var marked = models.Select(withholding.AttachTo).ToList();
         var completed = ClinicalBaseline.Share(study, marked).Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
             return completed;
 
         var byName = completed.ToDictionary(model => model.Name);
-        var chosen = completed.Find(model => model.Report.Tally is { IsChosen: true });
+        var chosen = completed.Find(model => model.Tally is { IsChosen: true });
         var primary = chosen?.Name ?? study.ChoosePrimary(name => GetLoss(study, byName[name]));
         ImmutableArray<ModelOverview> overview = [.. completed.Select(model => Summarise(study, model, model.Name == primary, byName))];
         return completed.ConvertAll(model => AddOverview(study, model, overview));
     }
 
-    private static ModelReport Complete(StudyProtocol study, ModelReport model)
+    private static ReportModel Complete(StudyProtocol study, ReportModel model)
     {
-        var report = model.Report;
-        if (report.ReadTotals() is { } totals)
-            report = AddTotals(report, totals, new TalliedComparer(study, model, totals));
-        return model with { Report = RunSummaries.Add(MarkOverfitted(report), model.Runs) };
+        if (model.ReadTotals() is { } totals)
+            model = AddTotals(model, new TalliedComparer(study, model, totals));
+        return MarkOverfitted(model) with { Course = RunSummaries.Add(model.Course, model.Runs) };
     }
 
     /// <summary>Adds the figures over several hospitals, and the comparisons.</summary>
-    private static ReportModel AddTotals(ReportModel report, TalliedFigures totals, TalliedComparer comparer)
+    private static ReportModel AddTotals(ReportModel report, TalliedComparer comparer)
     {
         var tallied = comparer.Summarise().ToList();
         var differences = report.Figures.Differences;
@@ -50,9 +45,25 @@ internal static class ModelComparer
             SlideEffect = comparer.ReadSlideEffect(),
             SlideSlope = comparer.ReadSlideSlope(),
         };
-        report = report with { Figures = figures, SummedPatients = totals.ReadCharacteristics() };
-        var overall = tallied.Find(figure => figure.Scope == PatientScope.Overall);
-        return overall is null ? report : report.Basis.AddOverall(report, overall);
+        report = report with { Figures = figures };
+        if (tallied.Find(figure => figure.Scope == PatientScope.Overall) is not { } overall)
+            return report;
+        if (report.Course.Deployment is not null)
+            return report with { Results = report.Results.AddToFirstRun(figures.Metric, overall) };
+        return report.IsLocal ? RepeatOverall(report, overall) : report;
+    }
+
+    /// <summary>All arms of a local study are one model on the same patients, so their rows repeat one figure.</summary>
+    private static ReportModel RepeatOverall(ReportModel report, ArmFigure overall)
+    {
+        var arms = report.Figures.Arms.Select(row =>
+            row.Scope.Kind is FigureKind.TestSet or FigureKind.External ? row : overall with { Arm = row.Arm, Scope = row.Scope });
+        var usual = report.ReadTotals()!.Overall!.GetMetricInterval();
+        return report with
+        {
+            Figures = report.Figures with { Arms = [.. arms] },
+            Results = report.Results.RepeatInterval(report.Protocol.Seeds.Min(), report.Figures.Metric, usual),
+        };
     }
 
     /// <summary>Marks the comparisons of overfitted models, for which more rounds are no remedy.</summary>
@@ -64,36 +75,35 @@ internal static class ModelComparer
     }
 
     /// <summary>Gets the number by which the primary model is chosen; lower is better.</summary>
-    private static double? GetLoss(StudyProtocol study, ModelReport model) =>
-        study.Primary == StudyModels.ByResult ? -model.Report.ReadTotals()?.Overall?.Value : model.ValidationLoss;
+    private static double? GetLoss(StudyProtocol study, ReportModel model) =>
+        study.Primary == StudyModels.ByResult ? -model.ReadTotals()?.Overall?.Value : model.ValidationLoss;
 
-    private static ModelOverview Summarise(StudyProtocol study, ModelReport model, bool isPrimary, Dictionary<string, ModelReport> models)
+    private static ModelOverview Summarise(StudyProtocol study, ReportModel model, bool isPrimary, Dictionary<string, ReportModel> models)
     {
-        var results = new ResultIndex(model.Report);
-        var arm = ArmId.Federated(model.Name);
+        ArmFigure? Find(PatientScope scope) => model.Figures.Find(ArmId.Federated(model.Name), scope);
         var clinical = study.ClinicalBaselineOf(model.Name);
-        var figures = GroupWords.ListScopes(results.Protocol).Select(named => results.Figures.Find(arm, named.Scope));
-        return new ModelOverview(model.Name, ModelWords.Describe(results.Protocol), isPrimary, model.ValidationLoss)
+        return new ModelOverview(model.Name, ModelWords.Describe(model.Protocol), isPrimary, model.ValidationLoss)
         {
-            Main = results.Figures.Find(arm, PatientScope.Overall),
-            Figures = [.. figures.OfType<ArmFigure>()],
-            OverOwn = results.Figures.OverOwn,
+            Federated = Find(PatientScope.Overall),
+            Overall = Find(PatientScope.Overall),
+            Within = Find(PatientScope.WithinHospitals),
+            HeldOut = [.. GroupWords.HeldOut.Select(group => Find(group.Scope)).OfType<ArmFigure>()],
+            OverOwn = model.Figures.OverOwn,
             OverClinical = clinical is null ? null : CompareWithClinical(study, model, models[clinical]),
         };
     }
 
-    private static ArmDifference? CompareWithClinical(StudyProtocol study, ModelReport model, ModelReport clinical) =>
-        model.Report.ReadTotals() is { } totals ? new TalliedComparer(study, model, totals).CompareWithClinical(clinical) : null;
+    private static ArmDifference? CompareWithClinical(StudyProtocol study, ReportModel model, ReportModel clinical) =>
+        model.ReadTotals() is { } totals ? new TalliedComparer(study, model, totals).CompareWithClinical(clinical) : null;
 
-    private static ModelReport AddOverview(StudyProtocol study, ModelReport model, ImmutableArray<ModelOverview> overview)
+    private static ReportModel AddOverview(StudyProtocol study, ReportModel model, ImmutableArray<ModelOverview> overview)
     {
         var hash = ProtocolEncoding.Hash(study);
-        var report = model.Report with
+        return model with
         {
             DeclaredProtocol = study,
-            Results = model.Report.Results with { ProtocolSha256 = hash },
-            Figures = model.Report.Figures with { ProtocolSha256 = hash, Model = model.Name, Models = overview },
+            Results = model.Results with { ProtocolSha256 = hash },
+            Figures = model.Figures with { ProtocolSha256 = hash, Model = model.Name, Models = overview },
         };
-        return model with { Report = report };
     }
 }

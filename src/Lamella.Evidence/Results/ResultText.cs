@@ -34,13 +34,13 @@ internal static class ResultText
 
         new ResultTables(terminal).WriteTotals(protocol, findings);
 
-        var comparisons = findings.GetSetting(protocol).Comparisons;
-        if (!comparisons.IsEmpty)
+        if (!protocol.IsEvaluation)
+        {
             terminal.WriteLine();
-        if (comparisons.Contains(Comparison.OwnModels))
-            WriteTogether(terminal, protocol, findings);
-        if (comparisons.Contains(Comparison.ClinicalData))
+            if (!findings.IsLocal)
+                WriteTogether(terminal, protocol, findings);
             WriteSlides(terminal, protocol, findings);
+        }
 
         if (findings.Tissue is { Effects.IsEmpty: false } tissue)
             terminal.WriteParagraph(string.Join(' ', tissue.Answer.Sentences.Prepend(tissue.Answer.Headline)));
@@ -69,7 +69,8 @@ internal static class ResultText
         if (findings.Slides is null)
             return;
 
-        if (protocol.Texts.Findings.SummariseSlides(findings) is { } effect)
+        var effect = protocol.IsPrivate ? findings.Slides.Sentences[0] : new SlidesAnswer(new ReportView(protocol, findings)).DescribeEffect();
+        if (effect is not null)
             terminal.WriteParagraph($"{findings.Slides.Headline} {effect}");
         else
             terminal.WriteParagraph(findings.Slides.Headline + DescribeDifference(protocol, findings, FigureKind.MinusClinicalModel));

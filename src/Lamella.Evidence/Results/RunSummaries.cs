@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Summarises the rounds of a model's runs: who took part, how each run ended, and how many bytes travelled.</summary>
 internal static class RunSummaries
 {
-    public static ReportModel Add(ReportModel model, IReadOnlyCollection<FederatedRun> runs) => model with
+    public static StudyCourse Add(StudyCourse course, IReadOnlyList<FederatedRun> runs) => course with
     {
         Participation = [.. runs.SelectMany(CountParticipation)],
         Endings = [.. runs.Select(run => new RunConclusion(run.Strategy, run.Seed, StatusText.ToCode(run.Status), run.Detail))],
@@ -28,6 +28,6 @@ internal static class RunSummaries
     {
         long Average(Func<Participation, long> bytes) => (long)runs.Average(run => run.Rounds.Sum(round => round.Sites.Sum(bytes)));
 
-        return new ArmTraffic(ArmNames.Federated, runs.Key, Average(part => part.BytesIn), Average(part => part.BytesOut));
+        return new ArmTraffic(runs.Key, Average(part => part.BytesIn), Average(part => part.BytesOut));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figure
             return null;
         var interval = GetInterval(clearest.Coefficient);
         var spread = TallyPlan.ScaleOf(model).Spread!.Value;
-        return new ArmDifference(model.Strategies[0].Name, new ArmId(ArmKind.ClinicalModel), PatientScope.Overall)
+        return new ArmDifference(model.Strategies[0].Name, new ArmId(ArmKind.ClinicalModel))
         {
             Hospitals = figures.Hospitals,
             Value = spread * clearest.Coefficient.Value,

@@ -2,12 +2,12 @@ namespace Lamella.Evidence;
 
 /// <summary>Gives the figures that follow from a model's totals their intervals and verdicts.</summary>
 /// <param name="study">The study with all its models.</param>
-internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, TalliedFigures figures)
+internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, TalliedFigures figures)
 {
     /// <summary>The quantile of the normal distribution for a power of 80 %.</summary>
     private const double PowerQuantile = 0.8416;
 
-    private readonly StudyProtocol protocol = model.Report.Protocol;
+    private readonly StudyProtocol protocol = model.Protocol;
 
     /// <summary>Where these figures choose the primary model, verdicts have Bonferroni's correction for two candidates.</summary>
     private readonly bool isChosen = ChoosesByResult(study);
@@ -16,7 +16,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private double Z => isChosen ? Interval.Z975 : Interval.Z95;
 
-    private string Metric => model.Report.Figures.Metric;
+    private string Metric => model.Figures.Metric;
 
     private SlideGainReader? GainReader => figures.Plan.SlideGain is null ? null : new(protocol, figures, Level ?? ReportFormat.UsualLevel);
 
@@ -55,10 +55,17 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             return null;
 
         var difference = Compare(figures.OverOwn, ArmKind.OwnModels, protocol.Reporting.Verdict?.Margin);
+        if (figures.Plan.Stratified.BesideOwn?.Read(figures.Totals, figures.VarianceFactor) is { } federated)
+        {
+            // Noise must not lift the own models above 1.
+            var own = Math.Min(1, federated.Value - difference.Value!.Value);
+            difference = difference with { OfModel = Math.Round(own + difference.Value.Value, 3) };
+        }
+
         return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance(Summarise(), Metric));
     }
 
-    public ArmDifference? CompareWithClinical(ModelReport clinical)
+    public ArmDifference? CompareWithClinical(ReportModel clinical)
     {
         if (figures.OverClinical is null)
             return null;
@@ -92,7 +99,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     public ArmDifference? ReadSlideSlope() => GainReader?.ReadSlope();
 
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
-    private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
+    private static bool IsUnfinished(ReportModel trained) => trained.Protocol.Plan.HasRegression && !trained.HasConverged;
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
     private ArmFigure? FindExactFigure(PatientScope scope, ImmutableArray<TalliedHospital> hospitals)
@@ -101,10 +108,10 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             return null;
         if (hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;
-        if (model.Report.ToWithhold.Figures.Contains(only.Site))
+        if (model.ToWithhold.Figures.Contains(only.Site))
             return null;
 
-        var signed = model.Report.Figures.Find(ArmId.Federated(model.Name), PatientScope.At(only.Site));
+        var signed = model.Figures.Find(ArmId.Federated(model.Name), PatientScope.At(only.Site));
         return signed is { Seeds: 1, Low: not null } ? signed with { Scope = scope, Hospitals = 1 } : null;
     }
 
@@ -138,8 +145,9 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     private ArmDifference Compare(PartEstimate difference, ArmKind rival, double? margin)
     {
         var interval = difference.Figure.GetInterval(Z);
-        return new ArmDifference(model.Name, new ArmId(rival), PatientScope.WithinHospitals)
+        return new ArmDifference(model.Name, new ArmId(rival))
         {
+            Scope = PatientScope.MeanOfHospitals,
             Hospitals = difference.Hospitals,
             Value = difference.Figure.Value,
             Low = interval.Low,

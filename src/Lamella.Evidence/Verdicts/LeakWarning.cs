@@ -37,12 +37,12 @@ internal static class LeakWarning
     /// <param name="folder">The folder of the model's results.</param>
     internal static string? OfFigure(string folder, ReportModel model)
     {
-        var results = new ResultIndex(model);
-        var summary = results.FindMain(PatientScope.Overall);
+        var summary = model.Figures.Find(ArmId.Federated(model.Name), PatientScope.Overall);
         var figure = summary?.Value;
 
-        var judged = model.Protocol.Texts.Findings.SelectSuspicious(figure, summary?.Low);
-        var tooGood = results.Metric switch
+        // The noise of differential privacy alone can lift a figure that far, but not its whole interval.
+        var judged = model.Protocol.IsPrivate ? summary?.Low : figure;
+        var tooGood = model.Figures.Metric switch
         {
             MetricNames.Auc => TooGoodAuc,
             MetricNames.CIndex => TooGoodConcordance,
@@ -54,7 +54,9 @@ internal static class LeakWarning
         var strongest = CoefficientTable.FindStrongest(folder, model);
         if (strongest is null)
             return null;
-        return $"Warning: clinical data rarely reach {results.MetricName} {figure:0.00} for an outcome that lies in the future. The model "
+
+        var metric = ReportFormat.Metric(model.Figures.Metric);
+        return $"Warning: clinical data rarely reach {metric} {figure:0.00} for an outcome that lies in the future. The model "
             + $"rests most on {strongest}. If that is unknown at diagnosis, set knownAt: later for it, and repeat the study.";
     }
 

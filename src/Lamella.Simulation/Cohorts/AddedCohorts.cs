@@ -54,22 +54,20 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     public StudyProtocol Extend(StudyProtocol protocol) => AreGroup ? protocol with { AddedCohorts = Names } : protocol;
 
     /// <summary>Gives a model's report the cohorts' figures and patients.</summary>
-    public ModelReport AddTo(ModelReport model)
+    public ReportModel AddTo(ReportModel model)
     {
         if (Names.IsEmpty)
             return model;
 
-        var report = model.Report;
-        var tested = Names.Select(name => Measure(name, report.Protocol));
-        report = report with { Cohorts = [.. tested], Doubts = [.. report.Doubts, .. Names.SelectMany(ListWarnings)] };
-        if (!AreGroup || report.Tally is null)
-            return model with { Report = report };
+        ImmutableArray<TestedCohort> tested = [.. Names.Select(name => Measure(name, model.Protocol))];
+        var course = model.Course with { Cohorts = tested, Doubts = [.. model.Course.Doubts, .. Names.SelectMany(ListWarnings)] };
+        if (!AreGroup || model.Tally is null)
+            return model with { Course = course };
 
-        var protocol = Extend(report.Protocol);
-        var members = report.Cohorts.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients));
-        var tally = LocalTally.AddCohorts(report.Tally, protocol, [.. members], Pool(model.Name));
-        report = report with { Protocol = protocol, DeclaredProtocol = Extend(report.DeclaredProtocol!), Tally = tally };
-        return model with { Report = report };
+        var protocol = Extend(model.Protocol);
+        var members = tested.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients));
+        var tally = LocalTally.AddCohorts(model.Tally, protocol, [.. members], Pool(model.Name));
+        return model with { Course = course, Protocol = protocol, DeclaredProtocol = Extend(model.DeclaredProtocol!), Tally = tally };
     }
 
     private static string ValuesName(string model) => $"values-{model}.json";
@@ -98,7 +96,11 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     private TestedCohort Measure(SiteId name, StudyProtocol model)
     {
         var rows = CohortPredictions.Read(results, name, model.Strategies[0].Name);
-        return new TestedCohort(name, rows.Length, PatientMetric.Measure(model.Task, PredictionTable.Score(rows)));
+        if (PatientMetric.Measure(model.Task, PredictionTable.Score(rows)) is not { } figure)
+            return new TestedCohort(name, rows.Length, Figure: null);
+
+        var interval = figure.GetMetricInterval();
+        return new TestedCohort(name, rows.Length, new MeanInterval(figure.Value, interval.Low, interval.High));
     }
 
     private IEnumerable<string> ListWarnings(SiteId name)

@@ -19,14 +19,10 @@ internal static class FinishedSimulation
         var options = SimulatedReports.Recall(results, data: "");
         if (tried < 2 || options.TriedStudies == tried)
             return;
-        if (options.TriedStudies < 2)
-        {
+        if (StudyFiles.Revise(results, ResultsProtocol.Read(results), course => course with { TriedStudies = tried }))
+            SimulatedReports.Remember(options with { TriedStudies = tried });
+        else
             WriteReport(results, findData(), tried);
-            return;
-        }
-
-        TriedStudies.Restate(results, tried);
-        SimulatedReports.Remember(options with { TriedStudies = tried });
     }
 
     /// <param name="tried">The number of studies that its project has tried; null for the number that the report has.</param>

@@ -48,8 +48,8 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         return HashAdditions(results) == (File.Exists(file) ? File.ReadAllText(file) : "");
     }
 
-    /// <inheritdoc cref="StudyFiles.Write(string, IReadOnlyList{ModelReport}, bool)"/>
-    public StudyOutcome Write(IReadOnlyList<ModelReport> reports, bool keepsEarlier)
+    /// <inheritdoc cref="StudyFiles.Write(string, IReadOnlyList{ReportModel}, bool)"/>
+    public StudyOutcome Write(IReadOnlyList<ReportModel> reports, bool keepsEarlier)
     {
         var outcome = StudyFiles.Write(folder.FullName, reports, keepsEarlier);
         if (!HasAdditions(folder.FullName))
@@ -66,13 +66,13 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         return seed => Enter(protocol.ForModel(clinical)).ReadPredictions(new ArmKey(ArmNames.Federated, clinical, seed));
     }
 
-    public IReadOnlyList<ModelReport> Describe(List<SimulatedModel> models, string dataSha256)
+    public IReadOnlyList<ReportModel> Describe(List<SimulatedModel> models, string dataSha256)
     {
-        ModelReport DescribeOne(SimulatedModel model)
+        ReportModel DescribeOne(SimulatedModel model)
         {
             var described = model.CreateWriter(Enter(model.Protocol)).Describe(dataSha256, FindClinical(model.Protocol));
-            var figures = described.Report.Figures with { SlidesAlone = new SlidesAlone(folder).Measure(model.Protocol, model.First.Key) };
-            return described with { Report = described.Report with { Figures = figures } };
+            var slidesAlone = new SlidesAlone(folder).Measure(model.Protocol, model.First.Key);
+            return described with { Figures = described.Figures with { SlidesAlone = slidesAlone } };
         }
 
         var cohorts = new AddedCohorts(folder.FullName, protocol);

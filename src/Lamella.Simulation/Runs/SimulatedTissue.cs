@@ -35,13 +35,13 @@ internal static class SimulatedTissue
     }
 
     /// <summary>Gives each model its reviews. A primary model without any shows those of the model that was reviewed last.</summary>
-    public static IReadOnlyList<ModelReport> AddAnswers(OutputFolder folder, IReadOnlyList<ModelReport> models)
+    public static IReadOnlyList<ReportModel> AddAnswers(OutputFolder folder, IReadOnlyList<ReportModel> models)
     {
         var all = ReadCounts(folder.FullName);
         return all.Count == 0 ? models : [.. models.Select(model => AddAnswer(model, all))];
     }
 
-    private static ModelReport AddAnswer(ModelReport model, List<Counted> all)
+    private static ReportModel AddAnswer(ReportModel model, List<Counted> all)
     {
         var borrows = model.IsPrimary && !all.Exists(counted => counted.Model == model.Name);
         var reviewed = borrows ? all[^1].Model : model.Name;
@@ -49,15 +49,10 @@ internal static class SimulatedTissue
         if (reviews.Count == 0)
             return model;
 
-        var report = model.Report with
-        {
-            TileReviews = [.. reviews.Select(counted => new SiteTiles(counted.Site, counted.Counts))],
-
-            // The kinds are the protocol's or the usual ones, so nobody has chosen them after the results.
-            TissueQuestion = new TissueQuestion(reviews[0].Kinds, IsPrespecified: true),
-            ReviewedModel = borrows ? reviewed : null,
-        };
-        return model with { Report = report };
+        // The kinds are the protocol's or the usual ones, so nobody has chosen them after the results.
+        var question = new TissueQuestion(reviews[0].Kinds, IsPrespecified: true);
+        var counts = reviews.Select(counted => new SiteTiles(counted.Site, counted.Counts));
+        return model with { Tissue = new TissueEvidence(question, [.. counts], borrows ? reviewed : null) };
     }
 
     private static void RequireSameModel(StudyTiles source, TileKey key, string review)

@@ -27,7 +27,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
     /// <summary>Scores and compares the finished arms.</summary>
     /// <param name="readClinical">Reads the predictions of the model on clinical variables; null without one.</param>
-    public ModelReport Describe(string dataSha256, Func<ulong, PredictionTable>? readClinical)
+    public ReportModel Describe(string dataSha256, Func<ulong, PredictionTable>? readClinical)
     {
         var protocol = study.Protocol with { Seeds = [.. data.Keys] };
         var keys = data.Keys.SelectMany(seed => Keys(protocol, seed)).ToList();
@@ -37,7 +37,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         // A local study withholds nothing, and takes its folds together in every figure.
         if (folder.IsLocal)
         {
-            protocol = protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 }, IsOwnValidation = protocol.IsEvaluation };
+            protocol = protocol.WithoutWithholding();
             predictions = [.. predictions.Select(table => table.WithoutFolds())];
         }
 
@@ -56,42 +56,24 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             ProtocolSha256 = study.ProtocolSha256,
             Shortcuts = new ShortcutModels(protocol, data).Summarise(),
         };
-        var cohorts = data.Values.First().Sites.Select(site => site.Cohort).ToList();
-        var shortcuts = new SlideReview(protocol, cohorts).FindShortcuts();
-        var model = new ReportModel
+        var first = data.Values.First();
+        return new ReportModel
         {
             Protocol = protocol,
             DeclaredProtocol = study.Protocol,
             Results = results,
+            Runs = [.. records.Where(r => r.Key.Strategy is not null && !folder.IsLocal)
+                .Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))],
             Figures = figures,
             Sites = sites,
-            Doubts = [.. SiteDoubts.ListForReport(cohorts), .. options.Doubts],
-            InventoryWarnings = [.. data.Values.First().TakeInventory(study).ReportWarnings],
-
-            // The report judges the number of tiles from its totals, as it does between hospitals.
-            SlideShortcuts = [.. shortcuts.Where(shortcut => shortcut.Trait != SlideTrait.TileCount)],
-            Scales = data.Values.First().Scale is not { } scale ? ImmutableDictionary<string, (double, double)>.Empty
+            Scales = first.Scale is not { } scale ? []
                 : CovariateLayout.Numbers(protocol).Select((name, i) => (name, (scale.Mean[i], scale.Deviation[i])))
                     .ToImmutableDictionary(s => s.name, s => s.Item2),
-            Features = data.Values.First().Features,
-            Patients = [.. data.Values.First().Sites.SelectMany(s => s.Cohort.Patients.Select((p, i) =>
+            Patients = [.. first.Sites.SelectMany(s => s.Cohort.Patients.Select((p, i) =>
                 new StudyPatient(s.Site.Id, p.Id, i >= s.Cohort.Train.Length, p.Values, p.OutcomeValue, p.OutcomeTime)))],
-            Curves = [.. records.SelectMany(r =>
-                r.Curve.Select(p => new LearningCurvePoint(r.Key.Arm, r.Key.Strategy, r.Key.Seed, p.Unit, Finite(p.Loss), p.HoldoutLoss)))],
-            RerunCommand = options.Command + (options.Command.Length == 0 || data.Keys.SequenceEqual(study.Protocol.Seeds.Order()) ? ""
-                : $" --seed {string.Join(' ', data.Keys)}"),
-            Environment = Machine(),
-            DataSha256 = dataSha256,
-            DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
-            SyntheticData = options.SyntheticData,
             Tally = tally,
-            TriedStudies = options.TriedStudies,
-            IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
-            Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
+            Course = DescribeCourse(protocol, records) with { DataSha256 = dataSha256 },
         };
-        return new ModelReport(model,
-            [.. records.Where(r => r.Key.Strategy is not null && !folder.IsLocal)
-                .Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);
     }
 
     /// <summary>Writes what is needed to use the model and to run the study again.</summary>
@@ -117,6 +99,31 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             if (!File.Exists(file) || !File.ReadAllBytes(file).SequenceEqual(map))
                 DurableFile.Replace(file, stream => stream.Write(map));
         }
+    }
+
+    private StudyCourse DescribeCourse(StudyProtocol protocol, List<ArmRecord> records)
+    {
+        var first = data.Values.First();
+        var cohorts = first.Sites.Select(site => site.Cohort).ToList();
+
+        // The report judges the number of tiles from its totals, as it does between hospitals.
+        var shortcuts = new SlideReview(protocol, cohorts).FindShortcuts().Where(shortcut => shortcut.Trait != SlideTrait.TileCount);
+        var namesSeeds = options.Command.Length > 0 && !data.Keys.SequenceEqual(study.Protocol.Seeds.Order());
+        return new StudyCourse
+        {
+            Doubts = [.. first.TakeInventory(study).ReportWarnings, .. SiteDoubts.ListForReport(cohorts), .. options.Doubts],
+            Artefacts = [.. shortcuts.Select(shortcut => new SlideArtefact(shortcut.Trait, shortcut.Hospital))],
+            Features = first.Features,
+            Curves = [.. records.SelectMany(r =>
+                r.Curve.Select(p => new LearningCurvePoint(r.Key.Arm, r.Key.Strategy, r.Key.Seed, p.Unit, Finite(p.Loss), p.HoldoutLoss)))],
+            RerunCommand = namesSeeds ? $"{options.Command} --seed {string.Join(' ', data.Keys)}" : options.Command,
+            Environment = Machine(),
+            DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
+            SyntheticData = options.SyntheticData,
+            TriedStudies = options.TriedStudies,
+            IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
+            Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
+        };
     }
 
     private StudyTally? ReadTally(StudyProtocol protocol, Func<ulong, PredictionTable>? readClinical)

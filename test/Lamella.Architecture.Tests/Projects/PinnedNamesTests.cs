@@ -33,7 +33,7 @@ public sealed class PinnedNamesTests
         "Evidence.PredictionList",
 
         // Results.
-        "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
+        "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.ModelFigures",
         "Evidence.StudyDossier",
         "Evidence.TileKey", "Evidence.TileAnswers", "Evidence.ModelPassport", "Evidence.PassportSignature",
         "Evidence.TestedTissue", "Simulation.StudyTiles", "Evidence.ReportFindings",

@@ -8,9 +8,6 @@ public sealed partial class RecipeTests
     /// <summary>The lines that still ask what kind of study they serve. Lower it when you move some into the recipes.</summary>
     private const int MaxKindTests = 21;
 
-    /// <summary>The lines of Evidence that still ask where a study takes place.</summary>
-    private const int MaxSettingTests = 25;
-
     private static readonly List<SourceLine> Lines = ReadSource();
 
     [Fact]
@@ -24,22 +21,21 @@ public sealed partial class RecipeTests
     }
 
     [Fact]
-    public void Reports_ask_their_setting_and_do_not_test_it()
+    public void Pages_and_checklists_read_only_the_record()
     {
-        var found = Lines.FindAll(line => line.Folders[1] == "Lamella.Evidence" && SettingTest().IsMatch(line.Text));
+        var ofPages = Lines.FindAll(line => line.Folders is [_, "Lamella.Evidence", "Reporting", ..] or [.., "Checklists", _]);
 
-        Assert.NotEmpty(found);
-        Assert.True(found.Count <= MaxSettingTests, $"{found.Count} lines test the setting, and at most {MaxSettingTests} may. Let "
-            + "StudySetting supply what differs:\n" + string.Join('\n', found.Select(line => $"{line.File}: {line.Text.Trim()}")));
+        Assert.NotEmpty(ofPages);
+        Assert.Empty(ofPages.Where(line => EvidenceType().IsMatch(line.Text)).Select(line => $"{line.File}: {line.Text.Trim()}"));
     }
 
     [Fact]
-    public void Findings_and_reports_name_no_row_of_a_result_file()
+    public void Only_the_texts_of_a_recipe_can_be_overridden()
     {
-        var ofReports = Lines.FindAll(line => line.Folders is [_, "Lamella.Evidence", "Findings" or "Reporting" or "Settings", ..]);
+        var overridable = Lines.FindAll(line => line.Folders[1] == "Lamella.Evidence" && Overridable().IsMatch(line.Text));
 
-        Assert.NotEmpty(ofReports);
-        Assert.Empty(ofReports.Where(line => RowType().IsMatch(line.Text)).Select(line => $"{line.File}: {line.Text.Trim()}"));
+        Assert.Equal(["RecipeTexts.cs"], overridable.Select(line => line.File).Distinct());
+        Assert.InRange(overridable.Count, 1, 40);
     }
 
     private static List<SourceLine> ReadSource() =>
@@ -54,11 +50,11 @@ public sealed partial class RecipeTests
     [GeneratedRegex(@"HasTotals|HasJointTotals|IsMasked|\.IsFull:|\.Recipe is |(Guarantee|Analyses|Tariff)( is|:) (not )?(null|\{ )")]
     private static partial Regex KindTest();
 
-    [GeneratedRegex(@"\b(IsLocal|IsSingle|IsEvaluation|Deployment)\b")]
-    private static partial Regex SettingTest();
+    [GeneratedRegex(@"\b(ReportModel|TalliedFigures|StudyTally|PredictionTable|RunResult|SiteSummary|ScopeNames|ArmNames)\b")]
+    private static partial Regex EvidenceType();
 
-    [GeneratedRegex(@"\b(StudyComparisons|ArmSummary|ArmComparison|ModelResult|ScopeNames|ArmNames)\b")]
-    private static partial Regex RowType();
+    [GeneratedRegex(@"^\s+(public|protected|internal) (virtual|abstract) |protected init")]
+    private static partial Regex Overridable();
 
     private sealed record SourceLine(string[] Folders, string Text)
     {

@@ -103,7 +103,7 @@ public sealed class AnalysedDraftTests : DraftTests
     {
         var outcome = await SimulateAsync(DraftTable([400, 1, 200], isSurvival: true, "--external", "h2"), "privacy={epsilon: 5}");
 
-        var all = outcome.Findings.Comparisons.Summaries.Single(s => s is { Strategy: "regression", Scope: ScopeNames.Pooled });
+        var all = outcome.Findings.AllFigures.Arms.Single(s => s is { Strategy: "regression", Scope.Kind: FigureKind.Overall });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(["outcomes", "centre", "follow-up", "rough", "influence"],
@@ -117,7 +117,7 @@ public sealed class AnalysedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, NoBaselines);
 
-        var effect = outcome.Findings.Comparisons.SlideEffect!;
+        var effect = outcome.Findings.AllFigures.SlideEffect!;
         Assert.Equal(VerdictKind.Better, effect.Verdict);
         Assert.InRange(effect.Patients, 255, 300);
         Assert.Contains("the slide score is associated with the outcome beyond the clinical data", File.ReadAllText(outcome.ReportFile));
@@ -144,7 +144,7 @@ public sealed class AnalysedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", "split.testShare=0.15", $"analyses.adjustFor=[{term}]");
 
-        Assert.Null(outcome.Findings.Comparisons.SlideEffect);
+        Assert.Null(outcome.Findings.AllFigures.SlideEffect);
         Assert.Contains("adjusted ratio of the slide score is withheld", File.ReadAllText(outcome.ReportFile));
     }
 

@@ -22,10 +22,10 @@ public sealed class DeployedDraftTests : DraftTests
         Assert.All(simulated, model => Assert.Equal(model.Value, models[model.Key]));
         consortium.AssertSameFigures();
         var (here, there) = (StudyFiles.Read(consortium.PathOf("simulated"))!, StudyFiles.Read(consortium.PathOf("fetched"))!);
-        Assert.Equal(here.Findings.Comparisons.Model, there.Findings.Comparisons.Model);
+        Assert.Equal(here.Findings.AllFigures.Model, there.Findings.AllFigures.Model);
         using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));
         var state = ledger.Aggregate(FederationState.Empty, (before, entry) => before.Apply(entry));
-        Assert.Equal(there.Findings.Comparisons.Model, StudyModels.FindPrimary(state, state.Studies.Values.Single()));
+        Assert.Equal(there.Findings.AllFigures.Model, StudyModels.FindPrimary(state, state.Studies.Values.Single()));
         Assert.Equal("network", PassportFolder.Open(consortium.PathOf("fetched", "by-model", "network", "passport")).Passport.Strategy);
 
         // Fewer patients and another head: the stored sums serve again.

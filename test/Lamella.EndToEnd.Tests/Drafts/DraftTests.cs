@@ -29,6 +29,6 @@ public abstract class DraftTests : FolderTests
     protected static double? Federated(StudyOutcome outcome, string metric) => outcome.Results.Runs.Where(r => r.Arm == ArmNames.Federated)
         .Average(r => r.Metrics.Single(m => m.Scope == ScopeNames.Pooled && m.Name == metric).Value);
 
-    private protected static ModelResult Model(StudyOutcome outcome, string name) =>
-        outcome.Findings.Comparisons.Models!.Value.Single(m => m.Name == name);
+    private protected static ModelOverview Model(StudyOutcome outcome, string name) =>
+        outcome.Findings.AllFigures.Models.Single(m => m.Name == name);
 }

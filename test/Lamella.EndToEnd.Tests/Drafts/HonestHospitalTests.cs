@@ -14,7 +14,7 @@ public sealed class HonestHospitalTests : DraftTests
         var pooled = outcome.Results.Runs.Single(r => r.Arm == ArmNames.Pooled).Metrics
             .Single(m => m.Scope == ScopeNames.Pooled && m.Name == MetricNames.R2).Value;
 
-        Assert.DoesNotContain(outcome.Findings.Comparisons.Comparisons, c => c.IsUnfinished is true);
+        Assert.DoesNotContain(outcome.Findings.AllFigures.Differences, c => c.IsUnfinished);
         Assert.Equal(pooled!.Value, Federated(outcome, MetricNames.R2)!.Value, tolerance: 0.05);
     }
 
@@ -32,7 +32,7 @@ public sealed class HonestHospitalTests : DraftTests
         var outcome = await SimulateAsync(study, "seeds=[42]");
 
         Assert.InRange(Federated(outcome, metric)!.Value, least, 0.9);
-        Assert.DoesNotContain(outcome.Findings.Comparisons.Comparisons, c => c.IsUnfinished is true);
+        Assert.DoesNotContain(outcome.Findings.AllFigures.Differences, c => c.IsUnfinished);
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class HonestHospitalTests : DraftTests
             await SimulateAsync(Draft(new RandomConsortium(4) { Sizes = [150, 150], HasOddHospitals = false }), "training.rounds=4");
 
         Assert.Equal((true, VerdictKind.NotShown),
-            (outcome.Findings.Comparisons.Comparisons[0].IsUnfinished, outcome.Findings.Comparisons.Comparisons[0].Verdict));
+            (outcome.Findings.AllFigures.Differences[0].IsUnfinished, outcome.Findings.AllFigures.Differences[0].Verdict));
         Assert.Contains("had not converged after 4 rounds. Raise training.rounds", File.ReadAllText(outcome.ReportFile));
     }
 
@@ -84,7 +84,7 @@ public sealed class HonestHospitalTests : DraftTests
 
         var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true");
 
-        Assert.True(outcome.Findings.Comparisons.Comparisons[0].IsAtChance);
+        Assert.True(outcome.Findings.AllFigures.Differences[0].IsAtChance);
         Assert.Contains("may be 0 or lower", File.ReadAllText(outcome.ReportFile));
     }
 
@@ -98,7 +98,7 @@ public sealed class HonestHospitalTests : DraftTests
             "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}", "analyses.adjustFor=~");
 
         var report = File.ReadAllText(outcome.ReportFile);
-        Assert.True(outcome.Findings.Comparisons.Comparisons[0].IsOverfitted);
+        Assert.True(outcome.Findings.AllFigures.Differences[0].IsOverfitted);
         Assert.Contains("The model overfits", report);
         Assert.DoesNotContain("Raise training.rounds", report);
     }

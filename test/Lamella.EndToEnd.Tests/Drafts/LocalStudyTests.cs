@@ -112,8 +112,9 @@ public sealed class LocalStudyTests : DraftTests
         var overall = findings.Figures.Find(FigureKind.Overall)!;
         var patients = PredictionTable.Score(ReadPredictions(findings).WithoutFolds().TestRows(ScopeNames.Pooled));
         Assert.Equal(MetricSet.For(ResultsProtocol.Read(Results).Task).Primary.Compute(patients)!.Value, overall.Value!.Value, 1e-6);
-        Assert.Single(findings.Comparisons.Summaries.DistinctBy(arm => (arm.Mean, arm.Low, arm.High)));
+        Assert.Single(findings.AllFigures.Arms.DistinctBy(arm => (arm.Value, arm.Low, arm.High)));
         Assert.Single(StudyFiles.Read(Results)!.Results.Runs, run => run.Seconds > 0);
+        StoredRecord.AssertSuffices(Results);
         Assert.Empty(JsonSchemaCheck.FindFaults("findings.schema.json", Path.Combine(Results, ReportFindings.FileName)));
         Assert.Contains(findings.SampleSize!.Answer.Headline, terminal);
         AssertNamesNoFederation(terminal + ReadPage(ReportWriter.FileName) + ReadPage("passport/card.html"));

@@ -22,7 +22,7 @@ public sealed class RealTissueDraftTests : DraftTests
 
         Assert.InRange(Federated(outcome, MetricNames.Auc)!.Value, 0.6, 1);
         Assert.Equal(["regression", "network"],
-            outcome.Findings.Comparisons.Models!.Value.Where(m => m.OverOwn is not null).Select(m => m.Name));
+            outcome.Findings.AllFigures.Models.Where(m => m.OverOwn is not null).Select(m => m.Name));
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class RealTissueDraftTests : DraftTests
         await DoAsync("explain", Path.Combine(outcome.Folder, StudyFiles.ByModelName, "network"), "--data", study.Data, "--site", "site-1",
             "--cases", "2", LamellaCommand.Unconfined, "--out", PathOf("cases"));
 
-        Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value, 0.6, 1);
+        Assert.InRange(Model(outcome, "network").Federated!.Value!.Value, 0.6, 1);
         Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));
         await AssertPassportPreparesSlideAsync(outcome.Folder);
     }

@@ -12,9 +12,9 @@ public sealed class SeveralModelsTests : DraftTests
 
         var network = Model(outcome, "network");
         Assert.True(network.IsPrimary);
-        Assert.InRange(network.Federated!.Mean!.Value, 0.87, 1);
+        Assert.InRange(network.Federated!.Value!.Value, 0.87, 1);
         Assert.InRange(Federated(outcome, MetricNames.LogLoss)!.Value, 0, 0.5);
-        Assert.Equal(network.Within!.Mean!.Value - Model(outcome, "clinical").Within!.Mean!.Value, network.OverClinical!.Mean!.Value, 1e-9);
+        Assert.Equal(network.Within!.Value!.Value - Model(outcome, "clinical").Within!.Value!.Value, network.OverClinical!.Value!.Value, 1e-9);
         Assert.Equal(VerdictKind.Better, outcome.Findings.Slides!.Verdict);
         Assert.Contains(outcome.Findings.Slides.Headline, File.ReadAllText(outcome.ReportFile));
 
@@ -38,7 +38,7 @@ public sealed class SeveralModelsTests : DraftTests
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "reporting.permuteOutcome=true"]);
 
-        Assert.All(outcome.Findings.Comparisons.Models!.Value.SelectMany(m => new[] { m.OverOwn, m.OverClinical }).OfType<ArmComparison>(),
+        Assert.All(outcome.Findings.AllFigures.Models.SelectMany(m => new[] { m.OverOwn, m.OverClinical }).OfType<ArmDifference>(),
             comparison => Assert.Equal(VerdictKind.NotShown, comparison.Verdict));
     }
 
@@ -53,7 +53,7 @@ public sealed class SeveralModelsTests : DraftTests
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "seeds=[1]"]);
 
-        Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value - Model(outcome, "clinical").Federated!.Mean!.Value, 0.1, 1);
+        Assert.InRange(Model(outcome, "network").Federated!.Value!.Value - Model(outcome, "clinical").Federated!.Value!.Value, 0.1, 1);
     }
 
     [Fact]

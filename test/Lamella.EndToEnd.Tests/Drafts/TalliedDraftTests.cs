@@ -18,13 +18,13 @@ public sealed class TalliedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study);
 
-        var (all, exact) = (Summary(outcome, ScopeNames.Pooled), Federated(outcome, outcome.Findings.Comparisons.Metric)!.Value);
-        Assert.Equal((5, 364), (all.Sites, all.N));
-        Assert.Equal(exact, all.Mean!.Value, tolerance: 0.015);
-        Assert.InRange(all.Mean.Value, all.Low!.Value, all.High!.Value);
-        Assert.Equal(5, Summary(outcome, ScopeNames.WithinSites).Sites);
-        Assert.Equal(3, outcome.Findings.Comparisons.Comparisons.Single(c => c.Against == StudyComparisons.OwnModel).Sites);
-        Assert.Equal(all.Mean, PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.Results[0].Value);
+        var (all, exact) = (Summary(outcome, ScopeNames.Pooled), Federated(outcome, outcome.Findings.AllFigures.Metric)!.Value);
+        Assert.Equal((5, 364), (all.Hospitals, all.Patients));
+        Assert.Equal(exact, all.Value!.Value, tolerance: 0.015);
+        Assert.InRange(all.Value.Value, all.Low!.Value, all.High!.Value);
+        Assert.Equal(5, Summary(outcome, ScopeNames.WithinSites).Hospitals);
+        Assert.Equal(3, outcome.Findings.AllFigures.Differences.Single(c => c.Against == "own-model").Hospitals);
+        Assert.Equal(all.Value, PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.Results[0].Value);
         Assert.Contains("Over all 364 patients of 5 hospitals", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(study.File, ["reporting.bootstrap=20"])),
             ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(Path.Combine(outcome.Folder, "protocol.yaml"))));
@@ -39,8 +39,8 @@ public sealed class TalliedDraftTests : DraftTests
 
         var rows = ReadPredictions(outcome.Folder).Where(row => row.Site.Value is "h3" or "h4").ToList();
         var external = Summary(outcome, ScopeNames.External);
-        Assert.Equal((240, 2, 260), (Summary(outcome, ScopeNames.Pooled).N, external.Sites, external.N));
-        Assert.Equal(RocAuc.Of([.. rows.Select(r => r.Scores[0])], [.. rows.Select(r => r.Outcome)])!.Value, external.Mean!.Value,
+        Assert.Equal((240, 2, 260), (Summary(outcome, ScopeNames.Pooled).Patients, external.Hospitals, external.Patients));
+        Assert.Equal(RocAuc.Of([.. rows.Select(r => r.Scores[0])], [.. rows.Select(r => r.Outcome)])!.Value, external.Value!.Value,
             tolerance: 0.03);
     }
 
@@ -71,10 +71,10 @@ public sealed class TalliedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "baselines={local: false, ensemble: false, pooled: false}"]);
 
-        var figure = Model(outcome, "clinical").Federated!.Mean!.Value;
+        var figure = Model(outcome, "clinical").Federated!.Value!.Value;
         Assert.InRange(figure, 0.65, 1);
-        Assert.InRange(Model(outcome, "regression").Federated!.Mean!.Value, figure - 0.03, 1);
-        Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value, figure - 0.03, 1);
+        Assert.InRange(Model(outcome, "regression").Federated!.Value!.Value, figure - 0.03, 1);
+        Assert.InRange(Model(outcome, "network").Federated!.Value!.Value, figure - 0.03, 1);
         Assert.NotEqual(VerdictKind.Better, Model(outcome, "network").OverClinical!.Verdict);
         AssertPasses(study.Run("passport", "check", Path.Combine(outcome.Folder, "by-model", "network", "passport")));
     }
@@ -103,8 +103,8 @@ public sealed class TalliedDraftTests : DraftTests
         }
     }
 
-    private static ArmSummary Summary(StudyOutcome outcome, string scope) =>
-        outcome.Findings.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == scope);
+    private static ArmFigure Summary(StudyOutcome outcome, string scope) =>
+        outcome.Findings.AllFigures.Arms.Single(s => s.ArmName == ArmNames.Federated && RowNames.Of(s.Scope) == scope);
 
     private static ImmutableArray<PredictionRow> ReadPredictions(string folder, string arm = "federated") =>
         PredictionsCsv.Read(Directory.GetFiles(Path.Combine(folder, PredictionsCsv.FolderName), arm + "*").Single()).Rows;
@@ -120,6 +120,6 @@ public sealed class TalliedDraftTests : DraftTests
 
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "baselines={local: false, ensemble: false, pooled: false}"]);
 
-        Assert.InRange(Model(outcome, "network").Overall!.Mean!.Value, -0.5, 0.3);
+        Assert.InRange(Model(outcome, "network").Overall!.Value!.Value, -0.5, 0.3);
     }
 }

@@ -75,8 +75,8 @@ public sealed class ExactReleaseTests : DraftTests
 
         var state = ReadLedger("fetched");
         var exact = Assert.Single(state.Runs.Values, run => new TallyTotals(run.Masks!.Tally).HasExactOutcomes);
-        Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("fetched"))!.Findings.Comparisons.Model);
-        Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("simulated"))!.Findings.Comparisons.Model);
+        Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("fetched"))!.Findings.AllFigures.Model);
+        Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("simulated"))!.Findings.AllFigures.Model);
         Assert.All(state.Runs.Keys, run => Assert.Equal(ReadTotals("fetched", run), ReadTotals("simulated", run)));
 
         string ReadTotals(string results, RunId run) =>

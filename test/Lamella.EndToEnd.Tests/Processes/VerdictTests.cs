@@ -61,13 +61,13 @@ public class VerdictTests
         Assert.NotEmpty(AssertSameAnswers(consortium));
 
         // The models are the same, so what they reach on all patients together is known from the simulated study.
-        var all = StudyFiles.Read(consortium.PathOf("simulated"))!.Findings.Comparisons.Summaries
-            .Single(s => s is { Arm: ArmNames.Federated, Scope: ScopeNames.Pooled });
-        Assert.InRange(all.Mean!.Value, 0.835, 1);
+        var all = StudyFiles.Read(consortium.PathOf("simulated"))!.Findings.AllFigures.Arms
+            .Single(s => s is { Arm.Kind: ArmKind.Federated, Scope.Kind: FigureKind.Overall });
+        Assert.InRange(all.Value!.Value, 0.835, 1);
     }
 
     /// <summary>What the fetched and the simulated study say of the federated model and the hospitals' own.</summary>
-    private static List<ArmComparison> AssertSameAnswers(DeployedConsortium consortium)
+    private static List<ArmDifference> AssertSameAnswers(DeployedConsortium consortium)
     {
         var (deployed, simulated) = (OwnModels("fetched"), OwnModels("simulated"));
         Assert.Equal(simulated.Select(c => (c.Scope, c.Verdict, c.Level, c.IsAtChance)),
@@ -75,15 +75,15 @@ public class VerdictTests
         Assert.All(deployed.Zip(simulated), pair =>
         {
             // Hospitals sign four decimals, and what the verdict needs in full.
-            Assert.Equal(pair.Second.Mean ?? 0, pair.First.Mean ?? 0, pair.First.Verdict is null ? 1e-4 : 1e-9);
+            Assert.Equal(pair.Second.Value ?? 0, pair.First.Value ?? 0, pair.First.Verdict is null ? 1e-4 : 1e-9);
             Assert.Equal(pair.Second.Low ?? 0, pair.First.Low ?? 0, 1e-9);
             Assert.Equal(pair.Second.High ?? 0, pair.First.High ?? 0, 1e-9);
         });
         return deployed;
 
-        List<ArmComparison> OwnModels(string output) =>
-            [.. StudyFiles.Read(consortium.PathOf(output))!.Findings.Comparisons.Comparisons
-                .Where(c => c.Against == StudyComparisons.OwnModel)];
+        List<ArmDifference> OwnModels(string output) =>
+            [.. StudyFiles.Read(consortium.PathOf(output))!.Findings.AllFigures.Differences
+                .Where(c => c.Against == "own-model")];
     }
 
     /// <summary>Gives each patient a bag of tiles that show a part of what the table says.</summary>

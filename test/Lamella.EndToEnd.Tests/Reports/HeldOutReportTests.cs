@@ -113,7 +113,7 @@ public sealed class HeldOutReportTests : DraftTests
             Assert.NotEmpty(group.ClinicalCurves!.NetBenefit);
         }
 
-        Assert.All(outcome.Findings.Comparisons.Models!.Value, model => Assert.Equal(100, model.HeldOut!.Value.Single().N));
+        Assert.All(outcome.Findings.AllFigures.Models, model => Assert.Equal(100, model.HeldOut.Single().Patients));
         Assert.EndsWith("score,slide_score", File.ReadLines(FindPredictions(outcome)).First());
     }
 

@@ -110,6 +110,7 @@ public sealed class RecordedReportTests : FolderTests
         FirstPageRules.AssertKept(page);
         var texts = ListTexts(page).Distinct().ToList();
         AssertFindingsMatch(results, texts);
+        StoredRecord.AssertSuffices(results);
         lines.AddRange(texts.Select(text => (study, text)));
     }
 

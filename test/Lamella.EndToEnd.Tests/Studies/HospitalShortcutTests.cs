@@ -35,13 +35,13 @@ public class HospitalShortcutTests : FolderTests
         Assert.True(Shortcut(comparisons, ShortcutNames.Signature).Low > 0.5);
     }
 
-    private static ArmSummary Shortcut(StudyComparisons comparisons, string name) =>
-        comparisons.Shortcuts!.Value.Single(s => s.Arm == name);
+    private static ArmFigure Shortcut(ModelFigures comparisons, string name) =>
+        comparisons.Shortcuts!.Value.Single(s => s.ArmName == name);
 
-    private static double Federated(StudyComparisons comparisons, string scope) =>
-        comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == scope).Mean!.Value;
+    private static double Federated(ModelFigures comparisons, string scope) =>
+        comparisons.Arms.Single(s => s.ArmName == ArmNames.Federated && RowNames.Of(s.Scope) == scope).Value!.Value;
 
-    private async Task<StudyComparisons> RunAsync(string name, double[] positiveShares, string scaling, string firstHospitalAlso = "",
+    private async Task<ModelFigures> RunAsync(string name, double[] positiveShares, string scaling, string firstHospitalAlso = "",
         params string[] settings)
     {
         for (var hospital = 0; hospital < positiveShares.Length; hospital++)
@@ -71,7 +71,7 @@ public class HospitalShortcutTests : FolderTests
         var output = PathOf($"{name}-{scaling}");
         await Simulation.Simulation.RunAsync(Study.Load(PathOf("study.yaml"), PathOf(name), settings),
             new SimulationOptions { Output = output, Parallel = 2 });
-        return StudyFiles.Read(output)!.Findings.Comparisons;
+        return StudyFiles.Read(output)!.Findings.AllFigures;
     }
 
     /// <summary>The first column follows the disease, the second one only the hospital.</summary>

@@ -14,10 +14,10 @@ public sealed class DeployedStudyTests : FolderTests
         var comparisons = ReadComparisons();
 
         // Own: (.70 + .80 + .86) / 3; gains .10, .05, -.02 and .01 more under the second seed.
-        var joint = comparisons.Summaries.Single(s => s.Arm == "federated" && s.Strategy == "fedavg" && s.Scope == "mean-of-sites");
-        Assert.Equal(((0.70 + 0.80 + 0.86 + 0.13) / 3) + 0.005, joint.Mean!.Value, 12);
+        var joint = comparisons.Arms.Single(s => s.ArmName == "federated" && s.Strategy == "fedavg" && s.Scope == PatientScope.MeanOfHospitals);
+        Assert.Equal(((0.70 + 0.80 + 0.86 + 0.13) / 3) + 0.005, joint.Value!.Value, 12);
         Assert.Equal((0.70 + 0.80 + 0.86) / 3,
-            comparisons.Summaries.Single(s => s.Arm == "local" && s.Scope == "mean-of-sites").Mean!.Value, 12);
+            comparisons.Arms.Single(s => s.ArmName == "local" && s.Scope == PatientScope.MeanOfHospitals).Value!.Value, 12);
     }
 
     [Fact]
@@ -80,14 +80,11 @@ public sealed class DeployedStudyTests : FolderTests
     public void In_a_private_study_the_counts_of_tissue_are_marked_as_outside_the_guarantee()
     {
         var counts = new TileCounts(10, 2, 0.8, [new("tumour", 30, 10, 20), new("other", 10, 10, 40)]);
-        var model = ExampleReports.Model(new DeployedExample().Protocol) with
-        {
-            Protocol = TrainingWays.Of("private"),
-            TissueQuestion = new TissueQuestion(["tumour"], true, null),
-            TileReviews = [new SiteTiles(DeployedExample.North, counts)],
-        };
+        var tissue = new TissueEvidence(new TissueQuestion(["tumour"], true, null), [new SiteTiles(DeployedExample.North, counts)], null);
 
-        Assert.Contains("outside the study\u2019s differential privacy", TissueAnswer.Read(model, isAtChance: false)!.Answer.Sentences[0]);
+        var answer = TissueAnswer.Read(tissue, TrainingWays.Of("private"), isAtChance: false)!.Answer;
+
+        Assert.Contains("outside the study\u2019s differential privacy", answer.Sentences[0]);
     }
 
     [Fact]
@@ -96,9 +93,9 @@ public sealed class DeployedStudyTests : FolderTests
         var page = Write(new DeployedExample(verdict: new VerdictSpec()));
 
         Assert.Single(page.Descendants("div"), d => d.Attribute("class")?.Value == "verdict better");
-        var own = Assert.Single(ReadComparisons().Comparisons);
-        Assert.Equal((VerdictKind.Better, StudyComparisons.OwnModel, 3), (own.Verdict, own.Against, own.Sites));
-        Assert.InRange(own.Low!.Value, 0, own.Mean!.Value);
+        var own = Assert.Single(ReadComparisons().Differences);
+        Assert.Equal((VerdictKind.Better, "own-model", 3), (own.Verdict, own.Against, own.Hospitals));
+        Assert.InRange(own.Low!.Value, 0, own.Value!.Value);
     }
 
     [Fact]
@@ -154,7 +151,7 @@ public sealed class DeployedStudyTests : FolderTests
     {
         var page = Write(new DeployedExample().Score([DeployedExample.North, DeployedExample.Port], withheld: DeployedExample.Port));
         var text = page.Root!.Value;
-        Assert.Equal(1, ReadComparisons().Summaries.Single(s => s is { Strategy: "fedavg", Scope: ScopeNames.MeanOfSites }).Sites);
+        Assert.Equal(1, ReadComparisons().Arms.Single(s => s is { Strategy: "fedavg", Scope.Kind: FigureKind.MeanOfHospitals }).Hospitals);
         var river = page.Descendants("tr").First(row => row.Element("th")?.Value == "Hospital C");
         Assert.Equal("not tested yet", river.Elements("td").Single(cell => cell.Attribute("class")?.Value == "short").Value);
         Assert.Contains("fewer than 5 patients of a class", text);
@@ -175,9 +172,9 @@ public sealed class DeployedStudyTests : FolderTests
     public void One_seed_keeps_the_intervals_that_hospitals_gave()
     {
         Write(new DeployedExample(seeds: 1).Score(All));
-        var summaries = ReadComparisons().Summaries;
-        Assert.Equal(0.73, summaries.Single(s => s.Scope == "site:north" && s.Strategy == "fedavg").Low!.Value, 12);
-        Assert.All(summaries.Where(s => s.Scope == ScopeNames.MeanOfSites), s => Assert.Null(s.Low));
+        var summaries = ReadComparisons().Arms;
+        Assert.Equal(0.73, summaries.Single(s => s.Scope.Site == DeployedExample.North && s.Strategy == "fedavg").Low!.Value, 12);
+        Assert.All(summaries.Where(s => s.Scope == PatientScope.MeanOfHospitals), s => Assert.Null(s.Low));
     }
 
     [Fact]
@@ -191,7 +188,7 @@ public sealed class DeployedStudyTests : FolderTests
         Assert.False(Directory.Exists(PathOf("out")));
     }
 
-    private StudyComparisons ReadComparisons() => StudyFiles.Read(PathOf("out"))!.Findings.Comparisons;
+    private ModelFigures ReadComparisons() => StudyFiles.Read(PathOf("out"))!.Findings.AllFigures;
 
     private void AssertStatusPage(DeployedExample example, string headline, string reason)
     {

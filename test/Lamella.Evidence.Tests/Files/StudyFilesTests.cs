@@ -11,7 +11,7 @@ public sealed partial class StudyFilesTests : FolderTests
     [Fact]
     public void Figures_need_no_style_sheet_and_their_pdf_has_every_object_where_its_table_says()
     {
-        StudyFiles.Write(Folder, ExampleReports.Model(Survival, testPerSite: 120), []);
+        StudyFiles.Write(Folder, [ExampleReports.Model(Survival, testPerSite: 120)]);
 
         string[] names = ["flow", "forest", "learning-loss", "learning-validation", "models", "survival"];
         Assert.Equal(names.SelectMany(n => new[] { n + ".pdf", n + ".svg" }),
@@ -37,8 +37,8 @@ public sealed partial class StudyFilesTests : FolderTests
     public void The_same_study_gives_the_same_bytes()
     {
         var model = ExampleReports.Model(Survival, testPerSite: 20);
-        StudyFiles.Write(PathOf("a"), model, []);
-        StudyFiles.Write(PathOf("b"), model, []);
+        StudyFiles.Write(PathOf("a"), [model]);
+        StudyFiles.Write(PathOf("b"), [model]);
         foreach (var file in Directory.GetFiles(PathOf("a"), "*", SearchOption.AllDirectories))
             Assert.Equal(File.ReadAllBytes(file), File.ReadAllBytes(PathOf("b", Path.GetRelativePath(PathOf("a"), file))));
     }
@@ -47,7 +47,7 @@ public sealed partial class StudyFilesTests : FolderTests
     public void Tables_have_every_metric_of_every_arm_and_hide_what_the_report_withholds()
     {
         var protocol = ExampleStudies.Protocol(new BinaryTask("y", "yes"), minimumCell: 500, seeds: 2);
-        StudyFiles.Write(Folder, ExampleReports.Model(protocol, testPerSite: 20), []);
+        StudyFiles.Write(Folder, [ExampleReports.Model(protocol, testPerSite: 20)]);
 
         var summary = File.ReadAllLines(PathOf("summary.csv"));
         // Each of three own models has its hospital. Ensemble, pooled and two strategies have all patients, the mean over hospitals, and
@@ -68,10 +68,10 @@ public sealed partial class StudyFilesTests : FolderTests
         using (var file = File.Create(PathOf("models", "federated-fedavg-seed42.safetensors")))
             Safetensors.Write(file, manifest, new float[] { 0.5f, -1, 1, 2 });
 
-        StudyFiles.Write(Folder, ExampleReports.Model(protocol, testPerSite: 10) with
+        StudyFiles.Write(Folder, [ExampleReports.Model(protocol, testPerSite: 10) with
         {
             Scales = ImmutableDictionary<string, (double, double)>.Empty.Add("age", (60, 10)),
-        }, []);
+        }]);
 
         Assert.Equal(["predictor,mean,sd,seed 42", "age,60,10,0.5", "grade=low,,,-1", "grade=high,,,1", "(intercept),,,2"],
             File.ReadAllLines(PathOf("coefficients.csv")));
@@ -80,7 +80,7 @@ public sealed partial class StudyFilesTests : FolderTests
     [Fact]
     public void The_checklist_has_all_27_items_and_says_what_only_the_authors_know()
     {
-        StudyFiles.Write(Folder, ExampleReports.Model(Survival, testPerSite: 20), []);
+        StudyFiles.Write(Folder, [ExampleReports.Model(Survival, testPerSite: 20)]);
 
         var rows = File.ReadAllLines(PathOf("tripod-ai.md")).Where(l => l.StartsWith('|')).Skip(2).Select(l => l.Split(" | ")).ToList();
         Assert.Equal(Enumerable.Range(1, 27), rows.Select(r => int.Parse(Digits().Match(r[0]).Value)).Distinct());

@@ -25,7 +25,7 @@ public sealed class WithholdingTests
 
     [Fact]
     public void A_tiny_group_is_left_out_of_the_size_of_the_study() =>
-        Assert.Equal("more than 90 patients", Withholding.Decide([Parse("20/60 12/30 1/3*")]).DescribeSize(93));
+        Assert.Equal(3, Withholding.Decide([Parse("20/60 12/30 1/3*")]).UncountedPatients);
 
     [Fact]
     public void A_c_index_stays_while_the_counts_of_events_go()

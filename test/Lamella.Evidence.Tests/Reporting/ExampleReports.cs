@@ -19,9 +19,9 @@ internal static class ExampleReports
             Patients = [.. predictions[0].Rows.Select((r, i) =>
                 new StudyPatient(r.Site, r.Id, r.Split == PredictionTable.Test, [i % 10 == 0 ? double.NaN : 40 + (i % 37), i % 2],
                     r.Outcome, r.Time ?? 0))],
-            RerunCommand = "./lamella simulate samples/example.yaml --data DIR --out DIR --seed 42 43 44",
+            Course = new() { RerunCommand = "./lamella simulate samples/example.yaml --data DIR --out DIR --seed 42 43 44" },
         };
-        return ModelComparer.Compare(protocol, [new ModelReport(measured, [])])[0].Report with
+        var course = measured.Course with
         {
             Participation = [.. from strategy in protocol.Strategies
                                 from seed in protocol.Seeds
@@ -37,11 +37,14 @@ internal static class ExampleReports
             Curves = [.. predictions.Where(p => p.Arm != ArmNames.Ensemble).SelectMany(p => Enumerable.Range(1, rounds).Select(r =>
                 new LearningCurvePoint(p.Arm, p.Strategy, p.Seed, r, 0.3 + (0.45 * Math.Exp(-0.3 * r)) + (0.01 * ((p.Seed + (ulong)r) % 5)),
                     0.55 + (0.3 * (1 - Math.Exp(-0.35 * r))) + (0.012 * ((p.Seed * (ulong)r) % 4)))))],
-            Traffic = [.. protocol.Strategies.Select(s => new ArmTraffic(ArmNames.Federated, s.Name, 12_800_000, 12_850_000))],
+            Traffic = [.. protocol.Strategies.Select(s => new ArmTraffic(s.Name, 12_800_000, 12_850_000))],
             Environment = [new("Lamella", "0.1.0"), new("Processor", "2 cores, x64"), new("Threads", "1")],
             Written = "23 November 2026",
         };
+        return ModelComparer.Compare(protocol, [measured])[0] with { Course = course };
     }
+
+    public static ReportFindings Find(ReportModel model) => FindingsReader.Read(model).Findings;
 
     public static ModelFigures Compare(StudyProtocol protocol, ImmutableArray<PredictionTable> predictions) =>
         new ArmComparer(protocol, predictions).Measure(unfinished: new HashSet<ArmId>());

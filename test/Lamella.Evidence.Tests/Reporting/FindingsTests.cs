@@ -8,7 +8,7 @@ public sealed class FindingsTests
     {
         var three = TrainingWays.Of("perturbed-tallied", "reporting.bootstrap=10");
         var four = three with { Sites = three.Sites.Add(three.Sites[0] with { Id = new SiteId("east") }) };
-        var findings = FindingsReader.Read(ExampleReports.Model(three) with { Protocol = four });
+        var findings = ExampleReports.Find(ExampleReports.Model(three) with { Protocol = four });
 
         Assert.Equal(["north", "south", "west"], findings.Figures.Find(FigureKind.MinusOwnModels)!.Sites!.Value.AsEnumerable());
         Assert.Contains("lack the patients of east", findings.Warnings.Single(w => w.Kind == WarningKind.MissingHospitals).Text);

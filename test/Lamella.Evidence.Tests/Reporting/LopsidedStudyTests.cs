@@ -15,7 +15,7 @@ public sealed class LopsidedStudyTests : FolderTests
         var protocol = Five with { Sites = [.. Five.Sites.Select(site => site with { Role = SiteRole.Train })] };
         var predictions = Predict(protocol);
         var model = ExampleReports.Model(protocol, predictions);
-        var findings = FindingsReader.Read(model);
+        var findings = ExampleReports.Find(model);
         using var terminal = new StringWriter();
 
         ResultText.Write(terminal, protocol, findings);
@@ -37,7 +37,7 @@ public sealed class LopsidedStudyTests : FolderTests
 
         var model = ExampleReports.Model(Five, predictions);
 
-        Assert.Equal(VerdictKind.Better, FindingsReader.Read(model).Figures.Find(FigureKind.MinusOwnModels)!.Verdict);
+        Assert.Equal(VerdictKind.Better, ExampleReports.Find(model).Figures.Find(FigureKind.MinusOwnModels)!.Verdict);
         Assert.StartsWith("Only 1 of 4 hospitals could be compared; there, on average", Box(Summary(model), "verdict notshown").Value);
     }
 
@@ -48,7 +48,7 @@ public sealed class LopsidedStudyTests : FolderTests
         var predictions = ExampleStudies.Predictions(protocol);
         var model = ExampleReports.Model(protocol, predictions);
 
-        var external = FindingsReader.Read(model).Headline!;
+        var external = ExampleReports.Find(model).Headline!;
         var summary = Summary(model).Value;
 
         Assert.Equal(CountPairs(predictions, "valley", "west"), external.Value!.Value, 0.03);
@@ -60,35 +60,17 @@ public sealed class LopsidedStudyTests : FolderTests
     public void A_hospital_that_no_round_counted_did_not_train()
     {
         var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 5));
-        var without = model with
+        var course = model.Course with
         {
-            Participation = [.. model.Participation.Select(p => p.Site.Value == "port" ? p with { Contributed = 0 } : p)],
-            Failures = new Dictionary<SiteId, string> { [new("port")] = ErrorCodes.TrainingDiverged },
+            Participation = [.. model.Course.Participation.Select(p => p.Site.Value == "port" ? p with { Contributed = 0 } : p)],
+            Failures = [new(new("port"), ErrorCodes.TrainingDiverged)],
         };
+        var without = model with { Course = course };
 
         Assert.Contains("All hospitals in this study trained", Summary(model).Value);
         Assert.Contains("No round of training included Hospital B.", Summary(without).Value);
         Assert.Contains($"The work of Hospital B failed with the error {ErrorCodes.TrainingDiverged}", Summary(without).Value);
         Assert.DoesNotContain("All hospitals", Summary(without).Value);
-    }
-
-    [Fact]
-    public void The_table_of_patients_keeps_its_totals_and_gives_small_hospitals_one_column()
-    {
-        var protocol = ExampleStudies.Protocol(Binary, sites: 1, minimumCell: 5, seeds: 1) with { Split = new CrossValidation() };
-        (SiteId Id, int Positive)[] hospitals = [(new("big"), 30), .. Enumerable.Range(1, 7).Select(i => (new SiteId($"h{i}"), 1))];
-        var table = new PatientTable(ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 1), testPerSite: 4) with
-        {
-            Protocol = protocol,
-            Sites = [.. hospitals.Select(h =>
-                new SiteSummary(h.Id, 3 * h.Positive, 0, [new("no", 2 * h.Positive, 0), new("yes", h.Positive, 0)]))],
-            Patients = [.. from h in hospitals
-                           from i in Enumerable.Range(0, 3 * h.Positive)
-                           select new StudyPatient(h.Id, $"{i}", false, [50, i % 2], i % 3 == 0 ? 1 : 0, 0)],
-        });
-
-        Assert.Equal(["", "big", "7 hospitals with small groups", "All"], table.Heads(name => name));
-        Assert.Equal(["y = yes", "30 (33.3 %)", "7 (33.3 %)", "37 (33.3 %)"], table.Rows().ElementAt(1));
     }
 
     private static ImmutableArray<PredictionTable> Predict(StudyProtocol protocol)
@@ -116,7 +98,7 @@ public sealed class LopsidedStudyTests : FolderTests
     /// <summary>Gets the answers with their evidence and limits.</summary>
     private XElement Summary(ReportModel model)
     {
-        var sections = ReportWriter.Write(PathOf("report.html"), model).Descendants("section");
+        var sections = ReportWriter.Write(PathOf("report.html"), PublicRecord.Of(FindingsReader.Read(model), model.ToWithhold)).Descendants("section");
         return new XElement("div", sections.Where(section => section.Attribute("id")!.Value is "summary" or "answers" or "limits"));
     }
 }

@@ -39,10 +39,10 @@ public sealed class MeasuredLimitsTests
         var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 5), federatedGain: -1);
         using var terminal = new StringWriter();
 
-        ResultText.Write(terminal, model.Protocol, FindingsReader.Read(model));
+        ResultText.Write(terminal, model.Protocol, ExampleReports.Find(model));
 
         Assert.All(model.Figures.Differences, c => Assert.Null(c.Verdict));
-        Assert.Equal(VerdictKind.Unknown, FindingsReader.Read(model).Together.Verdict);
+        Assert.Equal(VerdictKind.Unknown, ExampleReports.Find(model).Together.Verdict);
         Assert.Contains("Only one hospital trained", terminal.ToString());
     }
 
@@ -65,5 +65,5 @@ public sealed class MeasuredLimitsTests
         Assert.Contains("ypT (its name", LeakWarning.Of(later, []));
     }
 
-    private static string LimitsOf(ReportModel model) => string.Join('\n', FindingsReader.Read(model).Limits);
+    private static string LimitsOf(ReportModel model) => string.Join('\n', ExampleReports.Find(model).Limits);
 }

@@ -51,6 +51,6 @@ public sealed class MethodsTests
     }
 
     private static string Methods(StudyProtocol protocol) =>
-        new ReportView(ExampleReports.Model(protocol, testPerSite: 10)) is var view
+        FindingsReader.Read(ExampleReports.Model(protocol, testPerSite: 10)) is var view
             ? MethodsSection.Build(view).Value + SupplementSection.Build(view).Value : "";
 }

@@ -23,10 +23,10 @@ public sealed class OneNumberTests : FolderTests
     [Fact]
     public void A_missing_figure_within_hospitals_raises_no_doubt()
     {
-        var findings = FindingsReader.Read(CreateReport());
+        var findings = ExampleReports.Find(CreateReport());
         var figures = findings.Figures.RemoveAll(figure => figure.Kind == FigureKind.WithinHospitals);
 
-        var answer = new TalliedAccuracy(Tallied, figures, findings.Groups).Read();
+        var answer = new AccuracyAnswer(new ReportView(Tallied, findings with { Figures = figures })).Read();
 
         Assert.EndsWith(").", answer.Headline);
         Assert.Contains("A figure within hospitals would need more patients", string.Concat(answer.Sentences));
@@ -35,7 +35,7 @@ public sealed class OneNumberTests : FolderTests
     [Fact]
     public void Each_ratio_says_what_it_is_adjusted_for()
     {
-        StudyFiles.Write(Folder, CreateReport(), []);
+        StudyFiles.Write(Folder, [CreateReport()]);
 
         var lastColumn = File.ReadLines(PathOf("effects.csv")).Select(line => line.Split(',')[^1].Trim('"'));
 
@@ -46,7 +46,7 @@ public sealed class OneNumberTests : FolderTests
     [Fact]
     public void Counts_with_noise_meet_the_checklists_only_in_part()
     {
-        StudyFiles.Write(Folder, CreateReport(), []);
+        StudyFiles.Write(Folder, [CreateReport()]);
 
         Assert.All(["20a", "20b", "21"], item => Assert.Contains("exact counts", ReadItem(TripodChecklist.FileName, item).Authors));
         Assert.All(["12", "13"], item => Assert.Contains("exact counts", ReadItem(RemarkChecklist.FileName, item).Authors));
@@ -58,7 +58,7 @@ public sealed class OneNumberTests : FolderTests
     {
         var protocol = ExampleStudies.Protocol(new BinaryTask("y", "yes"), minimumCell: 500, seeds: 1);
 
-        StudyFiles.Write(Folder, ExampleReports.Model(protocol, testPerSite: 10), []);
+        StudyFiles.Write(Folder, [ExampleReports.Model(protocol, testPerSite: 10)]);
 
         Assert.All(["12d", "23a", "23b"], item => Assert.Empty(ReadItem(TripodChecklist.FileName, item).Place));
         Assert.Contains("calibration", ReadItem(TripodChecklist.FileName, "12e").Authors);

@@ -52,7 +52,7 @@ public sealed class PatientTableTests
         {
             Patients = [.. Patients],
             Sites = [Site(North, 1, 3), Site(Port, 2, 0)],
-        }).Rows()];
+        }).Rows().Select(row => (string[])[row.Label, .. row.Cells, .. row.Totals])];
     }
 
     private static SiteSummary Site(SiteId site, int events, int censored) =>

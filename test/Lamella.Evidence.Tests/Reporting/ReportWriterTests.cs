@@ -163,7 +163,7 @@ public sealed class ReportWriterTests : FolderTests
     {
         var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 1),
             testPerSite: 15) with
-        { Curves = [], Traffic = [], Participation = [], Endings = [], Environment = [] };
+        { Course = new() };
         Assert.Empty(Section(Write(model), "learning").Descendants("svg"));
     }
 
@@ -172,7 +172,7 @@ public sealed class ReportWriterTests : FolderTests
     {
         var protocol = ExampleStudies.Protocol(Binary, seeds: 1);
         protocol = protocol with { Reporting = protocol.Reporting with { PermuteOutcome = true } };
-        var page = Write(ExampleReports.Model(protocol, testPerSite: 15) with { SyntheticData = true });
+        var page = Write(ExampleReports.Model(protocol, testPerSite: 15) with { Course = new() { SyntheticData = true } });
         Assert.Contains("Negative control.", page.Descendants("header").Single().Value);
         var limits = Section(page, "limits").Elements("ul").Last().Elements("li").Select(l => l.Value).ToArray();
         Assert.Contains("computer-generated", limits[0]);
@@ -188,7 +188,7 @@ public sealed class ReportWriterTests : FolderTests
         var page = Write(model with
         {
             Figures = model.Figures with { LeakWarning = wordy },
-            Doubts = [.. Enumerable.Range(1, 30).Select(i => $"{i} {wordy}")],
+            Course = model.Course with { Doubts = [.. Enumerable.Range(1, 30).Select(i => $"{i} {wordy}")] },
         });
 
         Assert.Contains("31 warnings A predictor may give away the outcome.", Section(page, "summary").Value);
@@ -198,7 +198,7 @@ public sealed class ReportWriterTests : FolderTests
     private XDocument Write(ReportModel model)
     {
         var path = PathOf(ReportWriter.FileName);
-        FirstPageRules.AssertKept(ReportWriter.Write(path, model));
+        FirstPageRules.AssertKept(ReportWriter.Write(path, PublicRecord.Of(FindingsReader.Read(model), model.ToWithhold)));
         return XDocument.Parse(File.ReadAllText(path)["<!DOCTYPE html>\n".Length..]);
     }
 

@@ -38,10 +38,16 @@ public sealed class StudyAccuraciesTests : FolderTests
     {
         var protocol = TrainingWays.Of(way);
         var run = new RunResult { Arm = ArmNames.Federated, Seed = 42, Rounds = 3, Seconds = 1, Metrics = [.. measured] };
-        var summaries = reported.Select(m =>
-            new ArmSummary(run.Arm, protocol.Strategies[0].Name, m.Scope, m.Value, null, m.Low, m.High, 1, m.N, Sites: m.Sites));
+        var summaries = reported.Select(m => new ArmFigure(ArmId.Federated(protocol.Strategies[0].Name), RowNames.ReadScope(m.Scope))
+        {
+            Value = m.Value,
+            Low = m.Low,
+            High = m.High,
+            Patients = m.N,
+            Hospitals = m.Sites,
+        });
         ResultsFile.Write(PathOf("results.json"), new StudyResults("ways", "", [run]));
-        var comparisons = new StudyComparisons("ways", "", MetricNames.Auc, [.. summaries], []);
+        var comparisons = new ModelFigures("ways", "", MetricNames.Auc) { Arms = [.. summaries] };
         JsonFile.Replace(PathOf(ComparisonsImport.FileName), comparisons, ResultsFile.Options);
         return StudyAccuracies.Read(protocol, PathOf("results.json"), 42).Find(ArmNames.Federated);
     }

@@ -26,7 +26,7 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     public double? Pooled { get; init; }
 
     /// <summary>Gets the report's comparison with the hospitals' own models.</summary>
-    public ArmComparison? OverOwn { get; init; }
+    public ArmDifference? OverOwn { get; init; }
 
     /// <summary>Gets what <c>study check</c> printed about the draft.</summary>
     public string Audit { get; init; } = "";
@@ -54,12 +54,12 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         return new ReportCheck(page.Answer, headline, overAll?.Value, overAll, cohort)
         {
             Metric = ReportFormat.Metric(reported.Findings.Metric),
-            Model = reported.Findings.Comparisons.Model,
+            Model = reported.Findings.AllFigures.Model,
             IsTallied = totals.Length > 0,
-            Pooled = replayed.Findings.Comparisons.Summaries
-                .FirstOrDefault(s => s is { Arm: ArmNames.Pooled, Scope: ScopeNames.Pooled })?.Mean,
-            OverOwn = reported.Findings.Comparisons.Comparisons
-                .FirstOrDefault(c => c is { Against: StudyComparisons.OwnModel, Scope: ScopeNames.MeanOfSites }),
+            Pooled = replayed.Findings.AllFigures.Arms
+                .FirstOrDefault(s => s is { Arm.Kind: ArmKind.Pooled, Scope.Kind: FigureKind.Overall })?.Value,
+            OverOwn = reported.Findings.AllFigures.Differences
+                .FirstOrDefault(c => c is { Against: "own-model", Scope.Kind: FigureKind.MeanOfHospitals }),
             Network = totals.Length == 0 || !Directory.Exists(network) ? null
                 : TestPredictions.Read(network, GetFederatedRuns(ReadOutcome(network))).SelectLeading(external).ComputeAcrossFolds()?.Value,
         };

@@ -38,9 +38,9 @@ internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<stri
 
         yield return BenchmarkRow.Plain($"{prefix}/network", Check.Network, Check.Metric);
         yield return BenchmarkRow.Plain($"{prefix}/pooled", Check.Pooled, Check.Metric);
-        yield return BenchmarkRow.Plain($"{prefix}/gain", Check.OverOwn?.Mean, Check.Metric);
+        yield return BenchmarkRow.Plain($"{prefix}/gain", Check.OverOwn?.Value, Check.Metric);
         yield return BenchmarkRow.Plain($"{prefix}/gain-low", Check.OverOwn?.Low, Check.Metric);
-        yield return BenchmarkRow.Plain($"{prefix}/gain-hospitals", Check.OverOwn?.Sites, "hospitals");
+        yield return BenchmarkRow.Plain($"{prefix}/gain-hospitals", Check.OverOwn?.Hospitals, "hospitals");
         if (Check.Baseline is { } baseline)
             yield return BenchmarkRow.Plain($"{prefix}/baseline", baseline.Value, Check.Metric);
         yield return BenchmarkRow.Plain($"{prefix}/cohort-hospitals", Check.Cohort.Hospitals, "hospitals");

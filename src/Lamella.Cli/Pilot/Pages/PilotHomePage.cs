@@ -37,13 +37,14 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
     private XElement BuildAnswers()
     {
         var link = El("a", Class("button main"), At("href", ReportWriter.FileName), "Open the report");
-        var warnings = pilot.ReadFindings().Warnings.Where(warning => warning.Kind == WarningKind.Origin);
+        var findings = pilot.ReadFindings();
+        var warnings = findings.Warnings.Where(warning => warning.Kind == WarningKind.Origin);
         return El(
             "section",
             Class("card"),
             El("div", Class("split"), El("h2", "Answers"), link),
             warnings.Select(warning => El("p", Class("notice"), warning.Text)),
-            WrittenSummary.Read(Path.Combine(pilot.Folder.Results, ReportWriter.FileName), ReportWriter.FileName));
+            SummarySection.BuildForPage(new ReportView(pilot.Protocol, findings), ReportWriter.FileName));
     }
 
     private IEnumerable<XElement> ListSteps()

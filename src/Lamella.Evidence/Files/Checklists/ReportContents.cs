@@ -7,15 +7,15 @@ internal sealed class ReportContents(ReportView view, XElement page)
 
     public ReportView View => view;
 
-    public bool HasPatientTable => !view.Model.Patients.IsEmpty || !view.Model.SummedPatients.IsEmpty;
+    public bool HasPatientTable => HasSummedTable || !view.Findings.ByHospital.Table.IsEmpty;
 
     /// <summary>Gets whether the table of patients has columns for training and test patients.</summary>
     public bool ComparesGroups
     {
         get
         {
-            if (view.Model.SummedPatients.IsEmpty)
-                return HasPatientTable && !view.Setting.TestsEveryPatient(view.Protocol);
+            if (!HasSummedTable)
+                return HasPatientTable && !view.Protocol.TestsEveryPatient;
             return Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
         }
     }
@@ -29,6 +29,8 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public bool HasSubgroups => HasFigure("subgroups") || HasFigure("subgroup-effects");
 
     public bool HasDetectable => view.Figures.Differences.Any(difference => difference.Detectable is not null);
+
+    private bool HasSummedTable => CharacteristicsTable.IsFromTotals(view);
 
     private ImmutableArray<GroupFindings> Groups => view.Findings.Groups;
 
@@ -45,7 +47,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     {
         if (!HasPatientTable)
             return "characteristics and missing values, which stay at the hospitals";
-        if (view.Model.SummedPatients.IsEmpty)
+        if (!HasSummedTable)
             return "";
         return FindCountGap();
     }
@@ -64,7 +66,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     }
 
     /// <summary>Says what the table of patients lacks about single hospitals; empty for nothing.</summary>
-    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && !view.Model.SummedPatients.IsEmpty
+    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && HasSummedTable
         ? "the characteristics and events at each hospital, which the table does not divide"
         : "";
 

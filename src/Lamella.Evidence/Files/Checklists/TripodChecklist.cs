@@ -77,9 +77,8 @@ internal static class TripodChecklist
             .Cite(report.HasPatientTable, PatientTable.FileName)
             .LeaveOpen(report.FindTableGap());
         yield return CompareGroups(report, "16", "training against test data");
-        var approvals = report.View.Basis.Words.Approvals;
         yield return new ChecklistItem("17", "ethics", "", "ethics committees, and consent or its waiver")
-            .Cite(approvals.Length > 0, approvals);
+            .Cite(!report.View.IsSimulated, "Report, \"Origin\" (approval by each hospital)");
         yield return new ChecklistItem("20a", "flow of participants", People, report.FindFlowGap());
         yield return new ChecklistItem("20b", "characteristics of participants", "", report.FindTableGap())
             .Cite(report.HasPatientTable, PatientTable.FileName)
@@ -106,19 +105,22 @@ internal static class TripodChecklist
         var ofGroups = figures.Where(figure => figure.Kind is FigureKind.Overall or FigureKind.External or FigureKind.TestSet).ToList();
         var lacksInterval = ofGroups.Exists(figure => figure.Low is null);
 
-        yield return view.Setting.Apply(new ChecklistItem("12d", "differences between hospitals", "")
+        yield return AboutHospitals(view, new ChecklistItem("12d", "differences between hospitals", "")
             .Cite(hasHospitals, Hospitals, "how the hospitals differ"));
         yield return new ChecklistItem("12e", "measures of performance", $"{Methods} (statistical analysis): {ListMeasures(view)}")
             .Cite(report.HasCalibration, "calibration", "calibration, which the report does not plot");
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
             .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}");
         yield return new ChecklistItem("23a", "performance with intervals", "")
-            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{view.Setting.ResultsHeading}\"; summary.csv")
+            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{TalliedArms.GetHeading(view)}\"; summary.csv")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
-        yield return view.Setting.Apply(new ChecklistItem("23b", "performance by hospital", "")
+        yield return AboutHospitals(view, new ChecklistItem("23b", "performance by hospital", "")
             .Cite(hasHospitals, $"{Hospitals}; figures/forest.svg")
             .LeaveOpen(lacksHospital ? "the hospitals whose results are withheld or missing" : ""));
     }
+
+    private static ChecklistItem AboutHospitals(ReportView view, ChecklistItem item) =>
+        view.IsLocal ? item with { Place = "Not applicable: all patients come from one source", Authors = "" } : item;
 
     private static IEnumerable<ChecklistItem> ListModel(ReportView view)
     {
@@ -137,8 +139,8 @@ internal static class TripodChecklist
 
         yield return new("13", "class imbalance", imbalance);
         yield return new("15", "output of the model", output);
-        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Model.Results.ProtocolSha256}", "where readers find it");
-        yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{view.Basis.Words.OriginTitle}\"");
+        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Figures.ProtocolSha256}", "where readers find it");
+        yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{ProvenanceSection.GetTitle(view)}\"");
     }
 
     /// <summary>Lists the measures that the report shows, which are not those that each hospital signs.</summary>

@@ -29,6 +29,10 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
 
     private string SlopeName => curves.IsSlopeOfGroups ? "calibration slope, estimated from groups of patients," : "calibration slope";
 
+    /// <summary>Lists the texts about each group, the hardest test first.</summary>
+    public static IEnumerable<CalibrationText> List(ReportView view) =>
+        view.Findings.Groups.Skip(1).Concat(view.Findings.Groups.Take(1)).Select(group => new CalibrationText(view.Protocol, group));
+
     /// <summary>Formats an observed or expected value: a share in per cent, or a number.</summary>
     public static string Format(TaskSpec task, double? value) =>
         task is RegressionTask ? $"{FirstTable.Short(value!.Value)}".Replace('-', '\u2212') : $"{100 * value:0} %";

@@ -4,12 +4,11 @@ namespace Lamella.Evidence;
 /// Lets the held-out patients answer whether the slides add. They are the harder test, so the training patients' "Yes" stands only if
 /// they confirm it (docs/explanations/verdicts.md).
 /// </summary>
-/// <param name="groups">The main group, and then the held-out ones, the strictest test first.</param>
-internal sealed class HeldOutSlides(ImmutableArray<GroupFindings> groups, ImmutableArray<EffectFindings> effects)
+internal sealed class HeldOutSlides(ReportFindings findings)
 {
     /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a difference. Null for none.</summary>
-    public GroupFindings? Group { get; } = groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
-        ?? groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null);
+    public GroupFindings? Group { get; } = findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
+        ?? findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null);
 
     /// <summary>Finds the figure of the model with slides minus that of the clinical data alone.</summary>
     public static ReportedFigure? FindGain(GroupFindings group) => group.Figures.Find(FigureKind.MinusClinicalModel);
@@ -42,7 +41,7 @@ internal sealed class HeldOutSlides(ImmutableArray<GroupFindings> groups, Immuta
     /// <summary>Finds the adjusted ratio of the slide score in a group; null without one.</summary>
     public Effect? FindRatio(GroupFindings group)
     {
-        var ofGroup = effects.FirstOrDefault(one => one.Group == group.Group);
+        var ofGroup = findings.Effects.FirstOrDefault(one => one.Group == group.Group);
         return ofGroup is { HasSlideScore: true, Adjusted: [{ Ratio: not null } slides, ..] } ? slides : null;
     }
 
@@ -58,7 +57,7 @@ internal sealed class HeldOutSlides(ImmutableArray<GroupFindings> groups, Immuta
     {
         if (ofTraining.Verdict != VerdictKind.Better)
             return ofTraining;
-        if (groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null) is { } tested)
+        if (findings.Groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null) is { } tested)
             return Confirm(ofTraining, claim, GroupWords.Of(tested).Place, isConfirmed: FindRatio(tested)!.Low > 1);
 
         const string Reason = "Held-out patients can test that only if they are enough, and if the study also has a model on the clinical "

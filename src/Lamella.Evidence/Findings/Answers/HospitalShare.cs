@@ -31,9 +31,9 @@ internal readonly record struct HospitalShare(int InMean, int All)
         // A withheld number is 0.
         if (patients == 0)
             return $"{this}";
-        var isExact = !IsPart && protocol.Setting.TestsEveryPatient(protocol);
+        var isExact = !IsPart && protocol.TestsEveryPatient;
         var counted = (isExact ? "" : "about ") + ReportFormat.Count(patients, "patient");
-        return protocol.Setting.NamePatients(this, counted);
+        return protocol.Setting.IsJoint ? $"{this} with {counted}" : $"the same {counted}";
     }
 
     public override string ToString() => IsPart ? $"{InMean} of {All} hospitals" : ReportFormat.Count(InMean, "hospital");

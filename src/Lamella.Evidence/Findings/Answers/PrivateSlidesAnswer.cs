@@ -4,13 +4,12 @@ namespace Lamella.Evidence;
 internal static class PrivateSlidesAnswer
 {
     /// <returns>Null unless the model reads both slides and clinical data.</returns>
-    public static ReportAnswer? Read(StudyProtocol protocol, ImmutableArray<GroupFindings> groups)
+    public static ReportAnswer? Read(ReportView view)
     {
-        if (!protocol.Inputs.HasSlidesAndClinical)
+        if (!view.Protocol.Inputs.HasSlidesAndClinical)
             return null;
-        var metric = ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
         var figures = new List<string>();
-        foreach (var group in groups)
+        foreach (var group in view.Findings.Groups)
         {
             if (group.Figures.Find(FigureKind.ClinicalModel) is { } figure)
                 figures.Add($"{ReportFormat.ValueWithInterval(figure)} on the {GroupWords.Of(group).Name}");
@@ -18,7 +17,7 @@ internal static class PrivateSlidesAnswer
 
         var alone = figures.Count == 0
             ? "The clinical data alone have no figure, because its totals have not arrived."
-            : $"The clinical data alone reached {metric} {ReportFormat.List(figures)}.";
+            : $"The clinical data alone reached {view.MetricName} {ReportFormat.List(figures)}.";
         const string Reason = "Intervals include the noise. The privacy budget pays for no test of the difference.";
         return new ReportAnswer(SlidesAnswer.Question, "This study does not test whether the slides add.", [alone, Reason],
             VerdictKind.Unknown);

@@ -8,7 +8,7 @@ internal static class SlideShortcutText
         Describe(shortcut.Trait, shortcut.Hospital, ReportFormat.Value(shortcut.Concordance));
 
     /// <summary>Gets the warning of a report. It lacks the exact figure, because a model's passport repeats it.</summary>
-    public static ReportWarning ForReport(SlideShortcut shortcut) =>
+    public static ReportWarning ForReport(SlideArtefact shortcut) =>
         new(WarningKind.Model, Describe(shortcut.Trait, shortcut.Hospital, concordance: null)) { Brief = $"{State(shortcut.Trait)}." };
 
     public static string Describe(SlideTrait trait, SiteId? hospital, string? concordance, bool isOneHospital = false)

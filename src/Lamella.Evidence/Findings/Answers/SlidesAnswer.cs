@@ -1,34 +1,22 @@
 namespace Lamella.Evidence;
 
 /// <summary>Answers whether the slides add to the clinical data: from the adjusted ratio, or else by comparing two models.</summary>
-internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, ImmutableArray<ReportedFigure> figures)
+internal sealed class SlidesAnswer(ReportView view)
 {
     public const string Question = "Do the slides add to the clinical data?";
 
-    private readonly string metric = ReportFormat.Metric(all.Metric);
+    private readonly StudyProtocol study = view.Study;
+    private readonly StudyProtocol model = view.Protocol;
+    private readonly ImmutableArray<ReportedFigure> figures = view.Findings.Figures;
 
     /// <summary>The model with slides minus the one on clinical variables alone; null if unknown.</summary>
-    private readonly ArmDifference? difference = all.ShownModel?.OverClinical;
-
-    private readonly StudyProtocol model = all.Model is null ? study : study.ForModel(all.Model);
-
-    /// <summary>Gets the groups of the totals; empty if unknown.</summary>
-    public ImmutableArray<GroupFindings> Groups { get; init; } = [];
-
-    /// <summary>Gets their ratios.</summary>
-    public ImmutableArray<EffectFindings> Effects { get; init; } = [];
-
-    /// <summary>Gets the clinical columns that the models have dropped.</summary>
-    public ImmutableArray<string> Dropped { get; init; } = [];
-
-    /// <inheritdoc cref="ReportModel.SlideShortcuts"/>
-    public ImmutableArray<SlideShortcut> Shortcuts { get; init; } = [];
+    private readonly ArmDifference? difference = view.Figures.ShownModel?.OverClinical;
 
     private ReportedFigure? Effect => figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope);
 
     private bool HasHeldOut => !study.Plan.Groups.Further.IsEmpty;
 
-    private HeldOutSlides HeldOut => new(Groups, Effects);
+    private HeldOutSlides HeldOut => new(view.Findings);
 
     private HospitalShare Hospitals => new(difference?.Hospitals, study);
 
@@ -37,11 +25,11 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
     {
         if (Effect is not { } effect)
             return null;
-        var isExact = model.Plan.Methods[0].Tally!.SlideGain is not null && study.Split is CrossValidation;
+        var isExact = view.TallyPlan.SlideGain is not null && study.Split is CrossValidation;
         var noun = HasHeldOut ? "training patient" : "patient";
         var whose = HasHeldOut ? "The slide score\u2019s" : "Its";
         var patients = (isExact ? "" : "about ") + ReportFormat.Count(effect.Patients, noun);
-        var basis = $"among {patients}, adjusted for {new AdjustmentText(model, Dropped).Terms}";
+        var basis = $"among {patients}, adjusted for {new AdjustmentText(model, view.Course.DroppedColumns).Terms}";
         var level = ReportFormat.Level(effect.Level);
         if (effect.Kind == FigureKind.SlideSlope)
         {
@@ -53,7 +41,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
         var range = $"{ReportFormat.Ratio(effect.Low!.Value)} to {ReportFormat.Ratio(effect.High!.Value)}";
         var text = $"{whose} adjusted {ReportFormat.RatioName(study.Task)} is {ReportFormat.Ratio(effect.Value!.Value)} per standard "
             + $"deviation ({level} interval {range}), {basis}.";
-        if (all.SlideEffect!.Class is { } clearest)
+        if (view.Figures.SlideEffect!.Class is { } clearest)
             text += $" That is for {ReportFormat.Quote(clearest)}, the clearest class; the interval allows for this choice.";
         return text;
     }
@@ -92,24 +80,24 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
 
     private ReportAnswer AnswerFromEffect(ReportedFigure effect)
     {
-        var adjustment = new AdjustmentText(model, Dropped);
+        var adjustment = new AdjustmentText(model, view.Course.DroppedColumns);
         var claim = $"the slide score is associated with the outcome beyond {adjustment.Subject}";
         var subject = HasHeldOut ? "Among its training patients, this study" : "This study";
         var headline = effect.Verdict == VerdictKind.Better ? $"Yes: {claim}." : $"{subject} does not show that {claim}.";
         List<string> sentences = [string.Join(' ', [DescribeEffect(), .. adjustment.Describe()])];
         if (effect.Verdict == VerdictKind.Better && TileCountWarning.Of(figures.Find(FigureKind.TileCount)) is not null)
             sentences.Insert(0, "The slides may add only the amount of tissue, because their number of tiles predicts the outcome too.");
-        if (effect.Verdict == VerdictKind.Better && Shortcuts is [var clearest, ..])
+        if (effect.Verdict == VerdictKind.Better && view.Course.Artefacts is [var clearest, ..])
             sentences.Insert(0, $"This may be an artefact, because {SlideShortcutText.Name(clearest.Trait)} predicts the outcome too.");
         if (DescribeDifference() is { } text)
-            sentences.Add($"The difference in {metric} is a less sensitive test. {text}");
+            sentences.Add($"The difference in {view.MetricName} is a less sensitive test. {text}");
         var answer = new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], effect.Verdict);
         return HasHeldOut ? HeldOut.Judge(answer, claim) : answer;
     }
 
     private IEnumerable<string> DescribeHeldOut()
     {
-        foreach (var group in Groups.Skip(1))
+        foreach (var group in view.Findings.Groups.Skip(1))
         {
             var ratio = ShowRatio(group);
             if (HeldOutSlides.FindGain(group) is not { } gain)
@@ -147,18 +135,19 @@ internal sealed class SlidesAnswer(StudyProtocol study, ModelFigures all, Immuta
         if (difference is null)
             return figures.FindAbsence(FigureKind.MinusClinicalModel);
 
-        var finding = $"{metric} of the {study.Setting.Federated}model with slides minus that on clinical data alone is "
+        var finding = $"{view.MetricName} of the {study.Setting.Federated}model with slides minus that on clinical data alone is "
             + ReportFormat.DifferenceWithInterval(difference);
         var patients = Hospitals.WithPatients(difference.Patients, study);
-        var text = $"The {finding}, within {patients}.{DescribeBothSides(Groups.FirstOrDefault())}";
+        var text = $"The {finding}, within {patients}.{DescribeBothSides(view.Findings.Groups[0])}";
         return difference.Verdict == VerdictKind.NotShown ? $"{text} {ExplainNotShown(difference)}" : text;
     }
 
     private string ExplainNotShown(ArmDifference undecided)
     {
-        var hasWithin = figures.Find(FigureKind.WithinHospitals) is not null;
+        if (undecided.IsAtChance && study.Setting.IsJoint && figures.Find(FigureKind.WithinHospitals) is null)
+            return "An answer needs a figure within hospitals that is above chance.";
         if (undecided.IsAtChance)
-            return study.Setting.ExplainChance(hasWithin);
+            return $"The model with slides may be no better than chance{study.Setting.Within}.";
         if (undecided.IsUnfinished)
             return "The training of one of the two had not come to its end; its report says what helps.";
         return VerdictText.DescribePower(undecided);

@@ -7,54 +7,78 @@ internal static class StudyLimits
     public const string Research = "This is research. The model is not a medical device. Do not use it for decisions about patients.";
 
     /// <summary>Minimum number of events and non-events advised for validating a model (Collins et al. 2016, Stat Med 35:214).</summary>
-    internal const int EnoughEvents = 100;
+    public const int EnoughEvents = 100;
 
-    internal const string Simulated =
-        "All sites were simulated on one computer. The results cover the method and the data, not networks, firewalls or staff.";
-
-    internal const string ConstantHazard =
-        "The predicted survival assumes a constant hazard. Its calibration was measured at one time, and only for whole risk groups.";
-
-    internal const string Ranks =
-        "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
-
-    /// <summary>Lists the limits that do not depend on the totals.</summary>
-    internal static List<string> OfEveryStudy(ResultIndex results, bool isAtChance)
+    public static IEnumerable<string> List(ReportView view)
     {
-        var protocol = results.Protocol;
-        var limits = new List<string>();
-        if (results.Model.SyntheticData)
+        IEnumerable<string> limits = [.. ListOfData(view), .. HospitalLimits.List(view), .. ListOfTraining(view)];
+        if (!view.HasResults)
+            return [view.Findings.Accuracy!.Headline, .. limits, Research];
+        return [.. limits, .. new TotalsLimits(view).List(), Research];
+    }
+
+    private static IEnumerable<string> ListOfData(ReportView view)
+    {
+        var protocol = view.Protocol;
+        if (view.Course.SyntheticData)
         {
-            limits.Add("The patients or tissue are computer-generated. The results say nothing about real patients; they only show that "
-                + "the software works.");
+            yield return "The patients or tissue are computer-generated. The results say nothing about real patients; they only show that "
+                + "the software works.";
         }
 
         if (protocol.Reporting.PermuteOutcome)
-            limits.Add("This is a negative control: outcomes were shuffled before training, so every value should be near chance.");
-        if (isAtChance)
+            yield return "This is a negative control: outcomes were shuffled before training, so every value should be near chance.";
+        if (view.HasResults && TotalsLimits.IsAtChance(view.Figures, view.Findings.Model))
         {
-            limits.Add("The model may tell patients apart no better than chance. This study does not show that its scores say anything "
-                + "about a patient.");
+            yield return "The model may tell patients apart no better than chance. This study does not show that its scores say anything "
+                + "about a patient.";
         }
 
         if (protocol.Inputs.Bags?.Extraction is { IsBuiltIn: true })
-            limits.Add(StudyExtraction.BuiltInLimit);
+            yield return StudyExtraction.BuiltInLimit;
         if (new StudyWords(protocol).CompetingEvents is { } competing)
-            limits.Add(competing);
-        if (results.Basis.DescribeEarlierStudy(protocol) is { } update)
-            limits.Add(update);
-        limits.AddRange(results.Setting.ListLimitsOfHospitals(results));
-        if (protocol.Stain is not null && protocol.Sites.Length > 1)
-            limits.Add(results.Basis.Words.SharedSlides);
-        limits.AddRange(results.Setting.ListLimitsOfTraining(results));
-        return limits;
+            yield return competing;
+
+        // A simulation has no records of an earlier study.
+        if (!view.IsSimulated && UpdateWords.Describe(protocol) is { } update)
+            yield return update;
     }
 
-    /// <summary>Lists the check for a shortcut that a report lacks, so that nobody takes its silence for a result.</summary>
-    internal static IEnumerable<string> ListUntried(ReportModel report, ImmutableArray<ReportedFigure> figures)
+    private static IEnumerable<string> ListOfTraining(ReportView view)
     {
-        var isChecked = figures.Find(FigureKind.TileCount) is not null || ShortcutWarning.HasTriedTiles(report.Figures);
-        if (report.Protocol.Inputs.Bags is { Kind: BagKind.Tiles } && !isChecked)
-            yield return "Whether the number of tiles alone predicts the outcome was not tried. The model may see how large the tissue is.";
+        if (!view.Setting.IsTest)
+            return view.Protocol.Texts.ListLimits(view).Concat(ListOfRuns(view));
+        if (view.IsLocal)
+        {
+            const string LeftOut = "Patients whose slides trained the model were left out. Another slide of such a patient is not recognised.";
+            return view.Course.IsOverlapChecked ? [LeftOut] : [];
+        }
+
+        var seen = view.IsSimulated
+            ? "A simulation cannot always tell whether the model was trained on some of these patients. If so, its results are too high."
+            : "Each hospital left out the patients on whom it had trained the model in this federation. It cannot recognise those who "
+                + "were used elsewhere, or under another id.";
+        return [seen];
+    }
+
+    private static IEnumerable<string> ListOfRuns(ReportView view)
+    {
+        var runs = view.Course.Runs.Where(run => run.IsTested && run.ArmId == view.MainArm).ToList();
+        var planned = view.Protocol.Seeds.Length;
+        if (runs.Count < planned)
+        {
+            yield return $"The federated model has results for {runs.Count} of {ReportFormat.Count(planned, "planned run")}. "
+                + "The others failed or have not been tested yet.";
+        }
+
+        if (runs.Count == 1)
+        {
+            yield return "The study was run once (one seed). Other random choices would move the figures, usually by less than their "
+                + "intervals.";
+        }
+
+        var degraded = runs.Count(run => run.IsDegraded);
+        if (degraded > 0)
+            yield return $"In {ReportFormat.Count(degraded, "run")}, a hospital missed rounds of the training or of the analyses.";
     }
 }

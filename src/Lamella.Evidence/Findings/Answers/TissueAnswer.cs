@@ -7,23 +7,29 @@ internal static class TissueAnswer
 
     /// <param name="isAtChance">Whether the model may predict no better than chance.</param>
     /// <returns>Null if the report has no model on tiles to answer for.</returns>
-    public static TissueFindings? Read(ReportModel model, bool isAtChance)
+    public static TissueFindings? Read(TissueEvidence? tissue, StudyProtocol protocol, bool isAtChance)
     {
-        var question = model.TissueQuestion ?? TissueQuestion.Of(model.Protocol);
-        if (model.TileReviews.IsEmpty || question is null)
-            return model.CanAskTissue ? DescribeOpen(model.TissueQuestion, model.Protocol) : null;
+        if (tissue is null)
+            return null;
+        if (tissue.Reviews.IsEmpty || (tissue.Question ?? TissueQuestion.Of(protocol)) is not { } question)
+            return DescribeOpen(tissue.Question, protocol);
 
-        var effects = TissueRanking.Rank(question.Kinds, model.TileReviews);
+        var effects = TissueRanking.Rank(question.Kinds, tissue.Reviews);
         var sentences = DescribeStrength(effects).ToList();
-        if (model.ReviewedModel is { } other)
+        if (tissue.Model is { } other)
             sentences.Add($"This answer is about the model {ReportFormat.Quote(other)}, which reads tiles.");
         else if (isAtChance)
             sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
-        sentences.Add(string.Join(' ', DescribeReading(model, question)));
-        if (model.Protocol.Texts.MarkTissueCounts() is { } mark)
-            sentences.Insert(0, mark);
-        var headline = GetHeadline(effects, NamePrediction(model.Protocol, question), model.Protocol.Setting);
-        return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
+        sentences.Add(string.Join(' ', DescribeReading(tissue.Reviews, protocol, question)));
+        if (protocol.IsPrivate)
+            sentences.Insert(0, GuaranteeTexts.TissueCounts);
+
+        var headline = GetHeadline(effects, NamePrediction(protocol, question), protocol.Setting);
+        return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects)
+        {
+            Reviews = [.. tissue.Reviews.Select(DescribeReview)],
+            Model = tissue.Model,
+        };
     }
 
     /// <summary>Gets the conclusion: direction, strength, interval, and whether the hospitals agree.</summary>
@@ -60,13 +66,16 @@ internal static class TissueAnswer
 
     private static string InPoints(double? share) => $"{(int)Math.Round(100 * share!.Value)}".Replace('-', '\u2212');
 
+    private static HospitalReview DescribeReview(SiteTiles review) =>
+        new(review.Site, review.Counts.Readers, review.Counts.Kappa, review.Counts.IsAutomatic is true, review.Counts.Proposals ?? []);
+
     private static TissueFindings DescribeOpen(TissueQuestion? question, StudyProtocol protocol)
     {
         var reason = question is null
             ? "The researcher can ask the hospitals\u2019 pathologists, on the study\u2019s page. Nothing is trained again."
             : "The hospitals\u2019 pathologists are asked, and no hospital has sent its counts.";
-        if (protocol.Texts.MarkTissueCounts() is { } mark)
-            reason += $" {mark}";
+        if (protocol.IsPrivate)
+            reason += $" {GuaranteeTexts.TissueCounts}";
         return new TissueFindings(new ReportAnswer(Question, "Not known yet.", [reason], Verdict: null), question, Effects: []);
     }
 
@@ -98,11 +107,11 @@ internal static class TissueAnswer
         return effect.IsHeterogeneous ? $"and {all} agree on the direction, though not on the strength" : $"and {all} agree";
     }
 
-    private static IEnumerable<string> DescribeReading(ReportModel model, TissueQuestion question)
+    private static IEnumerable<string> DescribeReading(ImmutableArray<SiteTiles> reviews, StudyProtocol protocol, TissueQuestion question)
     {
-        var counts = model.TileReviews.Select(review => review.Counts).ToList();
+        var counts = reviews.Select(review => review.Counts).ToList();
         var tiles = counts.SelectMany(hospital => hospital.Categories).Sum(kind => kind.Total);
-        var where = model.Protocol.Setting.IfSeveral($", at {new HospitalShare(counts.Count, model.Protocol.Sites.Length)}");
+        var where = protocol.Setting.IfSeveral($", at {new HospitalShare(counts.Count, protocol.Sites.Length)}");
         yield return $"This rests on {tiles:N0} tiles of at least {counts.Sum(hospital => hospital.Patients):N0} patients{where}.";
 
         var automatic = counts.Count(hospital => hospital.IsAutomatic is true);
@@ -120,4 +129,16 @@ internal static class TissueAnswer
 /// <summary>What a study found about the tissue that its model relies on.</summary>
 /// <param name="Question">What pathologists are asked; null if they are not.</param>
 /// <param name="Effects">The result of <see cref="TissueRanking"/>.</param>
-internal sealed record TissueFindings(ReportAnswer Answer, TissueQuestion? Question, ImmutableArray<TissueEffect> Effects);
+internal sealed record TissueFindings(ReportAnswer Answer, TissueQuestion? Question, ImmutableArray<TissueEffect> Effects)
+{
+    /// <summary>Gets who read the tiles at each hospital that has sent counts.</summary>
+    public ImmutableArray<HospitalReview> Reviews { get; init; } = [];
+
+    /// <summary>Gets the model that they are about, if it is not the one of this record.</summary>
+    public string? Model { get; init; }
+}
+
+/// <param name="Kappa">The agreement of the readers; null with one.</param>
+/// <param name="IsAutomatic">Whether a program named the tiles.</param>
+/// <param name="Proposals">The patterns that the readers proposed after the blinded part.</param>
+internal sealed record HospitalReview(SiteId Site, int Readers, double? Kappa, bool IsAutomatic, ImmutableArray<string> Proposals);

@@ -1,72 +1,121 @@
 namespace Lamella.Evidence;
 
-/// <summary>Lists the limits that follow from a study's totals: figures that may be chance, and groups that are small.</summary>
-internal sealed class TotalsLimits(ResultIndex results)
+/// <summary>Lists the limits that follow from a study's totals: figures that may be chance, small groups, noise and calibration.</summary>
+internal sealed class TotalsLimits(ReportView view)
 {
-    private readonly StudyProtocol protocol = results.Protocol;
+    private readonly StudyProtocol protocol = view.Protocol;
+    private readonly ImmutableArray<GroupFindings> groups = view.Findings.Groups;
 
-    /// <summary>Gets whether the model may tell the outcomes apart no better than chance.</summary>
-    public bool IsAtChance => IsDevelopmentAtChance && IsHeldOutAtChance is not false;
-
-    private bool IsDevelopmentAtChance =>
-        TalliedComparer.IsAtChance(results.Figures.Arms.Where(figure => figure.Arm.Strategy == results.Main), results.Metric);
-
-    /// <summary>Gets whether the interval of the leading held-out group reaches chance; null without such a figure.</summary>
-    private bool? IsHeldOutAtChance
-    {
-        get
-        {
-            var summaries = GroupWords.HeldOut.Select(group => results.FindMain(group.Scope));
-            var lead = summaries.FirstOrDefault(summary => summary is not null);
-            return lead is null ? null : lead.Low <= ReportFormat.Chance(results.Metric);
-        }
-    }
+    /// <summary>Gets whether a model may tell the outcomes apart no better than chance, in training and held-out patients.</summary>
+    public static bool IsAtChance(ModelFigures figures, string? model) =>
+        IsTrainingAtChance(figures, model) && IsHeldOutAtChance(figures, model) is not false;
 
     public IEnumerable<string> List()
     {
-        if (IsHeldOutAtChance is true && !IsDevelopmentAtChance)
+        // Nobody should take the silence about a shortcut for a result.
+        var hasTriedTiles = view.Findings.Figures.Find(FigureKind.TileCount) is not null || ShortcutWarning.HasTriedTiles(view.Figures);
+        if (protocol.Inputs.Bags is { Kind: BagKind.Tiles } && !hasTriedTiles)
+            yield return "Whether the number of tiles alone predicts the outcome was not tried. The model may see how large the tissue is.";
+        if (IsHeldOutAtChance(view.Figures, view.Findings.Model) is true && !IsTrainingAtChance(view.Figures, view.Findings.Model))
             yield return "The held-out test does not confirm the model: it may tell those patients apart no better than chance.";
         if (protocol.Task is SurvivalTask)
-            yield return results.Model.ListGroups().Any(HasCalibration) ? StudyLimits.ConstantHazard : StudyLimits.Ranks;
-
-        var small = new List<string>();
-        foreach (var group in results.Model.ListGroups())
         {
-            var rarest = CountRarest(group);
-            if (rarest is not < StudyLimits.EnoughEvents)
-                continue;
-            var where = protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group).Name}";
-            var about = group.HasExactCounts ? "" : "about ";
-            var isHidden = HidesOutcomes(group) || SinglePatients.IsFew(rarest);
-            small.Add(isHidden ? $"fewer than {StudyLimits.EnoughEvents}{where}" : $"{about}{rarest:0}{where}");
+            yield return view.Findings.Effects.Any(effects => effects.Calibration is not null)
+                ? "The predicted survival assumes a constant hazard. Its calibration was measured at one time, and only for whole risk groups."
+                : "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
         }
 
-        foreach (var group in results.Model.ListGroups().Where(group => group is { HasOnlySize: true, Patients: > 0 }))
-            yield return $"With {ShowSize(group)} patients, little can be concluded from the {GroupWords.Of(group).Name}.";
-        if (small.Count > 0)
-        {
-            var counted = protocol.Task is SurvivalTask ? "Patients with the event" : "Patients of the rarest class";
-            yield return $"{counted} are few: {ReportFormat.List(small)}. At least {StudyLimits.EnoughEvents} are recommended, so small "
-                + "differences may be due to chance.";
-        }
-
-        foreach (var limit in results.Setting.ListLimitsOfSums(results))
+        var ofCalibration = CalibrationText.List(view).SelectMany(text => text.ListLimits());
+        foreach (var limit in ListSmallGroups().Concat(view.IsLocal ? [] : ListOfSums()).Concat(ofCalibration))
             yield return limit;
+        if (groups.Any(group => group.Totals.Hospitals > 1 && !group.Curves.ObservedExpected.IsEmpty))
+            yield return "Predictions and outcomes are compared over several hospitals, whose errors can cancel. Check them at your own.";
     }
 
-    private ShownCount ShowSize(TalliedFigures group) => ShownCount.Hide([group.Patients], protocol.Reporting.MinimumCell)[0];
+    private static bool IsTrainingAtChance(ModelFigures figures, string? model) =>
+        TalliedComparer.IsAtChance(figures.Arms.Where(figure => figure.Arm.Strategy == model), figures.Metric);
 
-    private bool HidesOutcomes(TalliedFigures group) => results.Model.Withheld is { } withheld
-        && (withheld.Hides(group.Group, CountKind.Outcomes) || group.Outcomes?.Min() < protocol.Reporting.MinimumCell);
-
-    private bool HasCalibration(TalliedFigures group) => TalliedEffects.Read(protocol, group)?.Calibration is not null;
-
-    private double? CountRarest(TalliedFigures group)
+    /// <summary>Gets whether the interval of the leading held-out group reaches chance; null without such a figure.</summary>
+    private static bool? IsHeldOutAtChance(ModelFigures figures, string? model)
     {
-        if (group.Overall is null)
-            return null;
-        if (group.Outcomes is not { } outcomes)
-            return group.Overall.ClassSizes.Min(size => (double?)Math.Min(size.With, size.Without));
-        return protocol.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
+        var lead = GroupWords.HeldOut.Select(group => figures.Find(ArmId.Federated(model), group.Scope)).OfType<ArmFigure>().FirstOrDefault();
+        return lead is null ? null : lead.Low <= ReportFormat.Chance(figures.Metric);
+    }
+
+    private IEnumerable<string> ListSmallGroups()
+    {
+        foreach (var group in groups.Where(group => group.Totals.OnlySize is { High: > 0 }))
+            yield return $"With {group.Totals.OnlySize} patients, little can be concluded from the {GroupWords.Of(group).Name}.";
+
+        var rare = groups.Where(group => group.Totals.HasRareOutcome).Select(CountRarest).ToList();
+        if (rare.Count == 0)
+            yield break;
+
+        var counted = protocol.Task is SurvivalTask ? "Patients with the event" : "Patients of the rarest class";
+        yield return $"{counted} are few: {ReportFormat.List(rare)}. At least {StudyLimits.EnoughEvents} are recommended, so small "
+            + "differences may be due to chance.";
+    }
+
+    private string CountRarest(GroupFindings group)
+    {
+        var where = groups.Length == 1 ? "" : $" in the {GroupWords.Of(group).Name}";
+        var about = group.Totals.HasExactCounts ? "" : "about ";
+        return group.Totals.Rarest is { } rarest ? $"{about}{rarest}{where}" : $"fewer than {StudyLimits.EnoughEvents}{where}";
+    }
+
+    /// <summary>Lists what comes with masked sums: what is withheld, their noise, and that nobody can check them.</summary>
+    private IEnumerable<string> ListOfSums()
+    {
+        if (view.Findings.Clearance is { HidesCounts: true })
+        {
+            yield return "Some counts, means or curves are withheld, because their difference from an earlier study would describe a few "
+                + $"patients. Members of the consortium find them in {FileAudiences.MembersReport}.";
+        }
+
+        if (groups.Any(group => group.Totals.AssumesShares))
+        {
+            yield return "Where the public report withholds a group\u2019s outcomes, its intervals assume the first study\u2019s share of "
+                + "each outcome, or equal shares. They still allow for the variance that was measured.";
+        }
+
+        foreach (var noise in ExplainNoise())
+            yield return noise;
+        yield return view.IsSimulated
+            ? "All sites were simulated on one computer. The results cover the method and the data, not networks, firewalls or staff."
+            : "Each hospital calculated its part of the totals on its own patients. Nobody outside the hospital can check it.";
+        if (view.Course.Attempts > 1)
+            yield return "If a patient withdrew consent during the study, the numbers that her hospital signed still count her.";
+
+        var strategies = view.Course.Runs.Where(run => run.IsTested && run.ArmId.Kind == ArmKind.Federated).DistinctBy(run => run.Strategy).Count();
+        var first = strategies < protocol.Strategies.Length ? "the first of them" : "the first";
+        if (strategies > 1)
+        {
+            yield return $"{strategies} strategies were compared. The answer above is about {view.Findings.Model}, {first} in the protocol, "
+                + "which was fixed beforehand.";
+        }
+    }
+
+    /// <summary>Explains the noise in each group whose totals might have been exact.</summary>
+    private IEnumerable<string> ExplainNoise()
+    {
+        var noisy = groups.Where(group => group.Objection is not null).ToList();
+        foreach (var alike in noisy.GroupBy(group => group.Objection))
+        {
+            var names = alike.Select(group => $"the {GroupWords.Of(group).Name}").ToList();
+            var where = names.Count == groups.Count(group => group.Totals.OnlySize is null) ? "" : $" of {ReportFormat.List(names)}";
+            var reason = alike.Key switch
+            {
+                ExactObjection.NoConsent => $"not every hospital has allowed exact totals ('{SiteMetrics.ExactTotals}' in its policy)",
+                ExactObjection.Difference => "the difference from earlier exact totals could have exposed a few patients",
+                _ => $"exact totals would have exposed a hospital with fewer than {protocol.Reporting.MinimumCell} patients",
+            };
+            yield return $"The counts{where} carry noise, because {reason}.";
+        }
+
+        if (!protocol.IsPrivate && (view.TallyPlan.Exact is null || noisy.Count > 0))
+        {
+            yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but they "
+                + "can differ from the hospitals\u2019 own figures in the second decimal.";
+        }
     }
 }

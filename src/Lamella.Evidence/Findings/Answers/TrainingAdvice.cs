@@ -17,7 +17,7 @@ internal static class TrainingAdvice
     /// </summary>
     public static bool IsOverfitted(ReportModel model, string strategy)
     {
-        var curves = ListCurves(model, strategy, point => point.Loss);
+        var curves = ListCurves(model.Course, strategy, point => point.Loss);
         if (curves.Count == 0 || model.Protocol.Training.EarlyStopping is not null || model.Protocol.Plan[strategy].IsRegression)
             return false;
 
@@ -41,13 +41,14 @@ internal static class TrainingAdvice
         return testLoss > MinGap * lastLoss && testLoss > firstLoss;
     }
 
-    /// <summary>Warns of a regression that gradient steps have hardly moved from its first weights; null for any other model.</summary>
-    public static string? ForUntrainedRegression(ReportModel model, string strategy)
+    /// <summary>Warns of a local regression that gradient steps have hardly moved. Between hospitals, the verdict says so.</summary>
+    public static string? ForUntrainedRegression(ReportView view)
     {
-        if (!model.Protocol.Model.Blocks.IsEmpty || model.Protocol.Plan[strategy].IsRegression || model.Protocol.Start is not null)
+        var protocol = view.Protocol;
+        if (!view.IsLocal || !protocol.Model.Blocks.IsEmpty || protocol.Plan.Methods[0].IsRegression || protocol.Start is not null)
             return null;
 
-        var curves = ListCurves(model, strategy, point => point.Loss);
+        var curves = ListCurves(view.Course, view.Findings.Model, point => point.Loss);
         if (!curves.Exists(curve => Convergence.IsReached([.. curve.Select(point => point.Loss)], validation: []) is false))
             return null;
         return "The regression was trained in small steps, and had not converged when they ended. Its figures say little about the "
@@ -94,13 +95,16 @@ internal static class TrainingAdvice
     }
 
     /// <summary>Says what the learning curves show about the main model; null if there is nothing to say.</summary>
-    public static string? Describe(ResultIndex results)
+    public static string? Describe(ReportView view)
     {
-        var curves = ListCurves(results.Model, results.Main, point => point.ValidationLoss);
-        if (results.Protocol.Training.EarlyStopping is null || curves.Count == 0)
+        var curves = ListCurves(view.Course, view.Findings.Model, point => point.ValidationLoss);
+        if (view.Protocol.Training.EarlyStopping is null || curves.Count == 0)
             return null;
-        if (FoldFits.AveragesFolds(results.Protocol))
-            return $"The network of each fold was kept at the round with its lowest validation loss.{results.Setting.FoldCurvesNote}";
+        if (FoldFits.AveragesFolds(view.Protocol))
+        {
+            var shown = view.IsLocal ? "" : " The federated curves are means over the folds; the others show the first fold.";
+            return $"The network of each fold was kept at the round with its lowest validation loss.{shown}";
+        }
 
         // A round judges the model of the one before.
         var keptRounds = curves.Select(curve => curve.MinBy(point => point.ValidationLoss)!.Round - 1);
@@ -112,10 +116,10 @@ internal static class TrainingAdvice
     }
 
     /// <summary>Lists the federated curve of a loss under each seed.</summary>
-    private static List<IGrouping<ulong, LearningCurvePoint>> ListCurves(ReportModel model, string? strategy,
+    private static List<IGrouping<ulong, LearningCurvePoint>> ListCurves(StudyCourse course, string? strategy,
         Func<LearningCurvePoint, double?> getLoss)
     {
-        var federated = model.Curves.Where(point => point.ArmId == ArmId.Federated(strategy));
+        var federated = course.Curves.Where(point => point.ArmId == ArmId.Federated(strategy));
         return [.. federated.Where(point => getLoss(point) is not null).GroupBy(point => point.Seed)];
     }
 

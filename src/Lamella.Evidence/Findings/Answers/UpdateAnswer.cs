@@ -11,20 +11,21 @@ internal sealed class UpdateAnswer(StudyProtocol study)
     /// <returns>Null unless the report is about a model that can answer an update.</returns>
     public static UpdateFindings? Read(ReportModel report)
     {
-        var study = report.DeclaredProtocol ?? report.Protocol;
-        if (study.Setting.FindRetrainedStudy(study) is null)
+        var study = report.Study;
+        if (study.RetrainedStudy is null)
             return null;
         if (study.Plan.EarlierModel is null)
             return Decline("This retraining does not compare the two models.", UpdateWords.NoComparison);
         if (report.Protocol.Plan.Methods[0].Tally?.Update is not { } comparison)
             return null;
 
-        // Without any event there is no figure. A few events must look the same, or its absence would tell every outcome.
-        var found = comparison.Read(report.Tally!);
-        if (report.Withheld is { HidesComparison: true })
-            found = found with { Earlier = null, Difference = null };
-        return new UpdateAnswer(study).Read(found);
+        return new UpdateAnswer(study).Read(comparison.Read(report.Tally!));
     }
+
+    /// <summary>Without any event there is no figure. A few events must look the same, or its absence would tell every outcome.</summary>
+    public static UpdateFindings? Withhold(UpdateFindings? update, StudyProtocol study) => update?.Patients is { } patients
+        ? new UpdateAnswer(study).Read(new UpdateEstimates(patients, Hospitals: 0, Earlier: null, Difference: null))
+        : update;
 
     /// <summary>Describes the comparison for a paper; nothing if the report has none.</summary>
     public static IEnumerable<string> DescribeMethod(UpdateFindings? update)

@@ -1,9 +1,12 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists the figures that a study asks for, each with its hospitals and method, or with the reason for its absence.</summary>
-internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, StudyTally tally, StudySetting setting)
+internal sealed class FigureList(ReportModel report)
 {
-    private readonly FigureNotes notes = setting.GetNotes(protocol);
+    private readonly StudyProtocol protocol = report.Study;
+    private readonly ModelFigures all = report.Figures;
+    private readonly StudyTally tally = report.Tally!;
+    private readonly FigureNotes notes = new(report.Study, report.IsLocal);
 
     private List<SiteId> TalliedSites => [.. tally.Hospitals.Select(hospital => hospital.Site)];
 
@@ -13,8 +16,14 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Study
 
     public ImmutableArray<ReportedFigure> Read()
     {
-        var each = setting.ListHospitals(protocol).Select(site => ReadMetric(PatientScope.At(site), [site]));
-        return [.. ReadGroups(), .. setting.Comparisons.SelectMany(Read), .. each];
+        var figures = ReadGroups().ToList();
+        if (!protocol.IsEvaluation && !report.IsLocal)
+            figures.Add(ReadDifference(FigureKind.MinusOwnModels, all.OverOwn));
+        if (!protocol.IsEvaluation)
+            figures.AddRange(ReadSlides());
+        if (!report.IsLocal)
+            figures.AddRange(protocol.Sites.Select(site => ReadMetric(PatientScope.At(site.Id), [site.Id])));
+        return [.. figures];
     }
 
     private IEnumerable<ReportedFigure> ReadGroups()
@@ -29,20 +38,17 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Study
         }
     }
 
-    private IEnumerable<ReportedFigure> Read(Comparison comparison) =>
-        comparison == Comparison.OwnModels ? [ReadDifference(FigureKind.MinusOwnModels, all.OverOwn)] : ReadSlides();
-
     private IEnumerable<ReportedFigure> ReadSlides()
     {
         if (all.Model is not null && protocol.ClinicalBaselineOf(all.Model) is not null)
             yield return ReadDifference(FigureKind.MinusClinicalModel, all.ShownModel!.OverClinical);
 
-        var model = all.Model is null ? protocol : protocol.ForModel(all.Model);
+        var model = report.Protocol;
         var hasGain = model.Plan.Methods.Any(method => method.Tally?.SlideGain is not null);
         if (hasGain && model.Task is RegressionTask)
             yield return ReadDifference(FigureKind.SlideSlope, all.SlideSlope);
         else if (hasGain || model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })
-            yield return ReadSlideRatio(model);
+            yield return ReadSlideRatio();
     }
 
     private ReportedFigure ReadMetric(PatientScope scope, List<SiteId> sites)
@@ -64,11 +70,11 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Study
         return Fill(figure, difference?.Value, difference?.Low, difference?.High, difference?.Level);
     }
 
-    private ReportedFigure ReadSlideRatio(StudyProtocol model)
+    private ReportedFigure ReadSlideRatio()
     {
         var effect = all.SlideEffect;
         var figure = Create(FigureKind.SlideRatio, hospitals: null, TalliedSites);
-        var method = $"{figure.Method} It is adjusted for {new AdjustmentText(model, dropped: []).Terms}.";
+        var method = $"{figure.Method} It is adjusted for {new AdjustmentText(report.Protocol, dropped: []).Terms}.";
         figure = figure with { Method = method, Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
         return Fill(figure, effect?.Ratio, effect?.Low, effect?.High, effect?.Level);
     }
@@ -91,5 +97,5 @@ internal sealed class FigureList(StudyProtocol protocol, ModelFigures all, Study
         return figure with { Value = value, Low = low, High = high, Level = low is null ? null : level ?? ReportFormat.UsualLevel };
     }
 
-    private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(all.Model ?? protocol.Strategies[0].Name), scope);
+    private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(report.Name), scope);
 }

@@ -1,17 +1,16 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says how each figure is calculated, and why it can be absent.</summary>
-internal class FigureNotes(StudyProtocol protocol)
+/// <param name="isLocal">Whether one computer has all predictions. Nothing is then withheld, so a figure can only be undefined.</param>
+internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
 {
-    private const string Undefined =
-        "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.";
+    public const string PrivateHospitals = "Under differential privacy, each hospital\u2019s own result stays at that hospital.";
 
-    private readonly RecipeFindings recipe = protocol.Texts.Findings;
-
-    protected string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
+    private string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
 
     /// <summary>Gets how the patients of a figure are taken together.</summary>
-    protected virtual string Pooling => protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
+    private string Pooling => isLocal ? "from their predictions"
+        : protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
 
     /// <summary>Says which patients a hospital needs for a model of its own.</summary>
     public static string DescribeOwnModel(StudyProtocol protocol) => $"{TallyRules.MinOwnPatients} training patients" + protocol.Task switch
@@ -38,7 +37,7 @@ internal class FigureNotes(StudyProtocol protocol)
             + "mean error there.";
     }
 
-    public virtual string DescribeMethod(FigureKind kind, int hospitals)
+    public string DescribeMethod(FigureKind kind, int hospitals)
     {
         var centring = DescribeCentring(protocol.Task);
         var mean = $"each weighted by {DescribeWeight(protocol.Task)}";
@@ -46,7 +45,7 @@ internal class FigureNotes(StudyProtocol protocol)
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {Pooling}.",
             FigureKind.External when !protocol.AddedCohorts.IsEmpty => $"{Metric} of the external cohort, from its predictions.",
-            FigureKind.External when hospitals == 1 && recipe.FindOmission(FigureKind.Hospital) is null =>
+            FigureKind.External when hospitals == 1 && !protocol.IsPrivate =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
             FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {Pooling}.",
@@ -56,6 +55,7 @@ internal class FigureNotes(StudyProtocol protocol)
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
                 $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
+            FigureKind.MinusClinicalModel when isLocal => $"Paired difference in {Metric}, {Pooling}.",
             FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.{centring}",
             FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
             FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score"
@@ -67,16 +67,20 @@ internal class FigureNotes(StudyProtocol protocol)
     }
 
     /// <param name="hasOverall">Whether the study has its figure over all patients.</param>
-    public virtual string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
+    public string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
     {
+        FigureKind.SlideRatio or FigureKind.SlideSlope when isLocal =>
+            "The adjusted effect of the slide score cannot be estimated: the patients are too few, or the score separates their outcomes.",
+        _ when isLocal => "The figure is undefined: no two tested patients differ in outcome, or a score is not finite.",
         FigureKind.Overall => DescribeSmallGroup(),
         FigureKind.TestSet => $"The test set has no figure: it has {DescribeShortage(isHeldOut: true)}",
         FigureKind.External =>
             $"The hospitals that did not train have no figure together: their totals have {DescribeShortage(isHeldOut: true)}",
-        FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when recipe.FindOmission(kind) is { } omission => omission,
+        FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when protocol.IsPrivate =>
+            "With differential privacy, hospitals send no sums that compare patients or models within a hospital.",
         FigureKind.WithinHospitals when !hasOverall => DescribeSmallGroup(),
         FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
-        FigureKind.Hospital => Undefined,
+        FigureKind.Hospital => "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.",
         FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
         FigureKind.MinusClinicalModel =>
             "The totals have no difference between the two models: they are pending, or too few patients stand behind them.",
@@ -89,7 +93,7 @@ internal class FigureNotes(StudyProtocol protocol)
     private string DescribeSmallGroup()
     {
         var isHeldOut = protocol.Plan.Groups.Main != PatientGroup.Development;
-        return $"{protocol.Setting.TestingHospitals} have tested {DescribeShortage(isHeldOut)}";
+        return $"The hospitals{(protocol.IsEvaluation ? "" : " that trained")} have tested {DescribeShortage(isHeldOut)}";
     }
 
     private string DescribeShortage(bool isHeldOut)
@@ -100,15 +104,31 @@ internal class FigureNotes(StudyProtocol protocol)
             SurvivalTask => "patients with the event",
             _ => "patients of one of the classes",
         };
-        return $"too few {group}. {recipe.DescribeNeed(isHeldOut)}";
+        return $"too few {group}. {DescribeNeed(isHeldOut)}";
+    }
+
+    private string DescribeNeed(bool isHeldOut)
+    {
+        var cell = ExactBins.GetSmallestCell(protocol);
+        if (!protocol.Plan.Recipe.PermitsExactTotals)
+        {
+            var ofGroup = isHeldOut ? $" {Tally.MinGroup} patients in all," : "";
+            var fewest = Math.Max(2, protocol.Reporting.MinimumCell);
+            return $"The figure needs at least {fewest} of them,{ofGroup} and enough to stand out from the noise that protects patients.";
+        }
+
+        var group = isHeldOut ? protocol.Plan.Groups.HeldOut[0] : PatientGroup.Development;
+        var needed = protocol.Plan.Methods[0].Tally!.CountNeeded(group);
+        var inAll = isHeldOut ? $", and {Tally.MinGroup} patients in all" : "";
+        return $"The figure needs at least {cell} of them{inAll}. Totals with noise need about {needed}.";
     }
 
     private string DescribeAbsentOwnModels(bool hasOverall)
     {
         if (TalliedComparer.GetBlockingReason(protocol) is { } reason)
             return reason;
-        if (recipe.FindOmission(FigureKind.MinusOwnModels) is { } omission)
-            return omission;
+        if (protocol.IsPrivate)
+            return "With differential privacy, hospitals send no comparison with their own models.";
         if (!protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
         if (!hasOverall)

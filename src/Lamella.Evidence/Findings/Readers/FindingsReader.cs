@@ -1,104 +1,91 @@
 namespace Lamella.Evidence;
 
-/// <summary>Reads what a study found from its totals, which are the same in a simulation and between hospitals.</summary>
-internal sealed class FindingsReader(ResultIndex results, TalliedFigures totals)
+/// <summary>Makes the members' record from a model's evidence. The totals are read alike in a simulation and between hospitals.</summary>
+internal sealed class FindingsReader(ReportModel model)
 {
-    private StudyProtocol Protocol => results.Protocol;
+    private readonly StudyProtocol protocol = model.Protocol;
+    private readonly List<TalliedFigures> tallied = model.ListGroups();
 
-    /// <summary>Reads the findings about a model, after <see cref="ModelComparer"/> has compared it with the others.</summary>
-    public static ReportFindings Read(ReportModel model)
+    /// <summary>Reads the record of a model, after <see cref="ModelComparer"/> has compared it with the others.</summary>
+    public static ReportView Read(ReportModel model)
     {
-        var results = new ResultIndex(model);
-        return model.ReadTotals() is { } totals ? new FindingsReader(results, totals).Read() : StatusFindings.Read(results);
+        var facts = new FindingsReader(model).ReadFacts();
+        return Conclusions.Draw(model.Study, facts);
     }
 
-    private ReportFindings Read()
+    private ReportFindings ReadFacts()
     {
-        var model = results.Model;
-        var study = model.DeclaredProtocol ?? Protocol;
-        var figures = new FigureList(study, model.Figures, totals.Tally, results.Setting).Read();
-        if (TileCountWarning.Read(totals, Protocol.Setting) is { } tiles)
+        var record = new ReportFindings
+        {
+            Model = model.Name,
+            IsLocal = model.IsLocal,
+            Course = ReadCourse(),
+            AllFigures = model.Figures with { LeakWarning = model.Figures.LeakWarning ?? LeakWarning.Of(model) },
+            Figures = [],
+            Accuracy = null,
+            Together = VerdictText.Answer(protocol, difference: null, sentences: []),
+            Slides = null,
+            Warnings = [],
+        };
+        record = tallied is [var main, ..] ? AddTotals(record, main) : StatusFindings.Add(record, model);
+        return record with { ByHospital = new HospitalPatientsReader(model, record.Groups).Read() };
+    }
+
+    private ReportFindings AddTotals(ReportFindings record, TalliedFigures main)
+    {
+        var figures = new FigureList(model).Read();
+        if (TileCountWarning.Read(main, protocol.Setting) is { } tiles)
             figures = figures.Add(tiles);
 
-        var limits = new TotalsLimits(results);
-        var tallied = model.ListGroups();
-        var counted = tallied.ConvertAll(group => ReadGroup(group, figures));
-        ImmutableArray<EffectFindings> effects = [.. tallied.Zip(counted, ReadEffects).OfType<EffectFindings>()];
-        ImmutableArray<GroupFindings> groups = [.. tallied.Zip(counted, (sums, group) => SurvivalSummary.Add(group, sums, effects))];
-        figures = figures.AddRange(ListSingleInputs(groups));
-        var hardestFirst = groups.Skip(1).Concat(groups.Take(1));
-        var calibrations = hardestFirst.Select(group => new CalibrationText(Protocol, group)).ToList();
-        return new ReportFindings
+        ImmutableArray<EffectFindings> effects = [.. tallied.Select(sums => TalliedEffects.Read(protocol, sums)).OfType<EffectFindings>()];
+        var groups = tallied.ConvertAll(sums => SurvivalSummary.Add(new GroupReader(model, sums).Read(figures), sums, effects));
+        var asksSampleSize = model.IsLocal && !protocol.IsEvaluation;
+        return record with
         {
-            Model = results.Main,
-            IsLocal = results.Setting is OneComputerSetting,
-            SampleSize = results.Setting.AnswerSampleSize(results),
-            Figures = figures,
-            OverallInterval95 = totals.Overall?.GetMetricInterval(),
-            Accuracy = CohortText.AddTo(new TalliedAccuracy(Protocol, figures, groups).Read(), model),
-            Together = results.Setting.AnswerTogether(new TalliedHospitals(results, totals, figures), Protocol),
-            Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Figures, figures)
-            {
-                Groups = groups,
-                Effects = effects,
-                Dropped = model.DroppedColumns,
-                Shortcuts = model.SlideShortcuts,
-            }),
-            Tissue = TissueAnswer.Read(model, limits.IsAtChance),
-            Update = results.Basis.AnswerUpdate(model),
-            Warnings = [.. StudyWarnings.List(results, figures), .. calibrations.SelectMany(text => text.ListWarnings())],
-            Limits =
-            [
-                .. StudyLimits.OfEveryStudy(results, limits.IsAtChance),
-                .. StudyLimits.ListUntried(model, figures),
-                .. limits.List(),
-                .. calibrations.SelectMany(text => text.ListLimits()),
-                .. ListPooledCalibration(tallied, groups),
-                StudyLimits.Research,
-            ],
-            Methods = [.. model.Texts.DescribeStatistics(results.MetricName, totals), .. TissueSection.DescribeMethod(model)],
-            Patients = model.Withheld?.UncountedPatients > 0 ? null : CountAllPatients(tallied),
-            Groups = groups,
+            Figures = figures.AddRange(ListSingleInputs(groups[0])),
+            OverallInterval95 = main.Overall?.GetMetricInterval(),
+            Groups = [.. groups],
             Effects = effects,
-            AllFigures = model.Figures,
+            Patients = CountAllPatients(),
+            SampleSize = asksSampleSize && main.Overall is { } overall
+                ? SampleSizeAnswer.Read(overall, main.Patients, ReportFormat.Metric(model.Figures.Metric))
+                : null,
+            Tissue = TissueAnswer.Read(model.Tissue, protocol, TotalsLimits.IsAtChance(model.Figures, model.Name)),
+
+            // A simulation cannot tell who is new.
+            Update = model.Course.Deployment is null ? null : UpdateAnswer.Read(model),
         };
     }
 
-    private static IEnumerable<string> ListPooledCalibration(List<TalliedFigures> tallied, ImmutableArray<GroupFindings> groups)
-    {
-        if (tallied.Zip(groups).Any(group => group.First.Hospitals > 1 && !group.Second.Curves.ObservedExpected.IsEmpty))
-            yield return "Predictions and outcomes are compared over several hospitals, whose errors can cancel. Check them at your own.";
-    }
-
     /// <summary>Lists the main group's figures of each input alone, where it has that of the slides.</summary>
-    private static IEnumerable<ReportedFigure> ListSingleInputs(ImmutableArray<GroupFindings> groups)
+    private static IEnumerable<ReportedFigure> ListSingleInputs(GroupFindings main)
     {
-        if (groups is not [var main, ..] || main.Figures.Find(FigureKind.SlidesAlone) is null)
+        if (main.Figures.Find(FigureKind.SlidesAlone) is null)
             return [];
         return main.Figures.Where(figure => figure.Kind is FigureKind.ClinicalModel or FigureKind.SlidesAlone);
     }
 
-    private GroupFindings ReadGroup(TalliedFigures sums, ImmutableArray<ReportedFigure> figures)
-    {
-        var group = new GroupReader(results.Model, sums).Read(figures);
-        return results.Model.Withheld is { } withheld ? new PublicFindings(Protocol, withheld, sums.Group).Hide(group) : group;
-    }
+    private static TrainedRun ReadRun(RunResult run) => new(run.Arm, run.Strategy, run.Seed, run.Rounds, run.ModelSha256,
+        IsTested: !run.Metrics.IsEmpty,
+        IsDegraded: run.Status == StatusText.ToCode(RunStatus.CompletedDegraded));
 
-    private EffectFindings? ReadEffects(TalliedFigures sums, GroupFindings group)
+    private StudyCourse ReadCourse() => model.Course with
     {
-        var effects = TalliedEffects.Read(Protocol, sums);
-        if (effects is null || results.Model.Withheld is not { } withheld)
-            return effects;
-        return new PublicFindings(Protocol, withheld, sums.Group).Hide(effects, group.Outcomes, sums.Patients);
-    }
+        Runs = [.. model.Results.Runs.Select(ReadRun)],
+        IsOverfitted = TrainingAdvice.IsOverfitted(model, model.Name),
+        MissingHospitals = tallied.Count == 0 ? [] : [.. protocol.Plan.Recipe.SummingSites.Except(ListTalliedSites())],
+        HasAllValues = !model.Patients.IsEmpty && !model.Patients.Any(patient => patient.Values.Any(double.IsNaN)),
+        RerunCommand = FullPaths.RemoveFromCommand(model.Course.RerunCommand, workingFolder: null),
+        Version = typeof(FindingsReader).Assembly.GetName().Version!.ToString(3),
+    };
 
-    private int? CountAllPatients(List<TalliedFigures> groups)
+    private IEnumerable<SiteId> ListTalliedSites() =>
+        tallied.SelectMany(group => group.Tally.Hospitals).Select(hospital => hospital.Site).Distinct();
+
+    private int? CountAllPatients()
     {
-        if (groups is not [{ IsCountExact: true }, ..])
+        if (!tallied[0].IsCountExact || ListTalliedSites().Count() < protocol.Sites.Length)
             return null;
-        var counted = groups.SelectMany(group => group.Tally.Hospitals).DistinctBy(hospital => hospital.Site);
-        if (counted.Count() < Protocol.Sites.Length)
-            return null;
-        return groups.Sum(group => group.Patients + group.UnhiddenPatients);
+        return tallied.Sum(group => group.Patients + group.UnhiddenPatients);
     }
 }

@@ -10,10 +10,11 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     {
         var isMain = totals.Group == protocol.Plan.Groups.Main;
         var overall = studyFigures.Find(isMain ? FigureKind.Overall : GroupWords.Of(totals.Group).Kind);
-        var curves = protocol.Texts.Findings.ReadCurves(totals);
+        var curves = new TalliedCurves(totals).Read(protocol);
         var group = new GroupFindings(totals.Group)
         {
             IsOfAddedCohorts = totals.IsOfAddedCohorts,
+            Totals = DescribeTotals(),
             Curves = curves with { Auc = AucOf(overall?.Value) },
         };
         if (totals.Clinical is { } alone)
@@ -51,6 +52,38 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     private static ReportedFigure?[] SelectDetails(ImmutableArray<ReportedFigure> figures) =>
         [figures.Find(FigureKind.WithinHospitals), figures.Find(FigureKind.MinusClinicalModel)];
 
+    private GroupTotals DescribeTotals()
+    {
+        var cell = protocol.Reporting.MinimumCell;
+        var rarest = CountRarest();
+        var isRare = rarest < StudyLimits.EnoughEvents;
+        var isHidden = SinglePatients.IsFew(rarest) || totals.Outcomes?.Min() < cell;
+        return new GroupTotals
+        {
+            Hospitals = totals.Hospitals,
+            IsExact = totals.Totals.IsExact,
+            HasExactCounts = totals.HasExactCounts,
+            CountNoise = totals.Totals.CountNoise,
+            SumNoise = totals.Totals.SumNoise,
+            VarianceFactor = totals.VarianceFactor,
+            OnlySize = totals.HasOnlySize ? ShownCount.Hide([totals.Patients], cell)[0] : null,
+            LacksSmallHospital = totals.UnhiddenPatients > 0 && !totals.HasOnlySize,
+            AssumesShares = totals.Tally.AssumedShares.ContainsKey(totals.Group),
+            HasOutliers = totals.HasOutliers,
+            HasRareOutcome = isRare,
+            Rarest = isRare && !isHidden ? (int)Math.Round(rarest!.Value, MidpointRounding.AwayFromZero) : null,
+        };
+    }
+
+    private double? CountRarest()
+    {
+        if (totals.Overall is null)
+            return null;
+        if (totals.Outcomes is not { } outcomes)
+            return totals.Overall.ClassSizes.Min(size => (double?)Math.Min(size.With, size.Without));
+        return protocol.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
+    }
+
     private IEnumerable<ReportedFigure?> DescribeDetails()
     {
         if (totals.Hospitals > 1)
@@ -84,7 +117,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 
     private ReportedFigure Create(FigureKind kind, int hospitals)
     {
-        var method = report.Setting.GetNotes(protocol).DescribeMethod(kind, hospitals);
+        var method = new FigureNotes(protocol, report.IsLocal).DescribeMethod(kind, hospitals);
         return new ReportedFigure(kind, method) { Level = ReportFormat.UsualLevel, Hospitals = hospitals };
     }
 

@@ -6,21 +6,11 @@ internal static class StatusFindings
     private static readonly string[] OpenStatuses =
         [.. new[] { RunStatus.Queued, RunStatus.Running, RunStatus.Waiting }.Select(StatusText.ToCode)];
 
-    public static ReportFindings Read(ResultIndex results)
+    public static ReportFindings Add(ReportFindings record, ReportModel model)
     {
-        var status = Describe(results.Model);
+        var status = Describe(model);
         var overall = new ReportedFigure(FigureKind.Overall, Method: "") { Absence = status.Sentences[0] };
-        return new ReportFindings
-        {
-            Model = results.Main,
-            Figures = [overall],
-            Accuracy = status,
-            Together = VerdictText.Answer(results.Protocol, difference: null, sentences: []),
-            Slides = null,
-            Warnings = [.. StudyWarnings.List(results, figures: [])],
-            Limits = [status.Headline, .. StudyLimits.OfEveryStudy(results, isAtChance: false), StudyLimits.Research],
-            AllFigures = results.Figures,
-        };
+        return record with { Figures = [overall], Accuracy = status };
     }
 
     private static ReportAnswer Describe(ReportModel model)
@@ -33,7 +23,7 @@ internal static class StatusFindings
             return Answer(NoResults, $"The totals need {needed} whose approval allows \u201C{SiteMetrics.Analyses}\u201D.", Remedy);
         }
 
-        if (model.Endings.IsEmpty || model.Endings.Any(run => OpenStatuses.Contains(run.Status)))
+        if (model.Course.Endings.IsEmpty || model.Course.Endings.Any(run => OpenStatuses.Contains(run.Status)))
         {
             return Answer("This study has no results yet.", "The hospitals have not added up their totals yet.",
                 "Get the report again when the study has ended.");

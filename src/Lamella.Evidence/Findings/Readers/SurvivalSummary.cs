@@ -9,7 +9,7 @@ internal static class SurvivalSummary
     /// <summary>Adds it to a group's findings. A group without survival curves stays as it is.</summary>
     public static GroupFindings Add(GroupFindings group, TalliedFigures totals, ImmutableArray<EffectFindings> all)
     {
-        if (all.FirstOrDefault(one => one.Group == group.Group) is not { Curves.IsEmpty: false, CurvesAbsence: null } effects)
+        if (all.FirstOrDefault(one => one.Group == group.Group) is not { Curves.IsEmpty: false } effects)
             return group;
 
         var patients = totals.Totals.Patients?.Scored;
@@ -22,6 +22,13 @@ internal static class SurvivalSummary
         var median = patients is null ? FindMedian(effects.Curves) : LocalEffects.FindMedian(patients.Time, patients.Outcome);
         return group with { Curves = curves, MedianSurvival = median };
     }
+
+    /// <summary>Takes it from a group whose curves are withheld.</summary>
+    public static GroupFindings Remove(GroupFindings group) => group with
+    {
+        Curves = group.Curves with { CalibrationSlope = null, IsSlopeOfGroups = false, ObservedExpected = [] },
+        MedianSurvival = null,
+    };
 
     /// <summary>Finds when the mean of some curves, weighted by their patients, falls to one half; null if one ends before.</summary>
     public static double? FindMedian(IReadOnlyList<RiskCurve> curves)

@@ -21,6 +21,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     public PredictionCurves Read(StudyProtocol model)
     {
         var empty = Empty;
+        if (model.IsPrivate)
+            return empty with { Absence = "There are no curves: under differential privacy, they would be mostly noise." };
         if (!figures.HasEnoughForCurves())
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 

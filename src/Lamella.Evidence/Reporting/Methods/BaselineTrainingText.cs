@@ -1,11 +1,25 @@
 namespace Lamella.Evidence;
 
 /// <summary>Describes how the models were trained that the federated one is compared with.</summary>
-/// <param name="baselines">The baselines that were trained.</param>
-/// <param name="regression">Names the regression that was fitted, if the federated model is one.</param>
-internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec baselines, string regression)
+internal sealed class BaselineTrainingText(ReportView view)
 {
+    private readonly StudyProtocol protocol = view.Protocol;
+    private readonly BaselineSpec baselines = view.IsSimulated ? view.Protocol.Baselines : Capability.WithoutSkipped(view.Protocol.Baselines);
+
     public IEnumerable<string> Describe()
+    {
+        if (view.Setting.IsTest)
+            return [];
+        if (protocol.IsPrivate)
+            return ["No other model was trained."];
+        if (!view.IsLocal)
+            return DescribeRivals().Append(DescribeChance());
+
+        var drawn = protocol.Plan.HasNetwork ? "the folds, the initial weights, the batches and dropout" : "the folds";
+        return protocol.Split is CrossValidation ? [$"A seed decides {drawn}."] : [];
+    }
+
+    private IEnumerable<string> DescribeRivals()
     {
         var models = new List<string>();
         if (baselines.Local || baselines.Ensemble)
@@ -29,7 +43,7 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
     private string DescribeFit()
     {
         var choosesRidge = protocol.Plan.Methods[0].ChoosesRidge;
-        var text = regression;
+        var text = $"the same regression with the same {(choosesRidge ? "choice of penalties" : "penalty")}";
         if (protocol.Plan.PerturbsGradients)
             text += ", on all columns and without secret weights or noise";
         if (!choosesRidge)
@@ -50,7 +64,7 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
     }
 
     /// <summary>Says what a seed decides.</summary>
-    public string DescribeChance()
+    private string DescribeChance()
     {
         if (protocol.Plan.HasNetwork)
         {

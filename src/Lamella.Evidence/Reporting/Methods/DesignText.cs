@@ -1,8 +1,10 @@
 namespace Lamella.Evidence;
 
 /// <summary>Describes how a protocol divides patients into those who train and those who are tested.</summary>
-internal sealed class DesignText(StudyProtocol protocol)
+internal sealed class DesignText(ReportView view)
 {
+    private readonly StudyProtocol protocol = view.Protocol;
+
     /// <summary>Gets a clause on how patients are drawn.</summary>
     private string Strata => protocol.Task switch
     {
@@ -11,11 +13,38 @@ internal sealed class DesignText(StudyProtocol protocol)
         _ => ", stratified by class",
     };
 
-    private string Dividers => protocol.Setting.NameDividers(protocol);
+    private string Dividers => !view.Setting.IsJoint ? "The study"
+        : FigureList.ListExternalSites(protocol).Count > 0 ? "Each training hospital" : "Each hospital";
 
     private string Tables => $"The {protocol.Setting.IfSeveral("hospitals\u2019 ")}tables";
 
-    public string DescribeSplit() => protocol.Split switch
+    public IEnumerable<string> Describe()
+    {
+        if (view.Setting.IsTest)
+        {
+            var tested = protocol.Updates is null ? "all its patients" : "the patients who, by its records, were not in the model's study";
+            yield return view.IsLocal ? "All of them tested the model." : $"Each hospital tested the model on {tested}.";
+            yield break;
+        }
+
+        var external = protocol.Sites.Count(site => site.Role == SiteRole.External);
+        if (external > 0)
+            yield return $"{ReportFormat.Count(external, "hospital")} only tested the models.";
+        yield return protocol.IsPrivate ? DescribePrivateTest() : DescribeSplit();
+        if (protocol.Split.ValidationShare is { } share)
+        {
+            yield return $"Beforehand it set aside {100 * share:0.#} % of its patients for validation, the same under every seed; no "
+                + "model was trained or tested on them.";
+        }
+    }
+
+    private string DescribePrivateTest()
+    {
+        var marks = protocol.Split.ReadsMarks ? "The hospitals\u2019 tables say who is in the test set, which took no part in training. " : "";
+        return $"{marks}{GuaranteeTexts.Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
+    }
+
+    private string DescribeSplit() => protocol.Split switch
     {
         SeededSplit split => DescribeTestSet(split),
         CrossValidation split => DescribeCrossValidation(split.Folds),

@@ -5,8 +5,6 @@ internal static class MethodsSection
 {
     public static XElement Build(ReportView view)
     {
-        var version = typeof(MethodsSection).Assembly.GetName().Version?.ToString(3);
-        var effects = view.Findings.Effects.IsEmpty ? [] : TallyText.DescribeEffects(view);
         return Section(
             "methods",
             "Methods",
@@ -14,14 +12,14 @@ internal static class MethodsSection
             El("h3", "Patients"),
             El("p", string.Join(' ', DescribePatients(view))),
             El("h3", "Outcome and predictors"),
-            El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view.Model)),
+            El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view)),
             El("h3", "Models and training"),
-            El("p", string.Join(' ', view.Setting.SummariseTraining(view))),
+            El("p", string.Join(' ', DescribeModels(view))),
             El("h3", "Statistical analysis"),
-            El("p", DescribeAnalysis(view)),
+            El("p", new StatisticsText(view).Summarise()),
             UpdateAnswer.DescribeMethod(view.Findings.Update).Select(paragraph => El("p", paragraph)),
-            effects.Select(paragraph => El("p", paragraph)),
-            El("p", $"Software: Lamella {version}. SHA-256 of the protocol: {Readable.Hash(view.Model.Results.ProtocolSha256)}."));
+            EffectsText.Describe(view).Select(paragraph => El("p", paragraph)),
+            El("p", $"Software: Lamella {view.Course.Version}. SHA-256 of the protocol: {Readable.Hash(view.Figures.ProtocolSha256)}."));
     }
 
     private static IEnumerable<string> DescribePatients(ReportView view)
@@ -31,7 +29,7 @@ internal static class MethodsSection
         if (Stains.Selects(protocol.Stain))
             yield return $"Slides that were recorded with another stain than {protocol.Stain} were left out.";
         if (protocol.Stain is not null)
-            yield return $"{view.Setting.Slides} with identical features were counted once.";
+            yield return $"{(view.Setting.IsJoint ? "Within each hospital, slides" : "Slides")} with identical features were counted once.";
         if (protocol.RequireSlides is true)
             yield return "Patients without a slide were excluded.";
         if (protocol.Include is { } criteria)
@@ -40,85 +38,78 @@ internal static class MethodsSection
                 + "one of these was unknown were excluded.";
         }
 
-        foreach (var sentence in view.Setting.DescribeDesign(protocol).Concat(CohortText.DescribeDesign(view.Model)))
+        foreach (var sentence in new DesignText(view).Describe().Concat(CohortText.DescribeDesign(view)))
             yield return sentence;
     }
 
-    /// <summary>Says how the patients were divided into those who trained and those who were tested.</summary>
-    public static IEnumerable<string> DescribePartition(StudyProtocol protocol)
-    {
-        var external = protocol.Sites.Count(site => site.Role == SiteRole.External);
-        if (external > 0)
-            yield return $"{ReportFormat.Count(external, "hospital")} only tested the models.";
-        yield return protocol.Texts.DescribeSplit();
-        if (protocol.Split.ValidationShare is { } share)
-        {
-            yield return $"Beforehand it set aside {100 * share:0.#} % of its patients for validation, the same under every seed; no "
-                + "model was trained or tested on them.";
-        }
-    }
-
     /// <summary>Says what became of rare values, after a space; null without any.</summary>
-    public static string? DescribeDropped(ReportModel report)
+    public static string? DescribeDropped(ReportView view)
     {
-        if (report.DroppedColumns.IsEmpty)
+        if (view.Course.DroppedColumns.IsEmpty)
             return null;
-        if (report.Protocol.Plan.MergesRareCodes && !report.Protocol.Inputs.Clinical.IsEmpty)
+        if (view.Protocol.Plan.MergesRareCodes && !view.Protocol.Inputs.Clinical.IsEmpty)
         {
-            var treatments = new MergedCodes(report.Protocol, report.DroppedColumns).Describe();
+            var treatments = new MergedCodes(view.Protocol, view.Course.DroppedColumns).Describe();
             return $" To protect patients, rare or redundant values got no weight of their own: {string.Join("; ", treatments)}.";
         }
 
         return " To protect patients, the federated models ignored rare or redundant values, and so treated such codes of a variable as "
-            + $"one: {string.Join("; ", report.DroppedColumns)}.";
+            + $"one: {string.Join("; ", view.Course.DroppedColumns)}.";
+    }
+
+    /// <summary>Counts the patients of all hospitals; null between real hospitals.</summary>
+    public static string? CountPatients(ReportView view)
+    {
+        var counts = view.Findings.ByHospital;
+        return counts.All is { } all ? (counts.IsLowerLimit ? "more than " : "") + ReportFormat.Count(all, "patient") : null;
     }
 
     private static string DescribeSize(ReportView view)
     {
         var protocol = view.Protocol;
-        var sites = view.Model.Sites;
+        var counts = view.Findings.ByHospital;
 
         // Added cohorts are counted where their test is described.
-        var added = protocol.AddedCohorts.IsEmpty ? 0 : view.Model.Cohorts.Sum(cohort => cohort.Patients);
-        var patients = view.Findings.Patients is { } count ? $"{count - added:#,0} patients" : view.Basis.DescribePatients(view);
+        var added = protocol.AddedCohorts.IsEmpty ? 0 : view.Course.Cohorts.Sum(cohort => cohort.Patients);
+        var patients = view.Findings.Patients is { } count ? $"{count - added:#,0} patients" : CountPatients(view) ?? "patients";
         var text = $"The study included {patients}";
-        if (view.Setting.CountHospitals(protocol) is { } hospitals)
-            text += $" of {hospitals}";
-
-        var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
-        text += protocol.Texts.Findings.NoteSilentHospitals(silent);
-        if (view.Setting.TestsEveryPatient(protocol) || protocol.Plan.RoundsCounts)
+        if (!view.IsLocal)
+            text += $" of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
+        if (counts.SilentHospitals > 0 && !protocol.IsPrivate)
+            text += $" ({counts.SilentHospitals} of them reported none)";
+        if (counts.Training is null || protocol.Plan.RoundsCounts)
             return $"{text}.";
 
-        var training = sites.Sum(site => site.TrainPatients);
-        var test = sites.Sum(site => site.TestPatients);
-        return $"{text}: {training:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}.";
+        var signed = view.IsSimulated ? "" : " under one seed, as signed by the hospitals";
+        return $"{text}: {counts.Training:#,0} for training and {counts.Test:#,0} for testing{signed}.";
     }
 
     /// <summary>Says which models were trained, and how.</summary>
-    public static List<string> DescribeModels(ReportView view)
+    private static IEnumerable<string> DescribeModels(ReportView view)
     {
-        var protocol = view.Protocol;
-        var exchange = view.Model.Texts.DescribeExchange(view.Model);
-        var subject = view.Setting.Trainers;
-        var manner = protocol.Setting.IfSeveral(" by federated learning");
+        var subject = view.Setting.IsJoint ? "The hospitals" : "The study";
+        var model = ModelWords.Describe(view.Protocol);
+        if (view.Setting.IsTest)
+            return [$"{subject} tested a finished {model}{(view.IsLocal ? " on one computer" : "")}; nothing was trained."];
+
+        var manner = view.Setting.IfSeveral(" by federated learning");
         var models = view.Figures.Models;
         if (models.IsEmpty)
-            return [$"{subject} trained one {ModelWords.Describe(protocol)}{manner}.", exchange];
+            return [$"{subject} trained one {model}{manner}.", DescribeExchange(view)];
 
-        var names = string.Join("; ", models.Select(model => model.Description));
-        var trained = $"{subject} trained {models.Length} models{manner}: {names}.";
-        return [trained, exchange, ModelsSection.DescribePrimary(view)];
+        var names = string.Join("; ", models.Select(one => one.Description));
+        return [$"{subject} trained {models.Length} models{manner}: {names}.", DescribeExchange(view), ModelsSection.DescribePrimary(view)];
     }
 
-    private static string DescribeAnalysis(ReportView view)
+    private static string DescribeExchange(ReportView view)
     {
-        var scopes = view.Protocol.Setting.IfSeveral($", {view.Protocol.Texts.DescribeScopes()}");
-        var text = $"Performance was measured by the {view.MetricName} on test patients{scopes}. ";
-        text += view.Setting.MentionOwnModels(view.Protocol);
-        if (view.Findings.Effects.IsEmpty)
-            return text;
+        if (view.IsLocal)
+            return "All data were analysed on one computer.";
 
-        return text + view.Model.Texts.DescribeIntervals(view.Findings);
+        var exchange = view.Setting.IsJoint
+            ? "They exchanged model updates and summary statistics, but no data of single patients, and updates were summed by secure "
+                + "aggregation."
+            : "The coordinator saw the hospital\u2019s model updates and summary statistics, but no data of single patients.";
+        return view.Protocol.IsPrivate ? $"{exchange} {new EpsilonWords(view.Protocol.Plan).DescribeTraining(view)}" : exchange;
     }
 }

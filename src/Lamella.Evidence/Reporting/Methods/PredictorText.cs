@@ -82,7 +82,7 @@ internal static class PredictorText
         yield return "The protocol declares that all clinical predictors are known at diagnosis.";
         if (view.Protocol.Dictionary.Any(variable => variable.Codes.Contains(Variable.NotKnown)))
             yield return $"Where a variable has the code {Variable.NotKnown}, patients without a value were given that code.";
-        yield return DescribeMissingValues(view.Model.Texts, view.Model.Patients);
+        yield return DescribeMissingValues(view);
         if (Variables(p).Any(v => v.Type == VariableType.Code))
             yield return "Codes were one-hot encoded.";
 
@@ -90,11 +90,21 @@ internal static class PredictorText
             yield return Scaling(p, p.Inputs.Standardise, "Numbers");
     }
 
-    private static string DescribeMissingValues(RecipeTexts texts, ImmutableArray<StudyPatient> patients)
+    private static string DescribeMissingValues(ReportView view)
     {
-        if (!patients.IsEmpty && !patients.Any(patient => patient.Values.Any(double.IsNaN)))
+        const string Replaced = "A missing number was replaced by the median, and a missing code by the most frequent code, of";
+        var isScaled = view.Protocol.Inputs.Standardise != Standardisation.None;
+        if (view.Course.HasAllValues)
             return "None of their values is missing.";
-        return texts.DescribeMissingValues();
+        if (view.Protocol.IsPrivate)
+            return "A missing number counted as its declared typical value, and a missing code as none of the codes.";
+        if (view.Setting.IsTest)
+            return $"A missing number counted as {(isScaled ? "the average" : "0")}, and a missing code as none of the codes.";
+        if (view.IsLocal)
+            return $"{Replaced} the training patients.";
+
+        return $"{Replaced} {OwnPatients(view.Protocol)}. If a hospital had no value of a variable at all, its number was set to "
+            + $"{(isScaled ? "0 after scaling" : "0")} and its codes to none.";
     }
 
     private static IEnumerable<string> DescribeBags(ReportView view)
@@ -108,7 +118,7 @@ internal static class PredictorText
             yield return $"Slides were represented by tiles with {bags.Dimension:#,0} features each{limit}.";
         if (bags.Extraction is { } extraction)
             yield return $"Encoder: {DescribeExtraction(p, extraction)}. Its hash is {extraction.EncoderSha256}.";
-        else if (view.Model.Features is { } features)
+        else if (view.Course.Features is { } features)
             yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";
@@ -174,7 +184,8 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
-        Standardisation.Noisy when p.NeedsSums && p.Setting.OwnNoisyScale is { } own => $"{what} {own}",
+        Standardisation.Noisy when p.NeedsSums && !p.Setting.IsJoint => $"{what} were scaled with their mean and standard deviation over "
+            + "the patients, without outcomes. The model file carries this scale, so it was clipped and shifted slightly at random.",
         Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Federated, what)
             + " A hospital that had released such sums for an earlier study sent those instead, which may cover other patients."
             + $" Each hospital clipped extreme values, and added normal noise of {NoisySums.MeanNoise} standard deviations to its means "
@@ -187,7 +198,7 @@ internal static class PredictorText
                 : "The sums cover all patients of these hospitals, because training sets differ by seed; they contain no outcomes."),
     };
 
-    public static string OwnPatients(StudyProtocol p) => $"the {p.Setting.IfSeveral("hospital\u2019s own ")}training patients"
+    private static string OwnPatients(StudyProtocol p) => $"the {p.Setting.IfSeveral("hospital\u2019s own ")}training patients"
         + (p.Sites.Any(s => s.Role == SiteRole.External) ? " (of all its patients, if it only tested)" : "");
 
     private static string Name(TileStatistic statistic) => statistic switch

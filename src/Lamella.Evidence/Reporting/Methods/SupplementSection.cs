@@ -3,6 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Describes the details of the methods, for the supplement of a paper.</summary>
 internal static class SupplementSection
 {
+    private const string Unprotected = "This report shows every count, however small. Check its tables and curves before you publish them.";
+
     public static XElement Build(ReportView view) => Section(
         "supplement",
         "Supplementary methods",
@@ -13,19 +15,12 @@ internal static class SupplementSection
         El("p", string.Join(' ', PredictorText.Preparation(view))),
         El("h3", "Models and training"),
         El("p", ModelText.Describe(view.Protocol)),
-        El("p", string.Join(' ', view.Model.Texts.DescribeTraining(view))),
-        El("p", string.Join(' ', view.Model.Texts.DescribeBaselines(view.Basis.GetBaselines(view.Protocol)))),
+        El("p", string.Join(' ', TrainingText.Describe(view))),
+        El("p", string.Join(' ', new BaselineTrainingText(view).Describe())),
         ModelsSection.BuildMethods(view),
         El("h3", "Privacy"),
-        El("p", string.Join(' ', view.Model.Texts.DescribePrivacy(view.Model))),
+        El("p", string.Join(' ', view.IsLocal ? [Unprotected] : view.Protocol.Texts.DescribePrivacy(view))),
         El("h3", "Statistical analysis"),
         view.Findings.Methods.Select(paragraph => El("p", paragraph)),
-        BuildFits(view));
-
-    private static XElement? BuildFits(ReportView view)
-    {
-        if (view.Findings.Effects.IsEmpty || view.Protocol.Task is RegressionTask || !TallyText.DescribeEffects(view).Any())
-            return null;
-        return El("p", view.Model.Texts.DescribeFits());
-    }
+        view.Protocol.Task is not RegressionTask && EffectsText.Describe(view).Any() ? El("p", EffectsText.DescribeFits(view)) : null);
 }

@@ -3,8 +3,32 @@ namespace Lamella.Evidence;
 /// <summary>Describes how the federated models were trained.</summary>
 internal static class TrainingText
 {
+    public static IEnumerable<string> Describe(ReportView view)
+    {
+        var protocol = view.Protocol;
+        if (view.Setting.IsTest)
+            return [$"The study trained nothing: it tested a finished model, whose weights have the SHA-256 {protocol.Start!.Model}."];
+        if (protocol.IsPrivate)
+            return [DescribePrivate(protocol)];
+        if (!view.IsLocal)
+            return DescribeFederated(protocol);
+
+        var combining = protocol.Plan.Methods.Where(method => !method.IsRegression && !method.IsPlainAverage);
+        var plain = combining.Select(method =>
+            $"On one computer there were no updates to combine, so the strategy {method.Name} trained in plain steps.");
+        return DescribeLocal(protocol.ForOneComputer(protocol.Strategies[0])).Concat(plain);
+    }
+
+    private static string DescribePrivate(StudyProtocol protocol)
+    {
+        var blocks = InputBlock.List(protocol).Count > 1 ? "Slides and clinical data each got a score: their" : "The";
+        return $"The model was fitted from sums with noise, in {PrivateRegression.Rounds} rounds. {blocks} inputs were centred, "
+            + "whitened with a ridge penalty, and weighted by their covariance with the outcome. Gradient descent on the loss then gave "
+            + "the intercept and the weight of each score.";
+    }
+
     /// <summary>Describes what all strategies share, then each strategy.</summary>
-    public static List<string> Describe(StudyProtocol protocol)
+    private static List<string> DescribeFederated(StudyProtocol protocol)
     {
         var sentences = new List<string>();
         if (protocol.Start is { } start)
@@ -20,7 +44,7 @@ internal static class TrainingText
     }
 
     /// <summary>Describes how a local study has fitted its model.</summary>
-    public static IEnumerable<string> DescribeLocal(StudyProtocol protocol)
+    private static IEnumerable<string> DescribeLocal(StudyProtocol protocol)
     {
         var method = protocol.Plan.Methods[0];
         if (method.IsRegression)
@@ -60,7 +84,7 @@ internal static class TrainingText
         var rounds = DescribeRounds(training.Rounds, canEndEarly: training.EarlyStopping is not null);
         var accumulation = training.Accumulate > 1 ? $", {training.Accumulate} batches a step" : "";
         var place = setting.IfSeveral(" at each hospital");
-        yield return $"{setting.Training} took {rounds} of {DescribeRound(training)}{place}, with batches of "
+        yield return $"{(setting.IsJoint ? "Federated training" : "Training")} took {rounds} of {DescribeRound(training)}{place}, with batches of "
             + $"{ReportFormat.Count(training.Batch, "patient")}{accumulation}.";
         if (training.TilesPerStep is { } tiles)
             yield return $"A step saw at most {tiles:#,0} tiles of a patient, drawn at random.";

@@ -13,7 +13,7 @@ internal static class ModelsPlot
 
         var wide = Draw(view, "models", models, width: 720, left: 190, right: 545, above: 0);
         var narrow = Draw(view, "models-narrow", models, width: 350, left: 16, right: 334, above: 15);
-        var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} {view.Protocol.Setting.Federated}model.";
+        var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} {view.Setting.Federated}model.";
         var legend = " Lines: 95 % intervals.";
         if (models.SelectMany(model => model.Figures).Max(figure => figure.Level) is { } level)
             legend += $" * {ReportFormat.Level(level)} interval: allowing for the choice of a model, this figure may be chance.";
@@ -65,7 +65,7 @@ internal static class ModelsPlot
         }
 
         y -= RowHeight;
-        return Svg.Plot(id, width, y + 42, $"{view.MetricName} of the {view.Protocol.Setting.Federated}models",
+        return Svg.Plot(id, width, y + 42, $"{view.MetricName} of the {view.Setting.Federated}models",
             string.Join(" ", models.Select(m =>
                 $"{m.Name}: {string.Join("; ", m.Figures.Select(f => $"{NameOf(view, f)} {Show(f)}"))}.")),
             rows, Svg.Line(left, y, right, y, "axis"),

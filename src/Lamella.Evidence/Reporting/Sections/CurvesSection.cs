@@ -23,10 +23,10 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
     private int SmallestCell => ExactBins.GetSmallestCell(view.Protocol);
 
     private string Subject =>
-        group.Group == PatientGroup.Development ? $"the {view.Protocol.Setting.Federated}model" : "the released model";
+        group.Group == PatientGroup.Development ? $"the {view.Setting.Federated}model" : "the released model";
 
     /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
-    private string ModelName => view.Protocol.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group).Name}");
+    private string ModelName => view.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group).Name}");
 
     public XElement Build() => Section("predictions", Heading, ListContent());
 
@@ -35,7 +35,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Absence is not null)
             return [El("p", Class("withheld"), curves.Absence)];
 
-        var introduction = El("p", view.Setting.DescribeCurves(this));
+        var introduction = El("p", DescribeSource());
         var expected = ExpectedTable.Build(view.Protocol, curves);
         return view.Protocol.Task switch
         {
@@ -90,7 +90,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
 
         var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
-        return RocPlot.Draw(lines, $"{view.Setting.RocPoints}.{smoothed}", idPrefix);
+        return RocPlot.Draw(lines, $"{(view.IsLocal ? "" : ", with a point between each two ranges of score")}.{smoothed}", idPrefix);
     }
 
     private XElement? DrawDecisionCurve()
@@ -149,9 +149,10 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         return rows.Count == 0 ? null : Table("The two-by-two tables behind these rates, in patients.", heads, rows);
     }
 
-    /// <summary>Says how the curves follow from the totals.</summary>
-    public string DescribeTotals()
+    private string DescribeSource()
     {
+        if (view.IsLocal)
+            return "These figures follow from each patient\u2019s prediction.";
         if (curves.IsSmoothed)
             return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
         if (group.IsExact)

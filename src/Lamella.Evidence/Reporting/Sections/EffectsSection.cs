@@ -6,15 +6,15 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private const string CountHead = "Events / patients";
 
     private readonly string idPrefix = view.GetIdPrefix(effects.Group);
-    private readonly StudySetting setting = view.Protocol.Setting;
+    private readonly StudySetting setting = view.Setting;
     private readonly StudyWords words = new(view.Protocol);
     private readonly string ratio = ReportFormat.Capital(effects.RatioName);
-    private readonly string withheldNote = $" {ReportFormat.Capital(view.Setting.NoFigure)}: {effects.WhyWithheld}.";
+    private readonly string withheldNote = $" {ReportFormat.Capital(NameAbsent(view))}: {effects.WhyWithheld}.";
 
     public static XElement BuildCell(ReportView view, Effect effect)
     {
         if (effect.GetRatio() is not { } known)
-            return El("td", Class("withheld"), view.Setting.NoFigure);
+            return El("td", Class("withheld"), NameAbsent(view));
 
         return El(
             "td",
@@ -29,7 +29,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             return null;
 
         var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
-        return Section("effects", heading, El("p", view.Basis.DescribeFixing()), ListRatios());
+        return Section("effects", heading, El("p", DescribeFixing()), ListRatios());
     }
 
     public XElement? BuildSubgroups()
@@ -39,6 +39,17 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
         const string Note = "The protocol fixed these groups beforehand. They get no verdicts: among many groups, some differ by chance.";
         return Section("subgroups", "Subgroups", El("p", Note), ListSubgroups());
+    }
+
+    private static string NameAbsent(ReportView view) => view.IsLocal ? "not estimable" : "withheld";
+
+    /// <summary>Says what shows that the analyses were not chosen after the results.</summary>
+    private string DescribeFixing()
+    {
+        if (view.Course.Deployment is not { } ledger)
+            return $"The protocol names these analyses. {(view.IsLocal ? "Nothing shows" : "A simulation cannot show")} that it was written before the results.";
+        return $"The protocol names these analyses. Entry {ledger.ProposalEntry} of the ledger fixed it on {ledger.ProposalDate}, "
+            + "before any hospital had approved the study or sent a result.";
     }
 
     private static string DescribeSize(GroupSize? size) =>
@@ -56,12 +67,12 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private ForestRow CreateRatioRow(string name, Effect effect)
     {
         var row = ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
-        return effect.Ratio is null ? row with { Shown = view.Setting.NoFigure } : row;
+        return effect.Ratio is null ? row with { Shown = NameAbsent(view) } : row;
     }
 
     private ForestRow CreateMetricRow(SubgroupEffect group)
     {
-        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : view.Setting.NoFigure;
+        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : NameAbsent(view);
         return new ForestRow(group.Label, group.Figure, shown) { Note = DescribeSize(group.Score.Size) };
     }
 
@@ -114,7 +125,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
         var terms = effects.Adjusted.Select(effect => words.LabelOf(effect.Name)).Distinct().ToList();
         var text = $" The adjusted ratios come from one regression on {ReportFormat.List(terms)}.";
-        var hasOwnFit = view.Protocol.Plan.Methods[0].Tally!.SlideGain is not null;
+        var hasOwnFit = view.TallyPlan.SlideGain is not null;
         if (!hasOwnFit || view.Findings.Figures.Find(FigureKind.SlideRatio)?.Value is not { } ofSummary)
             return text;
         return $"{text} The summary\u2019s {ReportFormat.Ratio(ofSummary)} comes from another regression, on the training patients, which "
@@ -165,7 +176,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         legend += NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))
             legend += withheldNote;
-        var title = $"{metric} of the model {setting.InSubgroups}";
+        var title = $"{metric} of the model in subgroups{(setting.IsJoint ? "," : ".")}";
         return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", title), legend);
     }
 

@@ -7,7 +7,7 @@ internal static class GlossarySection
         Section("glossary", "Terms",
             El("dl", Class("glossary"), Terms(view).SelectMany(t => new[] { El("dt", t.Term), El("dd", t.Meaning) })));
 
-    public static IEnumerable<(string Term, string Meaning)> OfFederation(ReportView view)
+    private static IEnumerable<(string Term, string Meaning)> OfFederation(ReportView view)
     {
         yield return ("Federated", "Hospitals train one model together. Each hospital trains it on its own patients and sends changed "
             + "weights, counts and figures on the model's accuracy. Patient data stay at the hospital.");
@@ -15,8 +15,13 @@ internal static class GlossarySection
         yield return ("Totals", "Sums over the patients of all hospitals. Each hospital masks its part, so that only the sum can be read. "
             + "The methods say which totals carry noise.");
         yield return ("Within hospitals", "A figure that compares only patients of the same hospital. Larger hospitals weigh more.");
-        foreach (var term in view.Basis.Terms)
-            yield return term;
+        if (view.IsSimulated)
+        {
+            yield return ("Ensemble", "The average of the local models' predictions. It needs no federated training, so federated training "
+                + "is only worthwhile if it does better.");
+            yield return ("Pooled", "One model trained on all data in one place. Only a simulation can do this.");
+        }
+
         yield return ("Strategy", "The rule for combining the hospitals' weights.");
         yield return ("Round", "One cycle of training: hospitals receive the model, train it, and send updates, which are "
             + "combined into a new model.");
@@ -24,14 +29,14 @@ internal static class GlossarySection
 
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
-        foreach (var term in view.Setting.ListTerms(view))
+        foreach (var term in view.IsLocal ? [] : OfFederation(view))
             yield return term;
 
         yield return ("Seed", "The number that fixes all random choices, such as starting weights and the order of batches. Results that "
             + "vary between seeds are partly due to chance.");
         yield return (
             "95 % interval",
-            $"An approximate range for the true value: what other patients of the same {view.Setting.PatientSource} might give. "
+            $"An approximate range for the true value: what other patients of the same {(view.IsLocal ? "source" : "hospitals")} might give. "
                 + (view.Metric == MetricNames.Auc
                     ? "That of an AUC holds for few patients, too (Newcombe 2006). Others are "
                     : "It is ")
@@ -45,10 +50,10 @@ internal static class GlossarySection
             yield return ($"{ReportFormat.Capital(effects.RatioName)} of a term", "The factor by which one step of a term multiplies the "
                 + $"{(view.Protocol.Task is SurvivalTask ? "rate of events" : "odds of the outcome")}; 1 means no association. Adjusted: "
                 + "among patients who are alike in the other terms.");
-        if (!view.Model.TileReviews.IsEmpty)
+        if (view.Findings.Tissue is { Reviews.IsEmpty: false })
             yield return ("Decisive tile", "A small square of a slide that raises a high prediction most, or lowers a low one most.");
-        foreach (var entry in view.Protocol.Texts.Findings.DefineWithheld())
-            yield return entry;
+        if (view.Protocol.Reporting.MinimumCell > 1 && !view.Protocol.IsPrivate)
+            yield return ("Withheld", "Hidden because the result covers so few patients that one of them might be identified.");
     }
 
     private static IEnumerable<(string Term, string Meaning)> OfTask(ReportView view) => view.Protocol.Task switch
@@ -71,7 +76,7 @@ internal static class GlossarySection
                 + "than chance, 1 is perfect."),
             ("Sensitivity, specificity", "The share of positive patients whom the model calls positive, and of negative ones "
                 + "whom it calls negative, at a threshold of 0.5 unless another is named."
-                + view.Setting.RatesNote),
+                + (view.IsLocal ? "" : " Not shown where they would tell a count of few patients.")),
             ("Calibration error, Brier score, log loss", "How far the predicted probabilities are from the true "
                 + "outcomes. Lower is better.")],
     };

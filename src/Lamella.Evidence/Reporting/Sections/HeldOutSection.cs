@@ -10,7 +10,7 @@ internal static class HeldOutSection
         if (group.Flow is not { } flow)
             return Section(words.Key, heading, El("p", Class("withheld"), view.Findings.Figures.FindAbsence(words.Kind)));
 
-        var hospitals = view.Protocol.Setting.IfSeveral($" of {ReportFormat.Count(flow.Hospitals, "hospital")}");
+        var hospitals = view.Setting.IfSeveral($" of {ReportFormat.Count(flow.Hospitals, "hospital")}");
         var whose = group.IsOfAddedCohorts ? "" : hospitals;
         var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")}{whose} took "
             + "no part in training, or in the choice of a model.";

@@ -25,8 +25,17 @@ internal static class LearningSection
         }
 
         if (loss is not null)
-            section.Add(Figure(loss, El("b", "Training loss of each round."), Lines + view.Basis.Words.TrainingLoss));
+            section.Add(Figure(loss, El("b", "Training loss of each round."), Lines + ExplainTrainingLoss(view)));
         return section;
+    }
+
+    private static string ExplainTrainingLoss(ReportView view)
+    {
+        if (view.IsLocal)
+            return "It is that of the first fold.";
+        return view.IsSimulated
+            ? "Each arm's loss is measured on its own training patients, so do not compare its level between arms."
+            : "Mean over the hospitals of the round, weighted by their training patients.";
     }
 
     private static string ExplainNoCurves(StudyProtocol protocol)
@@ -39,7 +48,7 @@ internal static class LearningSection
     private static XElement? Panels(ReportView view, string id, string what, Func<LearningCurvePoint, double?> value)
     {
         // A regression that was fitted in one piece has a single point, and no curve.
-        var points = view.Model.Curves.Where(p => value(p) is { } v && double.IsFinite(v)).GroupBy(p => (p.ArmId, p.Seed))
+        var points = view.Course.Curves.Where(p => value(p) is { } v && double.IsFinite(v)).GroupBy(p => (p.ArmId, p.Seed))
             .Where(run => run.Count() > 1).SelectMany(run => run).ToArray();
         if (points.Length == 0)
             return null;

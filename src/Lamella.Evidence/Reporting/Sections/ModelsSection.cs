@@ -21,7 +21,7 @@ internal static class ModelsSection
             return null;
 
         var columns = ModelColumn.List(models, view.Protocol);
-        var all = $"All {view.Protocol.Setting.Federated}models";
+        var all = $"All {view.Setting.Federated}models";
         var caption = $"{all}, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
             + "Each interval has its level below it. The best of several figures tends to overstate its model.";
         var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
@@ -35,7 +35,7 @@ internal static class ModelsSection
         if (models.IsEmpty)
             return null;
 
-        var study = view.Model.DeclaredProtocol!;
+        var study = view.Study;
         var text = $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
             + $"{string.Join("; ", models.Select(model => model.Description))}. {DescribePrimary(view)}";
         if (study.Primary == StudyModels.ByResult && study.ChoosesPrimary())
@@ -48,12 +48,22 @@ internal static class ModelsSection
         }
 
         if (models.Any(model => model.OverClinical is not null))
-            text += $" {view.Setting.DescribeClinicalComparison(study.Task)}";
+            text += $" {DescribeClinicalComparison(view)}";
         return El("p", text);
     }
 
     public static string DescribePrimary(ReportView view) =>
         $"The primary model is the {FindPrimary(view).Description}. {DescribeChoice(view)}";
+
+    private static string DescribeClinicalComparison(ReportView view)
+    {
+        if (!view.Setting.IsJoint)
+            return "Models with slides were compared with the model on clinical data alone, by their paired difference.";
+
+        var centring = view.Protocol.Task is RegressionTask ? " Each hospital first removed each model\u2019s mean error there." : "";
+        return "Models with slides were compared with the federated model on clinical data alone, by the same paired analysis as with "
+            + $"the hospitals\u2019 own models.{centring}";
+    }
 
     private static ModelOverview FindPrimary(ReportView view) => view.Figures.Models.Single(model => model.IsPrimary);
 
@@ -74,7 +84,7 @@ internal static class ModelsSection
 
     private static string DescribeChoice(ReportView view)
     {
-        var study = view.Model.DeclaredProtocol!;
+        var study = view.Study;
         if (!study.ChoosesPrimary())
             return "The protocol named it beforehand.";
         if (study.Primary == StudyModels.ByResult)
@@ -94,5 +104,5 @@ internal static class ModelsSection
     }
 
     private static XElement BuildLink(ReportView view, ModelOverview model) =>
-        El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+        El("a", At("href", $"{(view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName)}/{model.Name}/{ReportWriter.FileName}"), model.Name);
 }

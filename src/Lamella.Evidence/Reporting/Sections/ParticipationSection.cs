@@ -1,9 +1,7 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.Evidence;
 
 /// <summary>Lists the hospitals, their patients, and their contribution to each federated run.</summary>
-internal static partial class ParticipationSection
+internal static class ParticipationSection
 {
     /// <summary>A longer table is closed at first.</summary>
     private const int MaxOpenRows = 15;
@@ -11,15 +9,15 @@ internal static partial class ParticipationSection
     public static XElement Build(ReportView view) => Section(
         "participation",
         "Who took part",
-        view.Setting.BuildHospitalTable(view),
-        view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
+        view.IsLocal ? null : BuildHospitals(view),
+        view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.BuildOfSimulation(view),
         CorrectionsNote.Build(view),
         BuildNotes(view),
-        BuildCharacteristics(view),
-        BuildEndings(view.Model.Endings));
+        CharacteristicsTable.Build(view),
+        BuildEndings(view.Course.Endings));
 
     public static XElement BuildHospitals(ReportView view) =>
-        Collapse("Patients at each hospital", view.Protocol.Sites.Length, view.Basis.BuildSites(view));
+        Collapse("Patients at each hospital", view.Protocol.Sites.Length, HospitalTable.Build(view));
 
     /// <summary>Builds the supplement's section on the rounds.</summary>
     public static XElement BuildRoundsSection(ReportView view)
@@ -28,78 +26,22 @@ internal static partial class ParticipationSection
         return Section("rounds", "Rounds of training", table, BuildReasons(view));
     }
 
-    public static bool HasNumber(string note) => Number().IsMatch(note);
-
-    public static bool CountsFew(string note, int smallestCell) =>
-        Number().Matches(note).Any(number => int.TryParse(number.Value, out var count) && ShownCount.IsSmall(count, smallestCell));
-
     private static XElement Collapse(string title, int rows, XElement table) =>
         rows <= MaxOpenRows ? table : El("details", El("summary", $"{title} ({rows} rows)"), table);
-
-    private static XElement BuildCharacteristics(ReportView view)
-    {
-        var protocol = view.Protocol;
-        if (!view.Model.SummedPatients.IsEmpty)
-        {
-            var summed = new SummedPatientTable(view);
-            return Table(summed.Caption, summed.ShownHeads, [.. summed.ListShownRows()]);
-        }
-
-        if (view.Model.Patients.IsEmpty)
-        {
-            return El("p",
-                "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
-        }
-
-        var caption = "Patients by hospital: number (%) unless said otherwise. patients.csv has the same table.";
-        if (!HospitalTable.HasOneSplit(protocol))
-            caption += $" Training and test: under seed {protocol.Seeds[0]}.";
-        if (protocol.Reporting.MinimumCell > 1)
-            caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or the total would reveal one.";
-
-        var patients = new PatientTable(view.Model);
-        return Table(caption, patients.Heads(view.SiteName), [.. patients.Rows()]);
-    }
 
     /// <summary>Lists each of the hospitals' notes once.</summary>
     private static XElement? BuildNotes(ReportView view)
     {
-        var sites = view.Model.Sites.OrderBy(site => site.Site).ToList();
         var items = new List<XElement>();
-        foreach (var note in sites.SelectMany(site => site.Notes).Distinct().Where(note => !RevealsSmallGroup(view, note)))
+        foreach (var owners in view.Findings.ByHospital.Notes.Distinct().GroupBy(note => note.Text, note => note.Site))
         {
-            var owners = sites.FindAll(site => site.Notes.Contains(note));
-            var isCommon = owners.Count > 1 && owners.Count == sites.Count;
-            var names = isCommon ? "Each hospital" : view.JoinNames(owners.Select(site => site.Site));
-            var text = FullPaths.RemoveFromNote(note);
-            items.Add(El("li", view.Setting.AttributeNote(names, text)));
+            var isCommon = owners.Count() > 1 && owners.Count() == view.Protocol.Sites.Length;
+            var names = isCommon ? "Each hospital" : view.JoinNames(owners);
+            items.Add(El("li", view.IsLocal ? owners.Key : $"{names}: {owners.Key}"));
         }
 
         return items.Count == 0 ? null : El("ul", items);
     }
-
-    private static bool RevealsSmallGroup(ReportView view, string note)
-    {
-        var minimum = view.Protocol.Reporting.MinimumCell;
-        if (CountsFew(note, minimum))
-            return true;
-
-        // The rows of a shared table, less those of the other hospitals, would give a withheld size.
-        var hidesSizes = view.Model.Withheld is { Sizes.IsEmpty: false } || HospitalTable.HidesTestSets(view.Model);
-        if (hidesSizes && HasNumber(note))
-            return true;
-
-        // A withheld exclusion would follow from the patients that a map selects, or from an exact total less the others' exclusions.
-        var isExact = view.Findings.Groups.Any(group => group.IsExact);
-        var telling = isExact ? Number() : Selected();
-        return telling.IsMatch(note) && view.Model.Sites.Any(site => site.WithholdsExclusions(minimum));
-    }
-
-    [GeneratedRegex(@"\b\d+\b")]
-    private static partial Regex Number();
-
-    [GeneratedRegex(@"^\d+ of \d+ patients")]
-    private static partial Regex Selected();
 
     public static XElement? BuildEndings(ImmutableArray<RunConclusion> endings)
     {
@@ -122,7 +64,7 @@ internal static partial class ParticipationSection
 
     private static XElement BuildRounds(ReportView view)
     {
-        var all = view.Model.Participation;
+        var all = view.Course.Participation;
         if (all.IsEmpty)
             return El("p", "No federated run took place.");
 
@@ -160,7 +102,7 @@ internal static partial class ParticipationSection
 
     private static XElement? BuildReasons(ReportView view)
     {
-        var reasons = view.Model.Participation
+        var reasons = view.Course.Participation
             .Where(part => part.Reason.Length > 0)
             .Select(part => $"{view.SiteName(part.Site.Value)}, {part.Strategy}, seed {part.Seed}: {part.Reason}")
             .Distinct()

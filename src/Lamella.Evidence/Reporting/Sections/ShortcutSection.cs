@@ -35,7 +35,7 @@ internal static class ShortcutSection
 
         var shortcuts = view.Figures.Shortcuts ?? [];
         // A second regression on clinical data would contradict the study's own clinical model.
-        if (view.Model.Clinical is not null)
+        if (view.ClinicalModel is not null)
             shortcuts = shortcuts.RemoveAll(shortcut => shortcut.Arm.Kind == ArmKind.ClinicalShortcut);
         foreach (var shortcut in shortcuts.Where(shortcut => shortcut.Arm.Kind != ArmKind.Signature))
             Add(NameOf(shortcut.Arm.Kind), shortcut);

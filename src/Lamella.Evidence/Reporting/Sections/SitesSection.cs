@@ -9,7 +9,7 @@ internal static class SitesSection
     public static XElement Build(ReportView view)
     {
         var sites = view.Protocol.Sites.OrderBy(site => site.Id);
-        var hospitals = sites.Select(site => new ScopeRows(view.NameWithRole(site), [.. ListRows(view, site.Id)]));
+        var hospitals = sites.Select(site => new ScopeRows(NameWithRole(view, site), [.. ListRows(view, site.Id)]));
         var groups = hospitals.Where(group => group.Rows.Length > 0).ToList();
         var small = groups.FindAll(group => group.Rows[0].Summary.Value is null);
         return Section(
@@ -19,6 +19,9 @@ internal static class SitesSection
             NameSmallHospitals(view, small),
             EstimateNext(view));
     }
+
+    private static string NameWithRole(ReportView view, SiteSpec site) =>
+        view.SiteName(site.Id.Value) + (site.Role == SiteRole.External && !view.Setting.IsTest ? " (external)" : "");
 
     private static IEnumerable<(string Label, ArmFigure Summary)> ListRows(ReportView view, SiteId site)
     {
@@ -33,7 +36,10 @@ internal static class SitesSection
         if (groups.Count == 0)
             return El("p", "No results by hospital can be shown.");
 
-        var legend = view.Setting.ExplainHospitalsPlot();
+        var legend = view.Setting.IsTest
+            ? " Line: 95 % interval."
+            : " Line: 95 % interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals differ in their "
+                + "patients, so compare models within a hospital.";
         if (view.Protocol.Split is CrossValidation { TestSet: true })
             legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (groups.SelectMany(group => group.Rows).Any(row => row.Summary.Withheld is not null))
@@ -45,11 +51,11 @@ internal static class SitesSection
     {
         if (small.Count == 0)
             return null;
-        if (view.Basis.FindOmissionOfHospitals(view.Protocol) is { } omission)
-            return El("p", omission);
-        if (view.Model.Withheld is not null)
+        if (view.OmitsHospitals)
+            return El("p", FigureNotes.PrivateHospitals);
+        if (view.Findings.Clearance is { } clearance)
         {
-            var more = view.Model.Withheld.IsEmpty ? "" : $" Members of the consortium find more in {FileAudiences.MembersReport}.";
+            var more = clearance.HasMembersReport ? $" Members of the consortium find more in {FileAudiences.MembersReport}." : "";
             return El("p", $"These hospitals have no public result: {string.Join("; ", small.Select(group => group.Name))}. A result is "
                 + "withheld if it would describe a small group of patients, directly or by subtraction." + more);
         }
@@ -72,19 +78,14 @@ internal static class SitesSection
         return El("p", text);
     }
 
-    /// <summary>Lists each hospital's metric with its variance over patients, both averaged over seeds.</summary>
+    /// <summary>Lists each hospital's metric with its variance. One that has trained the model says nothing about a further one.</summary>
     private static IEnumerable<(double Value, double Variance)> ListEstimates(ReportView view)
     {
-        foreach (var scope in view.Setting.ListForecastingHospitals(view.Protocol).Select(PatientScope.At))
+        foreach (var site in view.Setting.IsTest ? view.Protocol.MainSites : [])
         {
-            var seeds = view.ListRuns(view.MainArm).Select(run => run.FindMetric(scope, view.Metric)).ToList();
-            if (seeds.Count == 0 || seeds.Exists(seed => seed is not { Value: not null, Low: not null, High: not null }))
-                continue;
-
             // A 95 % interval is 2 * 1.96 standard errors wide.
-            var variance = seeds.Average(seed => Math.Pow((seed!.High!.Value - seed.Low!.Value) / (2 * Interval.Z95), 2));
-            if (variance > 0)
-                yield return (seeds.Average(seed => seed!.Value!.Value), variance);
+            if (view.FindMain(PatientScope.At(site)) is { Value: { } value, Low: { } low, High: { } high } && high > low)
+                yield return (value, Math.Pow((high - low) / (2 * Interval.Z95), 2));
         }
     }
 }

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Shows the survival of groups by predicted risk, and compares them.</summary>
 internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
-    private readonly string stratified = view.Protocol.Setting.Stratified;
+    private readonly string stratified = view.Setting.Stratified;
 
     private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : Tally.MinGroup;
 
@@ -34,7 +34,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
         if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
             legend += $" {competing}";
-        var times = view.Protocol.Plan.Methods[0].Tally!.Effects.RiskGroups!.Times;
+        var times = view.TallyPlan.Effects.RiskGroups!.Times;
         var plot = new ActuarialPlot(effects, times, ActuarialPlot.NameTime(view.Protocol), test).Draw(id);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
     }

@@ -13,10 +13,13 @@ internal static class TalliedArms
 
     public static XElement Build(ReportView view) => Section(
         "arms",
-        view.Setting.ResultsHeading,
+        GetHeading(view),
         BuildFigures(view),
         ModelsSection.BuildTable(view),
-        view.Setting.DescribeOtherWays(view).Select(sentence => El("p", sentence)));
+        view.IsLocal ? null : BaselineText.Describe(view).Select(sentence => El("p", sentence)));
+
+    public static string GetHeading(ReportView view) =>
+        view.IsLocal || view.Setting.IsTest ? "Results of the model" : "Results of each way of training";
 
     /// <summary>Shows the figures of a held-out group.</summary>
     public static XElement BuildFigures(ReportView view, GroupFindings group)
@@ -51,11 +54,12 @@ internal static class TalliedArms
             return El("p", Class("withheld"), view.Findings.Figures.FindAbsence(groups[^1].Kind));
 
         var caption = $"{view.MetricName} of the model.";
-        caption += view.Protocol.Setting.IfSeveral(" Differences from other models are taken within hospitals.");
+        caption += view.Setting.IfSeveral(" Differences from other models are taken within hospitals.");
         if (groups.Count(group => view.Findings.Figures.Find(group.Kind) is not null) > 1)
             caption += $" The rows below {ReportFormat.Quote(ReportFormat.Capital(groups[^1].Name))} are about its patients.";
-        string[] heads = ["Figure", view.MetricName, "Interval (level)", .. view.Setting.SizeHeads];
-        return Table(caption, heads, rows.Select(row => row[..heads.Length]));
+        string[] heads = ["Figure", view.MetricName, "Interval (level)", "Hospitals", "Patients"];
+        var shown = view.IsLocal ? ..^2 : ..;
+        return Table(caption, heads[shown], rows.Select(row => row[shown]));
     }
 
     private static object?[] BuildRow(string name, ReportedFigure figure)

@@ -6,10 +6,10 @@ internal static class TissueSection
     /// <summary>Builds what follows the answer; null if no hospital has sent counts.</summary>
     public static XElement? Build(ReportView view)
     {
-        if (view.Model.TileReviews.IsEmpty || view.Findings.Tissue is not { } findings)
+        if (view.Findings.Tissue is not { Reviews.IsEmpty: false } findings)
             return null;
-        var lines = "The lines" + view.Protocol.Setting.IfSeveral(" over all hospitals");
-        var outside = view.Protocol.Texts.MarkTissueCounts() is { } mark ? $" {mark}" : "";
+        var lines = "The lines" + view.Setting.IfSeveral(" over all hospitals");
+        var outside = view.Protocol.IsPrivate ? $" {GuaranteeTexts.TissueCounts}" : "";
         var figure = findings.Effects.IsEmpty ? null : Figure(
             Plot(view, findings.Effects),
             El("b", "Tissue of the decisive tiles."),
@@ -20,15 +20,17 @@ internal static class TissueSection
     }
 
     /// <summary>Describes the review and its statistics; nothing if no hospital has sent counts.</summary>
-    public static IEnumerable<string> DescribeMethod(ReportModel model)
+    public static IEnumerable<string> DescribeMethod(ReportView view)
     {
-        if (model.TileReviews.IsEmpty)
+        if (view.Findings.Tissue is not { Reviews.IsEmpty: false } tissue)
             yield break;
-        var readers = model.TileReviews.Select(review => $"{review.Site}, {DescribeReaders(review.Counts)}");
-        var setting = model.Setting;
-        var drawer = setting.TileDrawer;
-        var estimate = setting.TileEstimate;
-        var rounding = setting.DescribeTileRounding(model.Protocol);
+
+        var readers = tissue.Reviews.Select(review => $"{review.Site}, {DescribeReaders(review)}");
+        var setting = view.Setting;
+        var drawer = setting.IsJoint ? "each hospital" : "Lamella";
+        var estimate = setting.IsJoint ? "was pooled with Mantel\u2013Haenszel weights" : "is its excess";
+        var cell = view.Protocol.Reporting.MinimumCell;
+        var rounding = view.IsLocal ? "" : $" Counts that rested on fewer than {cell} patients were rounded, or counted as other tissue.";
         yield return $"For the tissue review, {drawer} drew the tiles that raised or lowered predictions most, from "
             + $"{setting.IfSeveral("its ")}tested patients, and random tiles of the same patients. A direction was left out if the other "
             + "made the difference between high and low predictions. Readers named the tissue without knowing which "
@@ -38,17 +40,17 @@ internal static class TissueSection
             + setting.IfSeveral(" Differences between hospitals were tested with Cochran\u2019s Q.");
     }
 
-    private static string DescribeReaders(TileCounts counts)
+    private static string DescribeReaders(HospitalReview review)
     {
-        if (counts.IsAutomatic is true)
+        if (review.IsAutomatic)
             return "a program";
-        var readers = ReportFormat.Count(counts.Readers, "reader");
-        return counts.Kappa is { } kappa ? $"{readers} with a kappa of {kappa:0.00}" : readers;
+        var readers = ReportFormat.Count(review.Readers, "reader");
+        return review.Kappa is { } kappa ? $"{readers} with a kappa of {kappa:0.00}" : readers;
     }
 
     private static XElement Plot(ReportView view, ImmutableArray<TissueEffect> effects)
     {
-        var shown = "Shown" + view.Protocol.Setting.IfSeveral(", over all hospitals");
+        var shown = "Shown" + view.Setting.IfSeveral(", over all hospitals");
         var groups = effects.GroupBy(effect => effect.IsShown)
             .Select(same => new ForestGroup(same.Key ? shown : "Not shown", [.. same.Select(ToRow)])).ToList();
         if (effects[0] is { IsShown: true, Hospitals.Length: > 1 } first)
@@ -85,7 +87,7 @@ internal static class TissueSection
 
     private static XElement? ListProposals(ReportView view)
     {
-        var proposals = view.Model.TileReviews.SelectMany(review => (review.Counts.Proposals ?? [])
+        var proposals = view.Findings.Tissue!.Reviews.SelectMany(review => review.Proposals
             .Select(pattern => $"{ReportFormat.Quote(pattern)} ({view.SiteName(review.Site.Value)})")).ToList();
         if (proposals.Count == 0)
             return null;

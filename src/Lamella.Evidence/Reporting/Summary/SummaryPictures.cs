@@ -21,7 +21,7 @@ internal sealed class SummaryPictures(ReportView view)
     /// <summary>Gets whom the verdicts are about.</summary>
     private string JudgedPatients => view.Protocol.MainSites.Length < view.Protocol.Sites.Length || findings.Groups.Length > 1
         ? ReportFormat.Capital(GroupWords.Development.Name)
-        : view.Setting.ComparedPatients;
+        : view.Setting.IsJoint ? "Within hospitals" : "All patients";
 
     public XElement? DrawAccuracy()
     {
@@ -84,13 +84,13 @@ internal sealed class SummaryPictures(ReportView view)
         var tissue = findings.Tissue!;
         var rows = tissue.Effects.Take(MaxTissues).Select(TissueSection.ToRow)
             .Select(row => row with { Name = $"{row.Name} ({row.Note})" });
-        var hospitals = new HospitalShare(view.Model.TileReviews.Length, view.Protocol.Sites.Length);
-        var caption = view.Protocol.Setting.IfSeveral($"Reviewed at {hospitals}; ") + "95 % intervals.";
-        if (view.Model.ReviewedModel is { } other)
+        var hospitals = new HospitalShare(tissue.Reviews.Length, view.Protocol.Sites.Length);
+        var caption = (tissue.Reviews.IsEmpty ? "" : view.Setting.IfSeveral($"Reviewed at {hospitals}; ")) + "95 % intervals.";
+        if (tissue.Model is { } other)
             caption += $" Model: {other}.";
         if (tissue.Question is { IsPrespecified: false })
             caption += " Exploratory.";
-        if (view.Model.TileReviews.Any(review => review.Counts.IsAutomatic is true))
+        if (tissue.Reviews.Any(review => review.IsAutomatic))
             caption += " A program named tiles.";
         if (view.Protocol.Plan.Recipe.ExcludesTissueCounts)
             caption += " Outside the privacy guarantee.";
@@ -178,8 +178,7 @@ internal sealed class SummaryPictures(ReportView view)
 
     private ReportedFigure? FindClinical(PatientScope scope)
     {
-        var name = view.Model.Clinical?.Protocol.Strategies[0].Name;
-        if (view.Figures.Models.FirstOrDefault(model => model.Name == name)?.Find(scope) is not { } known)
+        if (view.ClinicalModel?.Find(scope) is not { } known)
             return null;
         return new(FigureKind.ClinicalModel, Method: "") { Value = known.Value, Low = known.Low, High = known.High, Level = known.Level };
     }
@@ -197,7 +196,7 @@ internal sealed class SummaryPictures(ReportView view)
     /// <summary>Draws what the slides gain for the held-out patients who answer; null without any.</summary>
     private XElement? DrawHeldOutGain()
     {
-        if (new HeldOutSlides(findings.Groups, findings.Effects).Group is not { } group)
+        if (new HeldOutSlides(findings).Group is not { } group)
             return null;
 
         var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group).Name), HeldOutSlides.FindGain(group)!);

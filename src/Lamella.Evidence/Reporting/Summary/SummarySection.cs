@@ -20,13 +20,24 @@ internal static class SummarySection
             Class("glance"),
             BuildAnswer(findings.Accuracy, pictures.DrawAccuracy),
             BuildAnswer(findings.Update?.Answer, pictures.DrawUpdate),
-            BuildAnswer(findings.ShownTogether, () => view.Setting.DrawTogether(pictures)),
+            BuildAnswer(findings.ShownTogether, view.Setting.IsTest ? pictures.DrawHospitals : pictures.DrawOwnModels),
             BuildAnswer(findings.Slides, pictures.DrawSlides),
             BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue),
             BuildAnswer(findings.SampleSize?.Answer, draw: () => null));
         var outcome = El("p", OutcomeText.Describe(view.Protocol, group: null));
         var summary = Section(Id, "Summary", outcome, answers, BuildLimits(view));
         answers.AddBeforeSelf(BuildWarnings(view, room: MaxWords - CountWords(summary)));
+        return summary;
+    }
+
+    /// <summary>Builds it for a page that has a heading of its own.</summary>
+    /// <param name="address">Where the report is served; the summary's links lead there.</param>
+    public static XElement BuildForPage(ReportView view, string address)
+    {
+        var summary = view.HasResults ? Build(view) : StatusPage.BuildSummary(view);
+        summary.Element("h2")!.Remove();
+        foreach (var link in summary.Descendants("a").Attributes("href"))
+            link.Value = address + link.Value;
         return summary;
     }
 
@@ -66,8 +77,8 @@ internal static class SummarySection
 
     private static XElement BuildLimits(ReportView view)
     {
-        var untested = view.Setting.WasTestedElsewhere(view) ? null : "No external validation. ";
-        var noise = view.Protocol.Texts.SummariseNoise() is { } sentence ? $"{sentence} " : null;
+        var untested = HospitalLimits.WasTestedElsewhere(view) ? null : "No external validation. ";
+        var noise = view.Protocol.IsPrivate ? "Figures and counts have the noise of differential privacy. " : null;
         return El("p", Class("caveat"), noise, untested, "For research only. ", El("a", At("href", "#limits"), "All limits"));
     }
 }

@@ -11,7 +11,7 @@ internal static class CorrectionsNote
             return null;
 
         if (flows.Exists(flow => flow.IsWithheld))
-            return El("p", El("b", "Corrections by hand."), $" {PublicFindings.Reason}");
+            return El("p", El("b", "Corrections by hand."), $" {PublicGroup.Reason}");
 
         // The groups' noise is independent, so its variances add.
         var noise = Math.Sqrt(flows.Sum(flow => flow.CountNoise * flow.CountNoise));

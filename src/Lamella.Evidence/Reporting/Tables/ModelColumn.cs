@@ -12,7 +12,8 @@ internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Valu
         var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.Find(scope.Scope) is not null));
         var columns = scopes.Select(scope => OfFigure(scope.Name, model => model.Find(scope.Scope))).ToList();
 
-        columns.AddRange(protocol.Setting.ListRivalColumns());
+        if (protocol.Setting.IsJoint)
+            columns.Add(OfDifference("minus own models", model => model.OverOwn));
         if (models.Any(model => model.OverClinical is not null))
             columns.Add(OfDifference("minus clinical", model => model.OverClinical));
         return columns;
@@ -34,6 +35,6 @@ internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Valu
     private static ModelColumn OfFigure(string head, Func<ModelOverview, ArmFigure?> find) =>
         new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
 
-    public static ModelColumn OfDifference(string head, Func<ModelOverview, ArmDifference?> find) =>
+    private static ModelColumn OfDifference(string head, Func<ModelOverview, ArmDifference?> find) =>
         new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
 }

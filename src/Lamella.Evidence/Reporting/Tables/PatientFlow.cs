@@ -10,38 +10,25 @@ internal static class PatientFlow
 
     private static readonly string SlidesRemark = $" At most {SlideCounts.MaxOfPatient} slides of a patient count in each box.";
 
-    /// <summary>Builds the figure; null if nobody was excluded, or hospitals kept that to themselves.</summary>
-    public static XElement? Build(ReportView view)
+    /// <summary>Builds the figure where the totals have none; null if nobody was excluded, or hospitals kept that to themselves.</summary>
+    public static XElement? BuildOfSimulation(ReportView view)
     {
-        var sites = view.Model.Sites;
-        var minimum = view.Protocol.Reporting.MinimumCell;
-        var used = sites.SelectMany(site => site.Excluded).Select(group => group.Reason).ToList();
-        var criteria = ExclusionReasons.ListCriteria(view.Protocol.Include, ExclusionReasons.DependsOnSlides(view.Protocol));
-        var reasons = criteria.Intersect(used).Union(used).ToList();
-        if (reasons.Count == 0 || view.Model.Withheld?.UncountedPatients > 0)
+        var counts = view.Findings.ByHospital;
+        if (counts.Flow is not { } flow)
             return null;
 
-        // The table of hospitals shows the others' counts, so a total would tell what the withholding hospitals hide.
-        bool IsSmall(string reason)
-        {
-            var hidden = sites.Where(site => site.WithholdsExclusions(minimum)).Sum(site => site.CountExcluded(reason));
-            return hidden > 0 && hidden < minimum;
-        }
-
-        int CountExcluded(string reason) => sites.Sum(site => site.CountExcluded(reason));
-        static string Show(int count, bool isWithheld) => isWithheld ? "number withheld" : $"{count:#,0}";
-
-        var analysed = sites.Sum(site => site.CountPatients(view.Protocol));
-        var found = Show(analysed + reasons.Sum(CountExcluded), reasons.Exists(IsSmall));
-        List<Box> boxes = [new(0, $"Patients found: {found}", $"in the tables of {ReportFormat.Count(sites.Length, "hospital")}")];
-        foreach (var reason in reasons)
-            boxes.Add(new Box(Indent, $"Excluded: {Show(CountExcluded(reason), IsSmall(reason))}", reason));
-
-        var sets = $"{sites.Sum(site => site.TrainPatients):#,0} for training, {sites.Sum(site => site.TestPatients):#,0} for testing";
-        var use = view.Protocol.Split is CrossValidation ? "each tested in cross-validation" : sets;
-        boxes.Add(new Box(0, $"Analysed: {analysed:#,0}", use));
-        var remark = reasons.Exists(IsSmall) ? $" Withheld: the number would reveal a group of fewer than {minimum} patients." : "";
-        return Draw(Id, boxes, remark);
+        static string Show(double? count) => count is null ? "number withheld" : $"{count:#,0}";
+        var found = flow.Excluded.Aggregate((double?)flow.Analysed, (sum, group) => sum + group.Patients);
+        var use = counts.Training is not null ? $"{counts.Training:#,0} for training, {counts.Test:#,0} for testing"
+            : view.Setting.IsTest ? "each tested the finished model" : "each tested in cross-validation";
+        List<Box> boxes =
+        [
+            new(0, $"Patients found: {Show(found)}", $"in the tables of {ReportFormat.Count(flow.Hospitals, "hospital")}"),
+            .. flow.Excluded.Select(group => new Box(Indent, $"Excluded: {Show(group.Patients)}", group.Reason)),
+            new(0, $"Analysed: {flow.Analysed:#,0}", use),
+        ];
+        var remark = $" Withheld: the number would reveal a group of fewer than {view.Protocol.Reporting.MinimumCell} patients.";
+        return Draw(Id, boxes, found is null ? remark : "");
     }
 
     /// <summary>Builds the figure from a study's totals. Where totals can be exact, the external hospitals get one of their own.</summary>
@@ -100,7 +87,7 @@ internal static class PatientFlow
             new(Indent, "Excluded: number withheld", "for any reason"),
             new(0, $"Analysed: {flow.Analysed:#,0}", string.Join("; ", groups.Select(DescribeGroup))),
         ];
-        return Draw(id, boxes, $" {PublicFindings.Reason}{omission}");
+        return Draw(id, boxes, $" {PublicGroup.Reason}{omission}");
     }
 
     /// <summary>Says so, after a space, if the tables also hold a test set that has no totals.</summary>

@@ -1,0 +1,44 @@
+namespace Lamella.Evidence;
+
+/// <summary>Stores a record, and writes all that follows from it alone: the report, its tables, its figures and its checklists.</summary>
+internal static class ReportFiles
+{
+    /// <param name="members">The record with what <paramref name="shown"/> withholds; null if it withholds nothing.</param>
+    public static void Write(string folder, ReportView shown, ReportView? members)
+    {
+        string PathOf(string name) => Path.Combine(folder, name);
+        ResultsFile.Write(PathOf(ReportFindings.FileName), shown.Findings);
+        var page = ReportWriter.Write(PathOf(ReportWriter.FileName), shown);
+        if (!shown.HasResults)
+            return;
+
+        EffectTables.Write(folder, shown.Findings);
+        if (CharacteristicsTable.ListForFile(shown) is [var heads, .. var rows])
+            StudyTables.Write(PathOf(PatientTable.FileName), heads, rows);
+
+        var contents = new ReportContents(shown, page);
+        DurableFile.ReplaceText(PathOf(TripodChecklist.FileName), TripodChecklist.Write(contents));
+        if (shown.Protocol.Task is BinaryTask or SurvivalTask)
+            DurableFile.ReplaceText(PathOf(RemarkChecklist.FileName), RemarkChecklist.Write(contents));
+
+        var figures = Directory.CreateDirectory(PathOf(FigureFiles.FolderName)).FullName;
+        FigureFiles.Write(figures, page);
+
+        // Scripts expect a forest plot, which elsewhere is that of the hospitals.
+        if (shown.IsLocal)
+            FigureFiles.WriteAs(figures, "forest", ModelsPlot.Build(shown));
+
+        if (members is null)
+        {
+            File.Delete(PathOf(FileAudiences.MembersReport));
+            File.Delete(PathOf(FileAudiences.MembersFindings));
+            return;
+        }
+
+        // A figure that only members get keeps its public file, with a notice.
+        ResultsFile.Write(PathOf(FileAudiences.MembersFindings), members.Findings);
+        var whole = ReportWriter.Write(PathOf(FileAudiences.MembersReport), members);
+        foreach (var name in FigureFiles.ListNames(whole).Except(FigureFiles.ListNames(page)))
+            FigureFiles.WriteWithheld(figures, name);
+    }
+}

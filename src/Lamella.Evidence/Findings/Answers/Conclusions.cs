@@ -1,0 +1,21 @@
+namespace Lamella.Evidence;
+
+/// <summary>Words the answers, warnings, limits and methods of a record. They follow from its facts, and so tell nothing else.</summary>
+internal static class Conclusions
+{
+    public static ReportView Draw(StudyProtocol study, ReportFindings facts)
+    {
+        var view = new ReportView(study, facts);
+        var findings = facts with { Warnings = [.. StudyWarnings.List(view)], Limits = [.. StudyLimits.List(view)] };
+        if (!view.HasResults)
+            return new ReportView(study, findings);
+
+        return new ReportView(study, findings with
+        {
+            Accuracy = CohortText.AddTo(new AccuracyAnswer(view).Read(), view),
+            Together = new HospitalsAnswer(view).Read(),
+            Slides = view.Protocol.IsPrivate ? PrivateSlidesAnswer.Read(view) : new SlidesAnswer(view).Read(),
+            Methods = [.. new StatisticsText(view).Describe(), .. TissueSection.DescribeMethod(view)],
+        });
+    }
+}

@@ -1,0 +1,82 @@
+namespace Lamella.Evidence;
+
+/// <summary>Lists the limits that follow from the hospitals that have results, which may be fewer than the protocol plans.</summary>
+internal static class HospitalLimits
+{
+    public static IEnumerable<string> List(ReportView view)
+    {
+        if (view.IsLocal)
+        {
+            yield return DescribeOneSource(view);
+            yield break;
+        }
+
+        var absent = view.Protocol.Sites.Where(site => site.Role == SiteRole.Train && !view.HasTrained(site)).ToList();
+        if (absent.Count > 0)
+            yield return $"No round of training included {view.JoinNames(absent.Select(site => site.Id))}.";
+        foreach (var sites in view.Course.Failures.GroupBy(failure => failure.Code, failure => failure.Site))
+            yield return $"The work of {view.JoinNames(sites)} failed with the error {sites.Key}, and was not resumed.";
+        if (!WasTestedElsewhere(view))
+            yield return $"{ExplainNoTestElsewhere(view)} How well it works at other hospitals was not measured.";
+        if (DescribeHospitalsWithoutResult(view) is { } withoutResult)
+            yield return withoutResult;
+        if (view.Protocol.Stain is null || view.Protocol.Sites.Length == 1)
+            yield break;
+
+        yield return view.IsSimulated
+            ? "No two hospitals had identical slides. Only a simulation can check that: real hospitals cannot compare their slides."
+            : "Hospitals cannot compare their slides with each other. A patient whom two of them have counts twice, which can make the "
+                + "results too good.";
+    }
+
+    public static bool WasTestedElsewhere(ReportView view)
+    {
+        if (view.Setting.IsTest || view.FindMain(PatientScope.External)?.Value is not null)
+            return true;
+        // With a split by hospital, the test set has exactly the hospitals that did not train.
+        var testSet = view.FindMain(PatientScope.TestSet);
+        var testers = view.Protocol.Plan.Groups.ListSites(PatientGroup.TestSet).Except(view.Protocol.MainSites);
+        if (testSet?.Hospitals == testers.Count())
+            return true;
+
+        return view.Protocol.Sites.Any(site => !view.HasTrained(site) && HasResult(view, site));
+    }
+
+    private static string DescribeOneSource(ReportView view)
+    {
+        if (view.Setting.IsTest)
+            return "The results hold for this cohort. The model may work differently elsewhere.";
+        return WasTestedElsewhere(view)
+            ? "All training patients come from one source. The external cohort shows how the model works there, and not everywhere."
+            : "All patients come from one source. How well the model works elsewhere was not measured.";
+    }
+
+    private static string ExplainNoTestElsewhere(ReportView view)
+    {
+        if (!view.Protocol.Sites.All(view.HasTrained))
+            return "No hospital that only tests has a result.";
+        if (ListSitesWithoutResult(view).Count > 0)
+            return "All hospitals with results trained the model.";
+        return "All hospitals in this study trained the model.";
+    }
+
+    private static string? DescribeHospitalsWithoutResult(ReportView view)
+    {
+        var sites = ListSitesWithoutResult(view);
+        if (sites.Count == 0)
+            return null;
+
+        if (view.OmitsHospitals)
+            return "The study does not show how well the model works at each single hospital. Each sees its own result, which stays there.";
+
+        // Totals include these hospitals, which can be very many, so their number is enough.
+        var lack = sites.Count == 1 ? "has no result of its own" : "have no result of their own";
+        return $"The study does not show how well the model works at each single hospital: {sites.Count} of "
+            + $"{view.Protocol.Sites.Length} {lack}, because it is withheld to protect a few patients or has not arrived.";
+    }
+
+    private static List<SiteId> ListSitesWithoutResult(ReportView view) =>
+        [.. view.Protocol.Sites.Where(site => !HasResult(view, site)).Select(site => site.Id)];
+
+    private static bool HasResult(ReportView view, SiteSpec site) => view.FindMain(PatientScope.At(site.Id))?.Value is not null;
+}

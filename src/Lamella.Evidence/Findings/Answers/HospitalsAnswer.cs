@@ -1,0 +1,63 @@
+namespace Lamella.Evidence;
+
+/// <summary>Answers a study's question about its hospitals.</summary>
+internal sealed class HospitalsAnswer(ReportView view)
+{
+    private readonly StudyProtocol protocol = view.Protocol;
+    private readonly ImmutableArray<ReportedFigure> figures = view.Findings.Figures;
+
+    public ReportAnswer Read()
+    {
+        // No page of a local study shows this answer, but programs expect it in findings.json.
+        if (view.IsLocal)
+            return VerdictText.Answer(protocol, difference: null, sentences: []);
+        return protocol.IsEvaluation ? DescribeEachHospital() : CompareWithOwnModels();
+    }
+
+    /// <summary>Answers whether training together helps.</summary>
+    private ReportAnswer CompareWithOwnModels()
+    {
+        if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
+            return VerdictText.Answer(protocol, difference: null, [absence]);
+
+        var difference = view.Figures.OverOwn!;
+        var hospitals = new HospitalShare(difference.Hospitals, protocol);
+        var evidence = $"The {view.MetricName} of the federated model minus that of a hospital\u2019s own model is "
+            + $"{ReportFormat.DifferenceWithInterval(difference)}, within {hospitals.WithPatients(difference.Patients, protocol)}.";
+        if (difference.OfModel is { } federated)
+            evidence += DescribeBothSides(federated, difference.Value!.Value);
+        var tallied = view.Findings.Groups[0].Totals.Hospitals;
+        if (hospitals.InMean < tallied)
+        {
+            var others = tallied < hospitals.All ? "The other hospitals that sent totals" : "The other hospitals";
+            evidence += $" {others} lack the patients to train and test a model of their own.";
+        }
+
+        var reason = VerdictText.Explain(view.Study, difference);
+        return VerdictText.Answer(protocol, difference, [evidence, reason]);
+    }
+
+    /// <summary>Says how well a finished model does at each hospital.</summary>
+    private ReportAnswer DescribeEachHospital()
+    {
+        const string Question = "How well does it work at each hospital?";
+        var known = protocol.MainSites.Select(site => figures.Find(site)).OfType<ReportedFigure>().ToList();
+        if (known.Count == 0)
+            return new ReportAnswer(Question, "No hospital has a result of its own.", Sentences: [], VerdictKind.Unknown);
+
+        var range = ReportFormat.Range(known.Min(figure => figure.Value), known.Max(figure => figure.Value));
+        var headline = known is [var only]
+            ? $"The {view.MetricName} is {ReportFormat.Value(only.Value)} at {view.SiteName(only.Sites!.Value[0])}."
+            : $"The {view.MetricName} ranges from {range} over {new HospitalShare(known.Count, protocol)}.";
+        var each = known.Select(figure => $"{view.SiteName(figure.Sites!.Value[0])}: {ReportFormat.ValueWithInterval(figure)}"
+            + (figure.Patients == 0 ? "." : $", {ReportFormat.Count(figure.Patients, "patient")}."));
+        return new ReportAnswer(Question, headline, [string.Join(' ', each)], VerdictKind.Unknown);
+    }
+
+    /// <summary>Gives the two figures behind the difference from the own models, after a space.</summary>
+    private string DescribeBothSides(double federated, double difference)
+    {
+        var basis = protocol.Task is RegressionTask ? "with each model\u2019s whole error" : "among patients of the same hospital and fold";
+        return $" That is {ReportFormat.Contrast(federated, difference)}, {basis}; larger hospitals weigh more.";
+    }
+}

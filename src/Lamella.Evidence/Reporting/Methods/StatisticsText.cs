@@ -1,0 +1,139 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes how the main result, the comparisons and their intervals were calculated.</summary>
+internal sealed class StatisticsText(ReportView view)
+{
+    private const string Doubling = "Variances over patients were doubled, because in a cross-validation each patient\u2019s outcome shapes "
+        + "the scores of the others.";
+
+    private const string ScoreInterval = "The interval is a score interval (Newcombe 2006) with the variance of Hanley and McNeil (1982) "
+        + "or, where it is larger, of DeLong et al. (1988). Proportions have Wilson intervals.";
+
+    private const string Jackknife = "The interval of R\u00B2 follows from the infinitesimal jackknife.";
+
+    private readonly StudyProtocol protocol = view.Protocol;
+    private readonly GroupTotals totals = view.Findings.Groups[0].Totals;
+
+    private string MainResult => protocol.Plan.Groups.Further.IsEmpty
+        ? $"The main result is the {view.MetricName} over the test patients{view.Setting.IfSeveral(" of all training hospitals")}"
+        : $"The main result is the {view.MetricName} of the released model over the held-out patients";
+
+    private string Seed => protocol.Seeds.Length > 1 ? $", under seed {protocol.Seeds.Min()}" : "";
+
+    /// <summary>Gives the few sentences of the main methods.</summary>
+    public string Summarise()
+    {
+        var scopes = view.Setting.IfSeveral(protocol.IsPrivate ? ", over all hospitals" : ", over all hospitals and within hospitals");
+        var text = $"Performance was measured by the {view.MetricName} on test patients{scopes}. ";
+        if (view.Setting is { IsJoint: true, IsTest: false } && protocol.Baselines.Local)
+        {
+            text += "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
+                + "difference. ";
+        }
+
+        return view.Findings.Effects.IsEmpty ? text : text + SummariseIntervals();
+    }
+
+    /// <summary>Gives the paragraphs of the supplement.</summary>
+    public IEnumerable<string> Describe()
+    {
+        if (protocol.IsPrivate)
+            return [$"{MainResult}.", DescribePrivateFigures()];
+        if (!view.IsLocal)
+            return [DescribeComparisons(), DescribeMaskedFigures()];
+
+        var interval = protocol.Task is RegressionTask ? Jackknife : ScoreInterval;
+        if (protocol.Split is not CrossValidation)
+            return [$"{MainResult}{Seed}.", interval];
+        return [$"{MainResult}{Seed}. The predictions of all folds were taken together.", $"{interval} {Doubling}"];
+    }
+
+    private string SummariseIntervals()
+    {
+        const string Doubled = " Variances that depend on cross-validated scores were doubled";
+        const string Noise = "carried Gaussian noise to protect patients, and the intervals include it.";
+        var isDoubled = totals.VarianceFactor > 1 && !protocol.IsPrivate;
+        if (view.IsLocal)
+        {
+            var doubled = isDoubled ? $"{Doubled}, except in plots of calibration and survival." : "";
+            return $"Figures were calculated from each patient\u2019s prediction.{doubled}";
+        }
+
+        var exact = view.Findings.Groups.Where(group => group.IsExact).Select(group => $"the {GroupWords.Of(group).Name}").ToList();
+        var counts = exact.Count == 0 ? $"Counts and sums {Noise}"
+            : view.Findings.Groups.Any(group => group.Objection is not null)
+                ? $"Counts were exact in {ReportFormat.List(exact)}. The other totals {Noise}"
+                : $"Counts were exact. Sums for regressions {Noise}";
+        return isDoubled ? $"{counts}{Doubled}." : counts;
+    }
+
+    private string DescribeComparisons()
+    {
+        var weight = FigureNotes.DescribeWeight(protocol.Task);
+        if (view.Setting.IsTest)
+        {
+            return $"The main result is the {view.MetricName} over all patients. The figure within hospitals is a mean over hospitals, "
+                + $"each weighted by {weight}.";
+        }
+
+        var text = MainResult;
+        if (!protocol.Plan.Groups.Further.IsEmpty)
+            text += ". Verdicts rest on the training patients";
+        if (!protocol.Plan.Groups.Further.IsEmpty && protocol.Inputs.HasSlidesAndClinical)
+            text += "; the slides are said to add only if the held-out patients confirm it";
+        if (!view.Setting.IsJoint)
+            return $"{text}{Seed}. A model is called better or worse than another if the interval of their paired difference excludes 0.";
+
+        text += $"{Seed}. Figures within hospitals, and differences between models, are means over hospitals, each weighted by {weight}."
+            + FigureNotes.DescribeCentring(protocol.Task);
+        if (protocol.Baselines.Local)
+        {
+            var pairs = protocol is { Split: CrossValidation, Task: not RegressionTask } ? "; this comparison uses pairs of the same fold" : "";
+            text += $" Every hospital with {FigureNotes.DescribeOwnModel(protocol)} also trained a model of its own{pairs}.";
+        }
+
+        var margin = protocol.Reporting.Verdict?.Margin;
+        var nonInferiority = margin is null ? "" : $", and not inferior to own models if it lies above \u2212{margin}";
+        return $"{text} By a rule fixed beforehand, a model is called better or worse if the interval of the difference excludes "
+            + $"0{nonInferiority}.";
+    }
+
+    private string DescribeMaskedFigures()
+    {
+        var source = view.Setting.IsJoint
+            ? "Figures, curves and tables over all hospitals follow from masked sums (federated evaluation)"
+            : "Figures, curves and tables follow from sums over the patients";
+        var noise = totals.IsExact
+            ? ". Ranges of score and time were planned from a histogram with noise, and then counted exactly. Outcomes were counted in "
+                + $"ranges of at least {ExactBins.GetSmallestCell(protocol)} patients, and only for the primary model; other curves were "
+                + "fitted to a cosine series in the ranks. Sums for regressions and subgroups carried Gaussian noise of standard "
+                + $"deviation {totals.SumNoise:0.00}."
+            : $", to which the hospital{view.Setting.IfSeveral("s")} added Gaussian noise of standard deviation {totals.CountNoise:0.0} "
+                + $"on counts and {totals.SumNoise:0.00} on other sums.";
+        var doubling = totals.VarianceFactor > 1 ? $" {Doubling}" : "";
+        var minimum = protocol.Reporting.MinimumCell;
+        var withheld = minimum > 1 ? $", and withheld it with fewer than {minimum} patients of an outcome" : "";
+        return $"{source}{noise} {DescribeOverall()}{doubling} The variance of the noise was added. Each hospital calculated its own "
+            + $"result on its own patients{withheld}.";
+    }
+
+    private string DescribeOverall()
+    {
+        if (protocol.Task is RegressionTask)
+            return $"Outcomes and predictions were clipped at five declared spreads. {Jackknife}";
+
+        var table = totals.IsExact
+            ? "Outcomes were tabulated by rank from such a series, and each patient"
+            : "Patients were counted by outcome and range of score, and each";
+        return $"{table} was then compared with that table, which removes the error of ranges and noise to the first order. {ScoreInterval}";
+    }
+
+    private string DescribePrivateFigures()
+    {
+        var variance = protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
+        if (protocol.Task is MulticlassTask)
+            variance += " times K / (K \u2212 1) for K classes";
+        return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
+            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added.";
+    }
+}

@@ -1,0 +1,167 @@
+namespace Lamella.Evidence;
+
+/// <summary>Shows the first table of a paper: from the totals with a column for each group, or else a simulation's by hospital.</summary>
+internal sealed class CharacteristicsTable(ReportView view)
+{
+    /// <summary>The head of a file with one column, which is the same in every study, for scripts.</summary>
+    private const string OnlyHead = "All hospitals";
+
+    private readonly List<GroupFindings> heldOut = [.. view.Findings.Groups.Skip(1).Where(group => !group.Characteristics.IsEmpty)];
+    private readonly ImmutableArray<OutcomeColumn> byOutcome = view.Findings.Groups[0].CharacteristicsByOutcome ?? [];
+
+    /// <summary>Gets the exact rows of each column; null for a group whose totals have noise.</summary>
+    private IEnumerable<ImmutableArray<CharacteristicRow>?> Counted =>
+    [
+        .. heldOut.Prepend(view.Findings.Groups[0]).Select(group => group.CountedCharacteristics),
+        .. byOutcome.Select(column => column.Rows),
+    ];
+
+    private bool HidesCounts => view.Findings.Clearance is { HidesCounts: true };
+
+    public static bool IsFromTotals(ReportView view) => !view.Findings.Groups[0].Characteristics.IsEmpty;
+
+    public static XElement Build(ReportView view)
+    {
+        if (IsFromTotals(view))
+        {
+            var table = new CharacteristicsTable(view);
+            return Table(table.GetCaption(), table.ListHeads(view.IsLocal ? "All patients" : OnlyHead), [.. table.ListShownRows()]);
+        }
+
+        if (ListByHospital(view, view.SiteName) is not [var heads, .. var rows])
+            return El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
+
+        var protocol = view.Protocol;
+        var caption = "Patients by hospital: number (%) unless said otherwise. patients.csv has the same table.";
+        if (!HospitalTable.HasOneSplit(protocol))
+            caption += $" Training and test: under seed {protocol.Seeds[0]}.";
+        if (protocol.Reporting.MinimumCell > 1)
+            caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or the total would reveal one.";
+        return Table(caption, heads, rows);
+    }
+
+    /// <summary>Lists the heads and then the rows; empty without a table.</summary>
+    public static List<string[]> ListForFile(ReportView view)
+    {
+        var table = new CharacteristicsTable(view);
+        return IsFromTotals(view) ? [table.ListHeads(OnlyHead), .. table.ListRows()] : ListByHospital(view, id => id);
+    }
+
+    private static List<string[]> ListByHospital(ReportView view, Func<string, string> nameOf)
+    {
+        if (view.Findings.ByHospital.Table is not [var first, ..] rows)
+            return [];
+
+        var hospitals = view.Protocol.Sites.Select(site => site.Id).Order().Select(site => nameOf(site.Value));
+        string[] totals = ["All", "Training", "Test"];
+        return [["", .. hospitals, .. totals[..first.Totals.Length]], .. rows.Select(row => (string[])[row.Label, .. row.Cells, .. row.Totals])];
+    }
+
+    private string GetCaption()
+    {
+        var whose = heldOut.Count == 0 && view.Setting is { IsJoint: true, IsTest: false } ? " of the training hospitals" : "";
+        var cell = Math.Max(1, view.Protocol.Reporting.MinimumCell);
+        if (Counted.Any(rows => rows is not null))
+            return DescribeCounted(whose, cell);
+        return $"Patients{whose}, from one masked sum. The figures are approximate: each sum carries noise. Withheld: a group has "
+            + $"fewer than {cell} patients, or the others would reveal one. patients.csv has the same table.";
+    }
+
+    private bool IsMarked(CharacteristicRow? row) => view.IsLocal && SinglePatients.IsFew(row?.Patients?.Value);
+
+    private IEnumerable<string[]> ListRows()
+    {
+        var columns = heldOut.Prepend(view.Findings.Groups[0]).Select(group => group.Characteristics).ToList();
+        columns.AddRange(byOutcome.Select(column => column.Rows.Select(row => row.Summary).ToImmutableArray()));
+        foreach (var label in MergeLabels(columns))
+        {
+            var cells = columns.ConvertAll(column => column.FirstOrDefault(row => row.Label == label));
+            // A retraining keeps the rows of a number that it withholds.
+            var isWithheldNumber = HidesCounts && view.Protocol.Dictionary.Any(v => v.Name == label);
+            var head = isWithheldNumber || cells.Exists(cell => cell?.Mean is not null) ? $"{label}, mean (SD)" : label;
+            yield return [head, .. cells.Zip(Counted, (cell, rows) => rows is null ? Show(cell) : ShowExact(Find(rows, label)))];
+
+            var quartiles = Counted.Select(rows => Find(rows, label)?.Quartiles).ToList();
+            if (isWithheldNumber || quartiles.Exists(known => known is not null))
+                yield return [$"{label}, median (quartiles)", .. quartiles.Select(ShowQuartiles)];
+        }
+    }
+
+    /// <summary>Lists the rows on the page, where a researcher's own study marks those about single patients.</summary>
+    private IEnumerable<string[]> ListShownRows()
+    {
+        foreach (var row in ListRows())
+        {
+            var isFew = Counted.Any(column => IsMarked(Find(column, row[0])));
+            yield return isFew ? [$"{row[0]} {SinglePatients.Mark}", .. row[1..]] : row;
+        }
+    }
+
+    private string[] ListHeads(string ofOnlyGroup)
+    {
+        if (heldOut.Count == 0)
+            return ["", ofOnlyGroup, .. byOutcome.Select(column => column.Outcome)];
+
+        var groups = heldOut.Select(group => GroupWords.Of(group)).Prepend(GroupWords.Development);
+        var outcomes = byOutcome.Select(column => $"Training, {column.Outcome}");
+        return ["", .. groups.Select(words => ReportFormat.Capital(words.Name)), .. outcomes];
+    }
+
+    private static CharacteristicRow? Find(ImmutableArray<CharacteristicRow>? rows, string label) =>
+        rows?.FirstOrDefault(row => row.Summary.Label == label);
+
+    private static string ShowQuartiles(ImmutableArray<double>? quartiles) =>
+        quartiles is [var lower, var median, var upper] ? $"{median} ({lower} to {upper})" : ReportFormat.Dash;
+
+    private static string ShowExact(CharacteristicRow? row) => row switch
+    {
+        null or { Patients.Value: 0 } => "0",
+        { Patients: null } => Show(row.Summary),
+        { Patients.Value: null } => $"{row.Patients}",
+        _ => $"{row.Patients} ({Show(row.Summary)})",
+    };
+
+    private string DescribeCounted(string whose, int smallestCell)
+    {
+        var rows = Counted.SelectMany(column => column ?? []).ToList();
+        var caption = $"Patients{whose}, as counts with percentages.";
+        if (!view.IsLocal && rows.Exists(row => row.Quartiles is not null))
+            caption += " Medians and quartiles are interpolated in narrow ranges.";
+        if (rows.Exists(row => row.Patients is { Value: null }))
+            caption += $" A range hides a count below {smallestCell}, or one that would give it away.";
+        if (HidesCounts)
+            caption += $" {PublicGroup.Reason}";
+        if (rows.Exists(IsMarked))
+            caption += $" {SinglePatients.Mark} Fewer than {SinglePatients.MinPatients} patients: check this row before you publish it.";
+        if (Counted.Any(column => column is null))
+            caption += " A column without counts carries noise.";
+        return $"{caption} patients.csv has the same table.";
+    }
+
+    /// <summary>Only a group with missing values has a row for them, which keeps its place after the variable.</summary>
+    private static List<string> MergeLabels(List<ImmutableArray<TableRowSummary>> columns)
+    {
+        var labels = new List<string>();
+        foreach (var column in columns)
+        {
+            var next = 0;
+            foreach (var row in column)
+            {
+                if (!labels.Contains(row.Label))
+                    labels.Insert(next, row.Label);
+                next = labels.IndexOf(row.Label) + 1;
+            }
+        }
+
+        return labels;
+    }
+
+    private static string Show(TableRowSummary? row) => row switch
+    {
+        null => "none or a few",
+        { Mean: { } mean } => $"{mean} ({row.Deviation})",
+        { Percent: null } => "withheld",
+        { Percent: 0 } => "under 1 %",
+        _ => $"{row.Percent} %",
+    };
+}

@@ -1,0 +1,28 @@
+namespace Lamella.Evidence;
+
+/// <summary>The words in which a study of several hospitals differs from that of one. One that can be empty has its space.</summary>
+/// <param name="IsJoint">Whether hospitals work together.</param>
+/// <param name="IsTest">Whether a finished model is tested, and nothing is trained.</param>
+internal sealed record StudySetting(bool IsJoint, bool IsTest)
+{
+    public static StudySetting Consortium { get; } = new(IsJoint: true, IsTest: false);
+
+    public string Federated => IfSeveral("federated ");
+
+    public string Stratified => IfSeveral(", stratified by hospital");
+
+    public string Within => IfSeveral(" within hospitals");
+
+    /// <summary>Gets the model's name in a legend.</summary>
+    public string Label => IsJoint ? "Federated" : "Model";
+
+    /// <summary>Gets its name in the row of a table.</summary>
+    public string ModelName => IsTest ? "Finished model" : Label;
+
+    /// <summary>Gets what a simulated model's passport does not prove.</summary>
+    public string Unsigned =>
+        IsJoint ? ModelPassport.SimulationNotice : "This model was trained on one computer, and nobody else vouches for it.";
+
+    /// <summary>Gets words that apply only where hospitals work together.</summary>
+    public string IfSeveral(string words) => IsJoint ? words : "";
+}
