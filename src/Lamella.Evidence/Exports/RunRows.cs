@@ -45,13 +45,13 @@ internal static class RunRows
         }
 
         /// <summary>Gives a metric one interval in all runs of a seed, where these are one model on the same patients.</summary>
-        public StudyResults RepeatInterval(ulong seed, string metric, Interval interval)
+        public StudyResults RepeatInterval(ulong seed, string metric, ArmFigure figure)
         {
             return results with { Runs = [.. results.Runs.Select(InRun)] };
 
             RunResult InRun(RunResult run) => run.Seed == seed ? run with { Metrics = [.. run.Metrics.Select(InRow)] } : run;
 
-            MetricResult InRow(MetricResult row) => row.Name == metric ? row with { Low = interval.Low, High = interval.High } : row;
+            MetricResult InRow(MetricResult row) => row.Name == metric ? row with { Low = figure.Low, High = figure.High } : row;
         }
     }
 }

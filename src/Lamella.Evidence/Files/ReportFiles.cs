@@ -13,8 +13,7 @@ internal static class ReportFiles
             return;
 
         EffectTables.Write(folder, shown.Findings);
-        if (CharacteristicsTable.ListForFile(shown) is [var heads, .. var rows])
-            StudyTables.Write(PathOf(PatientTable.FileName), heads, rows);
+        new CharacteristicsTable(shown).Write(folder);
 
         var contents = new ReportContents(shown, page);
         DurableFile.ReplaceText(PathOf(TripodChecklist.FileName), TripodChecklist.Write(contents));
@@ -26,7 +25,7 @@ internal static class ReportFiles
 
         // Scripts expect a forest plot, which elsewhere is that of the hospitals.
         if (shown.IsLocal)
-            FigureFiles.WriteAs(figures, "forest", ModelsPlot.Build(shown));
+            FigureFiles.WriteAs(figures, "forest", ModelsSection.BuildPlot(shown));
 
         if (members is null)
         {

@@ -39,10 +39,6 @@ public sealed record ReportFindings
     [JsonIgnore]
     public ReportedFigure? Headline => LeadingKinds.Select(kind => Figures.Find(kind)).FirstOrDefault(figure => figure is not null);
 
-    /// <summary>Gets the 95 % interval of the overall figure from totals, not widened for the choice of a model; else null.</summary>
-    [JsonInclude]
-    internal Interval? OverallInterval95 { get; init; }
-
     /// <summary>Gets how well the model predicts over all patients, or why that is unknown; null in some older results.</summary>
     public required ReportAnswer? Accuracy { get; init; }
 

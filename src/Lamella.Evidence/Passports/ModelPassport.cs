@@ -201,13 +201,10 @@ internal sealed record ModelPassport
     /// <summary>A study with totals has one figure over all hospitals, also where a simulation knows the exact one.</summary>
     private static IEnumerable<MetricResult> ListOverall(ReportFindings findings)
     {
-        var interval = findings.OverallInterval95;
-        if (findings.Figures.Find(FigureKind.Overall) is { } overall)
-            yield return new(ScopeNames.Pooled, findings.Metric, overall.Value, interval?.Low, interval?.High, overall.Patients);
-        foreach (var group in GroupWords.HeldOut)
+        foreach (var scope in GroupWords.HeldOut.Select(group => group.Scope).Prepend(PatientScope.Overall))
         {
-            if (findings.Figures.Find(group.Kind) is { Level: ReportFormat.UsualLevel } heldOut)
-                yield return new(group.Key, findings.Metric, heldOut.Value, heldOut.Low, heldOut.High, heldOut.Patients);
+            if (findings.Figures.Find(scope.Kind) is { } figure)
+                yield return new(RowNames.Of(scope), findings.Metric, figure.Value, figure.Low, figure.High, figure.Patients);
         }
     }
 

@@ -153,11 +153,6 @@ internal sealed class PassportFolder
         }
     }
 
-    /// <summary>
-    /// Gets whether card and ONNX file are what this program writes for the model. Others may contain anything that its signer wanted.
-    /// </summary>
-    public bool HasOwnPages() => HasOwnCard() && HasOwnOnnx();
-
     /// <summary>Gets whether the card is what this version writes for the model.</summary>
     public bool HasOwnCard()
     {

@@ -19,7 +19,7 @@ internal static class FileAudiences
 
     private static readonly string[] OfReport =
     [
-        ReportWriter.FileName, FigureFiles.FolderName, ReportFindings.FileName, PatientTable.FileName, EffectTables.EffectsName,
+        ReportWriter.FileName, FigureFiles.FolderName, ReportFindings.FileName, CharacteristicsTable.FileName, EffectTables.EffectsName,
         EffectTables.SubgroupsName, EffectTables.SurvivalName, EffectTables.LogRankName, TripodChecklist.FileName, RemarkChecklist.FileName,
     ];
 

@@ -11,8 +11,6 @@ internal sealed class PublicCounts(StudyProtocol protocol, Withholding withheld)
         All = counts.All - withheld.UncountedPatients,
         IsLowerLimit = omitsPatients,
         Columns = [.. counts.Columns.Select(Hide)],
-        Table = [.. counts.Table.Select(Hide)],
-        Flow = omitsPatients ? null : counts.Flow,
 
         // Notes count patients in words. The rows of a shared table, less those of the other hospitals, would give a withheld size.
         Notes = counts.Notes.RemoveAll(note => note.HasNumber() && (!withheld.Wholes.IsEmpty || withheld.Outcomes.Contains(note.Site))),
@@ -33,17 +31,6 @@ internal sealed class PublicCounts(StudyProtocol protocol, Withholding withheld)
         {
             Counts = [.. sites.Zip(column.Counts, (site, count) => IsHidden(site, count) ? null : count)],
             Total = omitsPatients && column.Counted == CountedPatients.Whole ? null : column.Total,
-        };
-    }
-
-    /// <summary>Any count with its percentage would give a withheld size away, and a total would give what one hospital hides.</summary>
-    private PatientRow Hide(PatientRow row)
-    {
-        var hidden = row.IsOutcome ? withheld.Outcomes : withheld.Sizes;
-        return row with
-        {
-            Cells = [.. sites.Zip(row.Cells, (site, cell) => hidden.Contains(site) ? PatientTable.Withheld : cell)],
-            Totals = hidden.IsEmpty && !omitsPatients ? row.Totals : [.. row.Totals.Select(_ => PatientTable.Withheld)],
         };
     }
 }

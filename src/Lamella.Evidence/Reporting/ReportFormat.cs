@@ -50,9 +50,9 @@ internal static class ReportFormat
         return $"{Difference(difference.Value)} ({Level(difference.Level)} interval {range})";
     }
 
-    /// <summary>Formats an interval for a table that has several levels.</summary>
-    public static string RangeWithLevel(double? low, double? high, double? level, bool signed = false) =>
-        low is null ? Dash : $"{Range(low, high, signed)} ({Level(level)})";
+    /// <summary>Formats an interval for a table of 95 % intervals. Only a model that was chosen by its result has another level.</summary>
+    public static string RangeInTable(double? low, double? high, double? level, bool signed = false) =>
+        level is null or UsualLevel ? Range(low, high, signed) : $"{Range(low, high, signed)}, {Level(level)}";
 
     /// <summary>Formats a value and the one that it is compared with, so that they differ by the printed difference.</summary>
     public static string Contrast(double value, double difference) =>

@@ -49,9 +49,6 @@ internal sealed class ReportView
 
     public string MetricName => ReportFormat.Metric(Metric);
 
-    /// <summary>Gets the range of the primary metric.</summary>
-    public (double Floor, double Ceiling) MetricRange => Metric == MetricNames.R2 ? (-1, 1) : (0, 1);
-
     /// <summary>Gets the model on the clinical data alone with which this one is compared; null without one.</summary>
     public ModelOverview? ClinicalModel =>
         Figures.Models.FirstOrDefault(model => model.Name == Study.ClinicalBaselineOf(Findings.Model!));

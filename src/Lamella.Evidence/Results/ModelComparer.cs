@@ -58,11 +58,10 @@ internal static class ModelComparer
     {
         var arms = report.Figures.Arms.Select(row =>
             row.Scope.Kind is FigureKind.TestSet or FigureKind.External ? row : overall with { Arm = row.Arm, Scope = row.Scope });
-        var usual = report.ReadTotals()!.Overall!.GetMetricInterval();
         return report with
         {
             Figures = report.Figures with { Arms = [.. arms] },
-            Results = report.Results.RepeatInterval(report.Protocol.Seeds.Min(), report.Figures.Metric, usual),
+            Results = report.Results.RepeatInterval(report.Protocol.Seeds.Min(), report.Figures.Metric, overall),
         };
     }
 

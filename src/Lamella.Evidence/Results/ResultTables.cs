@@ -11,10 +11,8 @@ internal sealed class ResultTables(TerminalTable terminal)
         bool IsShown(PatientScope scope) => scope == PatientScope.Overall || Find(scope) is not null;
 
         var columns = GroupWords.ListScopes(protocol).Where(column => IsShown(column.Scope)).Take(TerminalTable.MaxCells).ToList();
-        terminal.WriteRow(NameMetric(study), columns.Select(column => column.Name));
-        var rows = new List<(string Name, List<ArmFigure?> Figures)>();
-        void Add(string name, Func<PatientScope, ArmFigure?> find) => rows.Add((name, columns.ConvertAll(column => find(column.Scope))));
-
+        terminal.WriteRow($"{NameMetric(study)} (95 % interval)", columns.Select(column => column.Name));
+        void Add(string name, Func<PatientScope, ArmFigure?> find) => terminal.WriteRow(name, columns.Select(column => Show(find(column.Scope))));
         if (study.Models.IsEmpty)
             Add(protocol.Setting.ModelName.ToLowerInvariant(), Find);
         foreach (var model in study.Models)
@@ -23,7 +21,6 @@ internal sealed class ResultTables(TerminalTable terminal)
             Add("clinical data alone", scope => FindOfOneInput(findings, FigureKind.ClinicalModel, scope));
         if (findings.Figures.Find(FigureKind.SlidesAlone) is not null)
             Add("slides alone", scope => FindOfOneInput(findings, FigureKind.SlidesAlone, scope));
-        WriteWithLevels(rows);
     }
 
     private static ArmFigure? FindOfOneInput(ReportFindings findings, FigureKind kind, PatientScope scope)
@@ -34,23 +31,6 @@ internal sealed class ResultTables(TerminalTable terminal)
 
         var arm = new ArmId(kind == FigureKind.SlidesAlone ? ArmKind.SlidesAlone : ArmKind.ClinicalModel);
         return new ArmFigure(arm, scope) { Value = figure.Value, Low = figure.Low, High = figure.High };
-    }
-
-    /// <summary>Writes the level of the intervals once for all rows, or below each row where they differ.</summary>
-    private void WriteWithLevels(List<(string Name, List<ArmFigure?> Figures)> rows)
-    {
-        static IEnumerable<string> ListLevels(List<ArmFigure?> figures) => figures.Select(figure => ReportFormat.Level(figure?.Level));
-
-        var areAlike = rows.TrueForAll(row => ListLevels(row.Figures).SequenceEqual(ListLevels(rows[0].Figures)));
-        foreach (var (name, figures) in rows)
-        {
-            terminal.WriteRow(name, figures.Select(Show));
-            if (!areAlike)
-                terminal.WriteRow("  level", ListLevels(figures));
-        }
-
-        if (areAlike)
-            terminal.WriteRow("level of the intervals", ListLevels(rows[0].Figures));
     }
 
     /// <summary>Writes a row for each arm, and a column for each study.</summary>

@@ -1,9 +1,7 @@
 namespace Lamella.Evidence;
 
-/// <summary>A patient of a simulated study, for tables that describe the patients.</summary>
-/// <param name="Id">The patient's id at the site.</param>
-/// <param name="IsTest">Whether the patient is in the test set of the first seed.</param>
+/// <summary>A patient of a simulated study.</summary>
 /// <param name="Values">One per clinical input in protocol order: the number, or the index of the code; NaN if missing.</param>
 /// <param name="Outcome">Binary: 1 or 0. Multiclass: class index. Survival: 1 event, 0 censored. Regression: the value.</param>
 /// <param name="Time">Survival: follow-up time; otherwise 0.</param>
-internal sealed record StudyPatient(SiteId Site, string Id, bool IsTest, ImmutableArray<double> Values, float Outcome, float Time);
+internal sealed record StudyPatient(SiteId Site, ImmutableArray<double> Values, float Outcome, float Time);

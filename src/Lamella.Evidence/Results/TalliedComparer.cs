@@ -41,7 +41,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
         if (SummariseGroup(PatientScope.Overall, figures) is { } overall)
             yield return overall;
         if (figures.Within is not null && figures.Hospitals > 1)
-            yield return Summarise(PatientScope.WithinHospitals, figures.Within, Level);
+            yield return Summarise(PatientScope.WithinHospitals, figures.Within);
         foreach (var group in figures.Tally.ListFurtherFigures(protocol))
         {
             if (SummariseGroup(PatientScope.Of(group.Group), group) is { } heldOut)
@@ -119,23 +119,17 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
     {
         if (FindExactFigure(scope, group.Tally.Hospitals) is { } exact)
             return exact;
-        if (group.Overall is null)
-            return null;
-
-        // Held-out patients have no part in the choice of the primary model.
-        return Summarise(scope, new PartEstimate(group.Overall, group.Hospitals, group.Patients), group.IsHeldOut ? null : Level);
+        return group.Overall is null ? null : Summarise(scope, new PartEstimate(group.Overall, group.Hospitals, group.Patients));
     }
 
-    /// <param name="level">The level at which the figure is judged against chance; null for the usual one.</param>
-    private ArmFigure Summarise(PatientScope scope, PartEstimate part, double? level)
+    private ArmFigure Summarise(PatientScope scope, PartEstimate part)
     {
-        var shown = ShownInterval.Choose(part.Figure, ReportFormat.Chance(Metric), level ?? ReportFormat.UsualLevel);
+        var interval = part.Figure.GetMetricInterval();
         return new ArmFigure(ArmId.Federated(model.Name), scope)
         {
             Value = part.Figure.Value,
-            Low = shown.Interval.Low,
-            High = shown.Interval.High,
-            Level = shown.Level is ReportFormat.UsualLevel ? null : shown.Level,
+            Low = interval.Low,
+            High = interval.High,
             Seeds = 1,
             Patients = part.Patients,
             Hospitals = part.Hospitals,

@@ -69,8 +69,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Scales = first.Scale is not { } scale ? []
                 : CovariateLayout.Numbers(protocol).Select((name, i) => (name, (scale.Mean[i], scale.Deviation[i])))
                     .ToImmutableDictionary(s => s.name, s => s.Item2),
-            Patients = [.. first.Sites.SelectMany(s => s.Cohort.Patients.Select((p, i) =>
-                new StudyPatient(s.Site.Id, p.Id, i >= s.Cohort.Train.Length, p.Values, p.OutcomeValue, p.OutcomeTime)))],
+            Patients = [.. first.Sites.SelectMany(s => s.Cohort.Patients.Select(p =>
+                new StudyPatient(s.Site.Id, p.Values, p.OutcomeValue, p.OutcomeTime)))],
             Tally = tally,
             Course = DescribeCourse(protocol, records) with { DataSha256 = dataSha256 },
         };

@@ -25,7 +25,7 @@ public sealed class PublishedScaleTests : FolderTests
         var tested = PredictionsCsv.Read(Directory.GetFiles(PathOf("results", PredictionsCsv.FolderName), "federated-*").Single());
         var scores = Predict(model, "west");
         Assert.All(tested.TestRows(ScopeNames.Site(new SiteId("west"))), row => Assert.Equal(row.Scores[0], scores[row.Id], 1e-4));
-        Assert.True(passport.HasOwnPages());
+        Assert.True(passport.HasOwnCard() && passport.HasOwnOnnx());
     }
 
     [Fact]

@@ -17,7 +17,7 @@ internal static class ExampleReports
             Tally = ExampleTallies.Take(protocol, predictions),
             Sites = Sites(protocol, predictions),
             Patients = [.. predictions[0].Rows.Select((r, i) =>
-                new StudyPatient(r.Site, r.Id, r.Split == PredictionTable.Test, [i % 10 == 0 ? double.NaN : 40 + (i % 37), i % 2],
+                new StudyPatient(r.Site, [i % 10 == 0 ? double.NaN : 40 + (i % 37), i % 2],
                     r.Outcome, r.Time ?? 0))],
             Course = new() { RerunCommand = "./lamella simulate samples/example.yaml --data DIR --out DIR --seed 42 43 44" },
         };

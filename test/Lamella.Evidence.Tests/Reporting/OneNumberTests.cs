@@ -6,20 +6,6 @@ public sealed class OneNumberTests : FolderTests
     private static readonly StudyProtocol Tallied =
         TrainingWays.Of("perturbed-tallied", "reporting.bootstrap=10", "analyses.adjustFor=[age, grade]");
 
-    [Theory]
-    [InlineData(0.10, 0.95)]
-    [InlineData(0.21, 0.975)]
-    [InlineData(-0.21, 0.975)]
-    [InlineData(0.23, 0.95)]
-    public void An_interval_is_widened_only_where_that_decides_about_chance(double value, double level)
-    {
-        // With a standard error of .1, the margins are .196 and .224.
-        var shown = ShownInterval.Choose(new Estimate(value, 0.01, 0), chance: 0, strictLevel: 0.975);
-
-        Assert.Equal(level, shown.Level);
-        Assert.Equal(value > 0.224, shown.Interval.Low > 0);
-    }
-
     [Fact]
     public void A_missing_figure_within_hospitals_raises_no_doubt()
     {

@@ -51,7 +51,7 @@ internal static class RemarkChecklist
         yield return new ChecklistItem("12", "flow of patients, events in each analysis", People, countGap)
             .Cite(hasAlone, EffectTables.EffectsName);
         yield return new ChecklistItem("13", "characteristics and missing values", "", report.FindTableGap())
-            .Cite(report.HasPatientTable, PatientTable.FileName)
+            .Cite(report.HasPatientTable, CharacteristicsTable.FileName)
             .LeaveOpen("the distribution of the marker");
         yield return new("14", "relation of the marker to standard variables", "", "this relation; the totals do not contain it");
         yield return new ChecklistItem("15", "marker and outcome alone, Kaplan-Meier plot", "")

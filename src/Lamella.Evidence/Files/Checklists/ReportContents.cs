@@ -7,18 +7,10 @@ internal sealed class ReportContents(ReportView view, XElement page)
 
     public ReportView View => view;
 
-    public bool HasPatientTable => HasSummedTable || !view.Findings.ByHospital.Table.IsEmpty;
+    public bool HasPatientTable => new CharacteristicsTable(view).Exists;
 
     /// <summary>Gets whether the table of patients has columns for training and test patients.</summary>
-    public bool ComparesGroups
-    {
-        get
-        {
-            if (!HasSummedTable)
-                return HasPatientTable && !view.Protocol.TestsEveryPatient;
-            return Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
-        }
-    }
+    public bool ComparesGroups => Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
 
     /// <summary>Gets whether the same patients trained and were tested, so that there are no groups to compare.</summary>
     public bool IsOnlyCrossValidated =>
@@ -29,8 +21,6 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public bool HasSubgroups => HasFigure("subgroups") || HasFigure("subgroup-effects");
 
     public bool HasDetectable => view.Figures.Differences.Any(difference => difference.Detectable is not null);
-
-    private bool HasSummedTable => CharacteristicsTable.IsFromTotals(view);
 
     private ImmutableArray<GroupFindings> Groups => view.Findings.Groups;
 
@@ -43,14 +33,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public string FindFlowGap() => HasFigure("flow") ? FindCountGap() : "who was excluded at each hospital";
 
     /// <summary>Says what the table of patients lacks; empty for nothing.</summary>
-    public string FindTableGap()
-    {
-        if (!HasPatientTable)
-            return "characteristics and missing values, which stay at the hospitals";
-        if (!HasSummedTable)
-            return "";
-        return FindCountGap();
-    }
+    public string FindTableGap() => HasPatientTable ? FindCountGap() : "characteristics and missing values, which stay at the hospitals";
 
     /// <summary>Says what the numbers of patients and events lack; empty for nothing.</summary>
     public string FindEventGap()
@@ -66,7 +49,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     }
 
     /// <summary>Says what the table of patients lacks about single hospitals; empty for nothing.</summary>
-    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && HasSummedTable
+    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && HasPatientTable
         ? "the characteristics and events at each hospital, which the table does not divide"
         : "";
 

@@ -74,14 +74,14 @@ internal static class TripodChecklist
         yield return new ChecklistItem("10", "sample size", People, "how the size was decided")
             .Cite(report.HasDetectable, "findings.json (detectable: the difference that it shows)");
         yield return new ChecklistItem("11", "missing data", $"{Methods} (how values were replaced)", "why values are missing")
-            .Cite(report.HasPatientTable, PatientTable.FileName)
+            .Cite(report.HasPatientTable, CharacteristicsTable.FileName)
             .LeaveOpen(report.FindTableGap());
         yield return CompareGroups(report, "16", "training against test data");
         yield return new ChecklistItem("17", "ethics", "", "ethics committees, and consent or its waiver")
             .Cite(!report.View.IsSimulated, "Report, \"Origin\" (approval by each hospital)");
         yield return new ChecklistItem("20a", "flow of participants", People, report.FindFlowGap());
         yield return new ChecklistItem("20b", "characteristics of participants", "", report.FindTableGap())
-            .Cite(report.HasPatientTable, PatientTable.FileName)
+            .Cite(report.HasPatientTable, CharacteristicsTable.FileName)
             .LeaveOpen(report.FindHospitalGap());
         yield return CompareGroups(report, "20c", "comparison with the training data");
         yield return new ChecklistItem("21", "patients and events in each analysis", $"{People}; summary.csv", report.FindEventGap());
@@ -92,7 +92,7 @@ internal static class TripodChecklist
         if (report.IsOnlyCrossValidated)
             return new(item, asks, "In the cross-validation, the same patients trained and were tested");
         if (report.ComparesGroups)
-            return new(item, asks, $"{PatientTable.FileName} (a column for each group)", report.FindTableGap());
+            return new(item, asks, $"{CharacteristicsTable.FileName} (a column for each group)", report.FindTableGap());
         return new(item, asks, "", "how test patients differ from training patients");
     }
 

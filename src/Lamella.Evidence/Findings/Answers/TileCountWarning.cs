@@ -1,3 +1,5 @@
+using MathNet.Numerics.Distributions;
+
 namespace Lamella.Evidence;
 
 /// <summary>Warns where the totals show that the number of tiles alone predicts the outcome.</summary>
@@ -18,15 +20,18 @@ internal static class TileCountWarning
         var clearest = parts.MaxBy(part => Math.Abs(part.Figure.Value - Chance) / part.Figure.StandardError);
         if (clearest is null)
             return null;
-        var shown = ShownInterval.Choose(clearest.Figure, Chance, strictLevel: 1 - (ShortcutCheck.FalseAlarms / check.Figures.Length));
+        // Only a clear association is worth a warning, since every study on tiles is checked.
+        var interval = clearest.Figure.GetMetricInterval();
+        var strict = clearest.Figure.GetMetricInterval(z: Normal.InvCDF(0, 1, 1 - (ShortcutCheck.FalseAlarms / check.Figures.Length / 2)));
         var method = $"Share of the pairs{setting.Within} in which the patient with more tiles has the class, the earlier event "
             + "or the higher number.";
         return new ReportedFigure(FigureKind.TileCount, method)
         {
             Value = Math.Max(0, clearest.Figure.Value),
-            Low = Math.Max(0, shown.Interval.Low),
-            High = shown.Interval.High,
-            Level = shown.Level,
+            Low = Math.Max(0, interval.Low),
+            High = interval.High,
+            Level = ReportFormat.UsualLevel,
+            Verdict = strict.Low > Chance || strict.High < Chance ? VerdictKind.Better : VerdictKind.NotShown,
             Patients = totals.Within.Patients,
             Hospitals = clearest.Hospitals,
         };
@@ -34,7 +39,7 @@ internal static class TileCountWarning
 
     public static string? Of(ReportedFigure? tiles)
     {
-        if (tiles is null || (tiles.Low <= Chance && tiles.High >= Chance))
+        if (tiles is not { Verdict: VerdictKind.Better })
             return null;
         var concordance = ReportFormat.ValueWithInterval(tiles);
         return SlideShortcutText.Describe(SlideTrait.TileCount, hospital: null, concordance, isOneHospital: tiles.Hospitals == 1);

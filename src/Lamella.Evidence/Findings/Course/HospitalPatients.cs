@@ -22,12 +22,6 @@ internal sealed record HospitalPatients
 
     public ImmutableArray<HospitalColumn> Columns { get; init; } = [];
 
-    /// <summary>Gets a simulation's table of patients, where the totals have none.</summary>
-    public ImmutableArray<PatientRow> Table { get; init; } = [];
-
-    /// <summary>Gets a simulation's flow of patients, where the totals have none.</summary>
-    public FlowCounts? Flow { get; init; }
-
     public ImmutableArray<DataNote> Notes { get; init; } = [];
 }
 
@@ -50,9 +44,6 @@ internal enum CountedPatients
 
     Outcome,
 }
-
-/// <param name="Totals">The cell of all patients, and then those of the training and the test patients where these differ.</param>
-internal sealed record PatientRow(string Label, bool IsOutcome, ImmutableArray<string> Cells, ImmutableArray<string> Totals);
 
 /// <summary>What a reader should know about a hospital's data, such as which rows were skipped.</summary>
 internal sealed partial record DataNote(SiteId Site, string Text)

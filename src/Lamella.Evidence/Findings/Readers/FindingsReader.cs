@@ -43,7 +43,6 @@ internal sealed class FindingsReader(ReportModel model)
         return record with
         {
             Figures = figures.AddRange(ListSingleInputs(groups[0])),
-            OverallInterval95 = main.Overall?.GetMetricInterval(),
             Groups = [.. groups],
             Effects = effects,
             Patients = CountAllPatients(),

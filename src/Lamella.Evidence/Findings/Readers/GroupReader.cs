@@ -140,7 +140,6 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         return totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals) ?? totals.Plan.FollowUp.Read(totals.Totals, totals.Patients);
     }
 
-    /// <summary>Held-out patients have no part in the choice of the primary model, so their intervals have the usual level.</summary>
     private ReportedFigure? Describe(FigureKind kind, PartEstimate? part)
     {
         if (part is null)

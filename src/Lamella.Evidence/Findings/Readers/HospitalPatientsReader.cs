@@ -10,8 +10,6 @@ internal sealed class HospitalPatientsReader(ReportModel model, ImmutableArray<G
 
     private IEnumerable<string> Outcomes => sites.SelectMany(site => site.Outcomes).Select(outcome => outcome.Label).Distinct();
 
-    private List<string> Reasons => [.. sites.SelectMany(site => site.Excluded).Select(group => group.Reason).Distinct()];
-
     public HospitalPatients Read()
     {
         var counts = new HospitalPatients
@@ -26,13 +24,10 @@ internal sealed class HospitalPatientsReader(ReportModel model, ImmutableArray<G
             return counts with { Columns = [training, Count("Test patients", CountedPatients.Part, site => site.TestPatients)] };
         }
 
-        var all = sites.Sum(site => site.CountPatients(protocol));
         return counts with
         {
-            All = all,
+            All = sites.Sum(site => site.CountPatients(protocol)),
             Columns = [.. ListExclusions(), .. protocol.TestsEveryPatient ? ListCrossValidated() : ListTrainingAndTest()],
-            Table = groups is [{ Characteristics.IsEmpty: false }, ..] || model.Patients.IsEmpty ? [] : [.. new PatientTable(model).Rows()],
-            Flow = groups is [{ Flow: not null }, ..] ? null : ReadFlow(all),
             Notes = [.. ListNotes()],
         };
     }
@@ -46,7 +41,7 @@ internal sealed class HospitalPatientsReader(ReportModel model, ImmutableArray<G
     /// <summary>Counts who was found and excluded. The number found would reveal a small exclusion.</summary>
     private IEnumerable<HospitalColumn> ListExclusions()
     {
-        var reasons = Reasons;
+        var reasons = sites.SelectMany(site => site.Excluded).Select(group => group.Reason).Distinct().ToList();
         if (reasons.Count == 0 || reasons.Exists(FollowsFromTotals))
             yield break;
 
@@ -102,21 +97,6 @@ internal sealed class HospitalPatientsReader(ReportModel model, ImmutableArray<G
 
     private HospitalColumn CountOutcome(string head, string label, bool isTest) => Count(head, CountedPatients.Outcome, site =>
         site.WithholdsOutcomes(minimum, isTest) ? null : site.Outcomes.Where(one => one.Label == label).Sum(one => isTest ? one.Test : one.Train));
-
-    /// <returns>Null if nobody was excluded.</returns>
-    private FlowCounts? ReadFlow(int analysed)
-    {
-        var criteria = ExclusionReasons.ListCriteria(protocol.Include, ExclusionReasons.DependsOnSlides(protocol));
-        var excluded = new List<ExcludedCount>();
-        foreach (var reason in criteria.Intersect(Reasons).Union(Reasons))
-        {
-            // The table of hospitals shows the others' counts, so a total would tell what the withholding hospitals hide.
-            var hidden = sites.Where(site => site.WithholdsExclusions(minimum)).Sum(site => site.CountExcluded(reason));
-            excluded.Add(new(reason, ShownCount.IsSmall(hidden, minimum) ? null : sites.Sum(site => site.CountExcluded(reason))));
-        }
-
-        return excluded.Count == 0 ? null : new FlowCounts(sites.Count, analysed, Tested: 0, IsExact: true, [.. excluded], CountNoise: 0);
-    }
 
     private IEnumerable<DataNote> ListNotes()
     {

@@ -3,21 +3,11 @@ namespace Lamella.Evidence;
 /// <summary>Draws shapes. Classes in the page's style set colours and strokes for light, dark and print.</summary>
 internal static class Svg
 {
+    /// <summary>The width of a drawing that fits a phone.</summary>
+    public const double PanelWidth = 340;
+
     /// <summary>Class of the drawing for narrow screens, which only the page has.</summary>
     internal const string Narrow = "narrow";
-
-    /// <summary>Draws the lines and labels of both axes' ticks.</summary>
-    public static List<XElement> Grid(Axis x, Axis y)
-    {
-        double left = x[x.Low], right = x[x.High], bottom = y[y.Low], top = y[y.High];
-        return
-        [
-            .. x.Ticks.SelectMany(
-                t => new[] { Line(x[t], top, x[t], bottom, "grid"), Text(x[t], bottom + 16, x.Label(t), "small", "middle") }),
-            .. y.Ticks.SelectMany(
-                t => new[] { Line(left, y[t], right, y[t], "grid"), Text(left - 6, y[t] + 4, y.Label(t), "small", "end") }),
-        ];
-    }
 
     /// <summary>
     /// Creates a drawing with a title and a description for screen readers. <paramref name="id"/> must be unique on the page.
@@ -31,6 +21,10 @@ internal static class Svg
         El("title", At("id", id + "-t"), title),
         El("desc", At("id", id + "-d"), description),
         content);
+
+    /// <summary>Creates a drawing for the summary. It has no style attribute, which a console would refuse.</summary>
+    public static XElement Panel(double height, string description, IEnumerable<XElement> shapes) =>
+        El("svg", At("viewBox", $"0 0 {N(PanelWidth)} {N(height)}"), At("role", "img"), At("aria-label", description), shapes);
 
     /// <summary>Draws a line.</summary>
     public static XElement Line(double x1, double y1, double x2, double y2, string style) =>
@@ -72,24 +66,4 @@ internal static class Svg
     /// <summary>Shortens a label in its middle, since similar names often differ at their end.</summary>
     internal static string Shorten(string label, int maxLength) => label.Length <= maxLength ? label
         : $"{label[..((maxLength - 1) / 2)]}\u2026{label[^(maxLength / 2)..]}";
-
-    /// <summary>Draws the frame of a square plot from 0 to 1 on both axes.</summary>
-    public static IEnumerable<XElement> UnitFrame(Axis x, Axis y, double left, double bottom, string xTitle, string yTitle)
-    {
-        foreach (var t in x.Ticks)
-        {
-            yield return Line(x[t], y[1], x[t], bottom, "grid");
-            yield return Text(x[t], bottom + 16, x.Label(t), "small", "middle");
-        }
-
-        foreach (var t in y.Ticks)
-        {
-            yield return Line(left, y[t], x[1], y[t], "grid");
-            yield return Text(left - 6, y[t] + 4, y.Label(t), "small", "end");
-        }
-
-        yield return Line(x[0], y[0], x[1], y[1], "chance");
-        yield return Text((x[0] + x[1]) / 2, bottom + 34, xTitle, "small", "middle");
-        yield return Text(left, y[1] - 10, yTitle, "small");
-    }
 }

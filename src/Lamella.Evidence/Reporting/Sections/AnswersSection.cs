@@ -7,7 +7,7 @@ internal static class AnswersSection
         "answers",
         "Main results",
         BuildAnswer(view.Findings.Accuracy, "overall"),
-        ModelsPlot.Build(view),
+        ModelsSection.BuildPlot(view),
         BuildVerdict(view.Findings.Update?.Answer),
         BuildVerdict(view.Findings.ShownTogether),
         BuildVerdict(view.Findings.Slides),

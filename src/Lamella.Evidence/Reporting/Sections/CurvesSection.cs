@@ -42,17 +42,19 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             BinaryTask => [introduction, DrawTwoClasses(), expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
             MulticlassTask task => [introduction, .. BuildClasses(task), expected, BuildCalibration()],
             SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), expected],
-            _ => [introduction, DrawNumbers(), expected],
+            _ => [introduction, PredictionPlots.DrawNumbers($"{idPrefix}scatter", view.Protocol, curves, Subject), expected],
         };
     }
 
-    private XElement DrawNumbers() =>
-        ScatterPlot.Draw(view.Protocol, ToPairs(curves.Patients ?? curves.Means), grouped: curves.Patients is null, Subject, idPrefix);
+    private XElement? DrawCalibration(string id, ClassCurves ofClass, string subject)
+    {
+        if (ofClass.Calibration.IsEmpty)
+            return null;
 
-    private static (double X, double Y)[] ToPairs(ImmutableArray<PlotPoint> points) => [.. points.Select(point => (point.X, point.Y))];
-
-    private XElement? DrawCalibration(string id, ClassCurves ofClass, string subject) =>
-        ofClass.Calibration.IsEmpty ? null : CalibrationPlot.Draw(idPrefix + id, ofClass.Calibration, subject);
+        var plot = PredictionPlots.DrawCalibration(idPrefix + id, ofClass.Calibration, "Predicted probability", "Share that was positive");
+        return Figure(plot, El("b", "Calibration"), $" of {subject}: {ReportFormat.Count(ofClass.Calibration.Length, "group")} of patients "
+            + "by predicted probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.");
+    }
 
     private static object?[] BuildRow(DiagnosticRates rates)
     {
@@ -85,22 +87,23 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private XElement DrawRoc(ClassCurves positive)
     {
-        List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", ToPairs(positive.Roc))];
+        List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", positive.Roc)];
         if (group.ClinicalCurves is { Classes: [var ofClinical] } clinical)
-            lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
+            lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ofClinical.Roc));
 
         var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
-        return RocPlot.Draw(lines, $"{(view.IsLocal ? "" : ", with a point between each two ranges of score")}.{smoothed}", idPrefix);
+        var points = view.IsLocal ? "" : ", with a point between each two ranges of score";
+        return PredictionPlots.DrawRoc($"{idPrefix}roc", lines, $"{points}.{smoothed}");
     }
 
     private XElement? DrawDecisionCurve()
     {
         if (curves.Prevalence is not { } prevalence)
             return null;
-        List<PlotCurve> lines = [new("federated", ModelName, ToPairs(curves.NetBenefit))];
+        List<PlotCurve> lines = [new("federated", ModelName, curves.NetBenefit)];
         if (group.ClinicalCurves is { NetBenefit.IsEmpty: false } clinical)
-            lines.Add(new PlotCurve("local", ClinicalName, ToPairs(clinical.NetBenefit)));
-        return DecisionPlot.Draw(lines, prevalence, idPrefix);
+            lines.Add(new PlotCurve("local", ClinicalName, clinical.NetBenefit));
+        return PredictionPlots.DrawNetBenefit($"{idPrefix}decision", lines, prevalence);
     }
 
     private XElement? DescribeFollowUp() => OutcomeText.DescribeFollowUp(view.Protocol, group) is { } text ? El("p", text) : null;
@@ -187,11 +190,11 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             ["Class", .. RateHeads], curves.Rates.Select(BuildRow));
         yield return BuildCounts("Class");
 
-        var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], NameCurve(one), ToPairs(one.Roc)));
+        var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], NameCurve(one), one.Roc));
         var calibrations = curves.Classes.Select((one, i) =>
             DrawCalibration($"calibration-{i + 1}", one, $"the probability of {one.Name}"));
         var mean = group.IsExact ? " The model\u2019s AUC is the mean over the classes." : "";
-        var roc = RocPlot.Draw([.. rocs], $" of each class against the others.{mean}", idPrefix);
+        var roc = PredictionPlots.DrawRoc($"{idPrefix}roc", [.. rocs], $" of each class against the others.{mean}");
         yield return El("div", Class("pair"), roc, calibrations);
     }
 }

@@ -100,7 +100,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         legend += NoteCounts(effects.Alone.Concat(effects.Adjusted));
         if (effects.HasSlideScore)
             legend += " The slide score is the part of the model\u2019s score that comes from the slides.";
-        return Figure(CreateRatioPlot("effects", $"{ratio}s, alone and adjusted").Draw(terms), El("b", title), legend);
+        return Figure(DrawRatios("effects", $"{ratio}s, alone and adjusted", terms), El("b", title), legend);
     }
 
     private XElement BuildRatioTable()
@@ -166,18 +166,13 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
     private XElement DrawSubgroupMetrics()
     {
-        var metric = view.MetricName;
-        var chance = ReportFormat.Chance(view.Metric);
-        var plot = new ForestPlot($"{idPrefix}subgroups", $"{metric} in subgroups", $"{metric} (dotted: chance)", chance)
-        {
-            Heads = (CountHead, $"{metric} (95 % interval)"),
-        };
+        var plot = ForestPlot.OfMetric(view, CountHead).Draw($"{idPrefix}subgroups", $"{view.MetricName} in subgroups", GroupByVariable(CreateMetricRow));
         var legend = setting.IfSeveral(" within hospitals.") + " Lines: 95 % intervals.";
         legend += NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))
             legend += withheldNote;
-        var title = $"{metric} of the model in subgroups{(setting.IsJoint ? "," : ".")}";
-        return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", title), legend);
+        var title = $"{view.MetricName} of the model in subgroups{(setting.IsJoint ? "," : ".")}";
+        return Figure(plot, El("b", title), legend);
     }
 
     private XElement DrawSubgroupRatios()
@@ -187,11 +182,14 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         var legend = $" per standard deviation{setting.Stratified} and not adjusted. Lines: 95 % intervals.";
         if (effects.Subgroups.Any(group => group.Score.Ratio is null))
             legend += withheldNote;
-        return Figure(CreateRatioPlot("subgroup-effects", title).Draw(groups), El("b", $"{title},"), legend);
+        return Figure(DrawRatios("subgroup-effects", title, groups), El("b", $"{title},"), legend);
     }
 
-    private ForestPlot CreateRatioPlot(string id, string title) =>
-        new(idPrefix + id, title, $"{ratio} (logarithmic scale)", reference: 1) { Heads = (CountHead, $"{ratio} (95 % interval)") };
+    private XElement DrawRatios(string id, string title, List<ForestGroup> groups)
+    {
+        var plot = new ForestPlot($"{ratio} (logarithmic scale)", reference: 1) { Heads = (CountHead, $"{ratio} (95 % interval)") };
+        return plot.Draw(idPrefix + id, title, groups);
+    }
 
     private List<ForestGroup> GroupByVariable(Func<SubgroupEffect, ForestRow> createRow)
     {

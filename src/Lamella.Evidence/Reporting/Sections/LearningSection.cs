@@ -3,9 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Plots validation and training loss by round, with one panel per arm and the same axes in each row.</summary>
 internal static class LearningSection
 {
-    private const double Width = 236, Height = 168, Left = 40, Right = 222, Top = 26, Bottom = 138;
-    private const int MaxTitle = 32;
-    private const int MaxTitleLength = 34;
+    private const double Width = 236, Left = 40, Right = 222, Top = 26, Bottom = 138;
+    private const int MaxTitle = 30;
 
     public static XElement Build(ReportView view)
     {
@@ -64,22 +63,15 @@ internal static class LearningSection
     {
         var name = view.ArmName(arm);
         var mean = points.GroupBy(p => p.Round).OrderBy(g => g.Key)
-            .Select(g => (Round: g.Key, Value: g.Average(p => value(p)!.Value))).ToArray();
+            .Select(g => new PlotPoint(g.Key, g.Average(p => value(p)!.Value))).ToArray();
         var seeds = points.GroupBy(p => p.Seed).ToArray();
         var kind = ReportView.Kind(arm);
-        var title = name.Length <= MaxTitleLength ? name : name[..(MaxTitleLength - 1)] + "\u2026";
-        var content = new List<XElement> { Svg.Text(0, 14, Svg.Shorten(title, MaxTitle), "strong small") };
-        content.AddRange(y.Ticks.SelectMany(
-            t => new[] { Svg.Line(Left, y[t], Right, y[t], "grid"), Svg.Text(Left - 5, y[t] + 3.5, y.Label(t), "tiny", "end") }));
-        content.AddRange(x.Ticks.Where(double.IsInteger).Select(t => Svg.Text(x[t], Bottom + 13, x.Label(t), "tiny", "middle")));
-        content.Add(Svg.Text((Left + Right) / 2, Height - 3, "round", "tiny", "middle"));
-        if (seeds.Length > 1)
-            content.AddRange(
-                seeds.Select(s => Svg.Path(s.OrderBy(p => p.Round).Select(p => (x[p.Round], y[value(p)!.Value])), "curve thin " + kind)));
-        content.Add(Svg.Path(mean.Select(m => (x[m.Round], y[m.Value])), "curve " + kind));
+        var frame = new PlotFrame(x, y, "round", Svg.Shorten(name, MaxTitle));
+        var single = seeds.Select(seed => frame.DrawLine(seed.Select(p => new PlotPoint(p.Round, value(p)!.Value)), $"thin {kind}"));
+        XElement[] content = [.. frame.DrawGrid(), .. seeds.Length > 1 ? single : [], frame.DrawLine(mean, kind)];
         return Svg.Plot(
-            id, Width, Height, $"{what} by round, {name}",
-            $"From {ReportFormat.Value(mean[0].Value)} in round {mean[0].Round} to {ReportFormat.Value(mean[^1].Value)} in round "
-                + $"{mean[^1].Round}, mean over {ReportFormat.Count(seeds.Length, "seed")}.", content);
+            id, Width, frame.Height, $"{what} by round, {name}",
+            $"From {ReportFormat.Value(mean[0].Y)} in round {mean[0].X} to {ReportFormat.Value(mean[^1].Y)} in round "
+                + $"{mean[^1].X}, mean over {ReportFormat.Count(seeds.Length, "seed")}.", content);
     }
 }

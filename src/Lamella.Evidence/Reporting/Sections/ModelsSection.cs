@@ -14,6 +14,34 @@ internal static class ModelsSection
         return El("p", Class("notice"), notice, BuildLink(view, FindPrimary(view)), ".");
     }
 
+    /// <summary>Plots each model's figure for each group of patients; null if none has any.</summary>
+    public static XElement? BuildPlot(ReportView view)
+    {
+        ForestGroup Describe(string name, Func<PatientScope, ArmFigure?> find)
+        {
+            var rows = new List<ForestRow>();
+            foreach (var (scope, patients) in GroupWords.ListScopes(view.Protocol))
+            {
+                var kind = scope.Kind switch { FigureKind.Overall => "federated", FigureKind.WithinHospitals => "pooled", _ => "ensemble" };
+                if (find(scope) is { } figure)
+                    rows.Add(ForestRow.Of(ReportFormat.Capital(patients), figure) with { Kind = kind });
+            }
+
+            return new ForestGroup(ReportFormat.Capital(name), rows);
+        }
+
+        var models = view.Figures.Models.Select(model => Describe(model.Description + (model.IsPrimary ? " (primary)" : ""), model.Find))
+            .DefaultIfEmpty(Describe(ModelWords.Describe(view.Protocol), view.FindMain))
+            .Where(model => model.Rows.Count > 0)
+            .ToList();
+        if (models.Count == 0)
+            return null;
+
+        var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} {view.Setting.Federated}model";
+        var paired = models.Count > 1 ? " All models were tested on the same patients, so their differences are more certain than the lines suggest." : "";
+        return Figure(ForestPlot.OfMetric(view).Draw("models", title, models), El("b", $"{title}."), $" Lines: 95 % intervals.{paired}");
+    }
+
     public static XElement? BuildTable(ReportView view)
     {
         var models = view.Figures.Models;
@@ -22,8 +50,8 @@ internal static class ModelsSection
 
         var columns = ModelColumn.List(models, view.Protocol);
         var all = $"All {view.Setting.Federated}models";
-        var caption = $"{all}, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
-            + "Each interval has its level below it. The best of several figures tends to overstate its model.";
+        var caption = $"{all}, on the same test patients ({view.MetricName}, with 95 % intervals). Each name leads to that model\u2019s report. "
+            + "The best of several figures tends to overstate its model.";
         var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
         return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
     }
@@ -76,8 +104,7 @@ internal static class ModelsSection
     private static XElement BuildCell(ModelOverview model, ModelColumn column)
     {
         var (value, range) = column.Of(model);
-        var level = range is null ? null : $"({ReportFormat.Level(column.GetLevel(model))})";
-        return El("td", El("b", value), BuildSecondLine(range), BuildSecondLine(level));
+        return El("td", El("b", value), BuildSecondLine(range));
     }
 
     private static XElement? BuildSecondLine(string? text) => text is null ? null : El("span", Class("sub"), text);

@@ -10,10 +10,10 @@ internal static class ParticipationSection
         "participation",
         "Who took part",
         view.IsLocal ? null : BuildHospitals(view),
-        view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.BuildOfSimulation(view),
+        PatientFlow.Build(view),
         CorrectionsNote.Build(view),
         BuildNotes(view),
-        CharacteristicsTable.Build(view),
+        new CharacteristicsTable(view).Build(),
         BuildEndings(view.Course.Endings));
 
     public static XElement BuildHospitals(ReportView view) =>

@@ -27,7 +27,7 @@ internal static class ShortcutSection
             if (summary?.Withheld == Withholding.Reason)
                 rows.Add([name, El("td", Class("withheld"), "withheld"), ReportFormat.Dash]);
             else if (summary is not null)
-                rows.Add([name, ReportFormat.Value(summary.Value), ReportFormat.RangeWithLevel(summary.Low, summary.High, summary.Level)]);
+                rows.Add([name, ReportFormat.Value(summary.Value), ReportFormat.Range(summary.Low, summary.High)]);
         }
 
         Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.FindMain(PatientScope.Overall));
@@ -41,7 +41,7 @@ internal static class ShortcutSection
             Add(NameOf(shortcut.Arm.Kind), shortcut);
 
         var others = shortcuts.IsEmpty ? "" : " beside models that do not read the tissue";
-        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "Interval (level)"], rows);
+        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "95 % interval"], rows);
     }
 
     private static XElement? DescribeSignature(ReportView view)

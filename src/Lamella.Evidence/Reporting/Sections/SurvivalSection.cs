@@ -64,7 +64,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         var unit = new StudyWords(view.Protocol).UnitOf(variable);
         var time = unit.Length > 0 ? $"{calibration.Time:#,0.###} {unit}" : $"{variable} = {calibration.Time:#,0.###}";
         var id = $"{view.GetIdPrefix(effects.Group)}calibration";
-        var plot = CalibrationPlot.DrawPlot(id, calibration.Groups, $"Predicted survival at {time}", "Observed survival");
+        var plot = PredictionPlots.DrawCalibration(id, calibration.Groups, $"Predicted survival at {time}", "Observed survival");
         var values = effects.Curves.Zip(calibration.Groups, (curve, group) =>
             $" {curve.Name}: {group.Predicted:0.00} predicted, {group.Observed:0.00} observed ({group.Low:0.00} to {group.High:0.00}).");
         var legend = $" with 95 % intervals. The model assumes a constant hazard.{string.Concat(values)}";

@@ -57,7 +57,7 @@ internal static class TalliedArms
         caption += view.Setting.IfSeveral(" Differences from other models are taken within hospitals.");
         if (groups.Count(group => view.Findings.Figures.Find(group.Kind) is not null) > 1)
             caption += $" The rows below {ReportFormat.Quote(ReportFormat.Capital(groups[^1].Name))} are about its patients.";
-        string[] heads = ["Figure", view.MetricName, "Interval (level)", "Hospitals", "Patients"];
+        string[] heads = ["Figure", view.MetricName, "95 % interval", "Hospitals", "Patients"];
         var shown = view.IsLocal ? ..^2 : ..;
         return Table(caption, heads[shown], rows.Select(row => row[shown]));
     }
@@ -66,7 +66,7 @@ internal static class TalliedArms
     {
         var isDifference = figure.Kind is FigureKind.MinusOwnModels or FigureKind.MinusClinicalModel;
         var value = isDifference ? ReportFormat.Difference(figure.Value) : ReportFormat.Value(figure.Value);
-        var interval = ReportFormat.RangeWithLevel(figure.Low, figure.High, figure.Level, signed: isDifference);
+        var interval = ReportFormat.RangeInTable(figure.Low, figure.High, figure.Level, signed: isDifference);
         return [name, El("b", value), interval, figure.Hospitals, figure.Patients == 0 ? "withheld" : $"{figure.Patients:#,0}"];
     }
 }

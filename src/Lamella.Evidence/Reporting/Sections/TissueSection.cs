@@ -59,11 +59,8 @@ internal static class TissueSection
             groups.Add(new ForestGroup($"{ReportFormat.Capital(first.Tissue)}, by hospital", [.. rows]));
         }
 
-        var plot = new ForestPlot("tissue-excess", "Excess of each tissue among decisive tiles", "More of 100 tiles than expected", 0)
-        {
-            Limits = new Interval(-100, 100),
-        };
-        return plot.Draw(groups);
+        var plot = new ForestPlot("More of 100 tiles than expected", reference: 0) { Limits = new Interval(-100, 100) };
+        return plot.Draw("tissue-excess", "Excess of each tissue among decisive tiles", groups);
     }
 
     public static ForestRow ToRow(TissueEffect effect) => ToRow(effect.Tissue, effect.Excess) with

@@ -33,7 +33,7 @@ internal sealed class SummaryPictures(ReportView view)
             caption += findings.Groups.Length > 1 ? $" {panel!.Name}: {GroupWords.Of(group!).Name}." : $" {panel!.Name}.";
         caption += DescribeEvents(group);
         ForestRow[] rows = [.. ListAccuracies()];
-        return Compose($"{caption} Bars: {DescribeLevel(rows)}.", curve, DrawMetric(rows));
+        return Compose($"{caption} Bars: 95 % intervals.", curve, DrawMetric(rows));
     }
 
     public XElement? DrawUpdate()
@@ -43,7 +43,7 @@ internal sealed class SummaryPictures(ReportView view)
 
         var shown = $"{ReportFormat.Difference(difference.Mean)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
         var row = new ForestRow($"{update.Patients:#,0} new patients", difference, shown);
-        var panel = new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
+        var panel = DrawDifference(row);
         var earlier = $"The earlier model\u2019s {view.MetricName} was {UpdateAnswer.DescribeEarlier(update.Earlier!.Mean)}.";
         return Compose($"New minus earlier model; {ReportFormat.Level(update.Level)} interval. {earlier}", panel);
     }
@@ -76,14 +76,14 @@ internal sealed class SummaryPictures(ReportView view)
             return null;
         var words = GroupWords.Of(group);
         ForestRow[] rows = [ToRow("With slides", figures.Find(words.Kind)), ToRow("Clinical data alone", clinical) with { Kind = "local" }];
-        return Compose($"{ReportFormat.Capital(words.Name)}; {DescribeLevel(rows)}.", DrawMetric(rows));
+        return Compose($"{ReportFormat.Capital(words.Name)}; 95 % intervals.", DrawMetric(rows));
     }
 
     public XElement? DrawTissue()
     {
         var tissue = findings.Tissue!;
         var rows = tissue.Effects.Take(MaxTissues).Select(TissueSection.ToRow)
-            .Select(row => row with { Name = $"{row.Name} ({row.Note})" });
+            .Select(row => row with { Name = $"{row.Name} ({row.Note})", Note = "" });
         var hospitals = new HospitalShare(tissue.Reviews.Length, view.Protocol.Sites.Length);
         var caption = (tissue.Reviews.IsEmpty ? "" : view.Setting.IfSeveral($"Reviewed at {hospitals}; ")) + "95 % intervals.";
         if (tissue.Model is { } other)
@@ -94,7 +94,7 @@ internal sealed class SummaryPictures(ReportView view)
             caption += " A program named tiles.";
         if (view.Protocol.Plan.Recipe.ExcludesTissueCounts)
             caption += " Outside the privacy guarantee.";
-        return Compose(caption, new IntervalPanel("Excess among 100 decisive tiles", reference: 0).Draw([.. rows]));
+        return Compose(caption, new ForestPlot("Excess among 100 decisive tiles", reference: 0).DrawPanel([.. rows]));
     }
 
     private static XElement? Compose(string caption, params XElement?[] panels) =>
@@ -103,19 +103,9 @@ internal sealed class SummaryPictures(ReportView view)
     private static string DescribeInterval(ReportedFigure figure) =>
         figure.Low is null ? "." : $"; {ReportFormat.Level(figure.Level)} interval.";
 
-    private static string DescribeLevel(ForestRow[] rows) =>
-        Array.Exists(rows, row => row.NamesLevel) ? "95 % intervals unless marked" : "95 % intervals";
-
-    private static ForestRow ToRow(string name, ReportedFigure? figure)
-    {
-        if (figure?.Value is not { } value)
-            return new ForestRow(name, Estimate: null, "no figure");
-
-        var row = new ForestRow(name, new MeanInterval(value, figure.Low, figure.High), ReportFormat.Value(value));
-        if (figure.Level is not > ReportFormat.UsualLevel)
-            return row;
-        return row with { Shown = $"{row.Shown} ({ReportFormat.Level(figure.Level)} bar)", NamesLevel = true };
-    }
+    private static ForestRow ToRow(string name, ReportedFigure? figure) => figure?.Value is { } value
+        ? new ForestRow(name, new MeanInterval(value, figure.Low, figure.High), ReportFormat.Value(value))
+        : new ForestRow(name, Estimate: null, "no figure");
 
     private static ForestRow ToEffectRow(string name, ReportedFigure effect)
     {
@@ -183,14 +173,15 @@ internal sealed class SummaryPictures(ReportView view)
         return new(FigureKind.ClinicalModel, Method: "") { Value = known.Value, Low = known.Low, High = known.High, Level = known.Level };
     }
 
-    private XElement? DrawMetric(ForestRow[] rows) =>
-        new IntervalPanel($"{view.MetricName} (dotted: chance)", ReportFormat.Chance(view.Metric)) { Best = 1 }.Draw(rows);
+    private XElement? DrawMetric(ForestRow[] rows) => ForestPlot.OfMetric(view).DrawPanel(rows);
+
+    private XElement? DrawDifference(ForestRow row) => new ForestPlot($"Difference in {view.MetricName}", reference: 0).DrawPanel(row);
 
     private XElement? DrawDifference(ReportedFigure difference)
     {
         var hospitals = new HospitalShare(difference.Hospitals, view.Protocol);
         var row = ToEffectRow(hospitals.IsPart ? $"{hospitals}" : JudgedPatients, difference);
-        return new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
+        return DrawDifference(row);
     }
 
     /// <summary>Draws what the slides gain for the held-out patients who answer; null without any.</summary>
@@ -200,14 +191,14 @@ internal sealed class SummaryPictures(ReportView view)
             return null;
 
         var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group).Name), HeldOutSlides.FindGain(group)!);
-        return new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
+        return DrawDifference(row);
     }
 
     private XElement? DrawSlideEffect(ReportedFigure effect)
     {
         var isRatio = effect.Kind == FigureKind.SlideRatio;
         var name = isRatio ? ReportFormat.Capital(ReportFormat.RatioName(view.Protocol.Task)) : "Change of the outcome";
-        return new IntervalPanel($"{name} per standard deviation", GetNoEffect(effect)).Draw([ToEffectRow(JudgedPatients, effect)]);
+        return new ForestPlot($"{name} per standard deviation", GetNoEffect(effect)).DrawPanel(ToEffectRow(JudgedPatients, effect));
     }
 
     private string CaptionSlideEffect(ReportedFigure effect)
@@ -227,11 +218,7 @@ internal sealed class SummaryPictures(ReportView view)
         var known = view.Protocol.MainSites.Select(site => figures.Find(site)).OfType<ReportedFigure>();
         var rows = known.OrderByDescending(figure => figure.Value).Select(one => ToRow(view.SiteName(one.Sites!.Value[0]), one)).ToArray();
         if (rows.Length > MaxHospitals)
-        {
-            ForestRow[] extremes = [rows[0], rows[^1]];
-            return Compose($"The highest and the lowest result; {DescribeLevel(extremes)}.", DrawMetric(extremes));
-        }
-
-        return Compose($"Bars: {DescribeLevel(rows)}.", DrawMetric(rows));
+            return Compose("The highest and the lowest result; 95 % intervals.", DrawMetric([rows[0], rows[^1]]));
+        return Compose("Bars: 95 % intervals.", DrawMetric(rows));
     }
 }

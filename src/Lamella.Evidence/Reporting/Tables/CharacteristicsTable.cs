@@ -1,8 +1,10 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the first table of a paper: from the totals with a column for each group, or else a simulation's by hospital.</summary>
+/// <summary>Shows the first table of a paper from the totals, with a column for each group of patients.</summary>
 internal sealed class CharacteristicsTable(ReportView view)
 {
+    public const string FileName = "patients.csv";
+
     /// <summary>The head of a file with one column, which is the same in every study, for scripts.</summary>
     private const string OnlyHead = "All hospitals";
 
@@ -18,43 +20,19 @@ internal sealed class CharacteristicsTable(ReportView view)
 
     private bool HidesCounts => view.Findings.Clearance is { HidesCounts: true };
 
-    public static bool IsFromTotals(ReportView view) => !view.Findings.Groups[0].Characteristics.IsEmpty;
+    /// <summary>Gets whether the totals describe the patients. Those of a private study do not.</summary>
+    public bool Exists => !view.Findings.Groups[0].Characteristics.IsEmpty;
 
-    public static XElement Build(ReportView view)
+    public XElement Build() => Exists
+        ? Table(GetCaption(), ListHeads(view.IsLocal ? "All patients" : OnlyHead), [.. ListShownRows()])
+        : El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
+
+    public void Write(string folder)
     {
-        if (IsFromTotals(view))
-        {
-            var table = new CharacteristicsTable(view);
-            return Table(table.GetCaption(), table.ListHeads(view.IsLocal ? "All patients" : OnlyHead), [.. table.ListShownRows()]);
-        }
-
-        if (ListByHospital(view, view.SiteName) is not [var heads, .. var rows])
-            return El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
-
-        var protocol = view.Protocol;
-        var caption = "Patients by hospital: number (%) unless said otherwise. patients.csv has the same table.";
-        if (!HospitalTable.HasOneSplit(protocol))
-            caption += $" Training and test: under seed {protocol.Seeds[0]}.";
-        if (protocol.Reporting.MinimumCell > 1)
-            caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or the total would reveal one.";
-        return Table(caption, heads, rows);
-    }
-
-    /// <summary>Lists the heads and then the rows; empty without a table.</summary>
-    public static List<string[]> ListForFile(ReportView view)
-    {
-        var table = new CharacteristicsTable(view);
-        return IsFromTotals(view) ? [table.ListHeads(OnlyHead), .. table.ListRows()] : ListByHospital(view, id => id);
-    }
-
-    private static List<string[]> ListByHospital(ReportView view, Func<string, string> nameOf)
-    {
-        if (view.Findings.ByHospital.Table is not [var first, ..] rows)
-            return [];
-
-        var hospitals = view.Protocol.Sites.Select(site => site.Id).Order().Select(site => nameOf(site.Value));
-        string[] totals = ["All", "Training", "Test"];
-        return [["", .. hospitals, .. totals[..first.Totals.Length]], .. rows.Select(row => (string[])[row.Label, .. row.Cells, .. row.Totals])];
+        if (Exists)
+            StudyTables.Write(Path.Combine(folder, FileName), ListHeads(OnlyHead), ListRows());
+        else
+            File.Delete(Path.Combine(folder, FileName));
     }
 
     private string GetCaption()

@@ -3,9 +3,6 @@ namespace Lamella.Evidence;
 /// <summary>Shows the patients of each hospital: all counts of a simulation, or those that real hospitals have signed.</summary>
 internal static class HospitalTable
 {
-    public static bool HasOneSplit(StudyProtocol protocol) =>
-        protocol.Split is CrossValidation || protocol.Split.IsSameForAllSeeds || protocol.Seeds.Length == 1;
-
     public static XElement Build(ReportView view)
     {
         var sites = view.Protocol.Sites.OrderBy(site => site.Id).ToList();
@@ -64,7 +61,7 @@ internal static class HospitalTable
         var caption = "Hospitals and their patients.";
         if (protocol.Split is CrossValidation { TestSet: not true })
             caption += " In a cross-validation every patient of a training hospital trains and is tested.";
-        if (!HasOneSplit(protocol))
+        if (protocol is { Split: not CrossValidation and { IsSameForAllSeeds: false }, Seeds.Length: > 1 })
             caption += $" Splits differ by seed; counts are those of seed {protocol.Seeds[0]}.";
         if (protocol.Reporting.MinimumCell > 1)
             caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or would give such a group away.";

@@ -4,18 +4,14 @@ namespace Lamella.Evidence;
 /// <param name="Of">Gets a model's figure, and its interval if it has one.</param>
 internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Value, string? Range)> Of)
 {
-    /// <summary>Gets the level of a model's interval; null for the usual one.</summary>
-    public required Func<ModelOverview, double?> GetLevel { get; init; }
-
     public static List<ModelColumn> List(ImmutableArray<ModelOverview> models, StudyProtocol protocol)
     {
         var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.Find(scope.Scope) is not null));
-        var columns = scopes.Select(scope => OfFigure(scope.Name, model => model.Find(scope.Scope))).ToList();
-
+        var columns = scopes.Select(scope => new ModelColumn(scope.Name, model => Show(model.Find(scope.Scope)))).ToList();
         if (protocol.Setting.IsJoint)
-            columns.Add(OfDifference("minus own models", model => model.OverOwn));
+            columns.Add(new("minus own models", model => Show(model.OverOwn)));
         if (models.Any(model => model.OverClinical is not null))
-            columns.Add(OfDifference("minus clinical", model => model.OverClinical));
+            columns.Add(new("minus clinical", model => Show(model.OverClinical)));
         return columns;
     }
 
@@ -23,18 +19,12 @@ internal sealed record ModelColumn(string Head, Func<ModelOverview, (string Valu
     {
         if (arm?.Withheld is not null)
             return ("withheld", null);
-        return (ReportFormat.Value(arm?.Value), arm?.Low is null ? null : ReportFormat.Range(arm.Low, arm.High));
+        return (ReportFormat.Value(arm?.Value), arm?.Low is null ? null : ReportFormat.RangeInTable(arm.Low, arm.High, arm.Level));
     }
 
     public static (string Value, string? Range) Show(ArmDifference? difference)
     {
-        var range = difference?.Low is null ? null : ReportFormat.Range(difference.Low, difference.High, signed: true);
+        var range = difference?.Low is null ? null : ReportFormat.RangeInTable(difference.Low, difference.High, difference.Level, signed: true);
         return (ReportFormat.Difference(difference?.Value), range);
     }
-
-    private static ModelColumn OfFigure(string head, Func<ModelOverview, ArmFigure?> find) =>
-        new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
-
-    private static ModelColumn OfDifference(string head, Func<ModelOverview, ArmDifference?> find) =>
-        new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
 }
