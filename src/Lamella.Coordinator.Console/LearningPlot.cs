@@ -23,7 +23,8 @@ internal sealed class LearningPlot(string model, IReadOnlyList<RunProgress> runs
         var x = new Axis(0, Math.Max(5, rounds.Max(round => round.Round)), 42, Width - 10, ticks: 4);
         var y = Axis.Around(rounds.SelectMany(r => new[] { Main(r), Validation(r) }).OfType<double>(), Height - 24, 8, ticks: 4);
         return Html.El("svg", Html.At("viewBox", $"0 0 {Width} {Height}"), Html.At("role", "img"), Html.At("aria-label", Caption),
-            Svg.Grid(x, y), runs.SelectMany(run => new[] { Curve(run, Main, "curve"), Curve(run, Validation, "curve validation") }))
+            new PlotFrame(x, y, XTitle: "", YTitle: "").DrawGrid(),
+            runs.SelectMany(run => new[] { Curve(run, Main, "curve"), Curve(run, Validation, "curve validation") }))
             .ToString(SaveOptions.DisableFormatting);
 
         XElement Curve(RunProgress run, Func<RoundView, double?> of, string style) =>

@@ -3,6 +3,7 @@ namespace Lamella.Bench;
 /// <summary>Prints each study's result as it ends, and sums up the run.</summary>
 internal sealed class ShapesLog(TextWriter output)
 {
+    private readonly List<string> courses = [];
     private readonly List<StudyShape> shapes = [];
     private readonly List<double> seconds = [];
     private readonly List<ulong> failed = [];
@@ -37,6 +38,7 @@ internal sealed class ShapesLog(TextWriter output)
             intervals.AddRange(PrivateCoverage.Read(trail));
         }
 
+        courses.AddRange(MethodsRule.ListCourses(trail).Select(course => Path.GetFileName(course.Folder)));
         var nullAnswers = NullAnswer.Read(trail).ToList();
         answers.AddRange(nullAnswers);
         var claims = nullAnswers.Where(answer => answer.IsYes).Select(answer => answer.Claim).ToList();
@@ -61,6 +63,7 @@ internal sealed class ShapesLog(TextWriter output)
     {
         output.WriteLine();
         output.WriteLine(DescribeCoverage(shapes));
+        output.WriteLine($"Methods judged: {string.Join(", ", courses.CountBy(name => name).Select(one => $"{one.Value} {one.Key}"))}");
         foreach (var claim in answers.GroupBy(answer => answer.Claim))
             output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
         output.WriteLine($"False warnings of the inventory: {warned.Count} of {shapes.Count} {string.Join(' ', warned)}");

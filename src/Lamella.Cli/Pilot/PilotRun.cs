@@ -137,12 +137,19 @@ internal sealed class PilotRun
         var earlier = new EarlierResults(folder);
         earlier.Prepare(study, terminal);
 
+
+        // Results that only get a new report keep what was known when they were trained.
+        var finished = folder.Project.ListRun();
+        var seen = finished.Exists(other => other.Results == folder.Results)
+            ? SimulatedReports.Recall(folder.Results, data).Seen
+            : SeenResults.Find(study.Protocol, finished.Select(other => other.Protocol));
         var options = new SimulationOptions
         {
             Output = folder.Results,
             Parallel = Environment.ProcessorCount,
             HasShownInventory = true,
-            TriedStudies = ProjectStudy.CountTried([.. folder.Project.ListRun(), new(folder, folder.Results, study.Protocol)]),
+            Seen = seen,
+            TriedStudies = ProjectStudy.CountTried([.. finished, new(folder, folder.Results, study.Protocol)]),
             Command = RerunCommand.Of(["simulate", Relative(folder.Protocol), "--data", Relative(data), "--out", "RESULTS"]),
         };
         await TrainingProgress.ShowAsync(terminal.Output,

@@ -72,6 +72,11 @@ internal sealed class DeployedHistory
             .Where(other => !other.Study.IsRetired && other.Ended.Any());
     }
 
+    /// <summary>Lists the studies that had a model when this one was proposed.</summary>
+    public IEnumerable<StudyProtocol> ListFinishedBefore() => State.Studies.Values
+        .Where(other => other.Runs.Select(State.RunOf).Any(run => run.IsScorable && run.EndIndex < Proposal.Entry))
+        .Select(other => other.Protocol);
+
     /// <summary>Gets a site's score of its own model under a seed; null if it has signed none.</summary>
     public ModelScored? Own(SiteId site, ulong seed) =>
         Runs.Where(r => r.Seed == seed).Select(r => r.State.ScoreOf(site, ArmNames.OwnModels)).FirstOrDefault(s => s is not null);

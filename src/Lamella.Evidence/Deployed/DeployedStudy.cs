@@ -78,7 +78,9 @@ internal static class DeployedStudy
 
     private static List<ReportModel> CompareModels(DeployedHistory whole, string command, bool provesIdentity)
     {
-        var models = whole.EachModel().Select(history => Describe(history, command, provesIdentity));
+        var seen = SeenResults.Find(whole.Study.Protocol, whole.ListFinishedBefore());
+        var models = whole.EachModel().Select(history => Describe(history, command, provesIdentity))
+            .Select(model => model with { Course = model.Course with { Seen = seen } });
         return ModelComparer.Compare(whole.Study.Protocol, [.. models], [.. whole.ListEarlierTrainings().Select(Count)]);
     }
 

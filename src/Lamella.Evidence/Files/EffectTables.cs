@@ -39,6 +39,8 @@ internal static class EffectTables
             {
                 // Every regression is stratified by hospital.
                 var others = analysis == "adjusted" ? terms.Select(other => other.Name).Except([term.Name]) : [];
+                if (analysis == "adjusted" && effects.IsSlideScoreFullyAdjusted && term == terms[0])
+                    others = ["all clinical predictors"];
                 yield return [analysis, term.Name, term.Unit, .. GetCells(term), string.Join("; ", others.Prepend("hospital"))];
             }
         }

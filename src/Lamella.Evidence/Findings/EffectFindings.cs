@@ -19,6 +19,9 @@ internal sealed record EffectFindings
     /// <summary>Gets whether the first term of <see cref="Alone"/> and <see cref="Adjusted"/> is the slide score.</summary>
     public required bool HasSlideScore { get; init; }
 
+    /// <summary>Gets whether the slide score in <see cref="Adjusted"/> is adjusted for all clinical predictors instead.</summary>
+    public bool IsSlideScoreFullyAdjusted { get; init; }
+
     /// <summary>Gets the factor on the variance of what depends on the score.</summary>
     public required double VarianceFactor { get; init; }
 

@@ -118,7 +118,7 @@ internal sealed record ModelPassport
             Federation = "",
             IsSimulated = false,
             Ledger = Lamella.Federation.Head.Empty,
-            Hospitals = [.. protocol.Sites.Select(s => new PassportHospital(s.Id.Value, s.Name, RoleOf(s.Id, run, results)))],
+            Hospitals = [.. view.Hospitals.Select(s => new PassportHospital(s.Id.Value, s.Name, RoleOf(s.Id, run, results)))],
             Rounds = [.. run.Rounds.Where(r => r.Round > 0).Select(r => new PassportRound(r.Round,
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
                     .ToImmutableSortedDictionary(s => s.Site.Value, CountPatients, StringComparer.Ordinal)))],

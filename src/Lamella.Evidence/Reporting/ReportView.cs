@@ -21,6 +21,9 @@ internal sealed class ReportView
     /// <summary>Gets the protocol of the record's model.</summary>
     public StudyProtocol Protocol { get; }
 
+    /// <summary>Gets the hospitals that took part.</summary>
+    public ImmutableArray<SiteSpec> Hospitals => Protocol.Sites.RemoveAll(site => Course.AbsentHospitals.Contains(site.Id));
+
     public StudyCourse Course => Findings.Course;
 
     public ModelFigures Figures => Findings.AllFigures;

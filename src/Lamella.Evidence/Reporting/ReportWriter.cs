@@ -100,7 +100,7 @@ internal static class ReportWriter
         ModelsSection.BuildSubject(view));
 
     private static string NameKind(ReportView view) =>
-        view.IsLocal ? "Study report" : view.IsSimulated ? "Federated study report" : "Deployed federated study report";
+        view.IsLocal ? "Study report" : view.IsSimulated ? "Simulated federated study report" : "Deployed federated study report";
 
     /// <summary>Gets the question of a study whose protocol asks none.</summary>
     private static string Ask(ReportView view) => view.Setting switch
@@ -115,7 +115,7 @@ internal static class ReportWriter
     private static IEnumerable<string> ListByline(ReportView view)
     {
         if (!view.IsLocal)
-            yield return ReportFormat.Count(view.Protocol.Sites.Length, "hospital");
+            yield return ReportFormat.Count(view.Hospitals.Length, "hospital");
         yield return MethodsSection.CountPatients(view) ?? $"federation {view.Course.Deployment!.Federation}";
         if (!view.Course.Cohorts.IsEmpty)
             yield return ReportFormat.Count(view.Course.Cohorts.Sum(cohort => cohort.Patients), "external patient");

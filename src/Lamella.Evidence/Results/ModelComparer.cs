@@ -27,7 +27,7 @@ internal static class ModelComparer
     {
         if (model.ReadTotals() is { } totals)
             model = AddTotals(model, new TalliedComparer(study, model, totals));
-        return MarkOverfitted(model) with { Course = RunSummaries.Add(model.Course, model.Runs) };
+        return model with { Course = RunSummaries.Add(model.Course, model.Runs) };
     }
 
     /// <summary>Adds the figures over several hospitals, and the comparisons.</summary>
@@ -63,14 +63,6 @@ internal static class ModelComparer
             Figures = report.Figures with { Arms = [.. arms] },
             Results = report.Results.RepeatInterval(report.Protocol.Seeds.Min(), report.Figures.Metric, overall),
         };
-    }
-
-    /// <summary>Marks the comparisons of overfitted models, for which more rounds are no remedy.</summary>
-    private static ReportModel MarkOverfitted(ReportModel report)
-    {
-        var overfitted = report.Protocol.Strategies.Select(s => s.Name).Where(name => TrainingAdvice.IsOverfitted(report, name)).ToList();
-        var marked = report.Figures.Differences.Select(one => overfitted.Contains(one.Strategy) ? one with { IsOverfitted = true } : one);
-        return report with { Figures = report.Figures with { Differences = [.. marked] } };
     }
 
     /// <summary>Gets the number by which the primary model is chosen; lower is better.</summary>

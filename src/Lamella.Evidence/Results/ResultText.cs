@@ -34,12 +34,14 @@ internal static class ResultText
 
         new ResultTables(terminal).WriteTotals(protocol, findings);
 
+        var view = new ReportView(protocol, findings);
         if (!protocol.IsEvaluation)
         {
             terminal.WriteLine();
             if (!findings.IsLocal)
-                WriteTogether(terminal, protocol, findings);
-            WriteSlides(terminal, protocol, findings);
+                WriteTogether(terminal, view);
+            if (findings.Slides is { } slides)
+                terminal.WriteParagraph($"{slides.Headline} {new SlidesAnswer(view).Summarise()}".TrimEnd());
         }
 
         if (findings.Tissue is { Effects.IsEmpty: false } tissue)
@@ -52,40 +54,19 @@ internal static class ResultText
             terminal.WriteParagraph(warning.Text);
     }
 
-    private static void WriteTogether(TerminalTable terminal, StudyProtocol protocol, ReportFindings findings)
+    private static void WriteTogether(TerminalTable terminal, ReportView view)
     {
-        var text = findings.Together.Headline + DescribeDifference(protocol, findings, FigureKind.MinusOwnModels);
-        var difference = findings.AllFigures.OverOwn;
-        if (difference is { IsUnfinished: true })
-            text += $" {TrainingAdvice.ForUnfinished(protocol, difference)}";
+        var text = view.Findings.Together.Headline;
+        if (view.Figures.OverOwn is { Value: not null } difference)
+        {
+            var patients = new HospitalShare(difference.Hospitals, view).WithPatients(difference.Patients, view.Protocol);
+            var advice = difference.IsUnfinished ? $" {TrainingAdvice.ForUnfinished(view.Study, difference)}" : "";
+            text += $" Difference: {ReportFormat.DifferenceWithInterval(difference)}, within {patients}.{advice}";
+        }
 
         terminal.WriteParagraph(text);
-        if (TalliedComparer.GetBlockingReason(protocol) is { } reason)
+        if (TalliedComparer.GetBlockingReason(view.Protocol) is { } reason)
             terminal.WriteParagraph(reason);
-    }
-
-    private static void WriteSlides(TerminalTable terminal, StudyProtocol protocol, ReportFindings findings)
-    {
-        if (findings.Slides is null)
-            return;
-
-        var effect = protocol.IsPrivate ? findings.Slides.Sentences[0] : new SlidesAnswer(new ReportView(protocol, findings)).DescribeEffect();
-        if (effect is not null)
-            terminal.WriteParagraph($"{findings.Slides.Headline} {effect}");
-        else
-            terminal.WriteParagraph(findings.Slides.Headline + DescribeDifference(protocol, findings, FigureKind.MinusClinicalModel));
-    }
-
-    /// <summary>Gets a difference as a sentence after a space; empty without one.</summary>
-    private static string DescribeDifference(StudyProtocol protocol, ReportFindings findings, FigureKind kind)
-    {
-        if (findings.Figures.Find(kind) is not { } figure)
-            return "";
-
-        var range = ReportFormat.Range(figure.Low, figure.High, signed: true);
-        var difference = $"{ReportFormat.Difference(figure.Value)} ({ReportFormat.Level(figure.Level)} interval {range})";
-        var hospitals = new HospitalShare(figure.Hospitals, protocol);
-        return $" Difference: {difference}, within {hospitals.WithPatients(figure.Patients, protocol)}.";
     }
 
     private static string NameVerdict(VerdictKind? verdict) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{verdict}").Replace('-', ' ');

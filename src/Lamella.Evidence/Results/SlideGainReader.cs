@@ -3,13 +3,13 @@ using MathNet.Numerics.Distributions;
 namespace Lamella.Evidence;
 
 /// <summary>Reads what the slide score tells beyond all clinical data, with Wald's interval.</summary>
-/// <param name="level">The level of the study's intervals.</param>
+/// <param name="level">The level of the study's intervals. With several classes, it holds for all of theirs together.</param>
 internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figures, double level)
 {
     private readonly SlideGain gain = figures.Plan.SlideGain!;
 
     /// <summary>Gets the level with Bonferroni's correction, since the clearest of several classes answers.</summary>
-    private double Level => 1 - ((1 - level) / gain.Fits.Length);
+    private double LevelOfClass => 1 - ((1 - level) / gain.Fits.Length);
 
     /// <summary>Reads the odds or hazard ratio; null for a numeric outcome, or if it would be mostly noise.</summary>
     public SlideEffect? ReadRatio()
@@ -18,11 +18,14 @@ internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figure
             return null;
         var interval = GetInterval(clearest.Coefficient);
         return new SlideEffect(gain.Mirror.Variables, Math.Exp(clearest.Coefficient.Value), Math.Exp(interval.Low), Math.Exp(interval.High),
-            Level, figures.Patients, Decide(interval))
+            level, figures.Patients, Decide(interval))
         {
             Class = (model.Task as MulticlassTask)?.Classes[clearest.Output],
         };
     }
+
+    /// <summary>Reads the coefficient behind the ratio of a task with one output; null if it would be mostly noise.</summary>
+    public Estimate? ReadCoefficient() => FindClearest()?.Coefficient;
 
     /// <summary>Reads the change of a numeric outcome, in its unit; null for other tasks, or if it would be mostly noise.</summary>
     public ArmDifference? ReadSlope()
@@ -37,7 +40,7 @@ internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figure
             Value = spread * clearest.Coefficient.Value,
             Low = spread * interval.Low,
             High = spread * interval.High,
-            Level = Level,
+            Level = level,
             Verdict = Decide(interval),
             Patients = figures.Patients,
         };
@@ -45,7 +48,7 @@ internal sealed class SlideGainReader(StudyProtocol model, TalliedFigures figure
 
     private static VerdictKind Decide(Interval interval) => interval.Low > 0 ? VerdictKind.Better : VerdictKind.NotShown;
 
-    private Interval GetInterval(Estimate coefficient) => coefficient.GetInterval(z: Normal.InvCDF(0, 1, (1 + Level) / 2));
+    private Interval GetInterval(Estimate coefficient) => coefficient.GetInterval(z: Normal.InvCDF(0, 1, (1 + LevelOfClass) / 2));
 
     private Term? FindClearest()
     {

@@ -99,7 +99,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
     public ArmDifference? ReadSlideSlope() => GainReader?.ReadSlope();
 
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
-    private static bool IsUnfinished(ReportModel trained) => trained.Protocol.Plan.HasRegression && !trained.HasConverged;
+    private static bool IsUnfinished(ReportModel trained) => trained.Protocol.Plan.Methods[0].IsRegression && !trained.HasConverged;
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
     private ArmFigure? FindExactFigure(PatientScope scope, ImmutableArray<TalliedHospital> hospitals)

@@ -28,6 +28,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
                 SyntheticData = origin.SyntheticData,
                 Parallel = origin.Parallel,
                 TriedStudies = origin.Tried,
+                Seen = origin.Seen,
             };
         }
 
@@ -37,7 +38,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
 
     public static void Remember(SimulationOptions options)
     {
-        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.TriedStudies };
+        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.TriedStudies, Seen = options.Seen };
         JsonFile.Replace(Path.Combine(options.Output, OriginFile), origin);
     }
 
@@ -95,5 +96,8 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
     {
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int Tried { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public SeenResults? Seen { get; init; }
     }
 }

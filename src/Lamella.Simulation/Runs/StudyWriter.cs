@@ -120,6 +120,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Environment = Machine(),
             DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
+            Seen = options.Seen,
             TriedStudies = options.TriedStudies,
             IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),

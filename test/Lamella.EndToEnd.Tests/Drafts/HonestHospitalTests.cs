@@ -98,7 +98,7 @@ public sealed class HonestHospitalTests : DraftTests
             "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}", "analyses.adjustFor=~");
 
         var report = File.ReadAllText(outcome.ReportFile);
-        Assert.True(outcome.Findings.AllFigures.Differences[0].IsOverfitted);
+        Assert.True(outcome.Findings.Course.IsOverfitted);
         Assert.Contains("The model overfits", report);
         Assert.DoesNotContain("Raise training.rounds", report);
     }

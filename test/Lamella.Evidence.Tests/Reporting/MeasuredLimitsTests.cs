@@ -52,7 +52,6 @@ public sealed class MeasuredLimitsTests
         var mean = MeanInterval.Of([0.6, 1])!.Within(MetricNames.Auc);
 
         Assert.Equal((0, 1), (mean.Low, mean.High));
-        Assert.Equal(0, NextHospital.Of([(0.1, 0.04), (0.2, 0.04), (0.1, 0.04)]).Low);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ internal static class ShapeRules
     [
         new NoCrashRule(), new RemedyRule(), new ReportRule(), new HeadlineRule(), new FigureRule(), new CountRule(), new SplitRule(),
         new DifferenceRule(), new RangeRule(), new SameAnswerRule(), new FindingsRule(), new ModelUseRule(), new EgressRule(),
-        new CurveRule(), new SlideRule(), new ExactRule(), new InventoryRule(), new SummaryRule(),
+        new CurveRule(), new SlideRule(), new ExactRule(), new InventoryRule(), new SummaryRule(), new MethodsRule(),
     ];
 
     public static List<RuleBreach> Judge(StudyTrail trail)

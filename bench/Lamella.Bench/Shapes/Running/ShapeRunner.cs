@@ -8,7 +8,8 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
 
     private readonly ShapedDraft draft = new(trail.Shape, trail.Folder, terminal);
 
-    public static async Task<StudyTrail> RunAsync(StudyShape shape, string folder, bool endsAtReport, CancellationToken cancellation)
+    public static async Task<StudyTrail> RunAsync(StudyShape shape, string folder, bool endsAtReport, CancellationToken cancellation,
+        bool hasSequel = false)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(MaxTime);
@@ -16,7 +17,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         var trail = new StudyTrail(shape, folder, new ShapedPatients(shape, folder).Write(), terminal.Commands);
         try
         {
-            await new ShapeRunner(trail, terminal).RunAsync(endsAtReport, limit.Token);
+            await new ShapeRunner(trail, terminal).RunAsync(endsAtReport, hasSequel, limit.Token);
         }
         catch (Exception fault)
         {
@@ -28,7 +29,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         return trail;
     }
 
-    private async Task RunAsync(bool endsAtReport, CancellationToken cancellation)
+    private async Task RunAsync(bool endsAtReport, bool hasSequel, CancellationToken cancellation)
     {
         if (!await draft.PrepareAsync())
             return;
@@ -36,7 +37,11 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
             await ShapedFederation.RunAsync(trail, draft, terminal, cancellation);
         else
             await terminal.TypeAsync(["simulate", .. draft.Edited, .. draft.Hospitals, "--out", trail.Results]);
-        if (terminal.Commands[^1].Exit != 0 || endsAtReport)
+        if (terminal.Commands[^1].Exit != 0)
+            return;
+        if (hasSequel)
+            await new ShapedSequel(trail, draft, cancellation).RunAsync();
+        if (endsAtReport)
             return;
         await ApplyModelAsync();
         if (trail.Shape.Has(Trait.LaterValidation))

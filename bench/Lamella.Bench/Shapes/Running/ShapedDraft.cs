@@ -22,6 +22,9 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
 
     public string Protocol => Path.Combine(folder, Name + ".yaml");
 
+    /// <summary>Gets what the last check printed.</summary>
+    public string Check { get; private set; } = "";
+
     public string Policy => Path.Combine(folder, "policy.yaml");
 
     /// <summary>Gets the arguments that name the protocol with all its changes.</summary>
@@ -38,7 +41,9 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
     {
         for (var i = 0; i < MaxAttempts; i++)
         {
-            if (await WriteAsync() && await terminal.TypeAsync(["study", "check", .. Edited, .. Hospitals]))
+            var hasPassed = await WriteAsync() && await terminal.TypeAsync(["study", "check", .. Edited, .. Hospitals]);
+            Check = terminal.LastOutput;
+            if (hasPassed)
                 return true;
             if (!PasteRemedies(terminal.LastOutput))
                 break;

@@ -10,15 +10,17 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
 
     public static async Task RunAsync(StudyTrail trail, ShapedDraft draft, UserTerminal terminal, CancellationToken cancellation)
     {
-        var folder = DemoFolder.Open(Path.Combine(trail.Folder, "federation"), await File.ReadAllTextAsync(draft.Protocol, cancellation));
-        var protocol = folder.ReadProtocol();
-        var sites = protocol.Sites.Select(site => site.Id).ToList();
-        foreach (var site in sites)
-            Directory.CreateDirectory(Path.Combine(folder.Data, site.Value));
-        await using (var hosts = await DemoFederation.StartAsync(folder, protocol, new DemoTerminal(TextWriter.Null), cancellation))
+        var folder = Prepare(trail, await File.ReadAllTextAsync(draft.Protocol, cancellation));
+        var sites = folder.ReadProtocol().Sites.Select(site => site.Id).ToList();
+        await using (var hosts = await StartAsync(folder, cancellation))
         {
-            if (!await new ShapedFederation(trail, draft, terminal, hosts).RunAsync(sites, cancellation))
+            var federation = new ShapedFederation(trail, draft, terminal, hosts);
+            if (!await federation.RunStudyAsync(draft.Edited, sites, trail.Results, cancellation))
                 return;
+
+            await federation.SavePageAsync("coordinator", hosts.CoordinatorPlace, "researcher", cancellation);
+            await federation.SavePageAsync("site", hosts.PlaceOf(sites[0]), "steward", cancellation);
+            await federation.SaveRostersAsync(sites);
         }
 
         foreach (var site in sites)
@@ -29,12 +31,37 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
             await terminal.TypeAsync(["simulate", .. draft.Edited, .. draft.Hospitals, "--draws-of", folder.Hosts, "--out", trail.Replay]);
     }
 
-    private async Task<bool> RunAsync(List<SiteId> sites, CancellationToken cancellation)
+    /// <summary>Runs the study with a further training hospital, which rejects it.</summary>
+    public static async Task RunWithRejectionAsync(StudyTrail trail, ShapedDraft draft, UserTerminal terminal, CancellationToken cancellation)
+    {
+        var text = await File.ReadAllTextAsync(draft.Protocol, cancellation);
+        text = Regex.Replace(text, "(?m)^sites:.*", $"$0\n  - {{id: {ShapedSequel.Refuser}, role: train}}");
+        var protocol = Path.Combine(trail.Folder, "invited.yaml");
+        await File.WriteAllTextAsync(protocol, text, cancellation);
+        var folder = Prepare(trail, text);
+        var sites = folder.ReadProtocol().Sites.Select(site => site.Id).ToList();
+        await using var hosts = await StartAsync(folder, cancellation);
+        var federation = new ShapedFederation(trail, draft, terminal, hosts);
+        await federation.RunStudyAsync([protocol, .. draft.Edited[1..]], sites, trail.Rejected, cancellation);
+    }
+
+    private static DemoFolder Prepare(StudyTrail trail, string protocol)
+    {
+        var folder = DemoFolder.Open(Path.Combine(trail.Folder, "federation"), protocol);
+        foreach (var site in folder.ReadProtocol().Sites)
+            Directory.CreateDirectory(Path.Combine(folder.Data, site.Id.Value));
+        return folder;
+    }
+
+    private static Task<DemoFederation> StartAsync(DemoFolder folder, CancellationToken cancellation) =>
+        DemoFederation.StartAsync(folder, folder.ReadProtocol(), new DemoTerminal(TextWriter.Null), cancellation);
+
+    private async Task<bool> RunStudyAsync(string[] protocol, List<SiteId> sites, string results, CancellationToken cancellation)
     {
         // The check has told the researcher which figures the hospitals must leave out.
-        var without = Regex.Matches(terminal.LastOutput, @"--without [\w-]+").SelectMany(match => match.Value.Split(' ')).ToList();
+        var without = Regex.Matches(draft.Check, @"--without [\w-]+").SelectMany(match => match.Value.Split(' ')).ToList();
         string[] coordinator = ["--at", hosts.CoordinatorPlace];
-        if (!await terminal.TypeAsync(["study", "propose", .. draft.Edited, .. coordinator, "--purpose", "A check.", "--by", Person]))
+        if (!await terminal.TypeAsync(["study", "propose", .. protocol, .. coordinator, "--purpose", "A check.", "--by", Person]))
             return false;
         foreach (var site in sites)
         {
@@ -42,14 +69,8 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
                 return false;
         }
 
-        if (!await terminal.TypeAsync(["study", "watch", ShapedDraft.Name, .. coordinator]))
-            return false;
-        if (!await terminal.TypeAsync(["study", "fetch", ShapedDraft.Name, .. coordinator, "--out", trail.Results]))
-            return false;
-        await SavePageAsync("coordinator", hosts.CoordinatorPlace, "researcher", cancellation);
-        await SavePageAsync("site", hosts.PlaceOf(sites[0]), "steward", cancellation);
-        await SaveRostersAsync(sites);
-        return true;
+        return await terminal.TypeAsync(["study", "watch", ShapedDraft.Name, .. coordinator])
+            && await terminal.TypeAsync(["study", "fetch", ShapedDraft.Name, .. coordinator, "--out", results]);
     }
 
     /// <summary>Saves each site's roster. A growing table has grown by then, and is restored for the replay.</summary>
@@ -73,6 +94,9 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
         DurableFile.ReplaceText(Path.Combine(place, "policy.yaml"), ShapedPolicy.GetText(trail.Shape));
         while (!(await DemoTerminal.DoAsync(cancellation, "site", "status", place, "--json")).Contains($"\"{ShapedDraft.Name}\""))
             await Task.Delay(TimeSpan.FromMilliseconds(100), cancellation);
+        if (site.Value == ShapedSequel.Refuser)
+            return await terminal.TypeAsync("site", "reject", place, ShapedDraft.Name, "--by", Person, "--reason", "No time.");
+
         string[] study = [place, ShapedDraft.Name, "--cohort", Cohort];
         if (!await terminal.TypeAsync("site", "cohort", "add", place, Cohort, "--map", draft.GetMap(site.Value), "--data", trail.Folder))
             return false;

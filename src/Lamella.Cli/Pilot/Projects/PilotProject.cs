@@ -149,5 +149,5 @@ internal sealed record ProjectStudy(PilotFolder Folder, string Results, StudyPro
     public static int CountTried(IEnumerable<ProjectStudy> studies) => studies.DistinctBy(study => study.DescribeQuestion()).Count();
 
     private string DescribeQuestion() =>
-        ProtocolEncoding.EncodeText(new { Folder.Number, Protocol.Task, Protocol.Inputs.Clinical, Protocol.Include, Features });
+        ProtocolEncoding.EncodeText(new { Folder.Number, Protocol.Task, Protocol.Inputs.Clinical, Protocol.Include, Protocol.Primary, Features });
 }

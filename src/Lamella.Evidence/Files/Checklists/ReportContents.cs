@@ -13,8 +13,8 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public bool ComparesGroups => Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
 
     /// <summary>Gets whether the same patients trained and were tested, so that there are no groups to compare.</summary>
-    public bool IsOnlyCrossValidated =>
-        view.Protocol.Split is CrossValidation { TestSet: not true } && view.Protocol.Sites.All(site => site.Role == SiteRole.Train);
+    public bool IsOnlyCrossValidated => view.Protocol.Split is CrossValidation { TestSet: not true } && view.Course.Cohorts.IsEmpty
+        && view.Hospitals.All(site => site.Role == SiteRole.Train);
 
     public bool HasCalibration => HasFigure("calibration") || HasFigure("calibration-1") || HasFigure("scatter");
 

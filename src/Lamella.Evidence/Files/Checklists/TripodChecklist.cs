@@ -16,15 +16,23 @@ internal static class TripodChecklist
     public static string Write(ReportContents report)
     {
         var protocol = report.View.Protocol;
-        ChecklistItem[] items = [.. ListFixed(protocol), .. ListPatients(report), .. ListResults(report), .. ListModel(report.View)];
+        ChecklistItem[] items = [.. ListFixed(protocol, NameSources(report.View)), .. ListPatients(report), .. ListResults(report), .. ListModel(report.View)];
         var ordered = items
             .OrderBy(item => int.Parse(string.Concat(item.Item.TakeWhile(char.IsDigit))))
             .ThenBy(item => item.Item, StringComparer.Ordinal);
         return ChecklistItem.Format("TRIPOD+AI", "Collins et al., BMJ 2024;385:e078378", protocol, ordered);
     }
 
+    private static string NameSources(ReportView view)
+    {
+        var own = view.IsLocal ? "one cohort" : view.JoinNames(view.Hospitals.Select(site => site.Id));
+        var simulated = view.IsSimulated && !view.IsLocal ? ", simulated on one computer" : "";
+        var external = view.Course.Cohorts.Select(cohort => $"; external cohort {cohort.Name}");
+        return $"{People}: {own}{simulated}{string.Concat(external)}";
+    }
+
     /// <summary>Lists the items that do not depend on the results.</summary>
-    private static ChecklistItem[] ListFixed(StudyProtocol p) =>
+    private static ChecklistItem[] ListFixed(StudyProtocol p, string sources) =>
     [
         new("1", "title: model, population, outcome", $"protocol.yaml: {p.Title}", "a title that names all three"),
         new("2", "abstract", "Report, \"Summary\" (answers, numbers)", "the abstract"),
@@ -32,8 +40,7 @@ internal static class TripodChecklist
         new("3b", "target population, purpose, users", "", "where in care the model would be used, and by whom"),
         new("3c", "known inequalities between groups", "", "inequalities in this disease and its care"),
         new("4", "objectives", "Report, the question below the title"),
-        new("5a", "sources of data", $"{People}: {string.Join(", ", p.Sites.Select(s => s.Name.Length > 0 ? s.Name : s.Id.Value))}",
-            "how the data were collected"),
+        new("5a", "sources of data", sources, "how the data were collected"),
         new("5b", "dates of the data", "", "first and last inclusion, end of follow-up"),
         new("6a", "setting, centres", People, "kind of the hospitals, and their countries"),
         new("6c", "treatments", "", "treatments received, and how the analysis handled them"),
@@ -41,7 +48,7 @@ internal static class TripodChecklist
         new("8a", "outcome", $"{Methods} (outcome)", "how and when it was assessed, and why it was chosen"),
         new("8b", "who assessed the outcome", "", "qualification of the assessors, if it needs judgement"),
         new("8c", "blinding of the outcome", "", "whether assessors knew the predictors"),
-        new("9a", "choice of predictors", "protocol.yaml (inputs), fixed before training", "why these predictors"),
+        new("9a", "choice of predictors", "protocol.yaml (inputs)", "why these predictors"),
         new("9b", "definition of predictors", $"{Methods} (meaning, unit)", "how and when they were measured"),
         new("9c", "who assessed predictors", "", "qualification of the assessors, if they need judgement"),
         new("12a", "partition of the data", $"{Methods} (patients)"),
@@ -90,7 +97,7 @@ internal static class TripodChecklist
     private static ChecklistItem CompareGroups(ReportContents report, string item, string asks)
     {
         if (report.IsOnlyCrossValidated)
-            return new(item, asks, "In the cross-validation, the same patients trained and were tested");
+            return new(item, asks, "Not applicable: in the cross-validation, each patient was tested by a model that had not seen her");
         if (report.ComparesGroups)
             return new(item, asks, $"{CharacteristicsTable.FileName} (a column for each group)", report.FindTableGap());
         return new(item, asks, "", "how test patients differ from training patients");
@@ -101,7 +108,7 @@ internal static class TripodChecklist
         var view = report.View;
         var figures = view.Findings.Figures;
         var hasHospitals = figures.Find(FigureKind.Hospital) is not null;
-        var lacksHospital = view.Protocol.Sites.Any(site => figures.Find(site.Id) is null);
+        var lacksHospital = view.Hospitals.Any(site => figures.Find(site.Id) is null);
         var ofGroups = figures.Where(figure => figure.Kind is FigureKind.Overall or FigureKind.External or FigureKind.TestSet).ToList();
         var lacksInterval = ofGroups.Exists(figure => figure.Low is null);
 
@@ -120,7 +127,7 @@ internal static class TripodChecklist
     }
 
     private static ChecklistItem AboutHospitals(ReportView view, ChecklistItem item) =>
-        view.IsLocal ? item with { Place = "Not applicable: all patients come from one source", Authors = "" } : item;
+        view.IsLocal ? item with { Place = "Not applicable: the patients were analysed as one cohort", Authors = "" } : item;
 
     private static IEnumerable<ChecklistItem> ListModel(ReportView view)
     {
@@ -139,7 +146,7 @@ internal static class TripodChecklist
 
         yield return new("13", "class imbalance", imbalance);
         yield return new("15", "output of the model", output);
-        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Figures.ProtocolSha256}", "where readers find it");
+        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Figures.ProtocolSha256}. {TimingText.Describe(view)}", "where readers find it");
         yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{ProvenanceSection.GetTitle(view)}\"");
     }
 

@@ -68,7 +68,7 @@ internal sealed class AccuracyAnswer(ReportView view)
         if (figure.Kind == FigureKind.External)
             return $"On the {patients} of {new HospitalShare(figure.Hospitals, CountExternal())} that did not train, the released {result}";
 
-        var hospitals = new HospitalShare(figure.Hospitals, protocol);
+        var hospitals = new HospitalShare(figure.Hospitals, view);
         var article = hospitals.IsPart ? "the" : "all";
         return $"Over {article} {DescribeMainPatients(figure.Patients, hospitals)}, the {result}";
     }
@@ -120,7 +120,7 @@ internal sealed class AccuracyAnswer(ReportView view)
         return kind == FigureKind.Overall ? [GuaranteeTexts.Testing, noise] : [noise];
     }
 
-    private int CountExternal() => FigureList.ListExternalSites(protocol).Count;
+    private int CountExternal() => FigureList.ListExternalSites(protocol).Except(view.Course.AbsentHospitals).Count();
 
     /// <summary>Gets a clause if the patients lack some of the model's classes, which the figure then does not test.</summary>
     private string DescribeClasses(ReportedFigure figure)
@@ -205,7 +205,7 @@ internal sealed class AccuracyAnswer(ReportView view)
         yield return $"Within hospitals, where {reason}, the model reached {view.MetricName} "
             + $"{ReportFormat.ValueWithInterval(within)}.";
         if (kind == FigureKind.Overall)
-            yield return $"That is {new HospitalShare(within.Hospitals, protocol).WithPatients(within.Patients, protocol)}.";
+            yield return $"That is {new HospitalShare(within.Hospitals, view).WithPatients(within.Patients, protocol)}.";
     }
 
     private IEnumerable<string> PointToHospitals()

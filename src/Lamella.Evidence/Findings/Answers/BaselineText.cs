@@ -18,10 +18,7 @@ internal static class BaselineText
     {
         var reached = $"reached {ReportFormat.Value(view.Figures.Find(difference.Rival, PatientScope.Overall)?.Value)}";
         if (difference.IsUnfinished)
-        {
-            var reason = difference.IsOverfitted ? "the model overfits" : "training had not come to its end";
-            return $"{reached}; {reason}, so the difference says nothing.";
-        }
+            return $"{reached}; a fit had not converged, so the difference says nothing.";
 
         var finding = $"federated minus that is {ReportFormat.DifferenceWithInterval(difference)}";
         if (difference.Low is null)

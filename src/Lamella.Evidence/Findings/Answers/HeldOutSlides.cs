@@ -6,36 +6,38 @@ namespace Lamella.Evidence;
 /// </summary>
 internal sealed class HeldOutSlides(ReportFindings findings)
 {
-    /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a difference. Null for none.</summary>
-    public GroupFindings? Group { get; } = findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
-        ?? findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null);
+    /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a gain or a ratio. Null for none.</summary>
+    public GroupFindings? Group => findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
+        ?? findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null)
+        ?? findings.Groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null);
 
     /// <summary>Finds the figure of the model with slides minus that of the clinical data alone.</summary>
     public static ReportedFigure? FindGain(GroupFindings group) => group.Figures.Find(FigureKind.MinusClinicalModel);
 
-    /// <summary>Turns the answer of the training patients into that of the study.</summary>
-    /// <param name="claim">What a "Yes" claims, without a full stop.</param>
+    /// <summary>Turns the answer of the training patients into that of the study. Only a gain in prediction confirms a "Yes".</summary>
+    /// <param name="claim">What their "Yes" claims, without a full stop.</param>
     public ReportAnswer Judge(ReportAnswer ofTraining, string claim)
     {
-        if (Group is null)
-            return JudgeByRatio(ofTraining, claim);
-
         var isYes = ofTraining.Verdict == VerdictKind.Better;
-        var gain = FindGain(Group)!;
-        var where = GroupWords.Of(Group).Place;
-        if (gain.High < 0)
-        {
-            var refuted = $"No: {where}, the model with slides predicts worse than the clinical data alone.";
-            return Restate(ofTraining, VerdictKind.Worse, refuted);
-        }
+        if (Group is null)
+            return isYes ? Restate(VerdictKind.NotShown, $"Among the training patients {claim}; no held-out ones tested it.") : ofTraining;
 
-        if (isYes)
-            return Confirm(ofTraining, claim, where, IsConfirmed(gain));
-        if (gain.Low is not > 0)
+        var where = GroupWords.Of(Group).Place;
+        var gain = FindGain(Group);
+        if (gain?.High < 0)
+            return Restate(VerdictKind.Worse, $"No: {where}, the model with slides predicts worse than the clinical data alone.");
+        if (gain?.Low > 0 && isYes)
+            return Restate(VerdictKind.Better, $"Yes: the slides add to the clinical data, also {where}.");
+        if (gain?.Low > 0)
+            return Restate(VerdictKind.NotShown, $"The slides improve the prediction {where}, but the training patients do not show it.");
+        if (!isYes)
             return ofTraining;
 
-        var onlyHeldOut = $"The slides improve the prediction {where}, but the training patients do not show it.";
-        return Restate(ofTraining, VerdictKind.NotShown, onlyHeldOut);
+        return FindRatio(Group)?.Low > 1
+            ? Restate(VerdictKind.NotShown, $"The slide score is associated with the outcome {where}, but a better prediction is not shown.")
+            : Restate(VerdictKind.NotShown, $"Not confirmed {where}: only the training patients show that the slides add.");
+
+        ReportAnswer Restate(VerdictKind verdict, string headline) => ofTraining with { Headline = headline, Verdict = verdict };
     }
 
     /// <summary>Finds the adjusted ratio of the slide score in a group; null without one.</summary>
@@ -44,28 +46,4 @@ internal sealed class HeldOutSlides(ReportFindings findings)
         var ofGroup = findings.Effects.FirstOrDefault(one => one.Group == group.Group);
         return ofGroup is { HasSlideScore: true, Adjusted: [{ Ratio: not null } slides, ..] } ? slides : null;
     }
-
-    private static ReportAnswer Restate(ReportAnswer answer, VerdictKind verdict, string headline) =>
-        answer with { Headline = headline, Verdict = verdict };
-
-    private static ReportAnswer Confirm(ReportAnswer yes, string claim, string where, bool isConfirmed) => isConfirmed
-        ? Restate(yes, VerdictKind.Better, $"Yes: {claim}, also {where}.")
-        : Restate(yes, VerdictKind.NotShown, $"Not confirmed {where}: only the training patients show that the slides add.");
-
-    /// <summary>Without a model on the clinical data alone, only a group's ratio can confirm the training patients.</summary>
-    private ReportAnswer JudgeByRatio(ReportAnswer ofTraining, string claim)
-    {
-        if (ofTraining.Verdict != VerdictKind.Better)
-            return ofTraining;
-        if (findings.Groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null) is { } tested)
-            return Confirm(ofTraining, claim, GroupWords.Of(tested).Place, isConfirmed: FindRatio(tested)!.Low > 1);
-
-        const string Reason = "Held-out patients can test that only if they are enough, and if the study also has a model on the clinical "
-            + "data alone. A draft has one, unless its head is a regression.";
-        var untested = Restate(ofTraining, VerdictKind.NotShown, $"Among the training patients {claim}; no held-out ones tested it.");
-        return untested with { Sentences = [.. ofTraining.Sentences, Reason] };
-    }
-
-    /// <summary>The ratio is the more sensitive test, but it confirms nothing where the prediction does not gain.</summary>
-    private bool IsConfirmed(ReportedFigure gain) => gain.Low > 0 || (gain.Value > 0 && FindRatio(Group!)?.Low > 1);
 }

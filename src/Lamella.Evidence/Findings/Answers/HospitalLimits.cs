@@ -11,7 +11,10 @@ internal static class HospitalLimits
             yield break;
         }
 
-        var absent = view.Protocol.Sites.Where(site => site.Role == SiteRole.Train && !view.HasTrained(site)).ToList();
+        if (!view.Course.AbsentHospitals.IsEmpty)
+            yield return $"The protocol also names {view.JoinNames(view.Course.AbsentHospitals)}, which took no part.";
+
+        var absent = view.Hospitals.Where(site => site.Role == SiteRole.Train && !view.HasTrained(site)).ToList();
         if (absent.Count > 0)
             yield return $"No round of training included {view.JoinNames(absent.Select(site => site.Id))}.";
         foreach (var sites in view.Course.Failures.GroupBy(failure => failure.Code, failure => failure.Site))
@@ -47,13 +50,13 @@ internal static class HospitalLimits
         if (view.Setting.IsTest)
             return "The results hold for this cohort. The model may work differently elsewhere.";
         return WasTestedElsewhere(view)
-            ? "All training patients come from one source. The external cohort shows how the model works there, and not everywhere."
-            : "All patients come from one source. How well the model works elsewhere was not measured.";
+            ? "The training patients were analysed as one cohort. The external cohort shows how the model works there, and not everywhere."
+            : "All patients were analysed as one cohort. How well the model works elsewhere was not measured.";
     }
 
     private static string ExplainNoTestElsewhere(ReportView view)
     {
-        if (!view.Protocol.Sites.All(view.HasTrained))
+        if (!view.Hospitals.All(view.HasTrained))
             return "No hospital that only tests has a result.";
         if (ListSitesWithoutResult(view).Count > 0)
             return "All hospitals with results trained the model.";
@@ -72,11 +75,11 @@ internal static class HospitalLimits
         // Totals include these hospitals, which can be very many, so their number is enough.
         var lack = sites.Count == 1 ? "has no result of its own" : "have no result of their own";
         return $"The study does not show how well the model works at each single hospital: {sites.Count} of "
-            + $"{view.Protocol.Sites.Length} {lack}, because it is withheld to protect a few patients or has not arrived.";
+            + $"{view.Hospitals.Length} {lack}, because it is withheld to protect a few patients or has not arrived.";
     }
 
     private static List<SiteId> ListSitesWithoutResult(ReportView view) =>
-        [.. view.Protocol.Sites.Where(site => !HasResult(view, site)).Select(site => site.Id)];
+        [.. view.Hospitals.Where(site => !HasResult(view, site)).Select(site => site.Id)];
 
     private static bool HasResult(ReportView view, SiteSpec site) => view.FindMain(PatientScope.At(site.Id))?.Value is not null;
 }

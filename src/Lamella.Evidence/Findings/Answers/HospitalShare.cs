@@ -4,8 +4,8 @@ namespace Lamella.Evidence;
 internal readonly record struct HospitalShare(int InMean, int All)
 {
     /// <param name="inMean">The hospitals in the mean; null if there is no mean.</param>
-    public HospitalShare(int? inMean, StudyProtocol protocol)
-        : this(inMean ?? protocol.MainSites.Length, protocol.MainSites.Length)
+    public HospitalShare(int? inMean, ReportView view)
+        : this(inMean ?? CountMain(view), CountMain(view))
     {
     }
 
@@ -37,4 +37,6 @@ internal readonly record struct HospitalShare(int InMean, int All)
     }
 
     public override string ToString() => IsPart ? $"{InMean} of {All} hospitals" : ReportFormat.Count(InMean, "hospital");
+
+    private static int CountMain(ReportView view) => view.Protocol.MainSites.Except(view.Course.AbsentHospitals).Count();
 }

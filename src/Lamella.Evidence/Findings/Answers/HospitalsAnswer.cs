@@ -10,7 +10,7 @@ internal sealed class HospitalsAnswer(ReportView view)
     {
         // No page of a local study shows this answer, but programs expect it in findings.json.
         if (view.IsLocal)
-            return VerdictText.Answer(protocol, difference: null, sentences: []);
+            return VerdictText.Decline();
         return protocol.IsEvaluation ? DescribeEachHospital() : CompareWithOwnModels();
     }
 
@@ -18,10 +18,10 @@ internal sealed class HospitalsAnswer(ReportView view)
     private ReportAnswer CompareWithOwnModels()
     {
         if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
-            return VerdictText.Answer(protocol, difference: null, [absence]);
+            return VerdictText.Decline(absence);
 
         var difference = view.Figures.OverOwn!;
-        var hospitals = new HospitalShare(difference.Hospitals, protocol);
+        var hospitals = new HospitalShare(difference.Hospitals, view);
         var evidence = $"The {view.MetricName} of the federated model minus that of a hospital\u2019s own model is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}, within {hospitals.WithPatients(difference.Patients, protocol)}.";
         if (difference.OfModel is { } federated)
@@ -34,7 +34,7 @@ internal sealed class HospitalsAnswer(ReportView view)
         }
 
         var reason = VerdictText.Explain(view.Study, difference);
-        return VerdictText.Answer(protocol, difference, [evidence, reason]);
+        return VerdictText.Answer(view, difference, [evidence, reason]);
     }
 
     /// <summary>Says how well a finished model does at each hospital.</summary>
@@ -48,7 +48,7 @@ internal sealed class HospitalsAnswer(ReportView view)
         var range = ReportFormat.Range(known.Min(figure => figure.Value), known.Max(figure => figure.Value));
         var headline = known is [var only]
             ? $"The {view.MetricName} is {ReportFormat.Value(only.Value)} at {view.SiteName(only.Sites!.Value[0])}."
-            : $"The {view.MetricName} ranges from {range} over {new HospitalShare(known.Count, protocol)}.";
+            : $"The {view.MetricName} ranges from {range} over {new HospitalShare(known.Count, view)}.";
         var each = known.Select(figure => $"{view.SiteName(figure.Sites!.Value[0])}: {ReportFormat.ValueWithInterval(figure)}"
             + (figure.Patients == 0 ? "." : $", {ReportFormat.Count(figure.Patients, "patient")}."));
         return new ReportAnswer(Question, headline, [string.Join(' ', each)], VerdictKind.Unknown);

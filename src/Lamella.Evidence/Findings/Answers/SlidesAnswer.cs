@@ -18,10 +18,20 @@ internal sealed class SlidesAnswer(ReportView view)
 
     private HeldOutSlides HeldOut => new(view.Findings);
 
-    private HospitalShare Hospitals => new(difference?.Hospitals, study);
+    private HospitalShare Hospitals => new(difference?.Hospitals, view);
+
+    /// <summary>Gives the figures that decide the answer, in a few sentences.</summary>
+    public string Summarise()
+    {
+        if (model.IsPrivate)
+            return view.Findings.Slides!.Sentences[0];
+
+        string?[] sentences = [HeldOut.Group is { } group ? DescribeHeldOut(group) : null, DescribeEffect() ?? DescribeDifference()];
+        return string.Join(' ', sentences.OfType<string>());
+    }
 
     /// <summary>Gets the adjusted effect of the slide score as a sentence; null without one.</summary>
-    public string? DescribeEffect()
+    private string? DescribeEffect()
     {
         if (Effect is not { } effect)
             return null;
@@ -95,28 +105,24 @@ internal sealed class SlidesAnswer(ReportView view)
         return HasHeldOut ? HeldOut.Judge(answer, claim) : answer;
     }
 
-    private IEnumerable<string> DescribeHeldOut()
-    {
-        foreach (var group in view.Findings.Groups.Skip(1))
-        {
-            var ratio = ShowRatio(group);
-            if (HeldOutSlides.FindGain(group) is not { } gain)
-            {
-                if (ratio is not null)
-                    yield return $"For the {GroupWords.Of(group).Name}, {ratio}";
-                continue;
-            }
+    private IEnumerable<string> DescribeHeldOut() => view.Findings.Groups.Skip(1).Select(DescribeHeldOut).OfType<string>();
 
-            var interval = $"{ReportFormat.Level(gain.Level)} interval {ReportFormat.Range(gain.Low, gain.High, signed: true)}";
-            var conclusion = gain switch
-            {
-                { Low: > 0 } => "The slides improve the prediction there.",
-                { High: < 0 } => "The model with slides predicts worse there.",
-                _ => "These patients alone do not show a difference.",
-            };
-            yield return $"For the {GroupWords.Of(group).Name}, this difference is {ReportFormat.Difference(gain.Value)} "
-                + $"({interval}).{DescribeBothSides(group)} {conclusion}" + (ratio is null ? "" : $" For them, {ratio}");
-        }
+    private string? DescribeHeldOut(GroupFindings group)
+    {
+        var subject = $"For the {GroupWords.Of(group).Name}";
+        var ratio = ShowRatio(group);
+        if (HeldOutSlides.FindGain(group) is not { } gain)
+            return ratio is null ? null : $"{subject}, {ratio}";
+
+        var conclusion = gain switch
+        {
+            { Low: > 0 } => "The slides improve the prediction there.",
+            { High: < 0 } => "The model with slides predicts worse there.",
+            _ => "These patients alone do not show a difference.",
+        };
+        var shown = ReportFormat.WithInterval(new MeanInterval(gain.Value!.Value, gain.Low, gain.High), ReportFormat.Difference);
+        var text = $"{subject}, the {view.MetricName} with slides minus that without is {shown}.{DescribeBothSides(group)} {conclusion}";
+        return ratio is null ? text : $"{text} For them, {ratio}";
     }
 
     /// <summary>Gives a held-out group's ratio of the slide score as the end of a sentence; null without one.</summary>
@@ -127,7 +133,7 @@ internal sealed class SlidesAnswer(ReportView view)
 
         var estimate = new MeanInterval(ratio.Ratio!.Value, ratio.Low, ratio.High);
         var shown = ReportFormat.WithInterval(estimate, value => ReportFormat.Ratio(value!.Value));
-        return $"the slide score has the {ReportFormat.RatioName(study.Task)} {shown}, adjusted as in their table.";
+        return $"the slide score has the {ReportFormat.RatioName(study.Task)} {shown}, adjusted for the variables of their table.";
     }
 
     private string? DescribeDifference()
@@ -149,7 +155,7 @@ internal sealed class SlidesAnswer(ReportView view)
         if (undecided.IsAtChance)
             return $"The model with slides may be no better than chance{study.Setting.Within}.";
         if (undecided.IsUnfinished)
-            return "The training of one of the two had not come to its end; its report says what helps.";
+            return "The regression that is behind had not converged; its report says what helps.";
         return VerdictText.DescribePower(undecided);
     }
 }

@@ -23,6 +23,9 @@ internal static class StudyWarnings
             yield return new(WarningKind.Origin, firstLook, "First look.");
 
 
+        if (TimingText.Warn(view) is { } changed)
+            yield return changed;
+
         var tried = $"This project has tried {view.Course.TriedStudies} studies. The best of several flatters, so report all of them.";
         if (view.Course.TriedStudies > 1)
             yield return new(WarningKind.Origin, tried, "One of several.");
@@ -90,13 +93,10 @@ internal static class StudyWarnings
         if (ShortcutWarning.Of(view.Figures, view.Protocol.Inputs, judgesTiles: tiles is null) is { } shortcut)
             yield return new(WarningKind.Model, shortcut) { Brief = "The model may recognise something other than disease." };
 
-        if (TrainingAdvice.ForUntrainedRegression(view) is { } untrained)
-            yield return new(WarningKind.Model, untrained) { Brief = "The training has not converged." };
-
-        // The answer about an unfinished training already gives overfitting as its reason.
-        var isUnfinished = view.Figures.OverOwn is { IsUnfinished: true };
-        if (!isUnfinished && view.Course.IsOverfitted)
+        if (view.Course.IsOverfitted)
             yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(view.Protocol)) { Brief = "The model overfits." };
+        else if (TrainingAdvice.ForUntrainedRegression(view) is { } untrained)
+            yield return new(WarningKind.Model, untrained) { Brief = "The training has not converged." };
     }
 
     private static string GetFirstSentence(string text) => text.Split(". ")[0].TrimEnd('.') + ".";

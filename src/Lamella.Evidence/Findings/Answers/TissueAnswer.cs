@@ -111,7 +111,7 @@ internal static class TissueAnswer
     {
         var counts = reviews.Select(review => review.Counts).ToList();
         var tiles = counts.SelectMany(hospital => hospital.Categories).Sum(kind => kind.Total);
-        var where = protocol.Setting.IfSeveral($", at {new HospitalShare(counts.Count, protocol.Sites.Length)}");
+        var where = protocol.Setting.IfSeveral($", at {ReportFormat.Count(counts.Count, "hospital")}");
         yield return $"This rests on {tiles:N0} tiles of at least {counts.Sum(hospital => hospital.Patients):N0} patients{where}.";
 
         var automatic = counts.Count(hospital => hospital.IsAutomatic is true);

@@ -89,10 +89,7 @@ internal sealed class TotalsLimits(ReportView view)
         var strategies = view.Course.Runs.Where(run => run.IsTested && run.ArmId.Kind == ArmKind.Federated).DistinctBy(run => run.Strategy).Count();
         var first = strategies < protocol.Strategies.Length ? "the first of them" : "the first";
         if (strategies > 1)
-        {
-            yield return $"{strategies} strategies were compared. The answer above is about {view.Findings.Model}, {first} in the protocol, "
-                + "which was fixed beforehand.";
-        }
+            yield return $"{strategies} strategies were compared. The answer above is about {view.Findings.Model}, {first} in the protocol.";
     }
 
     /// <summary>Explains the noise in each group whose totals might have been exact.</summary>

@@ -71,17 +71,8 @@ internal static class TrainingAdvice
     /// <summary>Says why a comparison with the hospitals' own models has no answer yet, and what helps.</summary>
     public static string ForUnfinished(StudyProtocol study, ArmDifference difference)
     {
-        if (difference.IsOverfitted)
-            return ForOverfitted(study.ForModel(difference.Strategy));
-
         var method = study.Plan[difference.Strategy];
         var setting = study.RoundsPathOf(method.Spec);
-        if (!method.IsRegression)
-        {
-            return $"Training had not come to its end, so the difference may be due to the learning rate. Raise {setting}, or try another "
-                + "learningRate.";
-        }
-
         var rounds = RunLength.Visits(study, method.Spec);
         var finding = $"Training had not come to its end: the regression had not converged after {rounds} rounds.";
         if (rounds >= LbfgsSpec.MaxRounds)

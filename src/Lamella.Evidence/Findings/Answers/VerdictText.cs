@@ -16,13 +16,16 @@ internal static class VerdictText
         return difference.Verdict ?? VerdictKind.NotShown;
     }
 
+    public static ReportAnswer Decline(params string[] reasons) => new(Question, GetHeadline(VerdictKind.Unknown), reasons, VerdictKind.Unknown);
+
     /// <summary>Gets the answer, which says so where the federated model may be no better than chance.</summary>
-    public static ReportAnswer Answer(StudyProtocol protocol, ArmDifference? difference, IReadOnlyList<string> sentences)
+    public static ReportAnswer Answer(ReportView view, ArmDifference difference, IReadOnlyList<string> sentences)
     {
+        var protocol = view.Protocol;
         var kind = GetKind(difference);
-        var hospitals = new HospitalShare(difference?.Hospitals, protocol);
+        var hospitals = new HospitalShare(difference.Hospitals, view);
         var headline = GetHeadline(kind, hospitals);
-        if (difference?.IsAtChance is true)
+        if (difference.IsAtChance)
         {
             var metric = MetricSet.For(protocol.Task).Primary.Name;
             var where = protocol.Plan.Groups.Further.IsEmpty ? "" : " among training patients";

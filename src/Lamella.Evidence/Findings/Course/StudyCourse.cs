@@ -6,6 +6,12 @@ internal sealed record StudyCourse
     /// <summary>Gets where and by whom a study between hospitals was run; null if one computer had all data.</summary>
     public Deployment? Deployment { get; init; }
 
+    /// <summary>Gets what had been seen when the protocol was fixed; null outside a pilot or a federation, where nobody knows.</summary>
+    public SeenResults? Seen { get; init; }
+
+    /// <summary>Gets the hospitals that the protocol names, but that neither trained nor tested.</summary>
+    public ImmutableArray<SiteId> AbsentHospitals { get; init; } = [];
+
     /// <summary>Gets each hospital's contribution to each federated run.</summary>
     public ImmutableArray<SiteParticipation> Participation { get; init; } = [];
 
@@ -30,7 +36,7 @@ internal sealed record StudyCourse
     /// <summary>Gets the hospitals whose last work for the study failed.</summary>
     public ImmutableArray<SiteFailure> Failures { get; init; } = [];
 
-    /// <summary>Gets the hospitals whose patients the totals lack.</summary>
+    /// <summary>Gets the other hospitals whose patients the totals lack.</summary>
     public ImmutableArray<SiteId> MissingHospitals { get; init; } = [];
 
     /// <summary>Gets how the features of tiles were made; null in a study without slides, and if unknown.</summary>

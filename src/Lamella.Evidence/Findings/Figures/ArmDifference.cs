@@ -57,10 +57,6 @@ internal sealed record ArmDifference(string Strategy, [property: JsonIgnore] Arm
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnfinished { get; init; }
 
-    /// <summary>Gets whether the study's model has learned its training patients by heart.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsOverfitted { get; init; }
-
     /// <summary>Gets whether the study's model may be no better than chance.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAtChance { get; init; }

@@ -23,7 +23,7 @@ internal sealed class FindingsReader(ReportModel model)
             AllFigures = model.Figures with { LeakWarning = model.Figures.LeakWarning ?? LeakWarning.Of(model) },
             Figures = [],
             Accuracy = null,
-            Together = VerdictText.Answer(protocol, difference: null, sentences: []),
+            Together = VerdictText.Decline(),
             Slides = null,
             Warnings = [],
         };
@@ -72,7 +72,8 @@ internal sealed class FindingsReader(ReportModel model)
     {
         Runs = [.. model.Results.Runs.Select(ReadRun)],
         IsOverfitted = TrainingAdvice.IsOverfitted(model, model.Name),
-        MissingHospitals = tallied.Count == 0 ? [] : [.. protocol.Plan.Recipe.SummingSites.Except(ListTalliedSites())],
+        AbsentHospitals = [.. ListUntallied().Where(site => !HasWorked(site))],
+        MissingHospitals = [.. ListUntallied().Where(HasWorked)],
         HasAllValues = !model.Patients.IsEmpty && !model.Patients.Any(patient => patient.Values.Any(double.IsNaN)),
         RerunCommand = FullPaths.RemoveFromCommand(model.Course.RerunCommand, workingFolder: null),
         Version = typeof(FindingsReader).Assembly.GetName().Version!.ToString(3),
@@ -81,9 +82,15 @@ internal sealed class FindingsReader(ReportModel model)
     private IEnumerable<SiteId> ListTalliedSites() =>
         tallied.SelectMany(group => group.Tally.Hospitals).Select(hospital => hospital.Site).Distinct();
 
+    private IEnumerable<SiteId> ListUntallied() => tallied.Count == 0 ? [] : protocol.Sites.Select(site => site.Id).Except(ListTalliedSites());
+
+    private bool HasWorked(SiteId site) => model.Course.Deployment is not { } ledger
+        || ledger.ScoringStatuses.Any(status => status.Site == site && status.ReportedModels > 0)
+        || model.Course.Participation.Any(part => part.Site == site && part.Contributed + part.Late > 0);
+
     private int? CountAllPatients()
     {
-        if (!tallied[0].IsCountExact || ListTalliedSites().Count() < protocol.Sites.Length)
+        if (!tallied[0].IsCountExact || ListUntallied().Any(HasWorked))
             return null;
         return tallied.Sum(group => group.Patients + group.UnhiddenPatients);
     }

@@ -29,6 +29,8 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
             effects = new ExactEffects(model, figures).Apply(effects);
         if (figures.Totals.Patients is not null)
             effects = new LocalEffects(model, figures).Apply(effects);
+        if (effects is { HasSlideScore: true, Adjusted.IsEmpty: false } && !figures.IsHeldOut && figures.Plan.SlideGain is not null)
+            effects = UseSummaryRatio(effects, new SlideGainReader(model, figures, ReportFormat.UsualLevel).ReadCoefficient());
         return figures.HasEnoughForCurves() ? effects : effects with { Curves = [], Calibration = null };
     }
 
@@ -43,6 +45,13 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         var freedom = plan.RiskGroups.Count - 1;
         var p = SpecialFunctions.GammaUpperRegularized(freedom / 2.0, chiSquared / 2);
         return new LogRankTest(chiSquared, freedom, p);
+    }
+
+    /// <summary>The slides have one adjusted ratio: that of the summary, which accounts for all clinical predictors of all patients.</summary>
+    private static EffectFindings UseSummaryRatio(EffectFindings effects, Estimate? coefficient)
+    {
+        var slides = effects.Alone[0] with { LogRatio = coefficient?.Value, StandardError = coefficient?.StandardError };
+        return effects with { Adjusted = effects.Adjusted.SetItem(0, slides), IsSlideScoreFullyAdjusted = true };
     }
 
     private static GroupSize Round((double Patients, double Events) count)

@@ -27,13 +27,13 @@ internal sealed class DesignText(ReportView view)
             yield break;
         }
 
-        var external = protocol.Sites.Count(site => site.Role == SiteRole.External);
+        var external = view.Hospitals.Count(site => site.Role == SiteRole.External);
         if (external > 0)
             yield return $"{ReportFormat.Count(external, "hospital")} only tested the models.";
         yield return protocol.IsPrivate ? DescribePrivateTest() : DescribeSplit();
         if (protocol.Split.ValidationShare is { } share)
         {
-            yield return $"Beforehand it set aside {100 * share:0.#} % of its patients for validation, the same under every seed; no "
+            yield return $"First it set aside {100 * share:0.#} % of its patients for validation, the same under every seed; no "
                 + "model was trained or tested on them.";
         }
     }

@@ -20,7 +20,7 @@ internal static class EffectsText
         if (protocol.Analyses!.Subgroups is { } subgroups)
         {
             var variables = ReportFormat.List([.. subgroups.Select(group => group.Variable)]);
-            yield return $"Subgroups by {variables} were specified in the protocol, and were not tested for differences.";
+            yield return $"Subgroups by {variables} are named in the protocol, and were not tested for differences.";
         }
     }
 
@@ -88,6 +88,8 @@ internal static class EffectsText
         var adjusted = terms.Length > 1 ? "alone and adjusted for each other, " : "";
         var text = $"{ratio}s of {ReportFormat.List(terms)} were estimated by {regression} regression{protocol.Setting.Stratified}, "
             + $"{adjusted}among patients with known values.";
+        if (hasSlideScore && protocol.Plan.Methods[0].Tally!.SlideGain is not null)
+            text += " Among the training patients, the adjusted ratio of the slide score is that of the next paragraph.";
         if (hasSlideScore)
             text += " The slide score was the model\u2019s output without its clinical part, standardised to a standard deviation of 1.";
         return text;

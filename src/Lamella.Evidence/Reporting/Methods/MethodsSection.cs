@@ -8,17 +8,19 @@ internal static class MethodsSection
         return Section(
             "methods",
             "Methods",
-            El("p", Class("small"), "Written from the protocol that was run, for use in a paper. The supplement below has the details."),
+            El("p", Class("small"), "Written from the record of the study, for use in a paper. The supplement below has the details."),
             El("h3", "Patients"),
             El("p", string.Join(' ', DescribePatients(view))),
             El("h3", "Outcome and predictors"),
             El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view)),
             El("h3", "Models and training"),
-            El("p", string.Join(' ', DescribeModels(view))),
+            El("p", string.Join(' ', DescribeModels(view)).TrimEnd()),
             El("h3", "Statistical analysis"),
             El("p", new StatisticsText(view).Summarise()),
             UpdateAnswer.DescribeMethod(view.Findings.Update).Select(paragraph => El("p", paragraph)),
             EffectsText.Describe(view).Select(paragraph => El("p", paragraph)),
+            El("h3", "Protocol"),
+            El("p", TimingText.Describe(view)),
             El("p", $"Software: Lamella {view.Course.Version}. SHA-256 of the protocol: {Readable.Hash(view.Figures.ProtocolSha256)}."));
     }
 
@@ -26,8 +28,12 @@ internal static class MethodsSection
     {
         var protocol = view.Protocol;
         yield return DescribeSize(view);
-        if (Stains.Selects(protocol.Stain))
-            yield return $"Slides that were recorded with another stain than {protocol.Stain} were left out.";
+        if (view.Course.AbsentHospitals.Length is > 0 and var absent)
+            yield return $"{ReportFormat.Count(absent, "further hospital was", "further hospitals were")} invited, but took no part.";
+
+        var hasNoOtherStain = view.Findings.Groups.All(group => group is { IsExact: true, Flow.Slides: { } slides } && slides[SlideUse.OtherStain] == 0);
+        if (Stains.Selects(protocol.Stain) && !hasNoOtherStain)
+            yield return $"Any slide that was recorded with another stain than {protocol.Stain} was left out.";
         if (protocol.Stain is not null)
             yield return $"{(view.Setting.IsJoint ? "Within each hospital, slides" : "Slides")} with identical features were counted once.";
         if (protocol.RequireSlides is true)
@@ -74,9 +80,10 @@ internal static class MethodsSection
         var patients = view.Findings.Patients is { } count ? $"{count - added:#,0} patients" : CountPatients(view) ?? "patients";
         var text = $"The study included {patients}";
         if (!view.IsLocal)
-            text += $" of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
-        if (counts.SilentHospitals > 0 && !protocol.IsPrivate)
-            text += $" ({counts.SilentHospitals} of them reported none)";
+            text += $" of {ReportFormat.Count(view.Hospitals.Length, "hospital")}";
+        var silent = counts.SilentHospitals - view.Course.AbsentHospitals.Length;
+        if (silent > 0 && !protocol.IsPrivate)
+            text += $" ({silent} of them reported none)";
         if (counts.Training is null || protocol.Plan.RoundsCounts)
             return $"{text}.";
 
@@ -87,13 +94,14 @@ internal static class MethodsSection
     /// <summary>Says which models were trained, and how.</summary>
     private static IEnumerable<string> DescribeModels(ReportView view)
     {
-        var subject = view.Setting.IsJoint ? "The hospitals" : "The study";
+        var models = view.Figures.Models;
+        var isBetweenHospitals = view.Setting.IsJoint && !view.IsSimulated;
+        var subject = isBetweenHospitals ? "The hospitals" : "The study";
         var model = ModelWords.Describe(view.Protocol);
         if (view.Setting.IsTest)
-            return [$"{subject} tested a finished {model}{(view.IsLocal ? " on one computer" : "")}; nothing was trained."];
+            return [$"{subject} tested a finished {model}; nothing was trained.", view.IsSimulated ? DescribeExchange(view) : ""];
 
-        var manner = view.Setting.IfSeveral(" by federated learning");
-        var models = view.Figures.Models;
+        var manner = view.Setting.IfSeveral(view.IsSimulated ? " by simulated federated learning" : " by federated learning");
         if (models.IsEmpty)
             return [$"{subject} trained one {model}{manner}.", DescribeExchange(view)];
 
@@ -106,10 +114,14 @@ internal static class MethodsSection
         if (view.IsLocal)
             return "All data were analysed on one computer.";
 
-        var exchange = view.Setting.IsJoint
-            ? "They exchanged model updates and summary statistics, but no data of single patients, and updates were summed by secure "
-                + "aggregation."
-            : "The coordinator saw the hospital\u2019s model updates and summary statistics, but no data of single patients.";
-        return view.Protocol.IsPrivate ? $"{exchange} {new EpsilonWords(view.Protocol.Plan).DescribeTraining(view)}" : exchange;
+        var exchange = view switch
+        {
+            { IsSimulated: true } => "One computer had the data of every hospital, and imitated what hospitals and a coordinator would do.",
+            { Setting.IsJoint: true } => "They exchanged model updates and summary statistics, but no data of single patients, and updates "
+                + "were summed by secure aggregation.",
+            _ => "The coordinator saw the hospital\u2019s model updates and summary statistics, but no data of single patients.",
+        };
+        var isTrainedPrivately = view.Protocol.IsPrivate && !view.Setting.IsTest;
+        return isTrainedPrivately ? $"{exchange} {new EpsilonWords(view.Protocol.Plan).DescribeTraining(view)}" : exchange;
     }
 }

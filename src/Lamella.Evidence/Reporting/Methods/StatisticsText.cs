@@ -94,7 +94,7 @@ internal sealed class StatisticsText(ReportView view)
 
         var margin = protocol.Reporting.Verdict?.Margin;
         var nonInferiority = margin is null ? "" : $", and not inferior to own models if it lies above \u2212{margin}";
-        return $"{text} By a rule fixed beforehand, a model is called better or worse if the interval of the difference excludes "
+        return $"{text} A model is called better or worse if the interval of the difference excludes "
             + $"0{nonInferiority}.";
     }
 

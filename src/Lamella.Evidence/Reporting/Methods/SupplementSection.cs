@@ -5,6 +5,8 @@ internal static class SupplementSection
 {
     private const string Unprotected = "This report shows every count, however small. Check its tables and curves before you publish them.";
 
+    private const string Imitated = "One computer had all data, so the protections below were only imitated, to show what they cost.";
+
     public static XElement Build(ReportView view) => Section(
         "supplement",
         "Supplementary methods",
@@ -19,6 +21,7 @@ internal static class SupplementSection
         El("p", string.Join(' ', new BaselineTrainingText(view).Describe())),
         ModelsSection.BuildMethods(view),
         El("h3", "Privacy"),
+        view.IsSimulated && !view.IsLocal ? El("p", Imitated) : null,
         El("p", string.Join(' ', view.IsLocal ? [Unprotected] : view.Protocol.Texts.DescribePrivacy(view))),
         El("h3", "Statistical analysis"),
         view.Findings.Methods.Select(paragraph => El("p", paragraph)),

@@ -128,7 +128,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Rates.IsEmpty)
             return null;
 
-        var caption = "Patients are called positive from a predicted probability that the protocol fixed beforehand. With 95 % intervals.";
+        var caption = "Patients are called positive from a predicted probability that the protocol names. With 95 % intervals."
+            + TimingText.Note(view, StudyPart.Thresholds);
         if (curves.Rates.Any(rates => rates.NetBenefit is null))
             caption += $" Too few: fewer than {SmallestCell} patients lie on one side of the threshold, or between the two.";
 

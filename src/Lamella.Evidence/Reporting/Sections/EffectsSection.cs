@@ -29,7 +29,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             return null;
 
         var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
-        return Section("effects", heading, El("p", DescribeFixing()), ListRatios());
+        return Section("effects", heading, El("p", "The protocol names these analyses." + TimingText.Note(view, StudyPart.Adjustment)), ListRatios());
     }
 
     public XElement? BuildSubgroups()
@@ -37,20 +37,11 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         if (effects.Subgroups.IsEmpty)
             return null;
 
-        const string Note = "The protocol fixed these groups beforehand. They get no verdicts: among many groups, some differ by chance.";
-        return Section("subgroups", "Subgroups", El("p", Note), ListSubgroups());
+        const string Note = "The protocol names these groups. They get no verdicts: among many groups, some differ by chance.";
+        return Section("subgroups", "Subgroups", El("p", Note + TimingText.Note(view, StudyPart.Subgroups)), ListSubgroups());
     }
 
     private static string NameAbsent(ReportView view) => view.IsLocal ? "not estimable" : "withheld";
-
-    /// <summary>Says what shows that the analyses were not chosen after the results.</summary>
-    private string DescribeFixing()
-    {
-        if (view.Course.Deployment is not { } ledger)
-            return $"The protocol names these analyses. {(view.IsLocal ? "Nothing shows" : "A simulation cannot show")} that it was written before the results.";
-        return $"The protocol names these analyses. Entry {ledger.ProposalEntry} of the ledger fixed it on {ledger.ProposalDate}, "
-            + "before any hospital had approved the study or sent a result.";
-    }
 
     private static string DescribeSize(GroupSize? size) =>
         size is null ? "" : $"{size.Events?.ToString("#,0") ?? ReportFormat.Dash} / {size.Patients:#,0}";
@@ -95,7 +86,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             terms.Add(new ForestGroup($"{words.LabelOf(alone.Name)}, {alone.Unit}", rows));
         }
 
-        var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted for each other.";
+        var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted.";
         var legend = setting.IfSeveral(" Only patients of the same hospital are compared.") + " Lines: 95 % intervals.";
         legend += NoteCounts(effects.Alone.Concat(effects.Adjusted));
         if (effects.HasSlideScore)
@@ -113,23 +104,21 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         if (effects.Alone.Concat(effects.Adjusted).Any(effect => effect.Ratio is null))
             caption += withheldNote;
 
-        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted for the other terms"];
+        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted"];
         return Table(caption, heads, effects.Alone.Select(BuildRatioRow));
     }
 
-    /// <summary>Says what the ratios are adjusted for, and why the summary has another one, after a space.</summary>
+    /// <summary>Says what the ratios are adjusted for, after a space.</summary>
     private string DescribeAdjustment()
     {
         if (effects.Adjusted.IsEmpty)
             return "";
 
         var terms = effects.Adjusted.Select(effect => words.LabelOf(effect.Name)).Distinct().ToList();
-        var text = $" The adjusted ratios come from one regression on {ReportFormat.List(terms)}.";
-        var hasOwnFit = view.TallyPlan.SlideGain is not null;
-        if (!hasOwnFit || view.Findings.Figures.Find(FigureKind.SlideRatio)?.Value is not { } ofSummary)
-            return text;
-        return $"{text} The summary\u2019s {ReportFormat.Ratio(ofSummary)} comes from another regression, on the training patients, which "
-            + "adjusts the slide score for all clinical predictors at once.";
+        if (!effects.IsSlideScoreFullyAdjusted)
+            return $" The adjusted ratios come from one regression on {ReportFormat.List(terms)}.";
+        return " The slide score is adjusted for all clinical predictors, as in the summary. The other adjusted ratios come from one "
+            + $"regression on {ReportFormat.List(terms)}.";
     }
 
     private object?[] BuildRatioRow(Effect alone, int term)

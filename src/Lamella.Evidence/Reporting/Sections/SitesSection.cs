@@ -31,6 +31,8 @@ internal static class SitesSection
             ? " Line: 95 % interval."
             : " Line: 95 % interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals differ in their "
                 + "patients, so compare models within a hospital.";
+        if (view.Protocol.Split is CrossValidation && !ScopeScores.JoinsFolds(view.Protocol))
+            legend += " A training hospital\u2019s figure is its mean over the folds, so it can differ from that of its pooled predictions.";
         if (view.Protocol.Split is CrossValidation { TestSet: true })
             legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (hospitals.Exists(hospital => hospital.Rows.Any(row => row.Estimate is null)))

@@ -84,7 +84,7 @@ internal sealed class SummaryPictures(ReportView view)
         var tissue = findings.Tissue!;
         var rows = tissue.Effects.Take(MaxTissues).Select(TissueSection.ToRow)
             .Select(row => row with { Name = $"{row.Name} ({row.Note})", Note = "" });
-        var hospitals = new HospitalShare(tissue.Reviews.Length, view.Protocol.Sites.Length);
+        var hospitals = new HospitalShare(tissue.Reviews.Length, view.Hospitals.Length);
         var caption = (tissue.Reviews.IsEmpty ? "" : view.Setting.IfSeveral($"Reviewed at {hospitals}; ")) + "95 % intervals.";
         if (tissue.Model is { } other)
             caption += $" Model: {other}.";
@@ -179,7 +179,7 @@ internal sealed class SummaryPictures(ReportView view)
 
     private XElement? DrawDifference(ReportedFigure difference)
     {
-        var hospitals = new HospitalShare(difference.Hospitals, view.Protocol);
+        var hospitals = new HospitalShare(difference.Hospitals, view);
         var row = ToEffectRow(hospitals.IsPart ? $"{hospitals}" : JudgedPatients, difference);
         return DrawDifference(row);
     }
@@ -187,18 +187,23 @@ internal sealed class SummaryPictures(ReportView view)
     /// <summary>Draws what the slides gain for the held-out patients who answer; null without any.</summary>
     private XElement? DrawHeldOutGain()
     {
-        if (new HeldOutSlides(findings).Group is not { } group)
+        if (new HeldOutSlides(findings).Group is not { } group || HeldOutSlides.FindGain(group) is not { } gain)
             return null;
-
-        var row = ToEffectRow(ReportFormat.Capital(GroupWords.Of(group).Name), HeldOutSlides.FindGain(group)!);
-        return DrawDifference(row);
+        return DrawDifference(ToEffectRow(ReportFormat.Capital(GroupWords.Of(group).Name), gain));
     }
 
+    /// <summary>The held-out ratio decides the words of the answer only where the training patients say yes, and the gain does not.</summary>
     private XElement? DrawSlideEffect(ReportedFigure effect)
     {
+        List<ForestRow> rows = [ToEffectRow(JudgedPatients, effect)];
+        var heldOut = new HeldOutSlides(findings);
+        var isOpen = effect.Verdict == VerdictKind.Better && findings.Slides!.Verdict == VerdictKind.NotShown;
+        if (isOpen && heldOut.Group is { } group && heldOut.FindRatio(group)?.GetRatio() is { } ratio)
+            rows.Insert(0, ForestRow.Of(ReportFormat.Capital(GroupWords.Of(group).Name), ratio));
+
         var isRatio = effect.Kind == FigureKind.SlideRatio;
         var name = isRatio ? ReportFormat.Capital(ReportFormat.RatioName(view.Protocol.Task)) : "Change of the outcome";
-        return new ForestPlot($"{name} per standard deviation", GetNoEffect(effect)).DrawPanel(ToEffectRow(JudgedPatients, effect));
+        return new ForestPlot($"{name} per standard deviation", GetNoEffect(effect)).DrawPanel([.. rows]);
     }
 
     private string CaptionSlideEffect(ReportedFigure effect)

@@ -19,10 +19,8 @@ internal static class StainScatter
         var formats = points.Select(point => point.Format).Distinct().Order(StringComparer.Ordinal).ToArray();
         string MarkOf(string format) => Marks[Array.IndexOf(formats, format) % Marks.Length];
         var (x, y) = (Axis.Around(points.Select(p => p.X), Left, Right), Axis.Around(points.Select(p => p.Y), Bottom, Top));
-        var content = Svg.Grid(x, y);
-        content.AddRange(points.Select(p => Svg.Mark(MarkOf(p.Format), x[p.X], y[p.Y], 4)));
-        content.Add(Svg.Text((Left + Right) / 2, Bottom + 36, "Hue of haematoxylin, degrees", "small", "middle"));
-        content.Add(Svg.Text(Left, Top - 12, "Hue of eosin, degrees", "small"));
+        var frame = new PlotFrame(x, y, "Hue of haematoxylin, degrees", "Hue of eosin, degrees");
+        XElement[] content = [.. frame.DrawGrid(), .. points.Select(p => Svg.Mark(MarkOf(p.Format), x[p.X], y[p.Y], 4))];
         return Section(
             "stains",
             "Stains",

@@ -11,6 +11,15 @@ internal sealed record StudyTrail(StudyShape Shape, string Folder, IReadOnlyList
 
     public string Validation => Path.Combine(Folder, "validated");
 
+    /// <summary>Gets the folder with the report of a pilot's first result (<see cref="ShapedSequel"/>).</summary>
+    public string FirstPilot => Path.Combine(Folder, "first-pilot");
+
+    /// <summary>Gets that with its report after the primary model was changed.</summary>
+    public string EditedPilot => Path.Combine(Folder, "edited-pilot");
+
+    /// <summary>Gets the results of the study between processes that a further hospital has rejected.</summary>
+    public string Rejected => Path.Combine(Folder, "rejected");
+
     public string Predicted => Path.Combine(Folder, "predicted");
 
     public string Explained => Path.Combine(Folder, "explained");

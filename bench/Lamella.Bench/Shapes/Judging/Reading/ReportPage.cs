@@ -10,6 +10,8 @@ internal sealed class ReportPage(string file)
 
     public string Text => field ??= GetText(page.Descendants("body").Single());
 
+    public string Byline => GetText(page.Descendants("p").First(p => p.Attribute("class")?.Value == "byline"));
+
     public SummaryText Summary => new(page.Descendants("section").First());
 
     /// <summary>Gets the sentence of each answer, in the summary and in the main results.</summary>
@@ -34,6 +36,8 @@ internal sealed class ReportPage(string file)
         var match = Regex.Match(text, pattern.Replace("#", @"(?<number>[-+]?\d+(,\d{3})*(\.\d+)?)"));
         return match.Success ? double.Parse(match.Groups["number"].Value) : null;
     }
+
+    public string ReadSection(string id) => GetText(page.Descendants("section").Single(section => section.Attribute("id")?.Value == id));
 
     /// <summary>Finds the box below the heading that has some words.</summary>
     public string? FindAnswer(string question) =>
