@@ -28,6 +28,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
                 SyntheticData = origin.SyntheticData,
                 Parallel = origin.Parallel,
                 TriedStudies = origin.Tried,
+                Seen = origin.Seen,
             };
         }
 
@@ -37,7 +38,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
 
     public static void Remember(SimulationOptions options)
     {
-        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.TriedStudies };
+        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.TriedStudies, Seen = options.Seen };
         JsonFile.Replace(Path.Combine(options.Output, OriginFile), origin);
     }
 
@@ -48,8 +49,8 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         return HashAdditions(results) == (File.Exists(file) ? File.ReadAllText(file) : "");
     }
 
-    /// <inheritdoc cref="StudyFiles.Write(string, IReadOnlyList{ModelReport}, bool)"/>
-    public StudyOutcome Write(IReadOnlyList<ModelReport> reports, bool keepsEarlier)
+    /// <inheritdoc cref="StudyFiles.Write(string, IReadOnlyList{ReportModel}, bool)"/>
+    public StudyOutcome Write(IReadOnlyList<ReportModel> reports, bool keepsEarlier)
     {
         var outcome = StudyFiles.Write(folder.FullName, reports, keepsEarlier);
         if (!HasAdditions(folder.FullName))
@@ -66,13 +67,13 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         return seed => Enter(protocol.ForModel(clinical)).ReadPredictions(new ArmKey(ArmNames.Federated, clinical, seed));
     }
 
-    public IReadOnlyList<ModelReport> Describe(List<SimulatedModel> models, string dataSha256)
+    public IReadOnlyList<ReportModel> Describe(List<SimulatedModel> models, string dataSha256)
     {
-        ModelReport DescribeOne(SimulatedModel model)
+        ReportModel DescribeOne(SimulatedModel model)
         {
             var described = model.CreateWriter(Enter(model.Protocol)).Describe(dataSha256, FindClinical(model.Protocol));
-            var figures = described.Report.Figures with { SlidesAlone = new SlidesAlone(folder).Measure(model.Protocol, model.First.Key) };
-            return described with { Report = described.Report with { Figures = figures } };
+            var slidesAlone = new SlidesAlone(folder).Measure(model.Protocol, model.First.Key);
+            return described with { Figures = described.Figures with { SlidesAlone = slidesAlone } };
         }
 
         var cohorts = new AddedCohorts(folder.FullName, protocol);
@@ -95,5 +96,8 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
     {
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int Tried { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public SeenResults? Seen { get; init; }
     }
 }

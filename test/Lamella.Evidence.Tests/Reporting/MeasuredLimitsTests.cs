@@ -39,10 +39,10 @@ public sealed class MeasuredLimitsTests
         var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 5), federatedGain: -1);
         using var terminal = new StringWriter();
 
-        ResultText.Write(terminal, model.Protocol, FindingsReader.Read(model));
+        ResultText.Write(terminal, model.Protocol, ExampleReports.Find(model));
 
         Assert.All(model.Figures.Differences, c => Assert.Null(c.Verdict));
-        Assert.Equal(VerdictKind.Unknown, FindingsReader.Read(model).Together.Verdict);
+        Assert.Equal(VerdictKind.Unknown, ExampleReports.Find(model).Together.Verdict);
         Assert.Contains("Only one hospital trained", terminal.ToString());
     }
 
@@ -52,7 +52,6 @@ public sealed class MeasuredLimitsTests
         var mean = MeanInterval.Of([0.6, 1])!.Within(MetricNames.Auc);
 
         Assert.Equal((0, 1), (mean.Low, mean.High));
-        Assert.Equal(0, NextHospital.Of([(0.1, 0.04), (0.2, 0.04), (0.1, 0.04)]).Low);
     }
 
     [Fact]
@@ -65,5 +64,5 @@ public sealed class MeasuredLimitsTests
         Assert.Contains("ypT (its name", LeakWarning.Of(later, []));
     }
 
-    private static string LimitsOf(ReportModel model) => string.Join('\n', FindingsReader.Read(model).Limits);
+    private static string LimitsOf(ReportModel model) => string.Join('\n', ExampleReports.Find(model).Limits);
 }

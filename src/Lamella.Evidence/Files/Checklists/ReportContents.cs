@@ -7,22 +7,14 @@ internal sealed class ReportContents(ReportView view, XElement page)
 
     public ReportView View => view;
 
-    public bool HasPatientTable => !view.Model.Patients.IsEmpty || !view.Model.SummedPatients.IsEmpty;
+    public bool HasPatientTable => new CharacteristicsTable(view).Exists;
 
     /// <summary>Gets whether the table of patients has columns for training and test patients.</summary>
-    public bool ComparesGroups
-    {
-        get
-        {
-            if (view.Model.SummedPatients.IsEmpty)
-                return HasPatientTable && !view.Setting.TestsEveryPatient(view.Protocol);
-            return Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
-        }
-    }
+    public bool ComparesGroups => Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
 
     /// <summary>Gets whether the same patients trained and were tested, so that there are no groups to compare.</summary>
-    public bool IsOnlyCrossValidated =>
-        view.Protocol.Split is CrossValidation { TestSet: not true } && view.Protocol.Sites.All(site => site.Role == SiteRole.Train);
+    public bool IsOnlyCrossValidated => view.Protocol.Split is CrossValidation { TestSet: not true } && view.Course.Cohorts.IsEmpty
+        && view.Hospitals.All(site => site.Role == SiteRole.Train);
 
     public bool HasCalibration => HasFigure("calibration") || HasFigure("calibration-1") || HasFigure("scatter");
 
@@ -41,14 +33,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public string FindFlowGap() => HasFigure("flow") ? FindCountGap() : "who was excluded at each hospital";
 
     /// <summary>Says what the table of patients lacks; empty for nothing.</summary>
-    public string FindTableGap()
-    {
-        if (!HasPatientTable)
-            return "characteristics and missing values, which stay at the hospitals";
-        if (view.Model.SummedPatients.IsEmpty)
-            return "";
-        return FindCountGap();
-    }
+    public string FindTableGap() => HasPatientTable ? FindCountGap() : "characteristics and missing values, which stay at the hospitals";
 
     /// <summary>Says what the numbers of patients and events lack; empty for nothing.</summary>
     public string FindEventGap()
@@ -64,7 +49,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     }
 
     /// <summary>Says what the table of patients lacks about single hospitals; empty for nothing.</summary>
-    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && !view.Model.SummedPatients.IsEmpty
+    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && HasPatientTable
         ? "the characteristics and events at each hospital, which the table does not divide"
         : "";
 

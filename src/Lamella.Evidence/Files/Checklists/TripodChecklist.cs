@@ -16,15 +16,23 @@ internal static class TripodChecklist
     public static string Write(ReportContents report)
     {
         var protocol = report.View.Protocol;
-        ChecklistItem[] items = [.. ListFixed(protocol), .. ListPatients(report), .. ListResults(report), .. ListModel(report.View)];
+        ChecklistItem[] items = [.. ListFixed(protocol, NameSources(report.View)), .. ListPatients(report), .. ListResults(report), .. ListModel(report.View)];
         var ordered = items
             .OrderBy(item => int.Parse(string.Concat(item.Item.TakeWhile(char.IsDigit))))
             .ThenBy(item => item.Item, StringComparer.Ordinal);
         return ChecklistItem.Format("TRIPOD+AI", "Collins et al., BMJ 2024;385:e078378", protocol, ordered);
     }
 
+    private static string NameSources(ReportView view)
+    {
+        var own = view.IsLocal ? "one cohort" : view.JoinNames(view.Hospitals.Select(site => site.Id));
+        var simulated = view.IsSimulated && !view.IsLocal ? ", simulated on one computer" : "";
+        var external = view.Course.Cohorts.Select(cohort => $"; external cohort {cohort.Name}");
+        return $"{People}: {own}{simulated}{string.Concat(external)}";
+    }
+
     /// <summary>Lists the items that do not depend on the results.</summary>
-    private static ChecklistItem[] ListFixed(StudyProtocol p) =>
+    private static ChecklistItem[] ListFixed(StudyProtocol p, string sources) =>
     [
         new("1", "title: model, population, outcome", $"protocol.yaml: {p.Title}", "a title that names all three"),
         new("2", "abstract", "Report, \"Summary\" (answers, numbers)", "the abstract"),
@@ -32,8 +40,7 @@ internal static class TripodChecklist
         new("3b", "target population, purpose, users", "", "where in care the model would be used, and by whom"),
         new("3c", "known inequalities between groups", "", "inequalities in this disease and its care"),
         new("4", "objectives", "Report, the question below the title"),
-        new("5a", "sources of data", $"{People}: {string.Join(", ", p.Sites.Select(s => s.Name.Length > 0 ? s.Name : s.Id.Value))}",
-            "how the data were collected"),
+        new("5a", "sources of data", sources, "how the data were collected"),
         new("5b", "dates of the data", "", "first and last inclusion, end of follow-up"),
         new("6a", "setting, centres", People, "kind of the hospitals, and their countries"),
         new("6c", "treatments", "", "treatments received, and how the analysis handled them"),
@@ -41,7 +48,7 @@ internal static class TripodChecklist
         new("8a", "outcome", $"{Methods} (outcome)", "how and when it was assessed, and why it was chosen"),
         new("8b", "who assessed the outcome", "", "qualification of the assessors, if it needs judgement"),
         new("8c", "blinding of the outcome", "", "whether assessors knew the predictors"),
-        new("9a", "choice of predictors", "protocol.yaml (inputs), fixed before training", "why these predictors"),
+        new("9a", "choice of predictors", "protocol.yaml (inputs)", "why these predictors"),
         new("9b", "definition of predictors", $"{Methods} (meaning, unit)", "how and when they were measured"),
         new("9c", "who assessed predictors", "", "qualification of the assessors, if they need judgement"),
         new("12a", "partition of the data", $"{Methods} (patients)"),
@@ -74,15 +81,14 @@ internal static class TripodChecklist
         yield return new ChecklistItem("10", "sample size", People, "how the size was decided")
             .Cite(report.HasDetectable, "findings.json (detectable: the difference that it shows)");
         yield return new ChecklistItem("11", "missing data", $"{Methods} (how values were replaced)", "why values are missing")
-            .Cite(report.HasPatientTable, PatientTable.FileName)
+            .Cite(report.HasPatientTable, CharacteristicsTable.FileName)
             .LeaveOpen(report.FindTableGap());
         yield return CompareGroups(report, "16", "training against test data");
-        var approvals = report.View.Basis.Words.Approvals;
         yield return new ChecklistItem("17", "ethics", "", "ethics committees, and consent or its waiver")
-            .Cite(approvals.Length > 0, approvals);
+            .Cite(!report.View.IsSimulated, "Report, \"Origin\" (approval by each hospital)");
         yield return new ChecklistItem("20a", "flow of participants", People, report.FindFlowGap());
         yield return new ChecklistItem("20b", "characteristics of participants", "", report.FindTableGap())
-            .Cite(report.HasPatientTable, PatientTable.FileName)
+            .Cite(report.HasPatientTable, CharacteristicsTable.FileName)
             .LeaveOpen(report.FindHospitalGap());
         yield return CompareGroups(report, "20c", "comparison with the training data");
         yield return new ChecklistItem("21", "patients and events in each analysis", $"{People}; summary.csv", report.FindEventGap());
@@ -91,9 +97,9 @@ internal static class TripodChecklist
     private static ChecklistItem CompareGroups(ReportContents report, string item, string asks)
     {
         if (report.IsOnlyCrossValidated)
-            return new(item, asks, "In the cross-validation, the same patients trained and were tested");
+            return new(item, asks, "Not applicable: in the cross-validation, each patient was tested by a model that had not seen her");
         if (report.ComparesGroups)
-            return new(item, asks, $"{PatientTable.FileName} (a column for each group)", report.FindTableGap());
+            return new(item, asks, $"{CharacteristicsTable.FileName} (a column for each group)", report.FindTableGap());
         return new(item, asks, "", "how test patients differ from training patients");
     }
 
@@ -102,23 +108,26 @@ internal static class TripodChecklist
         var view = report.View;
         var figures = view.Findings.Figures;
         var hasHospitals = figures.Find(FigureKind.Hospital) is not null;
-        var lacksHospital = view.Protocol.Sites.Any(site => figures.Find(site.Id) is null);
+        var lacksHospital = view.Hospitals.Any(site => figures.Find(site.Id) is null);
         var ofGroups = figures.Where(figure => figure.Kind is FigureKind.Overall or FigureKind.External or FigureKind.TestSet).ToList();
         var lacksInterval = ofGroups.Exists(figure => figure.Low is null);
 
-        yield return view.Setting.Apply(new ChecklistItem("12d", "differences between hospitals", "")
+        yield return AboutHospitals(view, new ChecklistItem("12d", "differences between hospitals", "")
             .Cite(hasHospitals, Hospitals, "how the hospitals differ"));
         yield return new ChecklistItem("12e", "measures of performance", $"{Methods} (statistical analysis): {ListMeasures(view)}")
             .Cite(report.HasCalibration, "calibration", "calibration, which the report does not plot");
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
             .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}");
         yield return new ChecklistItem("23a", "performance with intervals", "")
-            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{view.Setting.ResultsHeading}\"; summary.csv")
+            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{TalliedArms.GetHeading(view)}\"; summary.csv")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
-        yield return view.Setting.Apply(new ChecklistItem("23b", "performance by hospital", "")
+        yield return AboutHospitals(view, new ChecklistItem("23b", "performance by hospital", "")
             .Cite(hasHospitals, $"{Hospitals}; figures/forest.svg")
             .LeaveOpen(lacksHospital ? "the hospitals whose results are withheld or missing" : ""));
     }
+
+    private static ChecklistItem AboutHospitals(ReportView view, ChecklistItem item) =>
+        view.IsLocal ? item with { Place = "Not applicable: the patients were analysed as one cohort", Authors = "" } : item;
 
     private static IEnumerable<ChecklistItem> ListModel(ReportView view)
     {
@@ -137,8 +146,8 @@ internal static class TripodChecklist
 
         yield return new("13", "class imbalance", imbalance);
         yield return new("15", "output of the model", output);
-        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Model.Results.ProtocolSha256}", "where readers find it");
-        yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{view.Basis.Words.OriginTitle}\"");
+        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Figures.ProtocolSha256}. {TimingText.Describe(view)}", "where readers find it");
+        yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{ProvenanceSection.GetTitle(view)}\"");
     }
 
     /// <summary>Lists the measures that the report shows, which are not those that each hospital signs.</summary>

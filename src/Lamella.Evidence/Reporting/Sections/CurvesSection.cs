@@ -23,10 +23,10 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
     private int SmallestCell => ExactBins.GetSmallestCell(view.Protocol);
 
     private string Subject =>
-        group.Group == PatientGroup.Development ? $"the {view.Protocol.Setting.Federated}model" : "the released model";
+        group.Group == PatientGroup.Development ? $"the {view.Setting.Federated}model" : "the released model";
 
     /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
-    private string ModelName => view.Protocol.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group).Name}");
+    private string ModelName => view.Setting.Label + (idPrefix.Length == 0 ? "" : $", {GroupWords.Of(group).Name}");
 
     public XElement Build() => Section("predictions", Heading, ListContent());
 
@@ -35,24 +35,26 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Absence is not null)
             return [El("p", Class("withheld"), curves.Absence)];
 
-        var introduction = El("p", view.Setting.DescribeCurves(this));
+        var introduction = El("p", DescribeSource());
         var expected = ExpectedTable.Build(view.Protocol, curves);
         return view.Protocol.Task switch
         {
             BinaryTask => [introduction, DrawTwoClasses(), expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
             MulticlassTask task => [introduction, .. BuildClasses(task), expected, BuildCalibration()],
             SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), expected],
-            _ => [introduction, DrawNumbers(), expected],
+            _ => [introduction, PredictionPlots.DrawNumbers($"{idPrefix}scatter", view.Protocol, curves, Subject), expected],
         };
     }
 
-    private XElement DrawNumbers() =>
-        ScatterPlot.Draw(view.Protocol, ToPairs(curves.Patients ?? curves.Means), grouped: curves.Patients is null, Subject, idPrefix);
+    private XElement? DrawCalibration(string id, ClassCurves ofClass, string subject)
+    {
+        if (ofClass.Calibration.IsEmpty)
+            return null;
 
-    private static (double X, double Y)[] ToPairs(ImmutableArray<PlotPoint> points) => [.. points.Select(point => (point.X, point.Y))];
-
-    private XElement? DrawCalibration(string id, ClassCurves ofClass, string subject) =>
-        ofClass.Calibration.IsEmpty ? null : CalibrationPlot.Draw(idPrefix + id, ofClass.Calibration, subject);
+        var plot = PredictionPlots.DrawCalibration(idPrefix + id, ofClass.Calibration, "Predicted probability", "Share that was positive");
+        return Figure(plot, El("b", "Calibration"), $" of {subject}: {ReportFormat.Count(ofClass.Calibration.Length, "group")} of patients "
+            + "by predicted probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.");
+    }
 
     private static object?[] BuildRow(DiagnosticRates rates)
     {
@@ -85,22 +87,23 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private XElement DrawRoc(ClassCurves positive)
     {
-        List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", ToPairs(positive.Roc))];
+        List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", positive.Roc)];
         if (group.ClinicalCurves is { Classes: [var ofClinical] } clinical)
-            lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
+            lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ofClinical.Roc));
 
         var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
-        return RocPlot.Draw(lines, $"{view.Setting.RocPoints}.{smoothed}", idPrefix);
+        var points = view.IsLocal ? "" : ", with a point between each two ranges of score";
+        return PredictionPlots.DrawRoc($"{idPrefix}roc", lines, $"{points}.{smoothed}");
     }
 
     private XElement? DrawDecisionCurve()
     {
         if (curves.Prevalence is not { } prevalence)
             return null;
-        List<PlotCurve> lines = [new("federated", ModelName, ToPairs(curves.NetBenefit))];
+        List<PlotCurve> lines = [new("federated", ModelName, curves.NetBenefit)];
         if (group.ClinicalCurves is { NetBenefit.IsEmpty: false } clinical)
-            lines.Add(new PlotCurve("local", ClinicalName, ToPairs(clinical.NetBenefit)));
-        return DecisionPlot.Draw(lines, prevalence, idPrefix);
+            lines.Add(new PlotCurve("local", ClinicalName, clinical.NetBenefit));
+        return PredictionPlots.DrawNetBenefit($"{idPrefix}decision", lines, prevalence);
     }
 
     private XElement? DescribeFollowUp() => OutcomeText.DescribeFollowUp(view.Protocol, group) is { } text ? El("p", text) : null;
@@ -125,7 +128,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Rates.IsEmpty)
             return null;
 
-        var caption = "Patients are called positive from a predicted probability that the protocol fixed beforehand. With 95 % intervals.";
+        var caption = "Patients are called positive from a predicted probability that the protocol names. With 95 % intervals."
+            + TimingText.Note(view, StudyPart.Thresholds);
         if (curves.Rates.Any(rates => rates.NetBenefit is null))
             caption += $" Too few: fewer than {SmallestCell} patients lie on one side of the threshold, or between the two.";
 
@@ -149,9 +153,10 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         return rows.Count == 0 ? null : Table("The two-by-two tables behind these rates, in patients.", heads, rows);
     }
 
-    /// <summary>Says how the curves follow from the totals.</summary>
-    public string DescribeTotals()
+    private string DescribeSource()
     {
+        if (view.IsLocal)
+            return "These figures follow from each patient\u2019s prediction.";
         if (curves.IsSmoothed)
             return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
         if (group.IsExact)
@@ -186,11 +191,11 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             ["Class", .. RateHeads], curves.Rates.Select(BuildRow));
         yield return BuildCounts("Class");
 
-        var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], NameCurve(one), ToPairs(one.Roc)));
+        var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], NameCurve(one), one.Roc));
         var calibrations = curves.Classes.Select((one, i) =>
             DrawCalibration($"calibration-{i + 1}", one, $"the probability of {one.Name}"));
         var mean = group.IsExact ? " The model\u2019s AUC is the mean over the classes." : "";
-        var roc = RocPlot.Draw([.. rocs], $" of each class against the others.{mean}", idPrefix);
+        var roc = PredictionPlots.DrawRoc($"{idPrefix}roc", [.. rocs], $" of each class against the others.{mean}");
         yield return El("div", Class("pair"), roc, calibrations);
     }
 }

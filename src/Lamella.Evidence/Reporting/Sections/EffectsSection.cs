@@ -6,15 +6,15 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private const string CountHead = "Events / patients";
 
     private readonly string idPrefix = view.GetIdPrefix(effects.Group);
-    private readonly StudySetting setting = view.Protocol.Setting;
+    private readonly StudySetting setting = view.Setting;
     private readonly StudyWords words = new(view.Protocol);
     private readonly string ratio = ReportFormat.Capital(effects.RatioName);
-    private readonly string withheldNote = $" {ReportFormat.Capital(view.Setting.NoFigure)}: {effects.WhyWithheld}.";
+    private readonly string withheldNote = $" {ReportFormat.Capital(NameAbsent(view))}: {effects.WhyWithheld}.";
 
     public static XElement BuildCell(ReportView view, Effect effect)
     {
         if (effect.GetRatio() is not { } known)
-            return El("td", Class("withheld"), view.Setting.NoFigure);
+            return El("td", Class("withheld"), NameAbsent(view));
 
         return El(
             "td",
@@ -29,7 +29,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             return null;
 
         var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
-        return Section("effects", heading, El("p", view.Basis.DescribeFixing()), ListRatios());
+        return Section("effects", heading, El("p", "The protocol names these analyses." + TimingText.Note(view, StudyPart.Adjustment)), ListRatios());
     }
 
     public XElement? BuildSubgroups()
@@ -37,9 +37,11 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         if (effects.Subgroups.IsEmpty)
             return null;
 
-        const string Note = "The protocol fixed these groups beforehand. They get no verdicts: among many groups, some differ by chance.";
-        return Section("subgroups", "Subgroups", El("p", Note), ListSubgroups());
+        const string Note = "The protocol names these groups. They get no verdicts: among many groups, some differ by chance.";
+        return Section("subgroups", "Subgroups", El("p", Note + TimingText.Note(view, StudyPart.Subgroups)), ListSubgroups());
     }
+
+    private static string NameAbsent(ReportView view) => view.IsLocal ? "not estimable" : "withheld";
 
     private static string DescribeSize(GroupSize? size) =>
         size is null ? "" : $"{size.Events?.ToString("#,0") ?? ReportFormat.Dash} / {size.Patients:#,0}";
@@ -56,12 +58,12 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private ForestRow CreateRatioRow(string name, Effect effect)
     {
         var row = ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
-        return effect.Ratio is null ? row with { Shown = view.Setting.NoFigure } : row;
+        return effect.Ratio is null ? row with { Shown = NameAbsent(view) } : row;
     }
 
     private ForestRow CreateMetricRow(SubgroupEffect group)
     {
-        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : view.Setting.NoFigure;
+        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : NameAbsent(view);
         return new ForestRow(group.Label, group.Figure, shown) { Note = DescribeSize(group.Score.Size) };
     }
 
@@ -84,12 +86,12 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             terms.Add(new ForestGroup($"{words.LabelOf(alone.Name)}, {alone.Unit}", rows));
         }
 
-        var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted for each other.";
+        var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted.";
         var legend = setting.IfSeveral(" Only patients of the same hospital are compared.") + " Lines: 95 % intervals.";
         legend += NoteCounts(effects.Alone.Concat(effects.Adjusted));
         if (effects.HasSlideScore)
             legend += " The slide score is the part of the model\u2019s score that comes from the slides.";
-        return Figure(CreateRatioPlot("effects", $"{ratio}s, alone and adjusted").Draw(terms), El("b", title), legend);
+        return Figure(DrawRatios("effects", $"{ratio}s, alone and adjusted", terms), El("b", title), legend);
     }
 
     private XElement BuildRatioTable()
@@ -102,23 +104,21 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         if (effects.Alone.Concat(effects.Adjusted).Any(effect => effect.Ratio is null))
             caption += withheldNote;
 
-        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted for the other terms"];
+        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted"];
         return Table(caption, heads, effects.Alone.Select(BuildRatioRow));
     }
 
-    /// <summary>Says what the ratios are adjusted for, and why the summary has another one, after a space.</summary>
+    /// <summary>Says what the ratios are adjusted for, after a space.</summary>
     private string DescribeAdjustment()
     {
         if (effects.Adjusted.IsEmpty)
             return "";
 
         var terms = effects.Adjusted.Select(effect => words.LabelOf(effect.Name)).Distinct().ToList();
-        var text = $" The adjusted ratios come from one regression on {ReportFormat.List(terms)}.";
-        var hasOwnFit = view.Protocol.Plan.Methods[0].Tally!.SlideGain is not null;
-        if (!hasOwnFit || view.Findings.Figures.Find(FigureKind.SlideRatio)?.Value is not { } ofSummary)
-            return text;
-        return $"{text} The summary\u2019s {ReportFormat.Ratio(ofSummary)} comes from another regression, on the training patients, which "
-            + "adjusts the slide score for all clinical predictors at once.";
+        if (!effects.IsSlideScoreFullyAdjusted)
+            return $" The adjusted ratios come from one regression on {ReportFormat.List(terms)}.";
+        return " The slide score is adjusted for all clinical predictors, as in the summary. The other adjusted ratios come from one "
+            + $"regression on {ReportFormat.List(terms)}.";
     }
 
     private object?[] BuildRatioRow(Effect alone, int term)
@@ -155,18 +155,13 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
     private XElement DrawSubgroupMetrics()
     {
-        var metric = view.MetricName;
-        var chance = ReportFormat.Chance(view.Metric);
-        var plot = new ForestPlot($"{idPrefix}subgroups", $"{metric} in subgroups", $"{metric} (dotted: chance)", chance)
-        {
-            Heads = (CountHead, $"{metric} (95 % interval)"),
-        };
+        var plot = ForestPlot.OfMetric(view, CountHead).Draw($"{idPrefix}subgroups", $"{view.MetricName} in subgroups", GroupByVariable(CreateMetricRow));
         var legend = setting.IfSeveral(" within hospitals.") + " Lines: 95 % intervals.";
         legend += NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))
             legend += withheldNote;
-        var title = $"{metric} of the model {setting.InSubgroups}";
-        return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", title), legend);
+        var title = $"{view.MetricName} of the model in subgroups{(setting.IsJoint ? "," : ".")}";
+        return Figure(plot, El("b", title), legend);
     }
 
     private XElement DrawSubgroupRatios()
@@ -176,11 +171,14 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         var legend = $" per standard deviation{setting.Stratified} and not adjusted. Lines: 95 % intervals.";
         if (effects.Subgroups.Any(group => group.Score.Ratio is null))
             legend += withheldNote;
-        return Figure(CreateRatioPlot("subgroup-effects", title).Draw(groups), El("b", $"{title},"), legend);
+        return Figure(DrawRatios("subgroup-effects", title, groups), El("b", $"{title},"), legend);
     }
 
-    private ForestPlot CreateRatioPlot(string id, string title) =>
-        new(idPrefix + id, title, $"{ratio} (logarithmic scale)", reference: 1) { Heads = (CountHead, $"{ratio} (95 % interval)") };
+    private XElement DrawRatios(string id, string title, List<ForestGroup> groups)
+    {
+        var plot = new ForestPlot($"{ratio} (logarithmic scale)", reference: 1) { Heads = (CountHead, $"{ratio} (95 % interval)") };
+        return plot.Draw(idPrefix + id, title, groups);
+    }
 
     private List<ForestGroup> GroupByVariable(Func<SubgroupEffect, ForestRow> createRow)
     {

@@ -14,6 +14,34 @@ internal static class ModelsSection
         return El("p", Class("notice"), notice, BuildLink(view, FindPrimary(view)), ".");
     }
 
+    /// <summary>Plots each model's figure for each group of patients; null if none has any.</summary>
+    public static XElement? BuildPlot(ReportView view)
+    {
+        ForestGroup Describe(string name, Func<PatientScope, ArmFigure?> find)
+        {
+            var rows = new List<ForestRow>();
+            foreach (var (scope, patients) in GroupWords.ListScopes(view.Protocol))
+            {
+                var kind = scope.Kind switch { FigureKind.Overall => "federated", FigureKind.WithinHospitals => "pooled", _ => "ensemble" };
+                if (find(scope) is { } figure)
+                    rows.Add(ForestRow.Of(ReportFormat.Capital(patients), figure) with { Kind = kind });
+            }
+
+            return new ForestGroup(ReportFormat.Capital(name), rows);
+        }
+
+        var models = view.Figures.Models.Select(model => Describe(model.Description + (model.IsPrimary ? " (primary)" : ""), model.Find))
+            .DefaultIfEmpty(Describe(ModelWords.Describe(view.Protocol), view.FindMain))
+            .Where(model => model.Rows.Count > 0)
+            .ToList();
+        if (models.Count == 0)
+            return null;
+
+        var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} {view.Setting.Federated}model";
+        var paired = models.Count > 1 ? " All models were tested on the same patients, so their differences are more certain than the lines suggest." : "";
+        return Figure(ForestPlot.OfMetric(view).Draw("models", title, models), El("b", $"{title}."), $" Lines: 95 % intervals.{paired}");
+    }
+
     public static XElement? BuildTable(ReportView view)
     {
         var models = view.Figures.Models;
@@ -21,9 +49,9 @@ internal static class ModelsSection
             return null;
 
         var columns = ModelColumn.List(models, view.Protocol);
-        var all = $"All {view.Protocol.Setting.Federated}models";
-        var caption = $"{all}, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
-            + "Each interval has its level below it. The best of several figures tends to overstate its model.";
+        var all = $"All {view.Setting.Federated}models";
+        var caption = $"{all}, on the same test patients ({view.MetricName}, with 95 % intervals). Each name leads to that model\u2019s report. "
+            + "The best of several figures tends to overstate its model.";
         var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
         return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
     }
@@ -35,7 +63,7 @@ internal static class ModelsSection
         if (models.IsEmpty)
             return null;
 
-        var study = view.Model.DeclaredProtocol!;
+        var study = view.Study;
         var text = $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
             + $"{string.Join("; ", models.Select(model => model.Description))}. {DescribePrimary(view)}";
         if (study.Primary == StudyModels.ByResult && study.ChoosesPrimary())
@@ -48,12 +76,22 @@ internal static class ModelsSection
         }
 
         if (models.Any(model => model.OverClinical is not null))
-            text += $" {view.Setting.DescribeClinicalComparison(study.Task)}";
+            text += $" {DescribeClinicalComparison(view)}";
         return El("p", text);
     }
 
     public static string DescribePrimary(ReportView view) =>
         $"The primary model is the {FindPrimary(view).Description}. {DescribeChoice(view)}";
+
+    private static string DescribeClinicalComparison(ReportView view)
+    {
+        if (!view.Setting.IsJoint)
+            return "Models with slides were compared with the model on clinical data alone, by their paired difference.";
+
+        var centring = view.Protocol.Task is RegressionTask ? " Each hospital first removed each model\u2019s mean error there." : "";
+        return "Models with slides were compared with the federated model on clinical data alone, by the same paired analysis as with "
+            + $"the hospitals\u2019 own models.{centring}";
+    }
 
     private static ModelOverview FindPrimary(ReportView view) => view.Figures.Models.Single(model => model.IsPrimary);
 
@@ -66,15 +104,14 @@ internal static class ModelsSection
     private static XElement BuildCell(ModelOverview model, ModelColumn column)
     {
         var (value, range) = column.Of(model);
-        var level = range is null ? null : $"({ReportFormat.Level(column.GetLevel(model))})";
-        return El("td", El("b", value), BuildSecondLine(range), BuildSecondLine(level));
+        return El("td", El("b", value), BuildSecondLine(range));
     }
 
     private static XElement? BuildSecondLine(string? text) => text is null ? null : El("span", Class("sub"), text);
 
     private static string DescribeChoice(ReportView view)
     {
-        var study = view.Model.DeclaredProtocol!;
+        var study = view.Study;
         if (!study.ChoosesPrimary())
             return "The protocol named it beforehand.";
         if (study.Primary == StudyModels.ByResult)
@@ -94,5 +131,5 @@ internal static class ModelsSection
     }
 
     private static XElement BuildLink(ReportView view, ModelOverview model) =>
-        El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+        El("a", At("href", $"{(view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName)}/{model.Name}/{ReportWriter.FileName}"), model.Name);
 }

@@ -27,7 +27,7 @@ internal static class ShortcutSection
             if (summary?.Withheld == Withholding.Reason)
                 rows.Add([name, El("td", Class("withheld"), "withheld"), ReportFormat.Dash]);
             else if (summary is not null)
-                rows.Add([name, ReportFormat.Value(summary.Value), ReportFormat.RangeWithLevel(summary.Low, summary.High, summary.Level)]);
+                rows.Add([name, ReportFormat.Value(summary.Value), ReportFormat.Range(summary.Low, summary.High)]);
         }
 
         Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.FindMain(PatientScope.Overall));
@@ -35,13 +35,13 @@ internal static class ShortcutSection
 
         var shortcuts = view.Figures.Shortcuts ?? [];
         // A second regression on clinical data would contradict the study's own clinical model.
-        if (view.Model.Clinical is not null)
+        if (view.ClinicalModel is not null)
             shortcuts = shortcuts.RemoveAll(shortcut => shortcut.Arm.Kind == ArmKind.ClinicalShortcut);
         foreach (var shortcut in shortcuts.Where(shortcut => shortcut.Arm.Kind != ArmKind.Signature))
             Add(NameOf(shortcut.Arm.Kind), shortcut);
 
         var others = shortcuts.IsEmpty ? "" : " beside models that do not read the tissue";
-        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "Interval (level)"], rows);
+        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "95 % interval"], rows);
     }
 
     private static XElement? DescribeSignature(ReportView view)
