@@ -11,6 +11,8 @@ internal static class ModelWords
         var kind = head.Blocks.IsEmpty ? "regression"
             : head.Blocks.Any(b => b is GatedAttentionBlock) ? "attention network"
             : $"{head.Head} network";
+        if (head.AverageWith is not null)
+            kind = $"mean of {kind} and regression";
         string?[] read =
         [
             inputs.Bags switch { null => null, { Pool: not null } => "pooled tiles", { Kind: BagKind.Slide } => "slides", _ => "tiles" },

@@ -7,10 +7,17 @@ internal static class ModelText
     public static string Describe(StudyProtocol p)
     {
         var shape = UpdateLayout.ShapeOf(p);
-        var chain = p.Model.Blocks.IsEmpty ? "" : $": {string.Join(", ", p.Model.Blocks.Select(block => block.Describe()))}"
-            + (p.Model.EndsInBlocks ? "" : ", linear output layer");
-        return $"The model is {Name(p)} with {ReportFormat.Count(shape.Manifest.TotalCount, "parameter")}{chain}. Loss: {Loss(p)}."
-            + (p.Model.Members is { } members ? $" The outputs of {members} such models are averaged." : "");
+        var blocks = string.Join(", ", p.Model.Blocks.Select(block => block.Describe()));
+        var chain = blocks.Length == 0 ? "" : $": {blocks}{(p.Model.EndsInBlocks ? "" : ", linear output layer")}";
+        var parameters = ReportFormat.Count(shape.Manifest.TotalCount, "parameter");
+        var text = $"The {(shape.Regression is null ? "model" : "network")} is {Name(p)} with {parameters}{chain}. Loss: {Loss(p)}.";
+        if (p.Model.Members is { } members)
+            text += $" The outputs of {members} such models are averaged.";
+        if (shape.Regression is null)
+            return text;
+
+        return $"{text} The model\u2019s linear score is the mean of the network\u2019s and that of a ridge regression on the pooled tiles, "
+            + "which was fitted to the same patients. Own and pooled models are such means too.";
     }
 
     private static string Name(StudyProtocol p)

@@ -56,32 +56,12 @@ internal static class ModelsSection
         return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
     }
 
-    /// <summary>Describes the comparison of models for a paper.</summary>
-    public static XElement? BuildMethods(ReportView view)
-    {
-        var models = view.Figures.Models;
-        if (models.IsEmpty)
-            return null;
-
-        var study = view.Study;
-        var text = $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
-            + $"{string.Join("; ", models.Select(model => model.Description))}. {DescribePrimary(view)}";
-        if (study.Primary == StudyModels.ByResult && study.ChoosesPrimary())
-            text += $" A more complex model had to lead by {StudyModels.MinLead}.";
-        if (study.Primary == StudyModels.ByValidation)
-        {
-            var losses = string.Join(", ", models.Select(model => $"{model.Name} {ReportFormat.Value(model.ValidationLoss)}"));
-            text += " Among the models that read slides, a more complex one had to lower the validation loss by "
-                + $"{100 * StudyModels.MinGain:0} % ({losses}).";
-        }
-
-        if (models.Any(model => model.OverClinical is not null))
-            text += $" {DescribeClinicalComparison(view)}";
-        return El("p", text);
-    }
+    /// <summary>Describes the comparison of models for a paper; null without a model on the clinical data alone.</summary>
+    public static XElement? BuildMethods(ReportView view) =>
+        view.Figures.Models.Any(model => model.OverClinical is not null) ? El("p", DescribeClinicalComparison(view)) : null;
 
     public static string DescribePrimary(ReportView view) =>
-        $"The primary model is the {FindPrimary(view).Description}. {DescribeChoice(view)}";
+        $"All were tested on the same patients. The primary model is the {FindPrimary(view).Description}. {DescribeChoice(view)}";
 
     private static string DescribeClinicalComparison(ReportView view)
     {
@@ -111,23 +91,20 @@ internal static class ModelsSection
 
     private static string DescribeChoice(ReportView view)
     {
-        var study = view.Study;
-        if (!study.ChoosesPrimary())
-            return "The protocol named it beforehand.";
-        if (study.Primary == StudyModels.ByResult)
+        if (!view.Study.ChoosesPrimary())
+            return $"The protocol names it.{TimingText.Note(view, StudyPart.PrimaryModel)}";
+        if (view.Study.ChoosesByResult())
         {
-            if (view.Figures.Models.Any(model => model.Find(PatientScope.Overall) is null))
-                return "This choice is provisional: not every model has a figure over all patients.";
-            var rule = $"By the protocol\u2019s rule, it is the model on slides with the best {view.MetricName} (a more complex one must "
-                + $"lead by {StudyModels.MinLead})";
-            var where = study.Plan.Groups.Further.IsEmpty ? "" : " in the cross-validation; held-out patients had no part in the choice";
-            return $"{rule}{where}. Verdicts allow for this choice by wider intervals. Other intervals have 95 %, unless only the wider "
-                + "one includes chance.";
+            return $"It was chosen after the results, as the model on slides with the best {view.MetricName} among the training "
+                + "patients, which flatters that figure. Verdicts allow for this choice by wider intervals.";
         }
 
         if (view.Figures.Models.Any(model => model.ValidationLoss is null))
             return "This choice is provisional: not every model has finished, so validation patients could not compare them all.";
-        return "It was chosen by the protocol\u2019s rule on validation patients, who were never tested.";
+
+        var losses = string.Join(", ", view.Figures.Models.Select(model => $"{model.Name} {ReportFormat.Value(model.ValidationLoss)}"));
+        return "It was chosen on validation patients, who were never tested. Among the models that read slides, a more complex one had to "
+            + $"lower their loss by {100 * StudyModels.MinGain:0} % ({losses}).";
     }
 
     private static XElement BuildLink(ReportView view, ModelOverview model) =>
