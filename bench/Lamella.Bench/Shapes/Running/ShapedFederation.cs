@@ -8,6 +8,9 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
     private const string Person = "the benchmark";
     private const string Cohort = "all";
 
+    /// <summary>Gets the folder for the dossiers.</summary>
+    private string Audits { get; init; } = trail.Audits;
+
     public static async Task RunAsync(StudyTrail trail, ShapedDraft draft, UserTerminal terminal, CancellationToken cancellation)
     {
         var folder = Prepare(trail, await File.ReadAllTextAsync(draft.Protocol, cancellation));
@@ -41,7 +44,7 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
         var folder = Prepare(trail, text);
         var sites = folder.ReadProtocol().Sites.Select(site => site.Id).ToList();
         await using var hosts = await StartAsync(folder, cancellation);
-        var federation = new ShapedFederation(trail, draft, terminal, hosts);
+        var federation = new ShapedFederation(trail, draft, terminal, hosts) { Audits = trail.Rejected + "-audits" };
         await federation.RunStudyAsync([protocol, .. draft.Edited[1..]], sites, trail.Rejected, cancellation);
     }
 
@@ -100,7 +103,7 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
         string[] study = [place, ShapedDraft.Name, "--cohort", Cohort];
         if (!await terminal.TypeAsync("site", "cohort", "add", place, Cohort, "--map", draft.GetMap(site.Value), "--data", trail.Folder))
             return false;
-        if (!await terminal.TypeAsync(["site", "review", .. study, "--out", Path.Combine(trail.Audits, site.Value)]))
+        if (!await terminal.TypeAsync(["site", "review", .. study, "--out", Path.Combine(Audits, site.Value)]))
             return false;
         string[] signature = ["--by", Person, "--role", "data steward", "--yes", "--dossier", terminal.LastOutput.Split('\n')[0]];
         return await terminal.TypeAsync(["site", "approve", .. study, .. signature, .. without]);

@@ -68,16 +68,31 @@ internal sealed class FindingsReader(ReportModel model)
         IsTested: !run.Metrics.IsEmpty,
         IsDegraded: run.Status == StatusText.ToCode(RunStatus.CompletedDegraded));
 
-    private StudyCourse ReadCourse() => model.Course with
+    private StudyCourse ReadCourse()
     {
-        Runs = [.. model.Results.Runs.Select(ReadRun)],
-        IsOverfitted = TrainingAdvice.IsOverfitted(model, model.Name),
-        AbsentHospitals = [.. ListUntallied().Where(site => !HasWorked(site))],
-        MissingHospitals = [.. ListUntallied().Where(HasWorked)],
-        HasAllValues = !model.Patients.IsEmpty && !model.Patients.Any(patient => patient.Values.Any(double.IsNaN)),
-        RerunCommand = FullPaths.RemoveFromCommand(model.Course.RerunCommand, workingFolder: null),
-        Version = typeof(FindingsReader).Assembly.GetName().Version!.ToString(3),
-    };
+        var course = model.Course with
+        {
+            Runs = [.. model.Results.Runs.Select(ReadRun)],
+            IsOverfitted = TrainingAdvice.IsOverfitted(model, model.Name),
+            AbsentHospitals = [.. ListUntallied().Where(site => !HasWorked(site))],
+            MissingHospitals = [.. ListUntallied().Where(HasWorked)],
+            HasAllValues = !model.Patients.IsEmpty && !model.Patients.Any(patient => patient.Values.Any(double.IsNaN)),
+            RerunCommand = FullPaths.RemoveFromCommand(model.Course.RerunCommand, workingFolder: null),
+            Version = typeof(FindingsReader).Assembly.GetName().Version!.ToString(3),
+        };
+
+        // The ledger calls every run degraded that lacks a hospital, even one that never took part. A dropout takes a new attempt.
+        if (course is not { AbsentHospitals.IsEmpty: false, MissingHospitals.IsEmpty: true, Attempts: 1 })
+            return course;
+
+        var degraded = StatusText.ToCode(RunStatus.CompletedDegraded);
+        var completed = StatusText.ToCode(RunStatus.Completed);
+        return course with
+        {
+            Runs = [.. course.Runs.Select(run => run with { IsDegraded = false })],
+            Endings = [.. course.Endings.Select(run => run.Status == degraded ? new(run.Strategy, run.Seed, completed) : run)],
+        };
+    }
 
     private IEnumerable<SiteId> ListTalliedSites() =>
         tallied.SelectMany(group => group.Tally.Hospitals).Select(hospital => hospital.Site).Distinct();

@@ -11,10 +11,11 @@ internal static class HospitalTable
         var rows = new List<object?[]>();
         foreach (var (i, site) in sites.Index())
         {
-            var role = view.Course.AbsentHospitals.Contains(site.Id) ? "took no part" : site.Role == SiteRole.External ? "tests only" : "trains";
+            var isAbsent = view.Course.AbsentHospitals.Contains(site.Id);
+            var role = isAbsent ? "took no part" : site.Role == SiteRole.External ? "tests only" : "trains";
             var counts = columns.Select(pair => BuildCell([.. pair.Select(column => Show(column.Counts[i], view.IsSimulated))]));
             object?[] row = [view.SiteName(site.Id.Value), role, .. counts];
-            rows.Add(statuses is null ? row : [.. row, BuildProgress(statuses.Value[i])]);
+            rows.Add(statuses is null ? row : [.. row, isAbsent ? ReportFormat.Dash : BuildProgress(statuses.Value[i])]);
         }
 
         string[] heads = ["Hospital", "Role", .. columns.Select(pair => pair.Key)];
