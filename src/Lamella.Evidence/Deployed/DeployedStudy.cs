@@ -23,15 +23,6 @@ internal static class DeployedStudy
         return StudyFiles.Write(folder, DescribeModels(history, command, verdict.ProvesIdentity)).ReportFile;
     }
 
-    /// <summary>Writes the passport of a study's main model.</summary>
-    /// <param name="ledger">The ledger, from its first entry.</param>
-    /// <param name="study">The study's short name, its hash, or the first digits of the hash.</param>
-    /// <param name="open">Opens a file by its hash.</param>
-    /// <param name="signer">The coordinator's key.</param>
-    /// <returns>Null if the study trained no model, or has not tested it.</returns>
-    public static PassportFolder? WritePassport(IEnumerable<LedgerEntry> ledger, string study, Func<string, Stream> open, ISigner signer,
-        ISignatureScheme scheme, string folder) => WritePassport(ledger, study, null, open, signer, scheme, folder);
-
     /// <summary>Writes the passport of one of a study's models; with null, of the primary one. Returns null before it was tested.</summary>
     public static PassportFolder? WritePassport(IEnumerable<LedgerEntry> ledger, string study, string? model, Func<string, Stream> open,
         ISigner signer, ISignatureScheme scheme, string folder)

@@ -51,9 +51,7 @@ internal static class ResultsPassport
     }
 
     /// <summary>Says where the model of a simulated study is, or why it is missing.</summary>
-    public static string Describe(string results) => Describe(results, StudySetting.Consortium);
-
-    internal static string Describe(string results, StudySetting setting) => GetMissingReason(results) is { } reason
+    public static string Describe(string results, StudySetting setting) => GetMissingReason(results) is { } reason
         ? $"No model for other patients. {reason}"
         : $"Model: {Path.Combine(results, FolderName)}{setting.IfSeveral(" (simulated, signed by no federation)")}";
 

@@ -42,7 +42,7 @@ internal static class ReportWriter
         yield return ("Methods", MethodsSection.Build(view));
         yield return ("Who took part", ParticipationSection.Build(view));
         yield return ("Main results", AnswersSection.Build(view));
-        yield return ("Performance", TalliedArms.Build(view));
+        yield return ("Performance", ModelsSection.Build(view));
         yield return ("Curves", NameMainGroup(view, new CurvesSection(view, findings.Groups[0]).Build()));
         foreach (var training in findings.Effects.Take(1))
         {

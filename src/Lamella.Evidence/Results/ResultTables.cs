@@ -4,33 +4,13 @@ namespace Lamella.Evidence;
 internal sealed class ResultTables(TerminalTable terminal)
 {
     /// <summary>Writes each model's figures from the totals.</summary>
-    public void WriteTotals(StudyProtocol protocol, ReportFindings findings)
+    public void WriteTotals(ReportView view)
     {
-        var study = findings.AllFigures;
-        ArmFigure? Find(PatientScope scope) => study.Find(ArmId.Federated(findings.Model), scope);
-        bool IsShown(PatientScope scope) => scope == PatientScope.Overall || Find(scope) is not null;
-
-        var columns = GroupWords.ListScopes(protocol).Where(column => IsShown(column.Scope)).Take(TerminalTable.MaxCells).ToList();
-        terminal.WriteRow($"{NameMetric(study)} (95 % interval)", columns.Select(column => column.Name));
-        void Add(string name, Func<PatientScope, ArmFigure?> find) => terminal.WriteRow(name, columns.Select(column => Show(find(column.Scope))));
-        if (study.Models.IsEmpty)
-            Add(protocol.Setting.ModelName.ToLowerInvariant(), Find);
-        foreach (var model in study.Models)
-            Add(NameModel(model), model.Find);
-        if (study.Models.IsEmpty && findings.Figures.Find(FigureKind.ClinicalModel) is not null)
-            Add("clinical data alone", scope => FindOfOneInput(findings, FigureKind.ClinicalModel, scope));
-        if (findings.Figures.Find(FigureKind.SlidesAlone) is not null)
-            Add("slides alone", scope => FindOfOneInput(findings, FigureKind.SlidesAlone, scope));
-    }
-
-    private static ArmFigure? FindOfOneInput(ReportFindings findings, FigureKind kind, PatientScope scope)
-    {
-        var group = findings.Groups.FirstOrDefault(one => PatientScope.Of(one.Group) == scope);
-        if (group?.Figures.Find(kind) is not { } figure)
-            return null;
-
-        var arm = new ArmId(kind == FigureKind.SlidesAlone ? ArmKind.SlidesAlone : ArmKind.ClinicalModel);
-        return new ArmFigure(arm, scope) { Value = figure.Value, Low = figure.Low, High = figure.High };
+        var table = new ModelTable(view);
+        var scopes = table.Scopes.Take(TerminalTable.MaxCells).ToList();
+        terminal.WriteRow($"{NameMetric(view.Figures)} (95 % interval)", scopes.Select(named => named.Name));
+        foreach (var row in table.Rows)
+            terminal.WriteRow(row.Name + row.Mark, scopes.Select(named => Show(row.Find(named.Scope))));
     }
 
     /// <summary>Writes a row for each arm, and a column for each study.</summary>
@@ -56,7 +36,7 @@ internal sealed class ResultTables(TerminalTable terminal)
         terminal.WriteRow("test patients", columns.Select(arms => $"{arms.Select(arm => arm.Patients).DefaultIfEmpty().Max()}"));
         var differences = studies.Select(column => column.Study.OverOwn).ToList();
         if (differences.Exists(difference => difference is not null))
-            terminal.WriteRow("federated - own models", differences.Select(ModelColumn.Show).Select(TerminalTable.Format));
+            terminal.WriteRow("federated - own models", differences.Select(ModelTable.Show).Select(TerminalTable.Format));
     }
 
     /// <summary>Gets the arms on all test patients; in results that lack this figure, as means over hospitals.</summary>
@@ -69,8 +49,6 @@ internal sealed class ResultTables(TerminalTable terminal)
 
     private static string NameMetric(ModelFigures study) => ReportFormat.Metric(study.Metric).Replace("\u00B2", "2");
 
-    private static string NameModel(ModelOverview model) => model.IsPrimary ? $"{model.Name} (primary)" : model.Name;
-
     private static string NameArm(ArmId arm)
     {
         if (arm.Strategy is not null)
@@ -80,5 +58,5 @@ internal sealed class ResultTables(TerminalTable terminal)
         return arm.Site is { } site ? $"{site} alone" : RowNames.Of(arm);
     }
 
-    private static string Show(ArmFigure? arm) => TerminalTable.Format(ModelColumn.Show(arm));
+    private static string Show(ArmFigure? arm) => TerminalTable.Format(ModelTable.Show(arm));
 }

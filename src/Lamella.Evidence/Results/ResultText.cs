@@ -32,9 +32,9 @@ internal static class ResultText
             terminal.WriteLine();
         }
 
-        new ResultTables(terminal).WriteTotals(protocol, findings);
-
         var view = new ReportView(protocol, findings);
+        new ResultTables(terminal).WriteTotals(view);
+
         if (!protocol.IsEvaluation)
         {
             terminal.WriteLine();

@@ -6,21 +6,16 @@ internal static class LeakWarning
     private const double TooGoodAuc = 0.95, TooGoodConcordance = 0.88, TooGoodFit = 0.9;
 
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
-    /// <param name="protocol">The study.</param>
-    /// <param name="patients">Its patients. Where they stay at the hospitals, only the names of predictors count.</param>
-    public static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients) =>
-        Of(protocol, patients, [.. patients.Select(_ => "")]);
-
-    /// <summary>Gets the warning for the patients of several hospitals; null if there is no reason for one.</summary>
-    /// <param name="hospitals">The hospital of each patient.</param>
-    internal static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients,
-        string[] hospitals)
+    /// <param name="patients">The study's patients. Where they stay at the hospitals, only the names of predictors count.</param>
+    /// <param name="hospitals">The hospital of each patient; null if there is one.</param>
+    public static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients,
+        string[]? hospitals = null)
     {
         var clinical = protocol.Inputs.Clinical;
         var variables = clinical.Select(name => protocol.Dictionary.First(v => v.Name == name)).ToList();
         var found = OutcomeLeak.FindAll(protocol.Task,
             [.. variables.Select((v, i) => (v, patients.Select(p => p.Values[i]).ToArray()))],
-            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], hospitals);
+            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], hospitals ?? [.. patients.Select(_ => "")]);
         var leaks = string.Join("; ",
             from judged in variables.Zip(found)
             where judged.Second is { IsLikely: true }

@@ -96,11 +96,8 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     private TestedCohort Measure(SiteId name, StudyProtocol model)
     {
         var rows = CohortPredictions.Read(results, name, model.Strategies[0].Name);
-        if (PatientMetric.Measure(model.Task, PredictionTable.Score(rows)) is not { } figure)
-            return new TestedCohort(name, rows.Length, Figure: null);
-
-        var interval = figure.GetMetricInterval();
-        return new TestedCohort(name, rows.Length, new MeanInterval(figure.Value, interval.Low, interval.High));
+        var figure = PatientMetric.Measure(model.Task, PredictionTable.Score(rows));
+        return new TestedCohort(name, rows.Length, figure is null ? null : MeanInterval.OfMetric(figure));
     }
 
     private IEnumerable<string> ListWarnings(SiteId name)

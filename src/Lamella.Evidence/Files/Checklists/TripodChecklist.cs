@@ -119,7 +119,7 @@ internal static class TripodChecklist
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
             .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}");
         yield return new ChecklistItem("23a", "performance with intervals", "")
-            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{TalliedArms.GetHeading(view)}\"; summary.csv")
+            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{ModelsSection.GetHeading(view)}\"; summary.csv")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
         yield return AboutHospitals(view, new ChecklistItem("23b", "performance by hospital", "")
             .Cite(hasHospitals, $"{Hospitals}; figures/forest.svg")

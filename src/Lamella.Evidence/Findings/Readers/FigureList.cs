@@ -53,49 +53,33 @@ internal sealed class FigureList(ReportModel report)
 
     private ReportedFigure ReadMetric(PatientScope scope, List<SiteId> sites)
     {
-        var summary = FindSummary(scope);
-        var figure = Create(scope.Kind, summary?.Hospitals, sites) with { Patients = summary?.Patients ?? 0 };
-        if (summary?.Withheld is { } reason)
-            return figure with { Absence = $"Withheld: {reason}." };
-        return Fill(figure, summary?.Value, summary?.Low, summary?.High, summary?.Level);
+        var found = FindSummary(scope);
+        var figure = Create(scope.Kind, found?.Hospitals, sites, found?.Patients, MeanInterval.Create(found?.Value, found?.Low, found?.High));
+        return found?.Withheld is { } reason ? figure with { Absence = $"Withheld: {reason}." } : figure;
     }
 
-    private ReportedFigure ReadDifference(FigureKind kind, ArmDifference? difference)
+    private ReportedFigure ReadDifference(FigureKind kind, ArmDifference? found)
     {
-        var figure = Create(kind, difference?.Hospitals, TalliedSites) with
-        {
-            Patients = difference?.Patients ?? 0,
-            Verdict = difference?.Verdict,
-        };
-        return Fill(figure, difference?.Value, difference?.Low, difference?.High, difference?.Level);
+        var estimate = MeanInterval.Create(found?.Value, found?.Low, found?.High);
+        return Create(kind, found?.Hospitals, TalliedSites, found?.Patients, estimate, found?.Level) with { Verdict = found?.Verdict };
     }
 
     private ReportedFigure ReadSlideRatio()
     {
         var effect = all.SlideEffect;
-        var figure = Create(FigureKind.SlideRatio, hospitals: null, TalliedSites);
-        var method = $"{figure.Method} It is adjusted for {new AdjustmentText(report.Protocol, dropped: []).Terms}.";
-        figure = figure with { Method = method, Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
-        return Fill(figure, effect?.Ratio, effect?.Low, effect?.High, effect?.Level);
+        var estimate = MeanInterval.Create(effect?.Ratio, effect?.Low, effect?.High);
+        var figure = Create(FigureKind.SlideRatio, hospitals: null, TalliedSites, effect?.Patients, estimate, effect?.Level);
+        var terms = new AdjustmentText(report.Protocol, dropped: []).Terms;
+        return figure with { Method = $"{figure.Method} It is adjusted for {terms}.", Verdict = effect?.Verdict };
     }
 
     /// <param name="hospitals">How many of the candidates stand behind the figure; null for all.</param>
-    private ReportedFigure Create(FigureKind kind, int? hospitals, List<SiteId> candidates)
-    {
-        var count = hospitals ?? candidates.Count;
-        return new ReportedFigure(kind, notes.DescribeMethod(kind, count))
+    private ReportedFigure Create(FigureKind kind, int? hospitals, List<SiteId> candidates, int? patients, MeanInterval? estimate,
+        double? level = null) => notes.Create(kind, hospitals ?? candidates.Count, patients, estimate, level) with
         {
-            Hospitals = count,
-            Sites = count == candidates.Count ? [.. candidates.Select(site => site.Value)] : null,
+            Sites = hospitals is null || hospitals == candidates.Count ? [.. candidates.Select(site => site.Value)] : null,
+            Absence = estimate is null ? notes.DescribeAbsence(kind, hasOverall: FindSummary(PatientScope.Overall) is not null) : null,
         };
-    }
-
-    private ReportedFigure Fill(ReportedFigure figure, double? value, double? low, double? high, double? level)
-    {
-        if (value is null)
-            return figure with { Absence = notes.DescribeAbsence(figure.Kind, hasOverall: FindSummary(PatientScope.Overall) is not null) };
-        return figure with { Value = value, Low = low, High = high, Level = low is null ? null : level ?? ReportFormat.UsualLevel };
-    }
 
     private ArmFigure? FindSummary(PatientScope scope) => all.Find(ArmId.Federated(report.Name), scope);
 }

@@ -37,7 +37,20 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
             + "mean error there.";
     }
 
-    public string DescribeMethod(FigureKind kind, int hospitals)
+    /// <param name="estimate">Null if the figure is absent.</param>
+    /// <param name="level">That of its interval; null for the usual one.</param>
+    public ReportedFigure Create(FigureKind kind, int hospitals, int? patients, MeanInterval? estimate, double? level = null) =>
+        new(kind, DescribeMethod(kind, hospitals))
+        {
+            Value = estimate?.Mean,
+            Low = estimate?.Low,
+            High = estimate?.High,
+            Level = estimate?.Low is null ? null : level ?? ReportFormat.UsualLevel,
+            Patients = patients ?? 0,
+            Hospitals = hospitals,
+        };
+
+    private string DescribeMethod(FigureKind kind, int hospitals)
     {
         var centring = DescribeCentring(protocol.Task);
         var mean = $"each weighted by {DescribeWeight(protocol.Task)}";

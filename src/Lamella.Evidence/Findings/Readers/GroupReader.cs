@@ -4,6 +4,7 @@ namespace Lamella.Evidence;
 internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 {
     private readonly StudyProtocol protocol = report.Protocol;
+    private readonly FigureNotes notes = new(report.Protocol, report.IsLocal);
 
     /// <param name="studyFigures">The study's figures, which have those of the main group at the level of its verdicts.</param>
     public GroupFindings Read(ImmutableArray<ReportedFigure> studyFigures)
@@ -107,19 +108,11 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         yield return Describe(FigureKind.SlidesAlone, slides);
     }
 
-    private ReportedFigure Describe(FigureKind kind, ArmFigure figure) => Create(kind, totals.Hospitals) with
-    {
-        Value = figure.Value,
-        Low = figure.Low,
-        High = figure.High,
-        Patients = figure.Patients,
-    };
+    private ReportedFigure Describe(FigureKind kind, ArmFigure figure) =>
+        notes.Create(kind, totals.Hospitals, figure.Patients, MeanInterval.Create(figure.Value, figure.Low, figure.High));
 
-    private ReportedFigure Create(FigureKind kind, int hospitals)
-    {
-        var method = new FigureNotes(protocol, report.IsLocal).DescribeMethod(kind, hospitals);
-        return new ReportedFigure(kind, method) { Level = ReportFormat.UsualLevel, Hospitals = hospitals };
-    }
+    private ReportedFigure? Describe(FigureKind kind, PartEstimate? part) =>
+        part is null ? null : notes.Create(kind, part.Hospitals, part.Patients, MeanInterval.OfMetric(part.Figure));
 
     private PredictionCurves ReadClinicalCurves(TalliedFigures clinical)
     {
@@ -138,20 +131,6 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             return LocalEffects.FindMedianFollowUp(patients.Scored);
 
         return totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals) ?? totals.Plan.FollowUp.Read(totals.Totals, totals.Patients);
-    }
-
-    private ReportedFigure? Describe(FigureKind kind, PartEstimate? part)
-    {
-        if (part is null)
-            return null;
-        var interval = part.Figure.GetMetricInterval();
-        return Create(kind, part.Hospitals) with
-        {
-            Value = part.Figure.Value,
-            Low = interval.Low,
-            High = interval.High,
-            Patients = part.Patients,
-        };
     }
 
     private double? HideSmall(double count) =>

@@ -139,7 +139,7 @@ internal sealed record ForestRow(string Name, MeanInterval? Estimate, string Sho
 
     public static ForestRow Of(string name, ArmFigure figure)
     {
-        var (value, range) = ModelColumn.Show(figure);
+        var (value, range) = ModelTable.Show(figure);
         var estimate = figure.Value is { } mean ? new MeanInterval(mean, figure.Low, figure.High) : null;
         return new ForestRow(name, estimate, range is null ? value : $"{value} ({range})");
     }

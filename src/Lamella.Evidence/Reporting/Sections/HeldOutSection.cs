@@ -20,7 +20,6 @@ internal static class HeldOutSection
             words.Key,
             heading,
             El("p", introduction),
-            TalliedArms.BuildFigures(view, group),
             Name(curves.Heading, curves.ListContent()),
             Name($"{ReportFormat.Capital(ReportFormat.RatioName(view.Protocol.Task))}s", effects.ListRatios()),
             Name("Subgroups", effects.ListSubgroups()));

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the models of a study with several side by side. In a study with one, each part is null.</summary>
+/// <summary>Shows the models of a study side by side.</summary>
 internal static class ModelsSection
 {
     /// <summary>Says so if the page is not about the primary model.</summary>
@@ -14,46 +14,36 @@ internal static class ModelsSection
         return El("p", Class("notice"), notice, BuildLink(view, FindPrimary(view)), ".");
     }
 
+    public static XElement Build(ReportView view) => Section(
+        "arms",
+        GetHeading(view),
+        BuildTable(view),
+        view.IsLocal ? null : BaselineText.Describe(view).Select(sentence => El("p", sentence)));
+
+    public static string GetHeading(ReportView view) =>
+        view.IsLocal || view.Setting.IsTest ? "Results of the model" : "Results of each way of training";
+
     /// <summary>Plots each model's figure for each group of patients; null if none has any.</summary>
     public static XElement? BuildPlot(ReportView view)
     {
-        ForestGroup Describe(string name, Func<PatientScope, ArmFigure?> find)
+        var table = new ModelTable(view);
+        var models = new List<ForestGroup>();
+        foreach (var model in table.Rows)
         {
-            var rows = new List<ForestRow>();
-            foreach (var (scope, patients) in GroupWords.ListScopes(view.Protocol))
-            {
-                var kind = scope.Kind switch { FigureKind.Overall => "federated", FigureKind.WithinHospitals => "pooled", _ => "ensemble" };
-                if (find(scope) is { } figure)
-                    rows.Add(ForestRow.Of(ReportFormat.Capital(patients), figure) with { Kind = kind });
-            }
-
-            return new ForestGroup(ReportFormat.Capital(name), rows);
+            var known = table.Scopes.Where(named => model.Find(named.Scope) is not null);
+            var rows = known.Select(named =>
+                ForestRow.Of(ReportFormat.Capital(named.Name), model.Find(named.Scope)!) with { Kind = GetStyle(named.Scope) });
+            models.Add(new ForestGroup(ReportFormat.Capital(model.Description + model.Mark), [.. rows]));
         }
 
-        var models = view.Figures.Models.Select(model => Describe(model.Description + (model.IsPrimary ? " (primary)" : ""), model.Find))
-            .DefaultIfEmpty(Describe(ModelWords.Describe(view.Protocol), view.FindMain))
-            .Where(model => model.Rows.Count > 0)
-            .ToList();
+        models.RemoveAll(model => model.Rows.Count == 0);
         if (models.Count == 0)
             return null;
 
+        const string Paired = " All models were tested on the same patients, so their differences are more certain than the lines suggest.";
         var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} {view.Setting.Federated}model";
-        var paired = models.Count > 1 ? " All models were tested on the same patients, so their differences are more certain than the lines suggest." : "";
-        return Figure(ForestPlot.OfMetric(view).Draw("models", title, models), El("b", $"{title}."), $" Lines: 95 % intervals.{paired}");
-    }
-
-    public static XElement? BuildTable(ReportView view)
-    {
-        var models = view.Figures.Models;
-        if (models.IsEmpty)
-            return null;
-
-        var columns = ModelColumn.List(models, view.Protocol);
-        var all = $"All {view.Setting.Federated}models";
-        var caption = $"{all}, on the same test patients ({view.MetricName}, with 95 % intervals). Each name leads to that model\u2019s report. "
-            + "The best of several figures tends to overstate its model.";
-        var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
-        return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
+        var legend = " Lines: 95 % intervals." + (models.Count > 1 ? Paired : "");
+        return Figure(ForestPlot.OfMetric(view).Draw("models", title, models), El("b", $"{title}."), legend);
     }
 
     /// <summary>Describes the comparison of models for a paper; null without a model on the clinical data alone.</summary>
@@ -75,19 +65,36 @@ internal static class ModelsSection
 
     private static ModelOverview FindPrimary(ReportView view) => view.Figures.Models.Single(model => model.IsPrimary);
 
-    private static object?[] BuildRow(ReportView view, ModelOverview model, List<ModelColumn> columns)
+    private static string GetStyle(PatientScope scope) => scope.Kind switch
     {
-        object?[] name = [BuildLink(view, model), model.IsPrimary ? " (primary)" : null, BuildSecondLine(model.Description)];
-        return [name, .. columns.Select(column => BuildCell(model, column))];
+        FigureKind.Overall => "federated",
+        FigureKind.WithinHospitals => "pooled",
+        _ => "ensemble",
+    };
+
+    private static XElement BuildTable(ReportView view)
+    {
+        var table = new ModelTable(view);
+        var columns = table.Scopes.ConvertAll(named => new Column(named.Name, row => ModelTable.Show(row.Find(named.Scope))));
+        if (view.Figures.OverOwn is not null)
+            columns.Add(new("minus own models", row => ModelTable.Show(row.Overview is null ? view.Figures.OverOwn : row.Overview.OverOwn)));
+        if (view.Figures.Models.Any(model => model.OverClinical is not null))
+            columns.Add(new("minus clinical", row => ModelTable.Show(row.Overview?.OverClinical)));
+
+        var caption = $"{view.MetricName} with 95 % intervals.";
+        if (columns.Count > table.Scopes.Count)
+            caption += $" Differences are about the {GroupWords.Development.Name}{view.Setting.Within}.";
+        if (!view.Figures.Models.IsEmpty)
+            caption += " Each name leads to that model\u2019s report. The best of several figures tends to overstate its model.";
+
+        object[] Name(ModelTable.Row row) =>
+            [row.Overview is null ? row.Name : BuildLink(view, row.Overview), row.Mark, El("span", Class("sub"), row.Description)];
+        var rows = table.Rows.Select(row => (object?[])[Name(row), .. columns.Select(column => BuildCell(column.Show(row)))]);
+        return Table(caption, columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model"), rows);
     }
 
-    private static XElement BuildCell(ModelOverview model, ModelColumn column)
-    {
-        var (value, range) = column.Of(model);
-        return El("td", El("b", value), BuildSecondLine(range));
-    }
-
-    private static XElement? BuildSecondLine(string? text) => text is null ? null : El("span", Class("sub"), text);
+    private static XElement BuildCell((string Value, string? Range) figure) =>
+        El("td", El("b", figure.Value), figure.Range is null ? null : El("span", Class("sub"), figure.Range));
 
     private static string DescribeChoice(ReportView view)
     {
@@ -109,4 +116,6 @@ internal static class ModelsSection
 
     private static XElement BuildLink(ReportView view, ModelOverview model) =>
         El("a", At("href", $"{(view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName)}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+
+    private sealed record Column(string Head, Func<ModelTable.Row, (string Value, string? Range)> Show);
 }
