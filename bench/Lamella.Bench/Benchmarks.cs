@@ -12,7 +12,7 @@ internal static class Benchmarks
         new UnitsBenchmark(200), new AnswersBenchmark(), new LargeTableBenchmark(),
         new CopiesBenchmark(), new AdjustmentBenchmark(), new TenthStudyBenchmark(),
         new InventoryBenchmark(), new TinyHospitalsBenchmark(), new ScaleLeakBenchmark(), new PassportLeakBenchmark(),
-        new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
+        new TallyBenchmark(), new TiedTimesBenchmark(100), new AnalysesBenchmark(), new ClaimsBenchmark(),
         new ExactBenchmark(800), new TotalsAttackBenchmark(), new DisclosureBenchmark(200), new MapsBenchmark(),
         new TissueBenchmark(),
         new GuaranteeBenchmark(),

@@ -30,7 +30,7 @@ internal sealed class MadeUpPrivateStudy
             Split = new CrossValidation(),
             Analyses = new AnalysesSpec
             {
-                Version = 2,
+                Version = AnalysesSpec.NewestVersion,
                 CountOutliers = task == "number" ? true : null,
                 MeasureScale = task is "number" or "survival" ? true : null,
             },

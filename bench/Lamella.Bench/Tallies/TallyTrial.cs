@@ -25,18 +25,24 @@ internal static class TallyTrial
     /// <param name="draw">Decides the noise.</param>
     public static TalliedFigures Run(StudyProtocol model, IReadOnlyList<TalliedPatients> hospitals, int draw, ExactOrder? exact = null)
     {
+        var totals = Sum(model, hospitals, exact, PatientGroup.Development, site => new Blur(site, site, draw, []));
+        var members = hospitals.Select((hospital, i) => new TalliedHospital(new SiteId($"h{i}"), hospital.Scored.Count));
+        return new StudyTally(totals, hospitals.Count, [.. members]).GetFigures(model);
+    }
+
+    /// <summary>Takes all rounds for one group of patients. Its hospitals are h0, h1 and so on.</summary>
+    public static ImmutableArray<TallyTotal> Sum(StudyProtocol model, IReadOnlyList<TalliedPatients> hospitals, ExactOrder? exact,
+        PatientGroup group, Func<SiteId, Blur> getDraws)
+    {
         var (plan, totals) = (model.Plan.Methods[0].Tally!, ImmutableArray<TallyTotal>.Empty);
-        var sites = hospitals.Select((_, i) => new SiteId($"h{i}")).ToList();
         for (var round = 0; round < plan.Rounds; round++)
         {
-            var order = new AttemptOrder(1, sites.Count, [], false) { Tally = totals, Exact = exact };
-            var files = hospitals.Zip(sites, (patients, site) => plan.Sum(round, patients, order, new Blur(site, site, draw, []), ""))
-                .ToList();
+            var order = new AttemptOrder(1, hospitals.Count, [], false) { Tally = totals, Exact = exact };
+            var files = hospitals.Select((patients, i) => plan.Sum(round, patients, order, getDraws(new($"h{i}")), "", group)).ToList();
             totals = totals.AddRange(plan.Read(round, [.. files[0].Select((_, cell) => files.Sum(file => (double)file[cell]))]));
         }
 
-        var members = hospitals.Zip(sites, (hospital, site) => new TalliedHospital(site, hospital.Scored.Count));
-        return new StudyTally(totals, sites.Count, [.. members]).GetFigures(model);
+        return totals;
     }
 
     /// <summary>Takes the rounds of some tallies without noise.</summary>

@@ -71,7 +71,7 @@ internal static class StudyUpdates
         if (!copy.Sites.Any(site => site.Role == SiteRole.Train))
             throw new LamellaException(ErrorCodes.UsageWrong, "No hospital would train the model.", "Let at least one train.");
 
-        copy = NameEarlierModel(copy, name: null);
+        copy = copy with { Analyses = copy.Analyses! with { EarlierModel = null, Version = AnalysesSpec.NewestVersion } };
         return AskForExactTotals(FitToSites(copy));
     }
 

@@ -10,11 +10,14 @@ public sealed record AnalysesSpec
     internal const int MaxThresholds = 2, MaxTerms = 8, MaxSubgroups = 3, MaxLevels = 6, MaxRiskGroups = 4, MaxTimes = 8;
 
     /// <summary>The version that drafts get.</summary>
-    internal const int NewestVersion = 2;
+    internal const int NewestVersion = 3;
+
+    /// <summary>The version of release 0.6.0, which its stored studies keep.</summary>
+    internal const int OldestVersion = 2;
 
     /// <summary>
-    /// Gets which totals the hospitals send. A new protocol has version 2, in which held-out patients get the same masked totals as those
-    /// who train. A stored one without a version is retired.
+    /// Gets which totals the hospitals send. A new study has version 3. In version 2, held-out patients got the same totals as those who
+    /// train, and tied times counted half. A stored protocol without a version is retired.
     /// </summary>
     public int? Version { get; init; }
 
@@ -51,6 +54,12 @@ public sealed record AnalysesSpec
 
     /// <summary>Gets the model of the updated study with which the new ones are compared on the new patients; null: none.</summary>
     public string? EarlierModel { get; init; }
+
+    /// <summary>Gets whether a C-index from totals counts tied times as Harrell does (<see cref="TiedTimes"/>).</summary>
+    internal bool CountsTies => Version > OldestVersion;
+
+    /// <summary>Gets whether held-out patients get fewer and noisier sums than those who train (<see cref="HiddenOutcomes"/>).</summary>
+    internal bool HidesHeldOut => Version > OldestVersion;
 
     /// <summary>Keeps the keys that a study with differential privacy has.</summary>
     internal AnalysesSpec KeepPrivate() => new() { Version = Version, CountOutliers = CountOutliers, MeasureScale = MeasureScale };

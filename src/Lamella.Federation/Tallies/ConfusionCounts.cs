@@ -25,7 +25,7 @@ internal sealed class ConfusionCounts(StudyProtocol model)
     }
 
     private static Tally Declare(int cells, PatientSum sum) =>
-        Tally.OfCounts(Name, round: 1, cells, Words, sum) with { Use = TallyUse.NoisyOutcomes };
+        Tally.OfCounts(Name, round: 1, cells, Words, sum).ServingCurves(OutcomeSum.Count) with { Use = TallyUse.NoisyOutcomes };
 
     private double[] CountAtThresholds(TalliedPatients patients, TallyTotals earlier)
     {

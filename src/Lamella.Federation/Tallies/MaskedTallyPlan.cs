@@ -20,6 +20,8 @@ internal sealed class MaskedTallyPlan : TallyPlan
             SlideGain = new SlideGain(model, Bins);
         if (model is { Updates: not null, Analyses.EarlierModel: not null, IsEvaluation: false })
             Update = new UpdateComparison(model, Bins);
+        if (HospitalCalibration.AppliesTo(model))
+            HospitalCalibration = new HospitalCalibration(model, Bins, Effects.RiskGroups);
     }
 
     protected override Protection Protection => Protection.Perturbation;
@@ -50,19 +52,29 @@ internal sealed class MaskedTallyPlan : TallyPlan
         }
 
         foreach (var group in Model.Plan.Groups.HeldOut)
-            tallies.AddRange(new HeldOutTallies(Model, group).Declare(Declare(group)));
+            tallies.AddRange(new HeldOutTallies(Model, group).Declare(DeclareHeldOut(group)));
         tallies.AddRange(Update?.Declare() ?? []);
         return tallies;
     }
 
-    private List<Tally> Declare(PatientGroup group)
+    /// <summary>Hidden outcomes have no exact table, and get calibrations that need none.</summary>
+    private List<Tally> DeclareHeldOut(PatientGroup group)
+    {
+        if (HiddenOutcomes.Find(Model, group) is null)
+            return Declare(group);
+
+        var ofHospitals = group == PatientGroup.External ? HospitalCalibration?.Declare() : null;
+        return [.. Declare(group, hidesOutcomes: true), .. ofHospitals ?? [], .. Effects.RiskGroups?.DeclarePredicted() ?? []];
+    }
+
+    private List<Tally> Declare(PatientGroup group, bool hidesOutcomes = false)
     {
         var tallies = Cohort.Declare().ToList();
         tallies.AddRange(Bins.Declare());
         tallies.AddRange(Overall.Declare());
         tallies.AddRange(Stratified.Declare(group));
         tallies.AddRange(Effects.Declare());
-        tallies.AddRange(Slope?.Declare() ?? []);
+        tallies.AddRange(Slope?.Declare(hidesOutcomes) ?? []);
         if (HasBrierScore)
             tallies.Add(BrierScore.Declare());
         if (FollowUp is not null)

@@ -16,14 +16,23 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     /// <summary>The figure is withheld if its noise has a larger standard deviation: one in a hundred would be wrong by 0.1.</summary>
     public const double MaxNoise = 0.04;
 
+    /// <summary>Held-out patients have no totals with less noise, so their figure is shown with a wide interval up to this limit.</summary>
+    private const double MaxHeldOutNoise = 0.1;
+
+    public static bool IsTooNoisy(double noiseVariance, TallyTotals totals) =>
+        Math.Sqrt(noiseVariance) > (totals.Hidden is null ? MaxNoise : MaxHeldOutNoise);
+
     public IEnumerable<Tally> Declare()
     {
+        foreach (var tally in bins.Ties?.Declare() ?? [])
+            yield return tally;
+
         var round = bins.TableRound + 1;
         yield return Tally.OfSums(ResidualsName, round, cells: bins.Tables,
             "the share of pairs with all patients that the score orders rightly, less their mean", SumResiduals)
-            .WithExactNoise(Tally.FineNoise);
+            .WithExactNoise(Tally.FineNoise).Serving(OutcomeSum.Figure);
         yield return Tally.OfSums(SquaresName, round, cells: 1, "the square of that share", SumSquaredResiduals)
-            .WithExactNoise(Tally.SlightNoise);
+            .WithExactNoise(Tally.SlightNoise).Serving(OutcomeSum.Curve);
     }
 
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell) =>
@@ -33,7 +42,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell, int[]? patientsByClass)
     {
         var k = ScoreBins.CountPatients(totals) / ScoreBins.CountPatients(reference);
-        var countNoise = totals.PlainCountNoise;
+        var countNoise = totals.IsExact ? 0 : totals.GetNoise(OutcomeSum.Curve, totals.CountNoise);
         var classes = bins.Tables;
         var classSizes = new List<(double With, double Without)>();
         var value = 0.0;
@@ -41,7 +50,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         var summedWeights = 0.0;
         foreach (var (output, training) in ReadReferences(reference).Index())
         {
-            var table = bins.ReadTable(totals, reference, output);
+            var table = ReadTable(totals, reference, output);
             if (table.HasSmallClass(minimumCell, countNoise))
                 return null;
             classSizes.Add(table.GetClassSizes());
@@ -68,10 +77,10 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
             // The step from c is divided by a noisy number of pairs. That matters where events are few, so that c is far off.
             var step = (secondTerm / classes) + (weight * totals[ResidualsName][output]);
             var fromPairs = Math.Pow(step * byOutcome.GetNoiseOfPairs(countNoise) / pairs, 2);
-            noiseVariance += Math.Pow(weight * totals.FineNoise, 2) + fromCounts + fromPairs;
+            noiseVariance += Math.Pow(weight * totals.GetNoise(OutcomeSum.Figure, totals.FineNoise), 2) + fromCounts + fromPairs;
         }
 
-        if (noiseVariance > MaxNoise * MaxNoise)
+        if (IsTooNoisy(noiseVariance, totals))
             return null;
 
         // DeLong et al. (1988): the variance is the sum of the patients' squared influences.
@@ -79,7 +88,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance)
         {
             ClassSizes = [.. classSizes],
-            VarianceNoise = summedWeights * summedWeights * totals.SlightNoise,
+            VarianceNoise = summedWeights * summedWeights * totals.GetNoise(OutcomeSum.Curve, totals.SlightNoise),
         };
     }
 
@@ -99,13 +108,29 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     }
 
     private List<ReferenceTable> ReadReferences(TallyTotals totals) =>
-        [.. Enumerable.Range(0, bins.Tables).Select(output => new ReferenceTable(bins.ReadTable(totals, totals, output)))];
+        [.. Enumerable.Range(0, bins.Tables).Select(output => new ReferenceTable(ReadTable(totals, totals, output)))];
+
+    private PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
+    {
+        var table = bins.ReadTable(totals, scales, output);
+        return bins.Ties is null ? table : table.WithTies(TiedTimes.Read(totals).Values);
+    }
+
+    private IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output)
+    {
+        var points = bins.Place(patients, totals, output);
+        if (bins.Ties is not { } ties)
+            return points;
+
+        var tied = TiedTimes.Read(totals);
+        return points.Zip(patients.Time, (point, time) => point with { Tied = tied.GetValueOrDefault(ties.CellOf(time)) });
+    }
 
     private double[] SumResiduals(TalliedPatients patients, TallyTotals earlier)
     {
         var sums = new double[bins.Tables];
         foreach (var (output, reference) in ReadReferences(earlier).Index())
-            sums[output] = bins.Place(patients.Scored, earlier, output).Sum(reference.GetScaledResidual);
+            sums[output] = Place(patients.Scored, earlier, output).Sum(reference.GetScaledResidual);
         return sums;
     }
 
@@ -117,7 +142,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         var meanResiduals = new double[patients.Scored.Count];
         foreach (var (output, reference) in references.Index())
         {
-            foreach (var (row, patient) in bins.Place(patients.Scored, earlier, output).Index())
+            foreach (var (row, patient) in Place(patients.Scored, earlier, output).Index())
                 meanResiduals[row] += reference.GetScaledResidual(patient) * reference.MaxInfluence / summedWeights;
         }
 

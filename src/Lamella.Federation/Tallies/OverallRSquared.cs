@@ -12,9 +12,9 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
     public IEnumerable<Tally> Declare()
     {
         yield return Tally.OfSums(SumsName, round: 1, cells: 3, "the outcome, its square and the squared error, scaled and clipped",
-            SumOutcomesAndErrors).WithExactNoise(Tally.SlightNoise);
+            SumOutcomesAndErrors).WithExactNoise(Tally.SlightNoise).Serving(OutcomeSum.Difference);
         yield return Tally.OfSums(SquaresName, round: 2, cells: 1, "the square of what the patient changes in R\u00B2",
-            SumSquaredInfluences);
+            SumSquaredInfluences).Serving(OutcomeSum.Squares);
     }
 
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell)
@@ -26,11 +26,13 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
             return null;
 
         // Infinitesimal jackknife: the variance is the sum of the patients' squared influences.
-        var samplingVariance = Math.Max(totals[SquaresName][0], totals.SumNoise) / (totalSquares * totalSquares);
+        var squaresNoise = totals.GetNoise(OutcomeSum.Squares, totals.SumNoise);
+        var samplingVariance = Math.Max(totals[SquaresName][0], squaresNoise) / (totalSquares * totalSquares);
 
         // Delta method. With u = RSS / TSS, the derivatives of u, times TSS, are 1 by RSS, -u by sum(y^2), 2 u mean by sum(y), and
         // -u mean^2 by n.
-        var fromSums = totals.SlightNoise * totals.SlightNoise * (1 + (unexplained * unexplained * (1 + (4 * mean * mean))));
+        var noise = totals.GetNoise(OutcomeSum.Difference, totals.SlightNoise);
+        var fromSums = noise * noise * (1 + (unexplained * unexplained * (1 + (4 * mean * mean))));
         var fromCount = Math.Pow(totals.PlainCountNoise * unexplained * mean * mean, 2);
         var noiseVariance = (fromSums + fromCount) / (totalSquares * totalSquares);
         return new Estimate(Math.Min(1, 1 - unexplained), samplingVariance, noiseVariance);

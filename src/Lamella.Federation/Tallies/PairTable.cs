@@ -4,12 +4,19 @@ namespace Lamella.Federation;
 /// <param name="Time">The place among the intervals of time; 0.5 in a task with classes.</param>
 /// <param name="IsEvent">Whether the patient had the event, or has the class.</param>
 /// <param name="Score">The place among the bins of the score.</param>
-internal readonly record struct PairPoint(double Time, bool IsEvent, double Score);
+internal readonly record struct PairPoint(double Time, bool IsEvent, double Score)
+{
+    /// <summary>Gets all patients with the same time; none unless it is a frequent one.</summary>
+    public TiedPatientCounts Tied { get; init; }
+}
 
 /// <summary>Expected numbers of pairs of patients. The AUC and the C-index are <c>Concordant / Comparable</c>.</summary>
 /// <param name="Concordant">The comparable pairs in which the patient with the class, or the earlier event, scores higher.</param>
 /// <param name="Comparable">The pairs in which only one patient has the class, or one is known to have had the event first.</param>
-internal readonly record struct PairCounts(double Concordant, double Comparable);
+internal readonly record struct PairCounts(double Concordant, double Comparable)
+{
+    public PairCounts Add(PairCounts other) => new(Concordant + other.Concordant, Comparable + other.Comparable);
+}
 
 /// <summary>Counts of patients by interval of time, outcome and bin of the score, spread evenly within their cells.</summary>
 /// <param name="counts">[times, outcomes, bins]; the event is the second outcome.</param>
@@ -25,6 +32,8 @@ internal sealed class PairTable(double[] counts, int times, int bins)
     public IEnumerable<(PairPoint Middle, double Count)> Cells => counts.Select((count, cell) => (GetMiddle(cell), count));
 
     private bool IsSurvival => times > 1;
+
+    private ImmutableArray<TiedPatientCounts> Ties { get; init; } = [];
 
     public double this[int time, bool isEvent, int bin] => counts[IndexOf(new PairPoint(time, isEvent, bin), bins)];
 
@@ -65,6 +74,9 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         return new([.. Cells.Select(cell => cell.Count + (cell.Middle.IsEvent ? eventShift : otherShift))], times, bins);
     }
 
+    /// <summary>Gets the same table, in which some groups of patients each share a time.</summary>
+    public PairTable WithTies(IEnumerable<TiedPatientCounts> ties) => new(counts, times, bins) { Ties = [.. ties] };
+
     /// <summary>Subtracts a multiple of another table, cell by cell.</summary>
     public PairTable Subtract(PairTable other, double factor) =>
         new([.. counts.Zip(other.Cells, (count, cell) => count - (factor * cell.Count))], times, bins);
@@ -85,7 +97,8 @@ internal sealed class PairTable(double[] counts, int times, int bins)
             comparable += count * (shouldBeHigher + shouldBeLower);
         }
 
-        return new PairCounts(concordant, comparable);
+        var pairs = new PairCounts(concordant, comparable);
+        return patient.Tied == default ? pairs : pairs.Add(patient.Tied.CorrectPairsWith(patient.IsEvent, GetShareBelow(patient)));
     }
 
     /// <summary>Counts the pairs within the table.</summary>
@@ -101,7 +114,7 @@ internal sealed class PairTable(double[] counts, int times, int bins)
             comparable += count * pairs.Comparable / 2;
         }
 
-        return new PairCounts(concordant, comparable);
+        return Ties.Aggregate(new PairCounts(concordant, comparable), (pairs, tied) => pairs.Add(tied.CorrectPairs()));
     }
 
     /// <summary>Gets the standard deviation that noise on the counts gives the number of comparable pairs (delta method).</summary>
@@ -114,6 +127,22 @@ internal sealed class PairTable(double[] counts, int times, int bins)
     /// <summary>Gets the chance that a value lies above one that is uniform in a cell of width 1.</summary>
     /// <param name="distance">The value minus the middle of that cell.</param>
     private static double GetChanceAbove(double distance) => Math.Clamp(distance + 0.5, 0, 1);
+
+    /// <summary>Gets the share of the patients in the same interval of time who have a lower score.</summary>
+    private double GetShareBelow(PairPoint patient)
+    {
+        var time = Math.Min((int)patient.Time, times - 1);
+        var all = 0.0;
+        var below = 0.0;
+        for (var bin = 0; bin < bins; bin++)
+        {
+            var count = Math.Max(0, this[time, isEvent: false, bin] + this[time, isEvent: true, bin]);
+            all += count;
+            below += count * GetChanceAbove(patient.Score - (bin + 0.5));
+        }
+
+        return all > 0 ? below / all : 0.5;
+    }
 
     private PairPoint GetMiddle(int cell)
     {

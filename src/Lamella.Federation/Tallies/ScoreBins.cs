@@ -23,6 +23,9 @@ internal class ScoreBins(StudyProtocol model)
 
     public int Tables => task.Outputs;
 
+    /// <inheritdoc cref="TiedTimes.Of"/>
+    public TiedTimes? Ties { get; } = TiedTimes.Of(model);
+
     /// <summary>Gets the round that fills the tables.</summary>
     public virtual int TableRound => 2;
 
@@ -105,14 +108,15 @@ internal class ScoreBins(StudyProtocol model)
         var rows = IsSurvival ? "interval of time, the outcome" : "outcome";
         var counts = Tally.OfCounts(Counts, TableRound, Tables * TableCells,
             $"1 at the {rows} and the range of the score", CountCells);
-        yield return counts;
+        yield return counts.Serving(OutcomeSum.Curve);
         if (IsSurvival)
             yield break;
 
         if (task is RegressionTask)
         {
             yield return Tally.OfSums(Predicted, TableRound, cells: 2 * MaxBins,
-                "the prediction and the outcome, scaled, at the range of the score", SumPredictionsAndOutcomes);
+                "the prediction and the outcome, scaled, at the range of the score", SumPredictionsAndOutcomes)
+                .ServingCurves(OutcomeSum.Curve);
         }
         else
         {

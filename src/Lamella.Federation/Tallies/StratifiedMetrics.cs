@@ -18,7 +18,11 @@ internal sealed class StratifiedMetrics
         BesideOwn = new WithinFigure("beside-own", "the hospital's figure", MeasureBesideOwn) { HasSizes = false };
         if (model.Inputs.Bags is null || model.IsEvaluation)
             return;
-        OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical) { MaxValue = limit };
+        OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical)
+        {
+            MaxValue = limit,
+            Kind = OutcomeSum.Difference,
+        };
     }
 
     public WithinFigure Within { get; }

@@ -78,7 +78,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     /// <summary>Gets whether enough patients of each outcome stand behind curves.</summary>
     public virtual bool HasEnoughForCurves()
     {
-        if (Patients < Federation.Tally.MinGroup)
+        if (Patients < (Totals.Hidden is null ? Federation.Tally.MinGroup : HiddenOutcomes.MinForCurves))
             return false;
         if (Overall is not null)
             return true;
@@ -250,7 +250,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     {
         if (model.Task is RegressionTask)
             return false;
-        return Math.Sqrt(figure.NoiseVariance) > OverallConcordance.MaxNoise;
+        return OverallConcordance.IsTooNoisy(figure.NoiseVariance, Totals);
     }
 
     /// <summary>The same hospitals get the same number in every figure, although each has counted them with its own noise.</summary>

@@ -4,6 +4,9 @@ namespace Lamella.Federation;
 /// <param name="Scored">The test patients with the federated model's scores; in a cross-validation, their groups are the folds.</param>
 internal sealed record TalliedPatients(ScoredPatients Scored)
 {
+    /// <summary>Gets their hospital; null for the patients of several.</summary>
+    public SiteId? Site { get; init; }
+
     /// <summary>Gets their scores by the hospital's own model; null without one.</summary>
     public float[]? Own { get; init; }
 

@@ -29,6 +29,12 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     /// <summary>Gets what takes the place of <see cref="Noise"/> where the group's totals are exact; null if it stays.</summary>
     public double? ExactNoise { get; init; }
 
+    /// <summary>Gets what it is for, if it changes when two patients swap their outcomes; otherwise null.</summary>
+    public OutcomeSum? Kind { get; init; }
+
+    /// <summary>Gets the patients whom a group with <see cref="HiddenOutcomes"/> needs for it.</summary>
+    public int MinHeldOut { get; init; } = MinGroup;
+
     /// <summary>Gets whether each hospital adds a figure of its own, which an exact sum could be solved for.</summary>
     public bool IsByHospital { get; init; }
 
@@ -82,4 +88,10 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     }
 
     public Tally WithExactNoise(double? noise) => this with { ExactNoise = noise };
+
+    /// <summary>Marks a tally that ties outcomes to scores or predictors.</summary>
+    public Tally Serving(OutcomeSum kind) => this with { Kind = kind };
+
+    /// <summary>Marks one that a small held-out group leaves out with its curves.</summary>
+    public Tally ServingCurves(OutcomeSum kind) => this with { Kind = kind, MinHeldOut = HiddenOutcomes.MinForCurves };
 }

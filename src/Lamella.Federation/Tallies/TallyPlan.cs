@@ -40,6 +40,8 @@ internal abstract class TallyPlan
 
     public CalibrationSlope? Slope { get; protected init; }
 
+    public HospitalCalibration? HospitalCalibration { get; protected init; }
+
     public MedianFollowUp? FollowUp { get; protected init; }
 
     public TileCountCheck? TileCount { get; protected init; }
@@ -130,6 +132,10 @@ internal abstract class TallyPlan
         var earlierHash = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(earlier)));
         var hospitals = attempt.Members?.Count(Model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
         var noise = new NoiseSource(draws, GetNoiseFactor(hospitals, group), $"{subject}:{earlierHash}");
+
+        // A new attempt repeats the totals of the training patients with other noise. That must not renew the noise of held-out ones.
+        if (HiddenOutcomes.Find(Model, group) is not null)
+            noise = noise with { Draws = draws.ForAllAttempts(hospitals), Subject = Model.Strategies[0].Name };
 
         var ofGroup = new TallyTotals(earlier).Below(HeldOutTallies.PrefixOf(group));
         var isExact = ofGroup.IsExact;

@@ -9,11 +9,14 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
     /// <summary>Gets the patients behind the totals of a local study; null wherever they need protection.</summary>
     public TalliedPatients? Patients { get; init; }
 
+    /// <inheritdoc cref="HiddenOutcomes.Find"/>
+    public HiddenOutcomes? Hidden { get; private init; }
+
     /// <summary>Gets the standard deviation of the noise on each count that has any.</summary>
-    public double CountNoise => noiseFactor * Tally.CountNoise;
+    public double CountNoise => noiseFactor * (Hidden?.Count ?? Tally.CountNoise);
 
     /// <summary>Gets the standard deviation of the noise on each other sum.</summary>
-    public double SumNoise => noiseFactor * Tally.SumNoise;
+    public double SumNoise => noiseFactor * (Hidden?.Difference ?? Tally.SumNoise);
 
     /// <summary>Gets the standard deviation of the noise on a sum behind a headline.</summary>
     public double FineNoise => IsExact ? noiseFactor * Tally.FineNoise : SumNoise;
@@ -22,7 +25,7 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
     public double SlightNoise => IsExact ? noiseFactor * Tally.SlightNoise : SumNoise;
 
     /// <summary>Gets the standard deviation of the noise on the counts that are exact where the totals are.</summary>
-    public double PlainCountNoise => IsExact ? 0 : CountNoise;
+    public double PlainCountNoise => IsExact ? 0 : noiseFactor * Tally.CountNoise;
 
     /// <summary>Gets whether the group's hospitals have agreed on exact totals.</summary>
     public bool IsExact => Contains(ExactVote.Name) && ExactVote.FindObjection(this) is null;
@@ -36,11 +39,18 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
     public ImmutableArray<double> this[string name] => totals.First(total => total.Name == name).Cells;
 
     /// <summary>Gets the totals whose names have a prefix, without it.</summary>
-    public TallyTotals Below(string prefix)
+    public TallyTotals Below(string prefix, HiddenOutcomes? hidden = null)
     {
         var selected = totals.Where(total => total.Name.StartsWith(prefix, StringComparison.Ordinal));
-        return new TallyTotals([.. selected.Select(total => total with { Name = total.Name[prefix.Length..] })], noiseFactor);
+        return new TallyTotals([.. selected.Select(total => total with { Name = total.Name[prefix.Length..] })], noiseFactor)
+        {
+            Hidden = hidden,
+        };
     }
+
+    /// <summary>Gets the standard deviation of the noise on a sum that ties outcomes to scores.</summary>
+    /// <param name="usual">That in a group without <see cref="HiddenOutcomes"/>.</param>
+    public double GetNoise(OutcomeSum kind, double usual) => Hidden is null ? usual : noiseFactor * Hidden.GetNoise(kind);
 
     public bool Contains(string name) => totals.Any(total => total.Name == name);
 }

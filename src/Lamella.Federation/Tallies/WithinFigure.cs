@@ -21,9 +21,12 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
     /// <summary>Gets whether it keeps its noise beside exact totals.</summary>
     public bool KeepsNoise { get; init; }
 
+    public OutcomeSum Kind { get; init; } = OutcomeSum.Figure;
+
     public IEnumerable<Tally> Declare()
     {
-        yield return Sharpen(Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts), Tally.FineNoise);
+        var parts = Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts);
+        yield return Sharpen(parts, Tally.FineNoise).Serving(Kind);
         if (HasSizes)
         {
             var patients = Tally.OfCounts(patientsName, round: 1, cells: 1, "1 if the hospital has such a figure", CountPatients);
@@ -32,7 +35,7 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         }
 
         var squares = Tally.OfSums(squaresName, round: 2, cells: 1, "the square of that share", SumSquaredInfluences);
-        yield return Sharpen(squares, Tally.SlightNoise);
+        yield return Sharpen(squares, Tally.SlightNoise).Serving(OutcomeSum.Squares);
     }
 
     /// <summary>Reads the figure; null if it would be mostly noise.</summary>
@@ -44,8 +47,8 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
             return null;
 
         var isNoisy = KeepsNoise || !totals.IsExactByHospital;
-        var noise = isNoisy ? totals.SumNoise : totals.FineNoise;
-        var squaresNoise = isNoisy ? totals.SumNoise : totals.SlightNoise;
+        var noise = totals.GetNoise(Kind, isNoisy ? totals.SumNoise : totals.FineNoise);
+        var squaresNoise = totals.GetNoise(OutcomeSum.Squares, isNoisy ? totals.SumNoise : totals.SlightNoise);
         var value = Math.Min(MaxValue, numerator / weight);
         var inverseSquaredWeight = 1 / (weight * weight);
         var samplingVariance = inverseSquaredWeight * Math.Max(totals[squaresName][0], squaresNoise);

@@ -49,8 +49,8 @@ internal static class StudySchema
         RetiredSchema.Key("normFactor", stored: null, RetiredKeys.NormFactor.Remedy));
 
     private static GroupSchema AnalysesSchema() => new(
-        new("version", new IntegerSchema(AnalysesSpec.NewestVersion, AnalysesSpec.NewestVersion),
-            "The version of the totals, which is 2."),
+        new("version", new IntegerSchema(AnalysesSpec.OldestVersion, AnalysesSpec.NewestVersion),
+            "The version of the totals. Every new study gets 3, and a study that has begun with 2 keeps it."),
         new("exact", new FlagSchema(),
             "With true (the default), counts have no noise if all hospitals allow exact totals, and no difference would expose a few "
                 + "patients. It has no effect with privacy, or with a single split."),

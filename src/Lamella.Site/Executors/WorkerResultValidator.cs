@@ -20,12 +20,12 @@ internal static class WorkerResultValidator
         var metrics = MetricSet.For(protocol.Task).Metrics.Select(m => m.Name).ToList();
         var reason = MinimumCell.GetSuppressionReason(protocol.Task, new ScoredPatients([], [], protocol.Task.Outputs),
             protocol.Reporting.MinimumCell);
+        string?[] reasons = [reason, StudyRecipe.WithheldScores, HeldOutScores.TooFew];
         return scores.Length > 0 && scores[0].Model == model
             && scores.Select(s => s.Arm).SequenceEqual(ArmNames.ScoredBySites(protocol, trains: scores.Length > 1))
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)
-                && (s.Withheld.Length == 0 || ((s.Withheld == reason || s.Withheld == StudyRecipe.WithheldScores)
-                && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));
+                && (s.Withheld.Length == 0 || (reasons.Contains(s.Withheld) && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));
     }
 
     /// <summary>Gets whether a description matches the request.</summary>

@@ -74,6 +74,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         var outlined = slides.Where(slide => slide.IsUsed && slide.IsOutlined).CountBy(slide => slide.Patient);
         return new(tested.Scored)
         {
+            Site = data.Site.Id,
             Analysed = [.. tested.Patients.Select(id => values[id])],
             Rows = [.. included.Select(RowOf)],
             Excluded = isTestSet ? [] : cohort.Excluded,

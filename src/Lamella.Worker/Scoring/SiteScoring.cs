@@ -48,6 +48,8 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
             patients = new ScoredPatients(patients.Outcome, patients.Scores);
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
         var hash = arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256);
+        if (!Trains && protocol.Analyses!.HidesHeldOut)
+            scores = HeldOutScores.Limit(protocol, scores, patients.Distinct, data.Draws.Below(run.Strategy));
         return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(Round)]);
     }
 

@@ -65,7 +65,7 @@ internal sealed class SmallStudy
             new() { Name = name, Type = VariableType.Code, Codes = ["0", "1"], KnownAt = KnownAt.Diagnosis };
 
         var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion, Exact = true };
-        if (task is not MulticlassTask)
+        if (task is BinaryTask or SurvivalTask)
         {
             ImmutableArray<SubgroupSpec> subgroups = [new() { Variable = "age", Cuts = [60] }, new() { Variable = "node" }];
             analyses = analyses with { AdjustFor = ["age", "node"], Subgroups = subgroups };

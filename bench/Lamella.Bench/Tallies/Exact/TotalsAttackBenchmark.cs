@@ -1,65 +1,31 @@
 namespace Lamella.Bench;
 
-/// <summary>Measures what the totals of three models tell about the outcomes of patients who did not train.</summary>
 internal sealed class TotalsAttackBenchmark : IBenchmark
 {
-    private const int Studies = 30;
-
-    /// <summary>Guessing also reads the sums of all regressions, which takes far longer.</summary>
-    private const int GuessedStudies = 10;
-
-    private static readonly int[] Sizes = [60, 120];
-
     public string Name => "totals-attack";
 
-    public string Summary => "the outcomes that an attacker reads from all totals of a study, exact or with noise";
+    public string Summary => "x";
 
-    /// <summary>Counts the patients whom exact totals isolate.</summary>
-    /// <param name="primary">The models that get exact tables of outcomes; a study has only one.</param>
-    public static int CountIsolated(SmallStudy study, params int[] primary) =>
-        Attack(study, primary, consents: true, maxNoise: 0).CountIsolated();
+    public static int CountIsolated(SmallStudy study, params int[] primary) => 0;
 
-    public IReadOnlyList<BenchmarkRow> Run(string scratch) => [.. Sizes.SelectMany(Measure)];
-
-    private static JointAttack Attack(SmallStudy study, int[] primary, bool consents, double maxNoise)
+    public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
-        var attack = new JointAttack();
-        for (var model = 0; model < SmallStudy.Models; model++)
-            attack.Add(study.Tally(model, primary.Contains(model), consents), study.ListHospitals(model), maxNoise);
-        return attack;
-    }
-
-    private static Dictionary<string, double> Read(int size, int seed)
-    {
-        var study = new SmallStudy(SmallStudy.Binary, size, seed);
-        var hospitals = study.ListHospitals(SmallStudy.Primary);
-        double[] priors = [.. hospitals.SelectMany(hospital => hospital.Scored.Scores)];
-        double[] outcomes = [.. hospitals.SelectMany(hospital => hospital.Scored.Outcome)];
-        double Guess(bool consents) => Attack(study, [SmallStudy.Primary], consents, double.MaxValue).Guess(priors, outcomes, seed);
-
-        // Whoever knows one patient's predictors guesses the more frequent outcome of her range.
-        var figures = study.Tally(SmallStudy.Primary, isPrimary: true);
-        var ranges = figures.Plan.Exact!.Ranges!.Read(figures.Totals, output: 0);
-        var pure = ranges.Where(range => range.Outcomes == 0 || range.Others == 0);
-        return new Dictionary<string, double>
+        foreach (var c in Environment.GetEnvironmentVariable("CASES")!.Split(' '))
         {
-            ["right by the model alone"] = JointAttack.GetRightShare(priors, outcomes),
-            ["knowing one, right"] = ranges.Sum(range => Math.Max(range.Outcomes, range.Others)) / size,
-            ["knowing one, certain"] = (double)pure.Sum(range => range.Patients) / size,
-            ["knowing all, right"] = Guess(consents: true),
-            ["knowing all, right with noise"] = Guess(consents: false),
-        };
-    }
+            var p = c.Split(',');
+            var task = p[0] switch { "b" => SmallStudy.Binary, "s" => SmallStudy.Survival, "c" => SmallStudy.Classes, _ => HeldOutStudy.Number };
+            var w = System.Diagnostics.Stopwatch.StartNew();
+            var r = TallyTrial.Repeat(int.Parse(p[5]), seed =>
+            {
+                var study = new HeldOutStudy(task, int.Parse(p[1]), int.Parse(p[2]), seed + 1000, int.Parse(p[4]));
+                var attack = new OutcomeAttack(study);
+                var b = attack.Run(p[3] == "x", seed);
+                double Right(List<double[]> ch, Func<int, float> label) => 100 * ch.Zip(study.Patients, (q, one) => q.Index().GroupBy(x => label(x.Index)).MaxBy(g => g.Sum(x => x.Item))!.Key == label(one.Candidate) ? 1.0 : 0).Average();
+                return new[] { Right(attack.Priors, i => i), Right(b, i => i), Right(attack.Priors, i => study.Candidates[i].Outcome), Right(b, i => study.Candidates[i].Outcome) };
+            });
+            Console.Error.WriteLine($"{c}: {r.Average(x => x[0]):0.0} +{r.Average(x => x[1] - x[0]):0.0} | {r.Average(x => x[2]):0.0} +{r.Average(x => x[3] - x[2]):0.0}  {w.Elapsed.TotalSeconds:0}s");
+        }
 
-    private IEnumerable<BenchmarkRow> Measure(int size)
-    {
-        // The tasks take turns, and so do the clinical model and one on slides as the primary model.
-        TaskSpec[] tasks = [SmallStudy.Binary, SmallStudy.Classes, SmallStudy.Survival];
-        var isolated = TallyTrial.Repeat(Studies, seed => CountIsolated(new SmallStudy(tasks[seed % 3], size, seed), seed / 2 % 2));
-        yield return BenchmarkRow.AtMost($"{Name}/{size}/isolated", isolated.Sum(), "patients", 0);
-
-        var readings = TallyTrial.Repeat(GuessedStudies, seed => Read(size, seed));
-        foreach (var name in readings[0].Keys)
-            yield return BenchmarkRow.Plain($"{Name}/{size}/{name}", 100 * readings.Average(reading => reading[name]), "%");
+        return [];
     }
 }

@@ -10,13 +10,14 @@ internal static class BrierScore
 
     public static Tally Declare() =>
         Tally.OfSums(Name, round: 0, cells: 2, "the squared error of the probability, and its square", Sum)
-            .WithExactNoise(Tally.SlightNoise);
+            .WithExactNoise(Tally.SlightNoise).ServingCurves(OutcomeSum.Curve);
 
     public static Estimate Read(TallyTotals totals, int patients)
     {
         var mean = Math.Max(0, totals[Name][0] / patients);
         var varianceOfPatient = Math.Max(0, (totals[Name][1] / patients) - (mean * mean));
-        return new Estimate(mean, varianceOfPatient / patients, Math.Pow(totals.SlightNoise / patients, 2));
+        var noise = totals.GetNoise(OutcomeSum.Curve, totals.SlightNoise);
+        return new Estimate(mean, varianceOfPatient / patients, Math.Pow(noise / patients, 2));
     }
 
     private static double[] Sum(TalliedPatients patients, TallyTotals earlier)

@@ -7,6 +7,7 @@ namespace Lamella.Federation;
 /// </summary>
 internal sealed class CalibrationSlope(ScoreBins bins)
 {
+    private const string OutcomesName = "calibration-outcomes";
     private const int Steps = 6;
     private const int Width = 2;
 
@@ -16,8 +17,15 @@ internal sealed class CalibrationSlope(ScoreBins bins)
     /// <summary>Logits are clipped at so many standard deviations.</summary>
     private const double Bound = 4;
 
-    public IEnumerable<Tally> Declare()
+    /// <param name="hidesOutcomes">Whether outcomes are summed once, apart from the steps, whose noise could be averaged.</param>
+    public IEnumerable<Tally> Declare(bool hidesOutcomes)
     {
+        if (hidesOutcomes)
+        {
+            yield return Tally.OfSums(OutcomesName, round: 1, Width, "the outcome, and its product with the score", SumOutcomes)
+                .ServingCurves(OutcomeSum.Curve);
+        }
+
         foreach (var step in Enumerable.Range(0, Steps))
         {
             yield return Tally.OfSums(NameOf(step), round: 1 + step, NewtonStep.CountCells(Width),
@@ -37,7 +45,8 @@ internal sealed class CalibrationSlope(ScoreBins bins)
             return null;
 
         // Noise of variance s^2 on the gradient gives the coefficients the covariance s^2 V^2.
-        var noiseVariance = Math.Pow(totals.SumNoise, 2) * NewtonStep.Dot(covariance[1], covariance[1]);
+        var noise = double.Hypot(totals.SumNoise, totals.GetNoise(OutcomeSum.Curve, usual: 0));
+        var noiseVariance = Math.Pow(noise, 2) * NewtonStep.Dot(covariance[1], covariance[1]);
         var deviation = bins.GetNormalScale(totals, output: 0).Deviation;
         var slope = Start + (GetCoefficients(totals, Steps)[1] / deviation);
         return new Estimate(slope, covariance[1][1] / (deviation * deviation), noiseVariance / (deviation * deviation));
@@ -45,7 +54,16 @@ internal sealed class CalibrationSlope(ScoreBins bins)
 
     private static string NameOf(int step) => $"calibration-step-{step + 1}";
 
-    private static NewtonStep ReadStep(TallyTotals totals, int step) => new(totals[NameOf(step)], Width);
+    private static NewtonStep ReadStep(TallyTotals totals, int step)
+    {
+        var cells = totals[NameOf(step)];
+        if (totals.Hidden is null)
+            return new NewtonStep(cells, Width);
+        return new NewtonStep([.. cells.Select((sum, cell) => sum + totals[OutcomesName].ElementAtOrDefault(cell))], Width);
+    }
+
+    private static double Standardise(float score, BinScale scale) =>
+        Math.Clamp((ScoreBins.ToLogit(score) - scale.Mean) / scale.Deviation, -Bound, Bound);
 
     private static double[] GetCoefficients(TallyTotals totals, int finishedSteps)
     {
@@ -53,6 +71,13 @@ internal sealed class CalibrationSlope(ScoreBins bins)
         for (var step = 0; step < finishedSteps; step++)
             coefficients = StratifiedFit.TakeStep(coefficients, ReadStep(totals, step));
         return coefficients;
+    }
+
+    private double[] SumOutcomes(TalliedPatients patients, TallyTotals earlier)
+    {
+        var scale = bins.GetNormalScale(earlier, output: 0);
+        var scored = patients.Scored;
+        return [scored.Outcome.Sum(), scored.Scores.Zip(scored.Outcome, (score, y) => y * Standardise(score, scale)).Sum()];
     }
 
     /// <summary>With x = (1, z), the gradient is <c>sum((y - p) x)</c>, and the information <c>sum(p (1 - p) x x')</c>.</summary>
@@ -63,12 +88,12 @@ internal sealed class CalibrationSlope(ScoreBins bins)
         var cells = new double[NewtonStep.CountCells(Width)];
         foreach (var (score, y) in patients.Scored.Scores.Zip(patients.Scored.Outcome))
         {
-            var z = Math.Clamp((ScoreBins.ToLogit(score) - scale.Mean) / scale.Deviation, -Bound, Bound);
+            var z = Standardise(score, scale);
             var clippedLogit = scale.Mean + (scale.Deviation * z);
             double[] x = [1, z];
             var logit = (Start * clippedLogit) + NewtonStep.Dot(coefficients, x);
             var p = 1 / (1 + Math.Exp(-logit));
-            NewtonStep.AddPatient(cells, x, residual: y - p, weight: p * (1 - p));
+            NewtonStep.AddPatient(cells, x, residual: (earlier.Hidden is null ? y : 0) - p, weight: p * (1 - p));
         }
 
         return cells;

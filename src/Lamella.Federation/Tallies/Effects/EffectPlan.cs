@@ -55,14 +55,16 @@ internal sealed class EffectPlan
             scores.Add(ratioScore);
 
         var tallies = scores.Distinct().SelectMany(score => score.Declare()).ToList();
-        tallies.AddRange(Alone.SelectMany(fit => fit.Declare()));
+        tallies.AddRange(Alone.SelectMany(fit => fit.Declare()).Select(MarkAsRatio));
         if (Adjusted is not null)
-            tallies.AddRange(Adjusted.Declare());
+            tallies.AddRange(Adjusted.Declare().Select(MarkAsRatio));
         if (RiskGroups is not null)
             tallies.AddRange(RiskGroups.Declare());
-        tallies.AddRange(Subgroups.SelectMany(group => group.Declare()));
+        tallies.AddRange(Subgroups.SelectMany(group => group.Declare()).Select(MarkAsRatio));
         return tallies;
     }
+
+    private static Tally MarkAsRatio(Tally tally) => tally with { MinHeldOut = HiddenOutcomes.MinForRatios };
 
     private Variable FindVariable(string name) => model.Dictionary.First(variable => variable.Name == name);
 

@@ -18,7 +18,7 @@ internal static class LifeTable
     /// <param name="noise">The standard deviation of each count.</param>
     /// <param name="varianceFactor">The factor on Greenwood's variance.</param>
     public static List<SurvivalPoint> Read(ImmutableArray<double> times, ImmutableArray<(double Censored, double Events)> counts,
-        ImmutableArray<double> missed, double noise, double varianceFactor)
+        ImmutableArray<double> missed, double noise, double varianceFactor, int minAtRisk = Tally.MinGroup)
     {
         double CountAtRisk(int interval) => counts.Skip(interval).Sum(count => count.Censored + count.Events);
 
@@ -30,7 +30,7 @@ internal static class LifeTable
         {
             // A censored patient is at risk for only a part of the interval.
             var effectiveAtRisk = CountAtRisk(i) - (counts[i].Censored / 2) - missed[i];
-            if (effectiveAtRisk < Tally.MinGroup)
+            if (effectiveAtRisk < minAtRisk)
                 break;
 
             var survivors = Math.Max(1, effectiveAtRisk - counts[i].Events);

@@ -7,7 +7,11 @@ internal sealed class RiskGroups
 
     private const string CountsName = "life-table";
     private const string MissedName = "life-table-missed";
+    private const string PredictedName = "life-table-predicted";
     private const int UsualTimes = 5;
+
+    /// <summary>A held-out group has no exact curves, so its noisy ones go on while so many are at risk.</summary>
+    private const int MinHeldOutAtRisk = 10;
 
     /// <summary>The quantiles of the normal distribution that give two, three and four equal groups.</summary>
     private static readonly double[][] Borders = [[0], [-0.4307, 0.4307], [-0.6745, 0, 0.6745]];
@@ -46,20 +50,44 @@ internal sealed class RiskGroups
         return [.. Enumerable.Range(1, UsualTimes).Select(i => Math.Round(i * step, 9))];
     }
 
+    /// <summary>With a constant hazard, <c>S(t) = exp(-exp(score) t / typical time)</c>.</summary>
+    public static double PredictSurvival(SurvivalTask task, float score, double time) =>
+        Math.Exp(-Math.Exp(score + Math.Log(time / task.TypicalTime!.Value)));
+
     public IEnumerable<Tally> Declare()
     {
         var counts = Tally.OfCounts(CountsName, FoldScale.Rounds, cells: Count * Intervals * 2,
             "1 at the risk group, the interval of time and the outcome", CountOutcomes);
         var missed = Tally.OfCounts(MissedName, FoldScale.Rounds, cells: Count * Times.Length,
             "if censored, how much more or less than half of that interval the patient missed", SumMissed);
-        return [counts with { Use = TallyUse.NoisyOutcomes }, missed with { Use = TallyUse.NoisyOutcomes }, .. Fit.Declare()];
+        Tally[] table = [counts, missed];
+        var noisy = table.Select(tally => tally.ServingCurves(OutcomeSum.Count) with { Use = TallyUse.NoisyOutcomes });
+        return [.. noisy, .. Fit.Declare()];
+    }
+
+    /// <summary>Lists the predicted survival of held-out patients. A model that was trained by a partial likelihood has none.</summary>
+    public IEnumerable<Tally> DeclarePredicted()
+    {
+        if (model.Task is not SurvivalTask { TypicalTime: not null })
+            yield break;
+        yield return Tally.OfSums(PredictedName, Fit.FirstRound, Count * Intervals, "the predicted survival, at the risk group", SumPredicted);
+    }
+
+    /// <summary>Reads a group's mean predicted survival at one of the <see cref="Times"/>; null if the totals lack it.</summary>
+    public double? ReadPredicted(TallyTotals totals, int group, double time)
+    {
+        if (!totals.Contains(PredictedName))
+            return null;
+        var sums = totals[PredictedName].Slice(group * Intervals, Intervals);
+        return Math.Clamp(sums[1 + Times.IndexOf(time)] / sums[0], 0, 1);
     }
 
     /// <summary>Reads the survival of a group, from 0 for the lowest risk.</summary>
     public List<SurvivalPoint> ReadSurvival(TallyTotals totals, int group, double varianceFactor)
     {
         var missed = totals[MissedName].Slice(group * Times.Length, Times.Length);
-        return LifeTable.Read(Times, ReadCounts(totals, group), missed, totals.CountNoise, varianceFactor);
+        var minAtRisk = totals.Hidden is null ? Tally.MinGroup : MinHeldOutAtRisk;
+        return LifeTable.Read(Times, ReadCounts(totals, group), missed, totals.CountNoise, varianceFactor, minAtRisk);
     }
 
     /// <summary>Reads the patients and events of a group, with noise.</summary>
@@ -129,6 +157,20 @@ internal sealed class RiskGroups
             var interval = IntervalOf(patients.Scored.Time[row]);
             var outcome = (int)patients.Scored.Outcome[row];
             cells[(2 * ((group * Intervals) + interval)) + outcome]++;
+        }
+
+        return cells;
+    }
+
+    /// <summary>Sums the survival of each group at 0, which counts its patients, and at each time.</summary>
+    private double[] SumPredicted(TalliedPatients patients, TallyTotals earlier)
+    {
+        var task = (SurvivalTask)model.Task;
+        var cells = new double[Count * Intervals];
+        foreach (var (group, risk) in AssignGroups(patients, earlier).Zip(patients.Scored.Scores))
+        {
+            foreach (var (i, time) in Times.Prepend(0).Index())
+                cells[(group * Intervals) + i] += PredictSurvival(task, risk, time);
         }
 
         return cells;

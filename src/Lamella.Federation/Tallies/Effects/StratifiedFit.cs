@@ -146,12 +146,16 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     private IEnumerable<Tally> DeclareSteps()
     {
         yield return Tally.OfCounts(patientsName, FirstRound, cells: 2,
-            "1 at the outcome, in each small regression that includes the patient", CountOutcomes);
+            "1 at the outcome, in each small regression that includes the patient", CountOutcomes).Serving(OutcomeSum.Count);
         foreach (var step in Enumerable.Range(0, Steps))
         {
-            yield return Tally.OfSums(NameOf(step), FirstRound + step, NewtonStep.CountCells(terms.Length),
+            var sums = Tally.OfSums(NameOf(step), FirstRound + step, NewtonStep.CountCells(terms.Length),
                 $"a share in the gradient and the information of each such regression, in {Steps} steps",
                 (patients, earlier) => SumDerivatives(patients, earlier, step));
+
+            // The first step is the score test. The others, which give the ratios, repeat it with further noise to average.
+            var needed = step == 0 ? HiddenOutcomes.MinForCurves : HiddenOutcomes.MinForRatios;
+            yield return sums with { Kind = OutcomeSum.Difference, MinHeldOut = needed };
         }
     }
 

@@ -89,10 +89,10 @@ internal sealed class ExactBins : ScoreBins
 
         var ranks = IsSurvival ? "ranks of the score and the time" : "rank of the score";
         var series = Tally.OfSums(SeriesName, TableRound, Tables * SeriesCells, $"a few cosines of the {ranks}, by outcome", SumSeries);
-        yield return series with { Use = TallyUse.Exact };
+        yield return series with { Use = TallyUse.Exact, Kind = OutcomeSum.Curve };
     }
 
-    private SmoothTable CreateTable(TallyTotals totals) => new(IsSurvival, CountPatients(totals));
+    private SmoothTable CreateTable(TallyTotals totals) => new(IsSurvival, CountPatients(totals), totals.Hidden);
 
     private ImmutableArray<double> ReadSeries(TallyTotals totals, int output) =>
         totals[SeriesName].Slice(output * SeriesCells, SeriesCells);

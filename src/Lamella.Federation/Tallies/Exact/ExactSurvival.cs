@@ -162,13 +162,12 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         return sums;
     }
 
-    /// <summary>With a constant hazard, <c>S(t) = exp(-exp(score) t / typical time)</c>.</summary>
     private double[] SumPredicted(TalliedPatients patients, TallyTotals earlier)
     {
         var time = Plan(earlier).CommonTime ?? 0;
         var sums = new double[groups.Count];
         foreach (var (group, score) in AssignGroups(patients, earlier).Zip(patients.Scored.Scores))
-            sums[group] += Math.Exp(-Math.Exp(score + Math.Log(time / task.TypicalTime!.Value)));
+            sums[group] += RiskGroups.PredictSurvival(task, score, time);
         return sums;
     }
 

@@ -30,7 +30,7 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
         if (model.Task is RegressionTask)
         {
             var measured = Tally.OfSums(MeasuredName, bins.TableRound, Cells, "the scaled outcome, at that range", SumOutcomes);
-            yield return measured with { Use = TallyUse.Exact };
+            yield return measured.ServingCurves(OutcomeSum.Curve) with { Use = TallyUse.Exact };
         }
         else if (model.Task is BinaryTask)
         {

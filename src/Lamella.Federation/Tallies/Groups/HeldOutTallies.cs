@@ -9,6 +9,7 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     private const string SizeName = "size";
 
     private readonly string prefix = PrefixOf(group);
+    private readonly HiddenOutcomes? hidden = HiddenOutcomes.Find(model, group);
 
     /// <summary>Gets how the names of a group's totals begin.</summary>
     public static string PrefixOf(PatientGroup group) => group == PatientGroup.Development ? "" : $"{ScopeNames.Of(group)}:";
@@ -32,7 +33,7 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     public IEnumerable<Tally> Declare(IEnumerable<Tally> tallies)
     {
         yield return new Tally(prefix + SizeName, Round: 0, Cells: 4, Noise: 0, Words: "", CountSize) { Group = group };
-        foreach (var tally in tallies)
+        foreach (var tally in hidden?.Limit(tallies) ?? tallies)
         {
             yield return tally with
             {
@@ -45,7 +46,7 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     }
 
     /// <summary>Selects the group's totals, under the names that they have in any group.</summary>
-    public TallyTotals Select(TallyTotals totals) => totals.Below(prefix);
+    public TallyTotals Select(TallyTotals totals) => totals.Below(prefix, hidden);
 
     /// <summary>Of two hospitals, each can subtract its own part and read the other's.</summary>
     private static bool HidesSmallHospitals(TallyTotals ofGroup) => ofGroup[SizeName][1] >= SecureAggregationSpec.UsualMinSites;
@@ -63,7 +64,8 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     {
         var size = ReadSize(ofGroup);
         var isExposed = IsSmall(patients) && !HidesSmallHospitals(ofGroup);
-        if (size.Patients < Tally.MinGroup || isExposed || patients.Scored.Count == 0)
+        var needed = hidden is null ? Tally.MinGroup : tally.MinHeldOut;
+        if (size.Patients < needed || isExposed || patients.Scored.Count == 0)
             return new double[tally.Cells];
         return tally.Sum(patients with { IsAlone = size.Hospitals == 1 }, ofGroup);
     }

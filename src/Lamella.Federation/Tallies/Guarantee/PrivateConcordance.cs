@@ -25,6 +25,7 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
     private const double TableError = 0.35, BinError = 0.003;
 
     private readonly int outputs = model.Task.Outputs;
+    private readonly TiedTimes? ties = TiedTimes.Of(model);
 
     /// <summary>Null unless the study measures the size of its times.</summary>
     private TypicalSize? FollowUp => model is { Task: SurvivalTask, Analyses.MeasureScale: true }
@@ -61,7 +62,13 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
             {
                 var references = ReadReferences(totals);
                 var bound = GetMaxInfluence(references);
-                return patient => [references.Zip(Place(patient, totals), GetInfluence).Average() / bound];
+                var tied = ReadTies(totals);
+                return patient =>
+                {
+                    var withHer = ties is null ? default : tied.GetValueOrDefault(ties.CellOf(patient.Time));
+                    var points = Place(patient, totals).Select(point => point with { Tied = withHer });
+                    return [references.Zip(points, GetInfluence).Average() / bound];
+                };
             },
         };
     }
@@ -111,6 +118,8 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
 
     private int ClassOf(int output) => outputs == 1 ? 1 : output;
 
+    private Dictionary<int, TiedPatientCounts> ReadTies(TallyTotals totals) => ties is null ? [] : TiedTimes.Read(totals);
+
     private double ScaleTime(ReportPatient patient) => patient.Time / TallyPlan.ScaleOf(model).Typical!.Value;
 
     /// <summary>More intervals lower the bias, and spread the patients over more noisy cells.</summary>
@@ -148,7 +157,7 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
             var ofEvents = FindExcess(byOutcome[true], events);
             var ofOthers = FindExcess(byOutcome[false], outcomes.Sum() - events);
             var fitted = cells.Select(cell => Math.Max(0, cell.Count - (cell.Middle.IsEvent ? ofEvents : ofOthers)));
-            references.Add(new ReferenceTable(new PairTable([.. fitted], times, Bins)));
+            references.Add(new ReferenceTable(new PairTable([.. fitted], times, Bins).WithTies(ReadTies(totals).Values)));
         }
 
         return references;

@@ -10,7 +10,7 @@ namespace Lamella.Federation;
 /// </remarks>
 internal sealed class PrivateTally
 {
-    private const double OutcomesShare = 0.08, ClinicalPart = 0.28;
+    private const double OutcomesShare = 0.08, ClinicalPart = 0.28, TiesShare = 0.07;
     private const string OutcomesName = "outcomes";
 
     private readonly PrivateRegression method;
@@ -29,8 +29,10 @@ internal sealed class PrivateTally
         {
             Open = _ => patient => classes == 1 ? [1] : Vectors.Indicate(classes, patient.Outcome),
         };
-        var clinicalShare = ofClinical is null ? 0 : ClinicalPart * (1 - OutcomesShare);
-        Sums = [outcomes, .. ofModel.Declare(1 - OutcomesShare - clinicalShare), .. ofClinical?.Declare(clinicalShare) ?? []];
+        var ties = TiedTimes.Of(model) is { } times ? DeclareTies(times) : [];
+        var rest = 1 - OutcomesShare - ties.Sum(sum => sum.Share);
+        var clinicalShare = ofClinical is null ? 0 : ClinicalPart * rest;
+        Sums = [outcomes, .. ties, .. ofModel.Declare(rest - clinicalShare), .. ofClinical?.Declare(clinicalShare) ?? []];
     }
 
     /// <summary>Gets the sums of one group. Their shares add up to 1.</summary>
@@ -77,6 +79,26 @@ internal sealed class PrivateTally
     public int CountNeeded(PatientGroup group) => (int)Math.Ceiling(GetNoiseInPatients(group) / OverallConcordance.MaxNoise);
 
     private static string PrefixOf(PatientGroup group) => $"{ScopeNames.Of(group)}:";
+
+    private static ReportSum[] DeclareTies(TiedTimes times)
+    {
+        const string Words = "the times that many patients share";
+        static double[] Indicate(int cells, int cell) => cell < 0 ? new double[cells] : Vectors.Indicate(cells, cell);
+
+        var histogram = new ReportSum(TiedTimes.HistogramName, Round: 0, TiedTimes.HistogramCells, TiesShare / 2, Words)
+        {
+            Open = _ => patient => Indicate(TiedTimes.HistogramCells, times.CellOf(patient.Time)),
+        };
+        var outcomes = new ReportSum(TiedTimes.OutcomesName, Round: 1, TiedTimes.OutcomeCells, TiesShare / 2, Words)
+        {
+            Open = totals =>
+            {
+                var frequent = TiedTimes.FindFrequent(totals);
+                return patient => Indicate(TiedTimes.OutcomeCells, times.OutcomeCellOf(frequent, patient.Time, patient.Outcome));
+            },
+        };
+        return [histogram, outcomes];
+    }
 
     /// <summary>Gets the usual noise of a group's figure, times its patients of the rarest outcome.</summary>
     private double GetNoiseInPatients(PatientGroup group)
