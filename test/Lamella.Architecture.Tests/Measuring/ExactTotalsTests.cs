@@ -28,14 +28,14 @@ public sealed class ExactTotalsTests
     [InlineData(1)]
     [InlineData(2)]
     public void No_combination_of_exact_totals_isolates_a_patient(int task) =>
-        Assert.Equal(0, TotalsAttackBenchmark.CountIsolated(new SmallStudy(Tasks[task], 60, seed: 9002), SmallStudy.Clinical));
+        Assert.Equal(0, SubtractionAttack.CountIsolated(new SmallStudy(Tasks[task], 60, seed: 9002), SmallStudy.Clinical));
 
     [Fact]
     public void Exact_tables_of_two_models_would_isolate_patients()
     {
         var studies = Enumerable.Range(1, 10).Select(seed => new SmallStudy(SmallStudy.Binary, 60, seed));
 
-        Assert.Contains(studies, study => TotalsAttackBenchmark.CountIsolated(study, 1, 2) > 0);
+        Assert.Contains(studies, study => SubtractionAttack.CountIsolated(study, 1, 2) > 0);
     }
 
     [Fact]

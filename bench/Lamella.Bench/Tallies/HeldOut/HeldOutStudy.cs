@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using System.Text;
+
 namespace Lamella.Bench;
 
 /// <summary>
@@ -27,7 +30,7 @@ internal sealed class HeldOutStudy
             Sites = [.. external, new SiteSpec(new SiteId("training"), SiteRole.Train)],
             Dictionary = task is RegressionTask ? small.Dictionary.SetItem(0, number) : small.Dictionary,
             Inputs = small.Inputs with { Bags = new BagInput { Dimension = 1 } },
-            Analyses = small.Analyses! with { Version = version, RiskGroups = null },
+            Analyses = small.Analyses! with { Version = version, RiskGroups = null, Times = task is SurvivalTask ? [24, 48, 72] : null },
         };
 
         baseRisk = -1.2 * random.NextDouble();
@@ -35,7 +38,13 @@ internal sealed class HeldOutStudy
         Patients = Draw(size, hospitals);
     }
 
-    public static TaskSpec Number { get; } = new RegressionTask("y");
+    public static IReadOnlyDictionary<string, TaskSpec> Tasks { get; } = new Dictionary<string, TaskSpec>
+    {
+        ["binary"] = SmallStudy.Binary,
+        ["survival"] = SmallStudy.Survival,
+        ["classes"] = SmallStudy.Classes,
+        ["number"] = new RegressionTask("y"),
+    };
 
     public StudyProtocol Protocol { get; }
 
@@ -50,7 +59,11 @@ internal sealed class HeldOutStudy
     };
 
     /// <summary>Draws further patients of the same population.</summary>
-    public List<HeldOutPatient> Draw(int size, int hospitals) => [.. Enumerable.Range(0, size).Select(i => DrawPatient(i * hospitals / size))];
+    public List<HeldOutPatient> Draw(int size, int hospitals) =>
+        [.. Enumerable.Range(0, size).Select(i => DrawPatient(i * hospitals / size))];
+
+    /// <summary>Gets the same patients, with outcomes that are drawn again from their risks.</summary>
+    public List<HeldOutPatient> Redraw() => Patients.ConvertAll(one => one with { Candidate = DrawCandidate(one.Risks[Primary]) });
 
     /// <summary>Gets the protocol of a model. The clinical one has neither slides nor ratios.</summary>
     public StudyProtocol ProtocolOf(int model) => Protocol with
@@ -68,10 +81,13 @@ internal sealed class HeldOutStudy
     {
         var hospitals = ListHospitals(model);
         var exact = new ExactOrder(consents, Exposed: [], model == Primary);
-        var totals = TallyTrial.Sum(protocol, hospitals, exact, PatientGroup.External, site => new Blur($"{site}", new($"s{seed}-{site}"), attempt, []));
+        var totals = TallyTrial.Sum(protocol, hospitals, exact, PatientGroup.External, site => new(GetDraws(site), site, attempt, []));
         var members = hospitals.Select(hospital => new TalliedHospital(hospital.Site!.Value, hospital.Scored.Count));
         return new StudyTally(totals, hospitals.Count, [.. members]);
     }
+
+    /// <summary>Gets a hospital's draws, under a secret of its own.</summary>
+    public DrawSource GetDraws(SiteId site) => new(site.Value, SHA256.HashData(Encoding.UTF8.GetBytes($"{seed}:{site}")));
 
     public TalliedFigures ReadFigures(int model, bool consents)
     {
@@ -135,10 +151,14 @@ internal sealed class HeldOutStudy
         // The primary model has the true risk. The other one on slides errs, so that its sums are further equations.
         var risk = clinical + (0.8 * strength * random.NextGaussian());
         double[] risks = [clinical, risk, risk + (0.7 * strength * random.NextGaussian())];
+        return new HeldOutPatient(hospital, [age, node], risks, DrawCandidate(risk));
+    }
+
+    private int DrawCandidate(double risk)
+    {
         var chances = GetChances(risk);
         var drawn = random.NextDouble();
-        var candidate = Enumerable.Range(1, chances.Length - 1).Count(first => drawn >= chances[..first].Sum());
-        return new HeldOutPatient(hospital, [age, node], risks, candidate);
+        return Enumerable.Range(1, chances.Length - 1).Count(first => drawn >= chances[..first].Sum());
     }
 }
 

@@ -6,7 +6,11 @@ namespace Lamella.Bench;
 /// <para>Each released number is taken as a linear equation. Its coefficients come from the hospitals' own code: what the number gains
 /// if one patient has another outcome. The attacker is spared the errors of this linearisation, and faces only the noise.</para>
 /// </summary>
-internal sealed class OutcomeAttack(HeldOutStudy study)
+/// <param name="start">
+/// The patients with the outcomes at which the coefficients are taken. A real attacker can only guess these. The true ones are a gift to
+/// her, because the coefficients of a sum that is not linear then show them, whatever its noise.
+/// </param>
+internal sealed class OutcomeAttack(HeldOutStudy study, List<HeldOutPatient> start)
 {
     /// <summary>The rounding of a signed figure to four decimals, as a standard deviation.</summary>
     private const double SignedRounding = 3e-5;
@@ -34,21 +38,8 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
             AddSigned(protocol, model);
         }
 
-        if (Environment.GetEnvironmentVariable("DUMP") is not null) { Dump(); return Priors; }
         return OutcomeSolver.Solve(equations, Priors, [.. study.Patients.Select(patient => patient.Candidate)], seed);
     }
-
-    //DEBUG
-    List<string> names = []; string[] current = [];
-    void Dump()
-    {
-        var pr = Priors;
-        var rows = equations.Select(e => e.Chunk(candidates).Zip(pr, (c, p) => { var m = c.Zip(p, (a, b) => a * b).Sum(); return c.Zip(p, (a, b) => (a - m) * Math.Sqrt(b)); }).SelectMany(x => x).ToArray()).ToList();
-        double Bits(Func<string, bool> keep) { var m = MathNet.Numerics.LinearAlgebra.Matrix<double>.Build.DenseOfRowArrays(rows.Where((_, i) => keep(names[i]))); var g = m.TransposeAndMultiply(m); return (g + MathNet.Numerics.LinearAlgebra.Matrix<double>.Build.DenseIdentity(g.RowCount)).Cholesky().DeterminantLn / 2 / Math.Log(2); }
-        var all = Bits(_ => true);
-        Console.Error.WriteLine($"all {all:0.0} of {pr.Sum(p => -p.Sum(x => x * Math.Log2(x))):0}: " + string.Join(", ", names.Distinct().Select(n => (n, d: all - Bits(x => x != n), o: Bits(x => x == n))).OrderByDescending(x => x.d).Select(x => $"{x.n} {x.d:0.0}/{x.o:0.0}")));
-    }
-    //END
 
     /// <summary>The order of events in an interval is undefined for an outcome that its exact count rules out.</summary>
     private static bool Differ(double changed, double actual) => double.IsFinite(changed) && changed != actual;
@@ -68,7 +59,6 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
             .Where(tally => tally.IsAboutModel || seen.Add(tally.Name))
             .ToList();
         double[] noises = [.. sent.SelectMany(tally => Enumerable.Repeat(Math.Max(MinNoise, GetNoise(tally)), tally.Cells))];
-        current = [.. sent.SelectMany(t => Enumerable.Repeat(System.Text.RegularExpressions.Regex.Replace(t.Name, "external:|-step-.", ""), t.Cells))]; //D
         Add(model, patients => [.. sent.SelectMany(tally => tally.Sum(patients, all))], _ => noises, isSummed: true);
 
         double GetNoise(Tally tally) => ofGroup.NoiseFactor * tally.GetNoise(ofGroup);
@@ -76,7 +66,6 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
 
     private void AddSigned(StudyProtocol protocol, int model)
     {
-        current = [.. Enumerable.Repeat("signed", 1).Concat(Enumerable.Repeat("signed2", 20))]; //D
         var metrics = MetricSet.For(protocol.Task).Metrics;
         if (!protocol.Analyses!.HidesHeldOut)
         {
@@ -90,7 +79,7 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
 
         double[] Sign(TalliedPatients patients)
         {
-            if (patients.Scored.Count < HiddenOutcomes.MinForCurves)
+            if (patients.Scored.Count < HiddenOutcomes.MinForOwnFigures)
                 return [];
 
             var figure = PatientMetric.Measure(protocol.Task, patients.Scored);
@@ -114,7 +103,7 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
     private void Add(int model, Func<TalliedPatients, double[]> release, Func<TalliedPatients, double[]> getNoises, bool isSummed)
     {
         var found = new Dictionary<(int Hospital, int Cell), double[]>();
-        foreach (var hospital in study.Patients.Index().GroupBy(patient => patient.Item.Hospital))
+        foreach (var hospital in start.Index().GroupBy(patient => patient.Item.Hospital))
         {
             var own = hospital.Select(patient => patient.Item).ToList();
             var actual = release(study.Describe(own, model));
@@ -126,8 +115,10 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
                     own[row] = patient with { Candidate = candidate };
                     var changed = release(study.Describe(own, model));
                     foreach (var cell in Enumerable.Range(0, changed.Length).Where(cell => Differ(changed[cell], actual[cell])))
-                        GetEquation(isSummed ? 0 : hospital.Key, cell)[(index * candidates) + candidate] =
-                            (changed[cell] - actual[cell]) / noises[cell];
+                    {
+                        var equation = GetEquation(isSummed ? 0 : hospital.Key, cell);
+                        equation[(index * candidates) + candidate] = (changed[cell] - actual[cell]) / noises[cell];
+                    }
                 }
 
                 own[row] = patient;
@@ -135,7 +126,6 @@ internal sealed class OutcomeAttack(HeldOutStudy study)
         }
 
         equations.AddRange(found.Values);
-        names.AddRange(found.Keys.Select(k => current[k.Cell])); //D
 
         double[] GetEquation(int hospital, int cell)
         {

@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 internal static class HeldOutScores
 {
     /// <summary>Gets what a small hospital signs in place of its figure.</summary>
-    public static string TooFew { get; } = $"fewer than {HiddenOutcomes.MinForCurves} patients, who only test";
+    public static string TooFew { get; } = $"fewer than {HiddenOutcomes.MinForOwnFigures} patients, who only test";
 
     /// <summary>Gets the standard deviation of the noise on the metric. The seeds' figures are alike, and their mean must keep it.</summary>
     public static double GetNoise(StudyProtocol model, HospitalPart part) =>
@@ -21,7 +21,7 @@ internal static class HeldOutScores
     public static ScopeScores Limit(StudyProtocol model, ScopeScores exact, ScoredPatients patients, DrawSource draws)
     {
         var hidden = exact.Metrics.Select(metric => new ScoredMetric(metric.Name, null, null, null)).ToImmutableArray();
-        if (exact.Withheld is null && patients.Count < HiddenOutcomes.MinForCurves)
+        if (exact.Withheld is null && patients.Count < HiddenOutcomes.MinForOwnFigures)
             return exact with { Withheld = TooFew, Metrics = hidden };
         return exact with { Metrics = hidden.SetItem(0, AddNoise(model, exact.Metrics[0], patients, draws) ?? hidden[0]) };
     }

@@ -76,7 +76,7 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
     private double[] Fill(TalliedPatients patients, int width, Func<int, double[]> getCells)
     {
         var cells = new double[sites.Length * outputs * width];
-        if (patients.Site is not { } site || patients.ReportedCount < HiddenOutcomes.MinForCurves)
+        if (patients.Site is not { } site || patients.ReportedCount < HiddenOutcomes.MinForOwnFigures)
             return cells;
 
         for (var output = 0; output < outputs; output++)

@@ -27,20 +27,21 @@ internal enum OutcomeSum
 /// <param name="PatientsPerTerm">The patients for each term of a <see cref="SmoothTable"/>.</param>
 internal sealed record HiddenOutcomes(double Figure, double Difference, double Squares, double Curve, double Count, int PatientsPerTerm)
 {
-    static double E(string n, double d) => Environment.GetEnvironmentVariable(n) is { } v ? double.Parse(v) : d;
+    /// <summary>The patients whom a group needs for its curves.</summary>
+    public const int MinForCurves = 30;
 
-    /// <summary>The patients whom a group needs for its curves, and a hospital for figures of its own.</summary>
-    public static readonly int MinForCurves = (int)E("HO", 30);
+    /// <summary>The patients whom a hospital needs for figures of its own, each of which is a further equation.</summary>
+    public const int MinForOwnFigures = 40;
 
     /// <summary>The patients whom a group needs for ratios and subgroups, which add several equations for each variable.</summary>
-    public static readonly int MinForRatios = (int)E("HR", 150);
+    public const int MinForRatios = 150;
 
     /// <summary>Gets the noise that a task needs. Several classes have sums for each, and a number tells more than a class.</summary>
-    public static HiddenOutcomes Of(TaskSpec task) => Environment.GetEnvironmentVariable("HN")?.Split(',').Select(double.Parse).ToArray() is { } n ? new(n[0], n[1], n[2], n[3], n[4], (int)n[5]) : task switch
+    public static HiddenOutcomes Of(TaskSpec task) => task switch
     {
         BinaryTask => new(Figure: 0.5, Difference: 0.3, Squares: 0.2, Curve: 1.5, Count: 2, PatientsPerTerm: 30),
         SurvivalTask => new(Figure: 0.5, Difference: 0.3, Squares: 0.2, Curve: 2, Count: 1, PatientsPerTerm: 50),
-        MulticlassTask => new(Figure: 1, Difference: 0.7, Squares: 1, Curve: 2.5, Count: 3, PatientsPerTerm: 60),
+        MulticlassTask => new(Figure: 1.2, Difference: 0.8, Squares: 1, Curve: 2.5, Count: 3, PatientsPerTerm: 60),
         _ => new(Figure: 2, Difference: 1.5, Squares: 5, Curve: 2.5, Count: 2, PatientsPerTerm: 30),
     };
 
