@@ -25,7 +25,7 @@ public sealed class DefaultSettingsTests
         var study = Read(StudyTexts.Valid);
 
         Assert.Equal(new SecureAggregationSpec { CommonCode = 30, MergeRareCodes = true }, study.SecureAggregation);
-        Assert.Equal(2, study.Analyses!.Version);
+        Assert.Equal(3, study.Analyses!.Version);
         Assert.Equal(5, study.Reporting.MinimumCell);
         Assert.Equal(0.05, study.Reporting.Verdict!.Margin);
         Assert.False(study.IsRetired);
@@ -58,6 +58,7 @@ public sealed class DefaultSettingsTests
         var reading = ProtocolReader.Read(StudyTexts.Valid + "\nsecureAggregation: {}\nanalyses: {version: 2}");
 
         Assert.Equal(new SecureAggregationSpec(), reading.Begun!.SecureAggregation);
+        Assert.Equal((2, 3), (reading.Begun.Analyses!.Version!.Value, reading.Protocol!.Analyses!.Version!.Value));
         Assert.Equal(1, reading.Begun.Reporting.MinimumCell);
         Assert.Null(ProtocolReader.Read(StudyTexts.Valid).Begun);
     }

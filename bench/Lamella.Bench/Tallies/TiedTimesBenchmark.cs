@@ -43,13 +43,13 @@ internal sealed class TiedTimesBenchmark(int studies) : IBenchmark
     }
 
     /// <summary>Takes the totals of a study with epsilon 8, in which the patients train.</summary>
-    public static TalliedFigures TallyPrivately(ScoredPatients patients, int seed, int version = AnalysesSpec.NewestVersion)
+    public static TalliedFigures TallyPrivately(ScoredPatients patients, int seed)
     {
         var model = GuaranteeSettings.Apply(CreateProtocol() with
         {
             Sites = [.. Enumerable.Range(0, Hospitals).Select(i => new SiteSpec(new SiteId($"h{i}"), SiteRole.Train))],
             Inputs = new InputSpec { Clinical = ["age"] },
-            Analyses = new AnalysesSpec { Version = version, MeasureScale = true },
+            Analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion, MeasureScale = true },
             Privacy = new PrivacySpec { Epsilon = 8 },
         });
         var rows = Enumerable.Range(0, patients.Count).GroupBy(row => row % Hospitals);
@@ -66,11 +66,8 @@ internal sealed class TiedTimesBenchmark(int studies) : IBenchmark
         .. Measure("private", size: 600, (patients, seed) => TallyPrivately(patients, seed)),
     ];
 
-    private static StudyProtocol CreateProtocol()
-    {
-        var small = new SmallStudy(SmallStudy.Survival, size: 0, seed: 0).Protocol;
-        return small with { Inputs = new InputSpec() };
-    }
+    private static StudyProtocol CreateProtocol() =>
+        new SmallStudy(SmallStudy.Survival, size: 0, seed: 0).Protocol with { Inputs = new InputSpec() };
 
     private IEnumerable<BenchmarkRow> Measure(string totals, int size, Func<ScoredPatients, int, TalliedFigures> tally)
     {

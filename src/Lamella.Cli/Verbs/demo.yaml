@@ -54,7 +54,7 @@ models:
 primary: result               # the model on slides with the best figure answers the study
 secureAggregation: {deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
 analyses:                     # figures and curves over all hospitals, from masked totals
-  version: 2
+  version: 3
   exact: true
   thresholds: [0.2, 0.5]
   adjustFor: [age, ki67, node]

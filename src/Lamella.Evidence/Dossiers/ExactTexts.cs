@@ -6,32 +6,41 @@ internal static class ExactTexts
     public const string Risk = "Whoever knows all other patients in a total can read a patient's outcome from it. With exact totals, her "
         + "predictors can be enough.";
 
-    public static IEnumerable<DossierProtection> ListProtections(int cell, string state)
+    public static IEnumerable<DossierProtection> ListProtections(int cell, string state, bool hidesOutcomes)
     {
+        var outcomes = hidesOutcomes
+            ? "No outcome is counted exactly by score or subgroup."
+            : $"The primary model alone also gets outcomes in ranges of at least {cell:N0} patients of any outcome, and the events of "
+                + "subgroups where no subtraction leaves fewer patients. The first histogram of scores, the other models' tables of "
+                + "outcomes and the sums of regressions keep their noise. The few sums behind a headline or a mean keep very little.";
         yield return new("Limits on exact totals", state,
             $"Totals are exact only if all hospitals of a group approve '{SiteMetrics.ExactTotals}'. These then have no noise: counts of "
-            + "one variable, such as exclusions, codes, missing values and events; counts by range of score, time and value, without "
-            + $"outcomes; and, for the primary model alone, outcomes in ranges of at least {cell:N0} patients of any outcome, and the "
-            + "events of subgroups where no subtraction leaves fewer patients. The first histogram of scores, the other models' tables "
-            + "of outcomes and the sums of regressions keep their noise. The few sums behind a headline or a mean keep very little. The "
-            + "report hides small counts, but the ledger and totals.csv contain them.");
+            + "one variable, such as exclusions, codes, missing values and events; and counts by range of score, time and value, without "
+            + $"outcomes. {outcomes} The report hides small counts, but the ledger and totals.csv contain them.");
         yield return new("Register of exact totals", state,
             "The site compares its patients and their values with those of each earlier exact total. Unless they are the same, or differ "
             + $"by at least {cell:N0} patients, all hospitals add noise. Hospitals that join or leave count too. After a withdrawal or a "
             + "lost hospital, the study repeats no sum exactly.");
     }
 
-    public static IEnumerable<DossierLine> ListRisks()
+    /// <param name="hidesOutcomes">Whether the hospital's patients get no exact table of outcomes.</param>
+    public static IEnumerable<DossierLine> ListRisks(bool hidesOutcomes) =>
+        hidesOutcomes ? ListRisksOfCounts() : [.. ListRisksOfOutcomes(), .. ListRisksOfCounts()];
+
+    private static IEnumerable<DossierLine> ListRisksOfOutcomes()
     {
         yield return new("Exact totals can reveal a patient's outcome",
             "Whoever holds a patient's predictors can find her range of scores. If all patients in it have the same outcome, hers is "
-            + "certain, as with any published ROC curve. Held-out patients and patients in studies on tables lose protection by this; on "
+            + "certain, as with any published ROC curve. Patients in studies on tables lose protection by this; on "
             + "slides, the training sums already reveal more. In a group of two hospitals, each can subtract its own counts and read the "
             + "other's, however small they are. With one, all members read them.");
         yield return new("What an attack on all totals read",
-            "It was tried on made-up groups of 60 and 120 held-out patients, with three models. Knowing one patient's predictors, it "
-            + "guessed about 4 more outcomes in 100 than the model, and was certain of 9 to 15. Knowing every patient's predictors, it "
-            + "isolated nobody by subtraction, but solved the sums together for nearly all outcomes, with or without exact totals.");
+            "It was tried on made-up groups of 60 patients, with three models and the totals that training patients get. Knowing every "
+            + "patient's scores and predictors, it isolated nobody by subtraction, but solved the sums together for nearly all outcomes.");
+    }
+
+    private static IEnumerable<DossierLine> ListRisksOfCounts()
+    {
         yield return new("A count without outcomes can be 1",
             "The ledger can show that one patient has a score, a value or the end of her follow-up in some range. If a single patient "
             + "differs from all others in a number, its mean gives her value. Neither says who she is.");

@@ -11,6 +11,9 @@ internal static class HeldOutTexts
         return protocol.IsEvaluation || isExternal;
     }
 
+    /// <summary>Gets whether all patients of a dossier's hospitals have <see cref="HiddenOutcomes"/>.</summary>
+    public static bool HidesAll(DossierSubject subject) => OnlyTests(subject) && subject.Protocol.Analyses!.HidesHeldOut;
+
     /// <summary>Says who can read the totals of each held-out group that the dossier's hospitals are in; empty without any.</summary>
     public static string DescribeMasks(DossierSubject subject)
     {
@@ -33,6 +36,39 @@ internal static class HeldOutTexts
         return new(whatFor, recipient, $"counts and sums, with {noise}");
     }
 
+    /// <summary>Says what hides the outcomes of held-out patients; nothing if the dossier's hospitals have none.</summary>
+    public static IEnumerable<DossierProtection> ListProtections(DossierSubject subject, string state)
+    {
+        if (!HasPatients(subject) || !subject.Protocol.Analyses!.HidesHeldOut)
+            yield break;
+
+        var hidden = HiddenOutcomes.Of(subject.Protocol.Task);
+        var noises = Enum.GetValues<OutcomeSum>().Select(hidden.GetNoise).ToList();
+        yield return new("Hidden outcomes of patients who only test", state,
+            $"Every sum that ties their outcomes to scores or predictors has noise of {noises.Min()} to {noises.Max()}, also beside exact "
+            + $"totals. A repeated sum gets the same noise. Curves need {HiddenOutcomes.MinForCurves} such patients, and ratios and "
+            + $"subgroups need {HiddenOutcomes.MinForRatios}. A hospital that only tests needs {HiddenOutcomes.MinForOwnFigures} to give "
+            + "figures under its name: its accuracy and its calibration, both with noise. Its number of each outcome can be inferred.");
+    }
+
+    /// <summary>Says what an attacker can still read about held-out patients.</summary>
+    public static IEnumerable<DossierLine> ListRisks(DossierSubject subject)
+    {
+        if (!HasPatients(subject))
+            yield break;
+        if (!subject.Protocol.Analyses!.HidesHeldOut)
+        {
+            yield return new("The totals reveal the outcomes of patients who only test", "This study has the totals of release 0.6.0. A "
+                + "member who holds these patients' slides and predictors can solve them for every outcome. Ask for a new proposal.");
+            yield break;
+        }
+
+        yield return new("Patients who only test have no guarantee either", "An attack on all their totals and signed figures knew the "
+            + "scores and predictors of 60 made-up patients, with three models. It guessed up to 15 more outcomes in 100 than the model. "
+            + "More models, a further study, or a new attempt with other patients or hospitals let it guess more. So does knowing "
+            + "other patients' outcomes, or how long each was followed.");
+    }
+
     /// <summary>Gets whether a dossier's hospital is the only one in its group.</summary>
     public static bool IsAlone(DossierSubject subject) => IsAlone(subject.Protocol, subject.Hospital?.Site);
 
@@ -45,4 +81,6 @@ internal static class HeldOutTexts
         var groups = protocol.Plan.Groups;
         return groups.HeldOut.Any(group => groups.ListSites(group).SequenceEqual([id]));
     }
+
+    private static bool HasPatients(DossierSubject subject) => DescribeMasks(subject).Length > 0;
 }

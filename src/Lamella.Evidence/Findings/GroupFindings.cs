@@ -52,7 +52,17 @@ internal sealed record GroupFindings(PatientGroup Group)
 
     /// <summary>Gets the curves of the clinical model on the same patients; null without one.</summary>
     public PredictionCurves? ClinicalCurves { get; init; }
+
+    /// <summary>Gets the calibration at each of several external hospitals that has enough events; null without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<HospitalFit>? CalibrationByHospital { get; init; }
 }
+
+/// <summary>How the predictions fit the patients of one external hospital.</summary>
+/// <param name="ObservedExpected">For the event, for each class that has enough patients, or for the number.</param>
+/// <param name="CalibrationSlope">With its 95 % interval; of several classes, the mean of theirs. Null if it is not determined.</param>
+internal sealed record HospitalFit(
+    SiteId Site, int Patients, ImmutableArray<ObservedExpected> ObservedExpected, MeanInterval? CalibrationSlope);
 
 /// <summary>How a group's totals came about, and what they lack.</summary>
 internal sealed record GroupTotals
@@ -64,6 +74,10 @@ internal sealed record GroupTotals
 
     /// <summary>Gets whether the flow of patients, their outcomes and their table have no noise.</summary>
     public bool HasExactCounts { get; init; }
+
+    /// <summary>Gets whether every sum that ties outcomes to scores has noise, also beside exact counts, as for held-out patients.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HidesOutcomes { get; init; }
 
     /// <summary>Gets the standard deviation of the noise on a count.</summary>
     public double CountNoise { get; init; }

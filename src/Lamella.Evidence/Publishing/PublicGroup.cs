@@ -21,7 +21,7 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
             Flow = findings.Flow is { } flow && Hides(CountKind.Flow) ? Blank(flow) : findings.Flow,
         };
         if (protocol.Task is RegressionTask && Hides(CountKind.Numbers))
-            result = result with { Curves = findings.Curves with { ObservedExpected = [] } };
+            result = result with { Curves = findings.Curves with { ObservedExpected = [] }, CalibrationByHospital = null };
         if (effects.Exists(one => one.Group == Group && one.CurvesAbsence is not null))
             result = SurvivalSummary.Remove(result);
         if (!HidesOutcomes)
@@ -30,6 +30,7 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
         // The curves of survival belong to the effects.
         return result with
         {
+            CalibrationByHospital = null,
             Outcomes = [],
             Totals = findings.Totals with { Rarest = null },
             Curves = protocol.Task is SurvivalTask ? result.Curves : Blank(findings.Curves),

@@ -296,9 +296,11 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
 
     private string SummariseRiskOfTotals(SiteId? site)
     {
-        if (MayBeExact && HeldOutTexts.IsAlone(Protocol, site))
+        var onlyTests = Protocol.IsEvaluation || (site is { } own && !Protocol.MainSites.Contains(own));
+        var hasExactOutcomes = MayBeExact && !(onlyTests && Protocol.Analyses!.HidesHeldOut);
+        if (hasExactOutcomes && HeldOutTexts.IsAlone(Protocol, site))
             return $"All members can read the hospital's totals. {ExactTexts.Risk}";
-        if (MayBeExact)
+        if (hasExactOutcomes)
             return ExactTexts.Risk;
         if (!HeldOutTexts.IsAlone(Protocol, site))
             return "Whoever knows all other patients in a total can read a patient's outcome from it.";
@@ -467,7 +469,10 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         var exception = MayBeExact ? "Exact totals, described next, lack some of this noise. " : "";
         yield return new("Noise on totals", On, $"{exception}{TallyTexts.Describe(subject, noise)} Hospitals that have such a figure are "
             + "counted without noise.");
-        foreach (var protection in MayBeExact ? ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On) : [])
+        var ofExact = ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On, HeldOutTexts.HidesAll(subject));
+        foreach (var protection in MayBeExact ? ofExact : [])
+            yield return protection;
+        foreach (var protection in HeldOutTexts.ListProtections(subject, On))
             yield return protection;
     }
 
@@ -542,8 +547,8 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         yield return new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the "
             + $"coordinator can feign, or across studies. The totals are approximate where there is noise{exactSums}. One approval "
             + $"covers {attempts}.");
-        yield return new("Accuracy figures are not masked", "Each hospital's figures on the model's accuracy leave under its name, "
-            + "without noise. Figures from before and after a withdrawal of consent can reveal that patient's outcome.");
+        yield return new("Accuracy figures are not masked", "A training hospital's figures on the model's accuracy leave under its "
+            + "name, without noise. Figures from before and after a withdrawal of consent can reveal that patient's outcome.");
         yield return new("A hospital can spoil the model unnoticed", "Masks also hide a manipulated update.");
     }
 
@@ -562,7 +567,9 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         }
 
         yield return new("The report's totals carry no guarantee", $"{text} {DescribeHeldOutTotals(subject)}".TrimEnd());
-        foreach (var risk in MayBeExact ? ExactTexts.ListRisks() : [])
+        foreach (var risk in HeldOutTexts.ListRisks(subject))
+            yield return risk;
+        foreach (var risk in MayBeExact ? ExactTexts.ListRisks(HeldOutTexts.HidesAll(subject)) : [])
             yield return risk;
     }
 

@@ -51,7 +51,10 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         var squaresNoise = totals.GetNoise(OutcomeSum.Squares, isNoisy ? totals.SumNoise : totals.SlightNoise);
         var value = Math.Min(MaxValue, numerator / weight);
         var inverseSquaredWeight = 1 / (weight * weight);
-        var samplingVariance = inverseSquaredWeight * Math.Max(totals[squaresName][0], squaresNoise);
+
+        // Among held-out patients, the noise on the squares is a good part of them. An interval must allow for their being too low.
+        var allowance = totals.Hidden is null ? 0 : squaresNoise / 2;
+        var samplingVariance = inverseSquaredWeight * Math.Max(totals[squaresName][0] + allowance, squaresNoise);
 
         // Delta method: noise of variance s^2 on both A and B gives A / B the variance s^2 (1 + (A / B)^2) / B^2.
         var noiseVariance = inverseSquaredWeight * noise * noise * (1 + (value * value));

@@ -41,7 +41,7 @@ public sealed class OmittedKeyTests : FolderTests
         var study = Study.Create(built, PathOf("data"));
 
         Assert.NotNull(study.Protocol.SecureAggregation);
-        Assert.Equal((2, 5), (study.Protocol.Analyses!.Version!.Value, study.Protocol.Reporting.MinimumCell));
+        Assert.Equal((3, 5), (study.Protocol.Analyses!.Version!.Value, study.Protocol.Reporting.MinimumCell));
         Assert.Equal(written.ProtocolSha256, study.ProtocolSha256);
         Assert.Equal(written.ProtocolSha256, study.With(protocol => protocol with { SecureAggregation = null }).ProtocolSha256);
     }

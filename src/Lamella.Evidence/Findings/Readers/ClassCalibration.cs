@@ -16,9 +16,12 @@ internal sealed class ClassCalibration(TalliedFigures figures, ICurvePoints poin
     }
 
     /// <summary>Reads the calibration slope; of several classes, the mean of each one's against the others. Null if one lacks it.</summary>
-    public Estimate? ReadSlope(int outputs)
+    public Estimate? ReadSlope(int outputs) =>
+        AverageSlopes([.. Enumerable.Range(0, outputs).Select(ReadSlopeOf).OfType<Estimate>()], outputs);
+
+    /// <inheritdoc cref="ReadSlope"/>
+    public static Estimate? AverageSlopes(List<Estimate> slopes, int outputs)
     {
-        var slopes = Enumerable.Range(0, outputs).Select(ReadSlopeOf).OfType<Estimate>().ToList();
         if (slopes.Count < outputs)
             return null;
         if (slopes is [var only])

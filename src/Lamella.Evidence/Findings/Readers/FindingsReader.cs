@@ -38,7 +38,7 @@ internal sealed class FindingsReader(ReportModel model)
             figures = figures.Add(tiles);
 
         ImmutableArray<EffectFindings> effects = [.. tallied.Select(sums => TalliedEffects.Read(protocol, sums)).OfType<EffectFindings>()];
-        var groups = tallied.ConvertAll(sums => SurvivalSummary.Add(new GroupReader(model, sums).Read(figures), sums, effects));
+        var groups = tallied.ConvertAll(sums => SurvivalSummary.Add(new GroupReader(model, sums).Read(figures), sums, effects, protocol));
         var asksSampleSize = model.IsLocal && !protocol.IsEvaluation;
         return record with
         {

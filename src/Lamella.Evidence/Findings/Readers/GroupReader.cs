@@ -46,6 +46,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
+            CalibrationByHospital = totals.Hospitals > 1 && new HospitalFits(protocol, totals).Read() is [_, ..] fits ? fits : null,
         };
     }
 
@@ -63,6 +64,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Hospitals = totals.Hospitals,
             IsExact = totals.Totals.IsExact,
             HasExactCounts = totals.HasExactCounts,
+            HidesOutcomes = totals.Totals.Hidden is not null,
             CountNoise = totals.Totals.CountNoise,
             SumNoise = totals.Totals.SumNoise,
             VarianceFactor = totals.VarianceFactor,

@@ -7,7 +7,7 @@ namespace Lamella.Evidence;
 internal static class SurvivalSummary
 {
     /// <summary>Adds it to a group's findings. A group without survival curves stays as it is.</summary>
-    public static GroupFindings Add(GroupFindings group, TalliedFigures totals, ImmutableArray<EffectFindings> all)
+    public static GroupFindings Add(GroupFindings group, TalliedFigures totals, ImmutableArray<EffectFindings> all, StudyProtocol protocol)
     {
         if (all.FirstOrDefault(one => one.Group == group.Group) is not { Curves.IsEmpty: false } effects)
             return group;
@@ -19,6 +19,9 @@ internal static class SurvivalSummary
             IsSlopeOfGroups = patients is null,
             ObservedExpected = effects.Calibration is { } calibration ? [CompareEvents(calibration)] : [],
         };
+        if (totals.Hospitals == 1 && new HospitalFits(protocol, totals).Read() is [{ CalibrationSlope: { } ofPatients }])
+            curves = curves with { CalibrationSlope = ofPatients, IsSlopeOfGroups = false };
+
         var median = patients is null ? FindMedian(effects.Curves) : LocalEffects.FindMedian(patients.Time, patients.Outcome);
         return group with { Curves = curves, MedianSurvival = median };
     }
@@ -28,6 +31,7 @@ internal static class SurvivalSummary
     {
         Curves = group.Curves with { CalibrationSlope = null, IsSlopeOfGroups = false, ObservedExpected = [] },
         MedianSurvival = null,
+        CalibrationByHospital = null,
     };
 
     /// <summary>Finds when the mean of some curves, weighted by their patients, falls to one half; null if one ends before.</summary>

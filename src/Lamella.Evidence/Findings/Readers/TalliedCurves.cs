@@ -23,6 +23,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         var empty = Empty;
         if (model.IsPrivate)
             return empty with { Absence = "There are no curves: under differential privacy, they would be mostly noise." };
+        if (totals.Hidden is not null && figures.Patients < HiddenOutcomes.MinForCurves)
+            return empty with { Absence = $"Withheld: curves need {HiddenOutcomes.MinForCurves} held-out patients." };
         if (!figures.HasEnoughForCurves())
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 

@@ -25,6 +25,8 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
         var isAlone = figures.IsHeldOut && figures.Hospitals == 1;
         var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
+        if (figures.Totals.Hidden is not null)
+            effects = effects with { Calibration = group.ReadCalibration(effects.Curves) };
         if (figures.Totals.IsExact)
             effects = new ExactEffects(model, figures).Apply(effects);
         if (figures.Totals.Patients is not null)
@@ -63,8 +65,11 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         return $"{names[group]} risk";
     }
 
-    private static string DescribeWithholding(bool isMasked)
+    private string DescribeWithholding(bool isMasked)
     {
+        if (totals.Hidden is not null && tested < HiddenOutcomes.MinForRatios)
+            return $"with fewer than {HiddenOutcomes.MinForRatios} held-out patients, the sums behind it could reveal their outcomes";
+
         var reason = $"fewer than {Tally.MinGroup} patients, or too few events or patients with a code to stand out from the noise";
         return isMasked ? reason : $"{reason}; a hospital alone needs {StratifiedFit.EventsPerTerm} events for each term";
     }
@@ -150,6 +155,27 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
                 points[i] = points[i] with { AtRisk = Math.Min(points[i].AtRisk, points[i - 1].AtRisk) };
             yield return new RiskCurve(NameGroup(group, groups.Count), size, points);
         }
+    }
+
+    /// <summary>Compares the groups at the middle one of the protocol's times, or at the last one that all their curves reach.</summary>
+    private SurvivalCalibration? ReadCalibration(ImmutableArray<RiskCurve> curves)
+    {
+        if (plan.RiskGroups is not { } groups)
+            return null;
+        var point = Math.Min(1 + (groups.Times.Length / 2), curves.Min(curve => curve.Points.Count) - 1);
+        if (point == 0)
+            return null;
+
+        var compared = new List<CalibrationGroup>();
+        foreach (var (group, curve) in curves.Index())
+        {
+            var observed = curve.Points[point];
+            if (groups.ReadPredicted(totals, group, observed.Time) is not { } predicted)
+                return null;
+            compared.Add(new CalibrationGroup(predicted, observed.Survival, observed.Low, observed.High, curve.Size.Patients));
+        }
+
+        return new SurvivalCalibration(groups.Times[point - 1], [.. compared]);
     }
 
     /// <summary>Fits that may have all patients get the same numbers, although each has counted them with its own noise.</summary>

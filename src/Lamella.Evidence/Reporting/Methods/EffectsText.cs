@@ -58,6 +58,8 @@ internal static class EffectsText
         var method = groups[0].HasExactCurves ? $"the Kaplan-Meier method{(view.IsLocal ? "" : " on short intervals")}" : Actuarial;
         var text = $"Patients were divided into {count} groups {cuts}. Survival was estimated by {method}, and compared by a log-rank test"
             + $"{view.Setting.IfSeveral(" stratified by hospital")}.";
+        if (groups[0].HasExactCurves && view.Findings.Groups.Any(group => group.Totals.HidesOutcomes))
+            text += $" Held-out patients got {Actuarial}.";
         if (groups.Any(group => group.Calibration is not null))
             text += " For calibration, each group\u2019s mean predicted survival at one time was compared with that estimate.";
         return text;

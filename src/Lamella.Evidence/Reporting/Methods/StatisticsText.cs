@@ -48,6 +48,8 @@ internal sealed class StatisticsText(ReportView view)
         return [$"{MainResult}{Seed}. The predictions of all folds were taken together.", $"{interval} {Doubling}"];
     }
 
+    private bool HidesOutcomes => view.Findings.Groups.Any(group => group.Totals.HidesOutcomes);
+
     private string SummariseIntervals()
     {
         const string Doubled = " Variances that depend on cross-validated scores were doubled";
@@ -64,6 +66,8 @@ internal sealed class StatisticsText(ReportView view)
             : view.Findings.Groups.Any(group => group.Objection is not null)
                 ? $"Counts were exact in {ReportFormat.List(exact)}. The other totals {Noise}"
                 : $"Counts were exact. Sums for regressions {Noise}";
+        if (exact.Count > 0 && HidesOutcomes)
+            counts += " So did all sums that tie the outcomes of held-out patients to their scores.";
         return isDoubled ? $"{counts}{Doubled}." : counts;
     }
 
@@ -110,11 +114,22 @@ internal sealed class StatisticsText(ReportView view)
                 + $"deviation {totals.SumNoise:0.00}."
             : $", to which the hospital{view.Setting.IfSeveral("s")} added Gaussian noise of standard deviation {totals.CountNoise:0.0} "
                 + $"on counts and {totals.SumNoise:0.00} on other sums.";
+        if (HidesOutcomes)
+            noise = totals.HidesOutcomes ? $". {DescribeHeldOut()}" : $"{noise} {DescribeHeldOut()}";
+
         var doubling = totals.VarianceFactor > 1 ? $" {Doubling}" : "";
         var minimum = protocol.Reporting.MinimumCell;
         var withheld = minimum > 1 ? $", and withheld it with fewer than {minimum} patients of an outcome" : "";
         return $"{source}{noise} {DescribeOverall()}{doubling} The variance of the noise was added. Each hospital calculated its own "
             + $"result on its own patients{withheld}.";
+    }
+
+    private string DescribeHeldOut()
+    {
+        var hidden = HiddenOutcomes.Of(protocol.Task);
+        var noises = Enum.GetValues<OutcomeSum>().Select(hidden.GetNoise).ToList();
+        return "Among held-out patients, outcomes were not counted exactly by score. Each sum that ties them to scores carried Gaussian "
+            + $"noise with a standard deviation of about {noises.Min()} to {noises.Max()}, and curves rest on few such sums.";
     }
 
     private string DescribeOverall()
@@ -123,7 +138,7 @@ internal sealed class StatisticsText(ReportView view)
             return $"Outcomes and predictions were clipped at five declared spreads. {Jackknife}";
 
         var table = totals.IsExact
-            ? "Outcomes were tabulated by rank from such a series, and each patient"
+            ? $"Outcomes were tabulated by rank from {(totals.HidesOutcomes ? "a cosine" : "such a")} series, and each patient"
             : "Patients were counted by outcome and range of score, and each";
         return $"{table} was then compared with that table, which removes the error of ranges and noise to the first order. {ScoreInterval}";
     }

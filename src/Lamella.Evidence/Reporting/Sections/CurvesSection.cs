@@ -36,13 +36,13 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             return [El("p", Class("withheld"), curves.Absence)];
 
         var introduction = El("p", DescribeSource());
-        var expected = ExpectedTable.Build(view.Protocol, curves);
+        XElement?[] expected = [ExpectedTable.Build(view.Protocol, curves), ExpectedTable.BuildByHospital(view.Protocol, group)];
         return view.Protocol.Task switch
         {
-            BinaryTask => [introduction, DrawTwoClasses(), expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
-            MulticlassTask task => [introduction, .. BuildClasses(task), expected, BuildCalibration()],
-            SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), expected],
-            _ => [introduction, DrawNumbers(), expected],
+            BinaryTask => [introduction, DrawTwoClasses(), .. expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
+            MulticlassTask task => [introduction, .. BuildClasses(task), .. expected, BuildCalibration()],
+            SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), .. expected],
+            _ => [introduction, DrawNumbers(), .. expected],
         };
     }
 
@@ -153,6 +153,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
     {
         if (view.IsLocal)
             return "These figures follow from each patient\u2019s prediction.";
+        if (group.Totals is { HidesOutcomes: true, IsExact: true })
+            return "These figures follow from a few sums with noise, because exact ones could be solved for the patients\u2019 outcomes.";
         if (curves.IsSmoothed)
             return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
         if (group.IsExact)

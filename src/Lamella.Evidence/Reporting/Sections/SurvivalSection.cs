@@ -5,7 +5,10 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
     private readonly string stratified = view.Setting.Stratified;
 
-    private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : Tally.MinGroup;
+    private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : MinNoisyAtRisk;
+
+    private int MinNoisyAtRisk =>
+        HiddenOutcomes.Find(view.Protocol, effects.Group) is null ? Tally.MinGroup : RiskGroups.MinHeldOutAtRisk;
 
     public IEnumerable<XElement> Build()
     {

@@ -21,6 +21,22 @@ internal static class ExpectedTable
         return Table(caption, heads, curves.ObservedExpected.Select(compared => BuildRow(protocol, compared)[..heads.Count]));
     }
 
+    /// <summary>Shows the same for each external hospital; null if none has enough patients.</summary>
+    public static XElement? BuildByHospital(StudyProtocol protocol, GroupFindings group)
+    {
+        if (group.CalibrationByHospital is not { } hospitals)
+            return null;
+
+        var enough = protocol.Task is RegressionTask ? "" : ", and enough of them with and without the outcome";
+        var caption = $"Calibration at each external hospital that has {HiddenOutcomes.MinForOwnFigures} patients{enough}. The sums have "
+            + "noise, which the 95 % intervals include. A slope of 1 is ideal.";
+        var rows = hospitals.SelectMany(hospital => hospital.ObservedExpected.Select(compared => BuildHospitalRow(hospital, compared)));
+        return Table(caption, ["Hospital", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
+
+        object?[] BuildHospitalRow(HospitalFit hospital, ObservedExpected compared) =>
+            [hospital.Site.Value, .. BuildRow(protocol, compared)[..3], BuildCell(hospital.CalibrationSlope, ReportFormat.Value)];
+    }
+
     private static object?[] BuildRow(StudyProtocol protocol, ObservedExpected compared)
     {
         string Format(double? value) => CalibrationText.Format(protocol.Task, value);

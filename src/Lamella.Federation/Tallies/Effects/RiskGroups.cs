@@ -11,7 +11,7 @@ internal sealed class RiskGroups
     private const int UsualTimes = 5;
 
     /// <summary>A held-out group has no exact curves, so its noisy ones go on while so many are at risk.</summary>
-    private const int MinHeldOutAtRisk = 10;
+    public const int MinHeldOutAtRisk = 10;
 
     /// <summary>The quantiles of the normal distribution that give two, three and four equal groups.</summary>
     private static readonly double[][] Borders = [[0], [-0.4307, 0.4307], [-0.6745, 0, 0.6745]];
@@ -70,7 +70,8 @@ internal sealed class RiskGroups
     {
         if (model.Task is not SurvivalTask { TypicalTime: not null })
             yield break;
-        yield return Tally.OfSums(PredictedName, Fit.FirstRound, Count * Intervals, "the predicted survival, at the risk group", SumPredicted);
+        yield return Tally.OfSums(PredictedName, Fit.FirstRound, Count * Intervals, "the predicted survival, at the risk group",
+            SumPredicted);
     }
 
     /// <summary>Reads a group's mean predicted survival at one of the <see cref="Times"/>; null if the totals lack it.</summary>

@@ -1,0 +1,123 @@
+namespace Lamella.Architecture.Tests;
+
+/// <summary>What leaves about patients who only test, from the hospitals' own tallies.</summary>
+public sealed class HiddenOutcomesTests
+{
+    private const int Primary = HeldOutStudy.Primary;
+
+    [Fact]
+    public void An_attack_reads_all_outcomes_from_the_older_totals_and_few_from_todays()
+    {
+        static double Attack(int version, int studies) => Enumerable.Range(5001, studies).Average(seed => TotalsAttackBenchmark.Attack(
+            new HeldOutStudy(SmallStudy.Binary, 60, hospitals: 1, seed, version), consents: true, knowsStart: false, seed));
+
+        Assert.InRange(Attack(AnalysesSpec.OldestVersion, studies: 2), 20, 50);
+        Assert.InRange(Attack(AnalysesSpec.NewestVersion, studies: 6), -5, 15);
+    }
+
+    [Theory]
+    [InlineData("binary", true)]
+    [InlineData("binary", false)]
+    [InlineData("survival", true)]
+    [InlineData("survival", false)]
+    [InlineData("classes", true)]
+    [InlineData("number", true)]
+    [InlineData("number", false)]
+    public void Every_sum_that_changes_when_patients_swap_outcomes_has_the_noise(string task, bool consents)
+    {
+        var study = new HeldOutStudy(HeldOutStudy.Tasks[task], 160, hospitals: 2, seed: 1);
+        var figures = study.ReadFigures(Primary, consents);
+        var totals = new TallyTotals(figures.Tally.Totals);
+        var own = study.Patients.FindAll(patient => patient.Hospital == 0);
+        var actual = study.Describe(own, Primary);
+        var swapped = study.Describe([.. own.Select((patient, row) => patient with { Candidate = own[^(row + 1)].Candidate })], Primary);
+
+        var sent = figures.Plan.All.Where(tally => tally.Group == PatientGroup.External && tally.IsSent(consents, isPrimary: true));
+        var telling = sent.Where(tally => tally.Sum(actual, totals).Zip(tally.Sum(swapped, totals)).Any(Differ)).ToList();
+
+        Assert.True(telling.Count >= 8);
+        Assert.All(telling, tally => Assert.Equal(figures.Totals.Hidden!.GetNoise(tally.Kind!.Value), tally.GetNoise(figures.Totals)));
+
+        static bool Differ((double First, double Second) sums) => Math.Abs(sums.First - sums.Second) > 1e-6;
+    }
+
+    [Fact]
+    public void A_new_attempt_repeats_the_noise_and_another_secret_does_not()
+    {
+        var study = new HeldOutStudy(SmallStudy.Binary, 90, hospitals: 2, seed: 1);
+        var protocol = study.ProtocolOf(Primary);
+        var exact = new ExactOrder(Consents: true, Exposed: [], IsPrimary: true);
+        var byOthers = TallyTrial.Sum(protocol, study.ListHospitals(Primary), exact, PatientGroup.External,
+            site => new Blur(new DrawSource(site.Value, new byte[DrawSource.SecretBytes]), site, 1, []));
+
+        var first = study.Tally(protocol, Primary, consents: true).Totals;
+        var second = study.Tally(protocol, Primary, consents: true, attempt: 2).Totals;
+
+        Assert.Equal(first.SelectMany(total => total.Cells), second.SelectMany(total => total.Cells));
+        Assert.NotEqual(new TallyTotals(first)["external:within"][0], new TallyTotals(byOthers)["external:within"][0]);
+    }
+
+    [Theory]
+    [InlineData(29, false, false)]
+    [InlineData(60, true, false)]
+    [InlineData(200, true, true)]
+    public void Curves_and_ratios_need_their_sizes(int patients, bool hasCurves, bool hasRatios)
+    {
+        var study = new HeldOutStudy(SmallStudy.Binary, patients, hospitals: 1, seed: 2);
+        var figures = study.ReadFigures(Primary, consents: true);
+        var curves = new TalliedCurves(figures).Read(study.Protocol);
+
+        Assert.NotNull(figures.Overall);
+        Assert.NotNull(figures.OverClinical);
+        Assert.Equal(hasCurves, curves is { Classes: [{ Roc.Length: > 4, Calibration.Length: > 1 }], CalibrationSlope: not null });
+        Assert.Equal(hasRatios, TalliedEffects.Read(study.Protocol, figures)!.Adjusted[0].Ratio is not null);
+    }
+
+    [Fact]
+    public void Survival_keeps_its_risk_groups_and_their_calibration()
+    {
+        var study = new HeldOutStudy(SmallStudy.Survival, 90, hospitals: 1, seed: 2);
+
+        var effects = TalliedEffects.Read(study.Protocol, study.ReadFigures(Primary, consents: true))!;
+
+        Assert.Equal([true, true, true], effects.Curves.Select(curve => curve.Points.Count > 1));
+        Assert.NotNull(effects.LogRank);
+        Assert.All(effects.Calibration!.Groups, group => Assert.InRange(group.Predicted, group.Low, group.High));
+    }
+
+    [Theory]
+    [InlineData("binary")]
+    [InlineData("survival")]
+    public void Errors_of_calibration_do_not_cancel_between_hospitals(string task)
+    {
+        // The model is too hopeful at the first hospital, and too gloomy at the second.
+        var study = new HeldOutStudy(HeldOutStudy.Tasks[task], 600, hospitals: 2, seed: 3);
+        foreach (var patient in study.Patients)
+            patient.Risks[Primary] += patient.Hospital == 0 ? -1 : 1;
+
+        var fits = new HospitalFits(study.Protocol, study.ReadFigures(Primary, consents: true)).Read();
+
+        Assert.Equal([300, 300], fits.Select(fit => fit.Patients));
+        Assert.True(fits[0].ObservedExpected[0].Ratio!.Low > 1);
+        Assert.True(fits[1].ObservedExpected[0].Ratio!.High < 1);
+        Assert.All(fits, fit => Assert.InRange(fit.CalibrationSlope!.Mean, 0.5, 1.6));
+    }
+
+    [Theory]
+    [InlineData(39)]
+    [InlineData(80)]
+    public void A_hospital_signs_only_its_first_metric_with_noise(int patients)
+    {
+        var study = new HeldOutStudy(SmallStudy.Binary, patients, hospitals: 1, seed: 4);
+        var scored = study.ListHospitals(Primary)[0].Scored;
+        var exact = ScopeScores.Of(study.Protocol, scored, seed: 1, scope: "");
+        ScopeScores Sign() => HeldOutScores.Limit(study.Protocol, exact, scored, study.GetDraws(new SiteId("h0")));
+
+        var signed = Sign();
+
+        Assert.Equal<ScoredMetric>(signed.Metrics, Sign().Metrics);
+        Assert.All(signed.Metrics.Skip(1), metric => Assert.Equal(new ScoredMetric(metric.Name, null, null, null), metric));
+        Assert.Equal(patients < 40 ? HeldOutScores.TooFew : null, signed.Withheld);
+        Assert.Equal(patients >= 40, Math.Abs(signed.Metrics[0].Value - exact.Metrics[0].Value ?? 0) is > 0 and < 0.1);
+    }
+}
