@@ -73,16 +73,18 @@ public sealed class HiddenOutcomesTests
         Assert.Equal(hasRatios, TalliedEffects.Read(study.Protocol, figures)!.Adjusted[0].Ratio is not null);
     }
 
-    [Fact]
-    public void Survival_keeps_its_risk_groups_and_their_calibration()
+    [Theory]
+    [InlineData(90, 0.3)]
+    [InlineData(3000, 0.04)]
+    public void Survival_keeps_its_risk_groups_and_their_calibration(int patients, double tolerance)
     {
-        var study = new HeldOutStudy(SmallStudy.Survival, 90, hospitals: 1, seed: 2);
+        var study = new HeldOutStudy(SmallStudy.Survival, patients, hospitals: 1, seed: 2);
 
         var effects = TalliedEffects.Read(study.Protocol, study.ReadFigures(Primary, consents: true))!;
 
         Assert.Equal([true, true, true], effects.Curves.Select(curve => curve.Points.Count > 1));
         Assert.NotNull(effects.LogRank);
-        Assert.All(effects.Calibration!.Groups, group => Assert.InRange(group.Predicted, group.Low, group.High));
+        Assert.All(effects.Calibration!.Groups, group => Assert.Equal(group.Predicted, group.Observed, tolerance));
     }
 
     [Theory]

@@ -1,16 +1,15 @@
 namespace Lamella.Architecture.Tests;
 
-/// <summary>The C-index from patients and from totals, against concordance_index of lifelines VERSION on the same patients.</summary>
+/// <summary>The C-index from patients and from totals, against concordance_index of lifelines 0.30.3 on the same patients.</summary>
 public sealed class TiedTimesTests
 {
     [Theory]
-    [InlineData(12, 0.0012)]
-    [InlineData(1, 0.0001)]
-    [InlineData(0, 0.0000)]
+    [InlineData(12, 0.8033281)]
+    [InlineData(1, 0.7702990)]
+    [InlineData(0, 0.7662233)]
     public void Every_C_index_counts_tied_times_as_Harrell_does(int months, double expected)
     {
         var patients = TiedTimesBenchmark.Draw(600, months, seed: 7001);
-        File.WriteAllLines($"/tmp/hid-{months}.csv", Enumerable.Range(0, 600).Select(i => $"{patients.Time[i]},{patients.Outcome[i]},{patients.Scores[i]}")); //D
         var exact = TiedTimesBenchmark.Tally(patients, isExact: true, seed: 1);
         var ofPatients = PatientMetric.Measure(SmallStudy.Survival, patients)!;
 
