@@ -138,7 +138,7 @@ internal sealed class StatisticsText(ReportView view)
             return $"Outcomes and predictions were clipped at five declared spreads. {Jackknife}";
 
         var table = totals.IsExact
-            ? $"Outcomes were tabulated by rank from {(totals.HidesOutcomes ? "a cosine" : "such a")} series, and each patient"
+            ? $"Outcomes were tabulated by rank from {(HidesOutcomes ? "a cosine" : "such a")} series, and each patient"
             : "Patients were counted by outcome and range of score, and each";
         return $"{table} was then compared with that table, which removes the error of ranges and noise to the first order. {ScoreInterval}";
     }

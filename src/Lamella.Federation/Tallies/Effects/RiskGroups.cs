@@ -126,6 +126,13 @@ internal sealed class RiskGroups
     {
         var table = totals[CountsName].Chunk(2).Select(pair => (Censored: pair[0], Events: pair[1])).ToList();
         var ofGroup = table.Skip(group * Intervals).Take(Intervals);
+        if (totals.Contains(PredictedName))
+        {
+            // The predictions have counted the group with far less noise, and its cells are shifted equally to that number.
+            var shift = (totals[PredictedName][group * Intervals] - ofGroup.Sum(cell => cell.Censored + cell.Events)) / (2 * Intervals);
+            return [.. ofGroup.Select(cell => (cell.Censored + shift, cell.Events + shift))];
+        }
+
         if (Fit.IsSmall(totals))
             return [.. ofGroup];
 
