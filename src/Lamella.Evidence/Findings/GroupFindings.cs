@@ -75,7 +75,7 @@ internal sealed record GroupTotals
     /// <summary>Gets whether the flow of patients, their outcomes and their table have no noise.</summary>
     public bool HasExactCounts { get; init; }
 
-    /// <summary>Gets whether every sum that ties outcomes to scores has noise, also beside exact counts, as for held-out patients.</summary>
+    /// <summary>Gets whether every sum that ties outcomes to scores has noise, also beside exact counts.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HidesOutcomes { get; init; }
 

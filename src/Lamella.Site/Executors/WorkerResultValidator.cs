@@ -25,7 +25,8 @@ internal static class WorkerResultValidator
             && scores.Select(s => s.Arm).SequenceEqual(ArmNames.ScoredBySites(protocol, trains: scores.Length > 1))
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)
-                && (s.Withheld.Length == 0 || (reasons.Contains(s.Withheld) && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));
+                && (s.Withheld.Length == 0
+                    || (reasons.Contains(s.Withheld) && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));
     }
 
     /// <summary>Gets whether a description matches the request.</summary>

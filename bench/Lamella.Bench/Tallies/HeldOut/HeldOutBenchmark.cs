@@ -1,21 +1,23 @@
 namespace Lamella.Bench;
 
-/// <summary>Measures what hiding the outcomes of held-out patients costs: the errors of figures, and how often intervals are right.</summary>
+/// <summary>Measures what hiding the outcomes of held-out patients costs: the errors of figures, and the coverage of intervals.</summary>
 internal sealed class HeldOutBenchmark(int studies) : IBenchmark
 {
     private const int Population = 5000;
+
+    private static readonly (int Patients, int Hospitals)[] Sizes = [(60, 1), (200, 2)];
 
     public string Name => "held-out";
 
     public string Summary => "the errors and intervals of external hospitals' figures, whose sums have noise";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch) =>
-        [.. HeldOutStudy.Tasks.Keys.SelectMany(task => Measure(task, size: 60, hospitals: 1).Concat(Measure(task, size: 200, hospitals: 2)))];
+        [.. HeldOutStudy.Tasks.Keys.SelectMany(task => Sizes.SelectMany(size => Measure(task, size.Patients, size.Hospitals)))];
 
     private static double? Covers(Interval? interval, double truth) =>
         interval is { } known ? (known.Low <= truth && truth <= known.High ? 100 : 0) : null;
 
-    /// <summary>The primary model has the true risks, so its calibration is perfect. Other truths are those of many more patients.</summary>
+    /// <summary>The primary model has the true risks, so its calibration is perfect. Other truths come from more patients.</summary>
     private static Dictionary<string, double?> Try(HeldOutStudy study)
     {
         var task = study.Protocol.Task;

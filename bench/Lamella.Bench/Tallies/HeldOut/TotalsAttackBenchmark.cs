@@ -14,7 +14,7 @@ internal sealed class TotalsAttackBenchmark : IBenchmark
 
     public string Summary => "the outcomes of held-out patients that an attacker reads from all that leaves about them";
 
-    /// <summary>Gets how many more outcomes in 100 the attack guesses than the true model does. In survival, the time must be right too.</summary>
+    /// <summary>Gets how many more outcomes in 100 the attack guesses than the true model. Survival needs the right time too.</summary>
     /// <param name="knowsStart">Whether the attacker gets the coefficients at the true outcomes.</param>
     public static double Attack(HeldOutStudy study, bool consents, bool knowsStart, int seed)
     {

@@ -9,7 +9,7 @@ internal static class HeldOutScores
     /// <summary>Gets what a small hospital signs in place of its figure.</summary>
     public static string TooFew { get; } = $"fewer than {HiddenOutcomes.MinForOwnFigures} patients, who only test";
 
-    /// <summary>Gets the standard deviation of the noise on the metric. The seeds' figures are alike, and their mean must keep it.</summary>
+    /// <summary>Gets the standard deviation of the noise on the metric. The mean over the seeds must still have it.</summary>
     public static double GetNoise(StudyProtocol model, HospitalPart part) =>
         HiddenOutcomes.Of(model.Task).Figure * Math.Sqrt(model.Seeds.Length) / part.Weight;
 

@@ -100,7 +100,7 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
         return [outcomes.Sum(), NewtonStep.Dot(outcomes, Standardise(predictions).Scores), squares];
     }
 
-    /// <summary>Gets 1, the observed mean with its standard error, the expected one, and the slope with its error; all times the patients.</summary>
+    /// <summary>Gets 1, the observed mean and its error, the expected mean, and the slope and its error; all times the patients.</summary>
     private double[] Fit(TalliedPatients patients, TallyTotals earlier, int output)
     {
         var sums = earlier[SumsName].Slice(SlotOf(patients.Site!.Value, output) * SumCells, SumCells);
@@ -112,7 +112,9 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
         var observed = sums[0] / count;
         var expected = predictions.Average();
         var weight = riskGroups is null ? 1 : Math.Clamp(sums[2] / sums[0], 1, MaxWeight);
-        var variance = IsNumber ? Math.Max(1, sums[2] - (count * Math.Pow(observed - expected, 2))) / count : observed * (weight - observed);
+        var variance = IsNumber
+            ? Math.Max(1, sums[2] - (count * Math.Pow(observed - expected, 2))) / count
+            : observed * (weight - observed);
         var error = Math.Sqrt((count * variance) + noiseVariance) / count;
 
         // Censoring raises the variance of an event from p (1 - p) to p (weight - p).

@@ -61,7 +61,7 @@ internal sealed record HiddenOutcomes(double Figure, double Difference, double S
         _ => Count,
     };
 
-    /// <summary>Leaves out the exact tables of outcomes, and adds the noise to the other tallies, whether the group is exact or not.</summary>
+    /// <summary>Leaves out the exact tables of outcomes, and adds the noise to the other tallies, exact or not.</summary>
     public IEnumerable<Tally> Limit(IEnumerable<Tally> tallies) =>
         tallies.Where(tally => tally.Use != TallyUse.ExactOutcomes).Select(AddNoise);
 
