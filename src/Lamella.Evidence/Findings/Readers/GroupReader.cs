@@ -47,6 +47,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
+            CalibrationByHospital = totals.Hospitals > 1 && new HospitalFits(protocol, totals).Read() is [_, ..] fits ? fits : null,
         };
     }
 
@@ -64,6 +65,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Hospitals = totals.Hospitals,
             IsExact = totals.Totals.IsExact,
             HasExactCounts = totals.HasExactCounts,
+            HidesOutcomes = totals.Totals.Hidden is not null,
             CountNoise = totals.Totals.CountNoise,
             SumNoise = totals.Totals.SumNoise,
             VarianceFactor = totals.VarianceFactor,
