@@ -31,6 +31,9 @@ internal sealed record ReportModel
     /// <summary>Gets mean and standard deviation by which numbers were scaled over all hospitals, by variable; empty if unknown.</summary>
     public ImmutableDictionary<string, (double Mean, double Deviation)> Scales { get; init; } = [];
 
+    /// <summary>Gets the calibration of each of several added cohorts that has enough patients.</summary>
+    public ImmutableArray<HospitalFit> CohortFits { get; init; } = [];
+
     /// <summary>Gets the tissue review; null if the study cannot have one.</summary>
     public TissueEvidence? Tissue { get; init; }
 

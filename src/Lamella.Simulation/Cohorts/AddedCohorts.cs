@@ -65,9 +65,22 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
             return model with { Course = course };
 
         var protocol = Extend(model.Protocol);
-        var members = tested.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients));
-        var tally = LocalTally.AddCohorts(model.Tally, protocol, [.. members], Pool(model.Name));
-        return model with { Course = course, Protocol = protocol, DeclaredProtocol = Extend(model.DeclaredProtocol!), Tally = tally };
+        StudyTally Add(params TestedCohort[] cohorts)
+        {
+            var members = cohorts.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients));
+            return LocalTally.AddCohorts(model.Tally, protocol, [.. members], Pool(model.Name, [.. cohorts.Select(cohort => cohort.Name)]));
+        }
+
+        // The errors of several cohorts can cancel.
+        var alone = tested.Length > 1 ? tested.Select(cohort => Add(cohort).ListFurtherFigures(protocol).First()) : [];
+        return model with
+        {
+            Course = course,
+            Protocol = protocol,
+            DeclaredProtocol = Extend(model.DeclaredProtocol!),
+            Tally = Add([.. tested]),
+            CohortFits = [.. alone.Select(figures => new HospitalFits(protocol, figures).ReadCohort()).OfType<HospitalFit>()],
+        };
     }
 
     private static string ValuesName(string model) => $"values-{model}.json";
@@ -107,14 +120,15 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         return warnings.Select(warning => $"In the external cohort {ReportFormat.Quote(name.Value)}: {warning}");
     }
 
-    private TalliedPatients Pool(string model)
+    private TalliedPatients Pool(string model, List<SiteId> names)
     {
-        var files = Names.Select(name => Path.Combine(CohortPredictions.FolderOf(results, name), ValuesName(model)));
+        List<PredictionRow> Read(string name) => [.. names.SelectMany(cohort => CohortPredictions.Read(results, cohort, name))];
+        var files = names.Select(name => Path.Combine(CohortPredictions.FolderOf(results, name), ValuesName(model)));
         var values = files.Select(file => JsonFile.Read<CohortValues>(file, CohortValues.Format)!).ToList();
-        var patients = CohortValues.Pool(values, CohortPredictions.ReadAll(results, model));
+        var patients = CohortValues.Pool(values, Read(model));
         if (study.ClinicalBaselineOf(model) is not { } clinical)
             return patients;
-        return patients with { Clinical = PredictionTable.Score(CohortPredictions.ReadAll(results, clinical)).Scores };
+        return patients with { Clinical = PredictionTable.Score(Read(clinical)).Scores };
     }
 
     private sealed record Doubted(List<string> Warnings);

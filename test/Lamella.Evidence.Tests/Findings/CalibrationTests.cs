@@ -78,7 +78,7 @@ public sealed class CalibrationTests
         new(CountNoise: 0) { CalibrationSlope = slope };
 
     private static CalibrationText Describe(PredictionCurves curves) =>
-        new(Binary, new GroupFindings(PatientGroup.External) { Curves = curves });
+        new(Binary, curves);
 
     /// <param name="factor">The predicted over the true risk.</param>
     private static int CountWarnings(int patients, double risk, double factor)

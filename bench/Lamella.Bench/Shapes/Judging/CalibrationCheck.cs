@@ -32,6 +32,14 @@ internal sealed record CalibrationCheck(ulong Seed, string Group, double? Factor
             var isNumber = trail.Shape.Has(Trait.Number);
             var slope = FitSlope(patients, outcomes, trail.Shape);
             var isFalse = said.Exists(warning => !IsTrue(warning, outcomes, slope, isNumber));
+            foreach (var fit in group["calibrationByHospital"]?.AsArray() ?? [])
+            {
+                var own = patients.FindAll(patient => patient.Row.Hospital == $"{fit!["site"]}");
+                var ofHospital = fit!["observedExpected"]!.AsArray().Select(node => Compare(node!, own)).ToList();
+                var named = results.Report.Summary.Warnings.Where(warning => warning.Contains($" at {fit["site"]}."));
+                isFalse |= named.Any(warning => !IsTrue(warning, ofHospital, FitSlope(own, ofHospital, trail.Shape), isNumber));
+            }
+
             var factor = isNumber ? (double?)null : outcomes.Max(outcome => Math.Max(outcome.TooLow, outcome.TooHigh));
             var isLevelWarned = said.Exists(warning => warning.Contains("too low") || warning.Contains("too high"));
             var events = patients.Count * outcomes.Min(outcome => outcome.True);
@@ -49,7 +57,7 @@ internal sealed record CalibrationCheck(ulong Seed, string Group, double? Factor
 
     private static bool IsAbout(string warning, string scope)
     {
-        if (!warning.StartsWith("The predict", StringComparison.Ordinal))
+        if (!warning.StartsWith("The predict", StringComparison.Ordinal) || ShapedHospital.Testing.Any(warning.Contains))
             return false;
         if (warning.Contains("external hospitals"))
             return scope == StatedFigure.External;

@@ -41,7 +41,7 @@ internal sealed class AccuracyAnswer(ReportView view)
 
             paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. meaning]);
             paragraphs.Add([.. DescribeTest(lead.Kind), .. DescribeWithin(lead), .. DescribeSingleInputs(group)]);
-            paragraphs.Add(group is null ? [] : new CalibrationText(protocol, group).Describe());
+            paragraphs.Add(group is null ? [] : new CalibrationText(protocol, group.Curves).Describe());
         }
 
         foreach (var other in known.Skip(1))

@@ -1,7 +1,8 @@
 namespace Lamella.Evidence;
 
 /// <summary>Says whether a group's predictions match its outcomes, and warns where they are clearly off.</summary>
-internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings group)
+/// <param name="place">Whom a warning is about, after a space; may be empty.</param>
+internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves curves, string place = "")
 {
     /// <summary>Ends a warning that a hospital's own intercept can correct.</summary>
     public const string AdjustmentOffer = "A hospital can adjust them to its own patients, with the option --adjust.";
@@ -15,23 +16,20 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
     /// <summary>Widens a 95 % interval to 99 %, because a study compares several groups and classes.</summary>
     private const double Widening = 2.576 / Interval.Z95;
 
-    private readonly PredictionCurves curves = group.Curves;
-
     private bool IsNumber => protocol.Task is RegressionTask;
 
     private string Predictions => IsNumber ? "predictions" : "predicted risks";
-
-    /// <summary>Gets whom a warning is about, after a space; empty in a study with one group.</summary>
-    private string Place => protocol.Plan.Groups.Further.IsEmpty ? "" : $" {GroupWords.Of(group).Place}";
 
     /// <summary>Gets the slope if it is far from 1.</summary>
     private MeanInterval? OddSlope => curves.CalibrationSlope is { Mean: > MaxFactor or < 1 / MaxFactor } slope ? slope : null;
 
     private string SlopeName => curves.IsSlopeOfGroups ? "calibration slope, estimated from groups of patients," : "calibration slope";
 
-    /// <summary>Lists the texts about each group, the hardest test first.</summary>
-    public static IEnumerable<CalibrationText> List(ReportView view) =>
-        view.Findings.Groups.Skip(1).Concat(view.Findings.Groups.Take(1)).Select(group => new CalibrationText(view.Protocol, group));
+    /// <summary>Lists the warnings, the hardest test first. Where a group as a whole gets none, the errors of its hospitals may cancel.</summary>
+    public static IEnumerable<ReportWarning> ListWarnings(ReportView view) => ListHardestFirst(view).SelectMany(group =>
+        Of(view, group).ListWarnings().ToList() is [_, ..] ofGroup ? ofGroup : (group.CalibrationByHospital ?? []).SelectMany(fit => Warn(view, fit)));
+
+    public static IEnumerable<string> ListLimits(ReportView view) => ListHardestFirst(view).SelectMany(group => Of(view, group).ListLimits());
 
     /// <summary>Formats an observed or expected value: a share in per cent, or a number.</summary>
     public static string Format(TaskSpec task, double? value) =>
@@ -51,13 +49,13 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
         foreach (var compared in curves.ObservedExpected.Where(IsClearlyOff))
         {
             var ofClass = protocol.Task is MulticlassTask ? $" of {ReportFormat.Quote(compared.Name)}" : "";
-            var finding = $"The {Predictions}{ofClass} are too {(compared.Expected < compared.Observed.Mean ? "low" : "high")}{Place}.";
+            var finding = $"The {Predictions}{ofClass} are too {(compared.Expected < compared.Observed.Mean ? "low" : "high")}{place}.";
             var warning = Warn(finding, Compare(compared));
             yield return protocol.Task is BinaryTask ? warning with { Text = $"{warning.Text} {AdjustmentOffer}" } : warning;
         }
 
         if (OddSlope is { } slope && IsClear(slope))
-            yield return Warn($"The {Predictions} {StateFault(slope)}{Place}.", $"The {SlopeName} is {Show(slope)}.");
+            yield return Warn($"The {Predictions} {StateFault(slope)}{place}.", $"The {SlopeName} is {Show(slope)}.");
     }
 
     /// <summary>Lists a slope that is far from 1, but too uncertain for a warning. One that may also be 0 is worth no word.</summary>
@@ -65,8 +63,22 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
     {
         if (OddSlope is not { Low: > 0 } slope || IsClear(slope))
             yield break;
-        yield return $"The {Predictions} may be too {NameFault(slope)}{Place}: the calibration slope is {Show(slope)}. Check them on "
+        yield return $"The {Predictions} may be too {NameFault(slope)}{place}: the calibration slope is {Show(slope)}. Check them on "
             + "further patients before you take them at face value.";
+    }
+
+    private static IEnumerable<GroupFindings> ListHardestFirst(ReportView view) => view.Findings.Groups.Skip(1).Concat(view.Findings.Groups.Take(1));
+
+    private static CalibrationText Of(ReportView view, GroupFindings group) =>
+        new(view.Protocol, group.Curves, view.Findings.Groups.Length == 1 ? "" : $" {GroupWords.Of(group).Place}");
+
+    /// <summary>Each further hospital is a further chance of a false warning, so a slope must be clear at 99 % too.</summary>
+    private static IEnumerable<ReportWarning> Warn(ReportView view, HospitalFit fit)
+    {
+        var slope = fit.CalibrationSlope;
+        var isClear = Math.Abs((slope?.Mean ?? 1) - 1) > Widening * (slope?.High - slope?.Low) / 2;
+        var curves = new PredictionCurves(CountNoise: 0) { ObservedExpected = fit.ObservedExpected, CalibrationSlope = isClear ? slope : null };
+        return new CalibrationText(view.Protocol, curves, $" at {view.SiteName(fit.Site.Value)}").ListWarnings();
     }
 
     private static bool IsClear(MeanInterval slope) => slope.Low > 1 || slope.High < 1;

@@ -6,7 +6,7 @@ internal static class StudyWarnings
     private const string LacksHospitals = "The totals lack at least one hospital.";
 
     public static IEnumerable<ReportWarning> List(ReportView view) =>
-        [.. ListOrigin(view), .. ListData(view), .. ListModel(view), .. CalibrationText.List(view).SelectMany(text => text.ListWarnings())];
+        [.. ListOrigin(view), .. ListData(view), .. ListModel(view), .. CalibrationText.ListWarnings(view)];
 
     private static IEnumerable<ReportWarning> ListOrigin(ReportView view)
     {

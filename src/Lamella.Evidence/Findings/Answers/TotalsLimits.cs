@@ -25,10 +25,9 @@ internal sealed class TotalsLimits(ReportView view)
                 : "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
         }
 
-        var ofCalibration = CalibrationText.List(view).SelectMany(text => text.ListLimits());
-        foreach (var limit in ListSmallGroups().Concat(view.IsLocal ? [] : ListOfSums()).Concat(ofCalibration))
+        foreach (var limit in ListSmallGroups().Concat(view.IsLocal ? [] : ListOfSums()).Concat(CalibrationText.ListLimits(view)))
             yield return limit;
-        if (groups.Any(group => group.Totals.Hospitals > 1 && !group.Curves.ObservedExpected.IsEmpty))
+        if (groups.Any(group => group.Totals.Hospitals > Math.Max(1, group.CalibrationByHospital?.Length ?? 0) && !group.Curves.ObservedExpected.IsEmpty))
             yield return "Predictions and outcomes are compared over several hospitals, whose errors can cancel. Check them at your own.";
     }
 

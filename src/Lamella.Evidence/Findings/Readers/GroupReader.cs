@@ -34,6 +34,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var outcomes = totals.Outcomes ?? [];
         var hasSmallOutcome = outcomes.Any(count => count < protocol.Reporting.MinimumCell);
         var counted = totals.HasExactCounts ? totals.ReadExactCharacteristics() : (ImmutableArray<CharacteristicRow>?)null;
+        var fits = totals.IsOfAddedCohorts ? report.CohortFits : new HospitalFits(protocol, totals).Read();
         var byOutcome = isMain ? totals.ReadCharacteristicsByOutcome() : [];
         return group with
         {
@@ -47,7 +48,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
-            CalibrationByHospital = totals.Hospitals > 1 && new HospitalFits(protocol, totals).Read() is [_, ..] fits ? fits : null,
+            CalibrationByHospital = fits.IsEmpty || (totals.Hospitals == 1 && !totals.IsOfAddedCohorts) ? null : fits,
         };
     }
 

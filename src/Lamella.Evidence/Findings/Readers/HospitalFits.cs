@@ -5,6 +5,17 @@ internal sealed class HospitalFits(StudyProtocol protocol, TalliedFigures figure
 {
     private readonly HospitalCalibration? tally = figures.Plan.HospitalCalibration;
 
+    /// <summary>Reads the calibration of a group that is one cohort on this computer; null unless it has enough of each outcome.</summary>
+    public HospitalFit? ReadCohort()
+    {
+        if (figures.Patients < Tally.MinGroup || figures.Outcomes?.Min() < HospitalCalibration.MinEvents)
+            return null;
+
+        var group = new GroupFindings(figures.Group) { Curves = new TalliedCurves(figures).Read(protocol) };
+        var curves = SurvivalSummary.Add(group, figures, [TalliedEffects.Read(protocol, figures)!], protocol).Curves;
+        return new HospitalFit(figures.Tally.Hospitals[0].Site, figures.Patients, curves.ObservedExpected, curves.CalibrationSlope);
+    }
+
     public ImmutableArray<HospitalFit> Read()
     {
         var results = tally?.Read(figures.Totals) ?? [];

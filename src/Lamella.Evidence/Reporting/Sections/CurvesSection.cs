@@ -36,7 +36,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             return [El("p", Class("withheld"), curves.Absence)];
 
         var introduction = El("p", DescribeSource());
-        XElement?[] expected = [ExpectedTable.Build(view.Protocol, curves), ExpectedTable.BuildByHospital(view.Protocol, group)];
+        XElement?[] expected = [ExpectedTable.Build(view.Protocol, curves), ExpectedTable.BuildByHospital(view, group)];
         return view.Protocol.Task switch
         {
             BinaryTask => [introduction, DrawTwoClasses(), .. expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],

@@ -22,19 +22,23 @@ internal static class ExpectedTable
     }
 
     /// <summary>Shows the same for each external hospital; null if none has enough patients.</summary>
-    public static XElement? BuildByHospital(StudyProtocol protocol, GroupFindings group)
+    public static XElement? BuildByHospital(ReportView view, GroupFindings group)
     {
+        var protocol = view.Protocol;
         if (group.CalibrationByHospital is not { } hospitals)
             return null;
 
         var enough = protocol.Task is RegressionTask ? "" : ", and enough of them with and without the outcome";
         var caption = $"Calibration at each external hospital that has {HiddenOutcomes.MinForOwnFigures} patients{enough}. The sums have "
             + "noise, which the 95 % intervals include. A slope of 1 is ideal.";
+        if (group.IsOfAddedCohorts)
+            caption = $"Calibration in each cohort that has {Tally.MinGroup} patients{enough}, with 95 % intervals. A slope of 1 is ideal.";
+
         var rows = hospitals.SelectMany(hospital => hospital.ObservedExpected.Select(compared => BuildHospitalRow(hospital, compared)));
-        return Table(caption, ["Hospital", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
+        return Table(caption, [group.IsOfAddedCohorts ? "Cohort" : "Hospital", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
 
         object?[] BuildHospitalRow(HospitalFit hospital, ObservedExpected compared) =>
-            [hospital.Site.Value, .. BuildRow(protocol, compared)[..3], BuildCell(hospital.CalibrationSlope, ReportFormat.Value)];
+            [view.SiteName(hospital.Site.Value), .. BuildRow(protocol, compared)[..3], BuildCell(hospital.CalibrationSlope, ReportFormat.Value)];
     }
 
     private static object?[] BuildRow(StudyProtocol protocol, ObservedExpected compared)

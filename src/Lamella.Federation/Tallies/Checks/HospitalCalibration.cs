@@ -14,7 +14,7 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
     private const int SumCells = 3, ResultCells = 6, Width = 2;
 
     /// <summary>The patients with an outcome, and those without it, that a result needs.</summary>
-    private const int MinEvents = 10;
+    public const int MinEvents = 10;
 
     /// <summary>Follow-up is too short if an event would stand for more patients.</summary>
     private const double MaxWeight = 3;
