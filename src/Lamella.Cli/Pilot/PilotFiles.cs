@@ -18,6 +18,8 @@ internal static class PilotFiles
         {
             await pilot.Explained.WriteAsync(site, pilot.Folder.Heatmaps, isUnconfined, cancellation);
             output.WriteLine($"Heatmaps: {Path.Combine(pilot.Folder.Heatmaps, CasesJob.Page)}");
+            if (ModelSummary.DescribeFigures(pilot.Folder.Heatmaps) is { } figures)
+                output.WriteLine(figures);
         }
         else
         {

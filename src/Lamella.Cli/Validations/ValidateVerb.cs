@@ -110,6 +110,8 @@ internal sealed class ValidateVerb
             var place = hospital == folder.Name ? folder.Heatmaps : Path.Combine(folder.Heatmaps, hospital.Value);
             await folder.Explained.WriteAsync(hospital, place, isUnconfined, cancellation);
             terminal.Say($"Heatmaps: {Path.Combine(place, CasesJob.Page)}");
+            if (ModelSummary.DescribeFigures(place) is { } figures)
+                terminal.Say(figures);
         }
     }
 

@@ -44,6 +44,8 @@ internal static class TissueTable
             output.WriteLine($"All {readings.Count} hospitals:");
         var reviews = readings.Zip(hospitals, (reading, counts) => new SiteTiles(reading.Key.Site, counts));
         WriteConclusion(TissueRanking.Rank(key.Categories, [.. reviews]), output);
+        if (TissueAnswer.DescribeKappas(hospitals.Select(counts => counts.Kappa)) is { } agreement)
+            output.WriteLine(agreement);
     }
 
     private static void WriteConclusion(ImmutableArray<TissueEffect> effects, TextWriter output)

@@ -90,6 +90,7 @@ internal static class FigureFiles
             Space + shape.Name.LocalName,
             shape.Attributes().Where(a => a.Name != "class"),
             FigureStyle.AttributesOf(shape.Attribute("class")?.Value ?? "")
+                .Where(a => shape.Attribute(a.Name) is null)
                 .Where(a => isText || !a.Name.LocalName.StartsWith("font", StringComparison.Ordinal)),
             isText ? shape.Value : null);
     }

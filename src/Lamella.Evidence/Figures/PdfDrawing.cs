@@ -3,8 +3,8 @@ using AnyAscii;
 namespace Lamella.Evidence;
 
 /// <summary>
-/// Writes a drawing as a PDF of one page: lines, paths, rectangles, circles and text in Helvetica, which every PDF reader has. The same
-/// drawing gives the same bytes. Libraries for PDF would add font files or native code to every program.
+/// Writes a drawing as a PDF of one page: lines, paths, rectangles, circles, JPEG and text in Helvetica, which every PDF reader has.
+/// The same drawing gives the same bytes. Libraries for PDF would add font files or native code to every program.
 /// </summary>
 internal static class PdfDrawing
 {
@@ -35,16 +35,22 @@ internal static class PdfDrawing
         double width = Get(drawing, "width") * Scale, height = Get(drawing, "height") * Scale;
         var content = new StringBuilder(Line($"{Scale} 0 0 {-Scale} 0 {height} cm"));
         var opacities = drawing.Descendants().Attributes("opacity").Select(a => a.Value).Distinct().ToList();
-        Append(content, drawing, opacities);
+        var pictures = drawing.Descendants().Where(e => e.Name.LocalName == "image").ToList();
+        Append(content, drawing, opacities, pictures);
+
+        // The pictures follow the six objects that every file has.
+        var references = string.Concat(pictures.Select((_, i) => $"/P{i} {7 + i} 0 R "));
+        var resources = pictures.Count == 0 ? "" : $"/XObject << {references}>> ";
         var states = string.Concat(opacities.Select((o, i) => $"/G{i} << /ca {Number(o):0.###} /CA {Number(o):0.###} >> "));
         string[] objects = [
             "<< /Type /Catalog /Pages 2 0 R >>",
             "<< /Type /Pages /Kids [3 0 R] /Count 1 >>",
             Line($"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 {width} {height}] /Contents 4 0 R /Resources ")
-                + $"<< /Font << /F0 5 0 R /F1 6 0 R >> /ExtGState << {states}>> >> >>",
+                + $"<< /Font << /F0 5 0 R /F1 6 0 R >> /ExtGState << {states}>> {resources}>> >>",
             $"<< /Length {content.Length} >>\nstream\n{content}endstream",
             "<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding >>",
-            "<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica-Bold /Encoding /WinAnsiEncoding >>"];
+            "<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica-Bold /Encoding /WinAnsiEncoding >>",
+            .. pictures.Select(Picture)];
         var (file, places) = (new StringBuilder("%PDF-1.4\n"), new StringBuilder());
         for (var i = 0; i < objects.Length; i++)
         {
@@ -58,7 +64,7 @@ internal static class PdfDrawing
         return Encoding.Latin1.GetBytes(file.ToString());
     }
 
-    private static void Append(StringBuilder content, XElement parent, List<string> opacities)
+    private static void Append(StringBuilder content, XElement parent, List<string> opacities, List<XElement> pictures)
     {
         foreach (var shape in parent.Elements().Where(e => e.Name.LocalName != "title"))
         {
@@ -69,7 +75,14 @@ internal static class PdfDrawing
             {
                 var move = shape.Attribute("transform")!.Value["translate(".Length..^1].Split(' ');
                 content.Append($"1 0 0 1 {move[0]} {move[1]} cm\n");
-                Append(content, shape, opacities);
+                Append(content, shape, opacities, pictures);
+            }
+            else if (shape.Name.LocalName == "image")
+            {
+                // A picture fills the unit square, from the bottom up.
+                var height = Get(shape, "height");
+                content.Append(Line($"{Get(shape, "width")} 0 0 {-height} {Get(shape, "x")} {Get(shape, "y") + height} cm"));
+                content.Append($"/P{pictures.IndexOf(shape)} Do\n");
             }
             else if (shape.Name.LocalName == "text")
             {
@@ -82,6 +95,14 @@ internal static class PdfDrawing
 
             content.Append("Q\n");
         }
+    }
+
+    private static string Picture(XElement shape)
+    {
+        var jpeg = Convert.FromBase64String(shape.Attribute(Svg.Link)!.Value.Split(',')[1]);
+        return $"<< /Type /XObject /Subtype /Image /Width {Get(shape, "data-columns")} /Height {Get(shape, "data-rows")} "
+            + $"/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode /Length {jpeg.Length} >>\n"
+            + $"stream\n{Encoding.Latin1.GetString(jpeg)}\nendstream";
     }
 
     private static string Outline(XElement shape)

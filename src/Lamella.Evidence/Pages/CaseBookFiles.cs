@@ -17,6 +17,9 @@ internal sealed partial class CaseBookFiles(string folder)
     /// <summary>Extension of a map's first file; a user's own annotations have no such file beside them.</summary>
     public const string WorldFile = ".pgw";
 
+    /// <summary>Name of the list that says whose tissue each figure shows.</summary>
+    public const string FigurePatients = "figure-patients.csv";
+
     /// <summary>Name of the mark: the hashes of the studies whose purge deletes the files, one a line.</summary>
     private const string Mark = "purged-with.txt";
 
@@ -55,7 +58,7 @@ internal sealed partial class CaseBookFiles(string folder)
     }
 
     /// <summary>Deletes the page's files about patients, and the folders that are empty without them.</summary>
-    /// <param name="kept">Names of those that stay; the files of a slide's pyramid, or of its map, have one name together.</param>
+    /// <param name="kept">Names of those that stay; the files of a slide's pyramid, of its map, or of a figure have one name.</param>
     public void DeletePatientsExcept(IReadOnlySet<string> kept) => PageFiles.Delete(folder, [.. ListPatientFiles(kept)]);
 
     /// <summary>
@@ -81,7 +84,8 @@ internal sealed partial class CaseBookFiles(string folder)
     /// <summary>Gets the pattern of names of files about patients, unfinished ones among them.</summary>
     [GeneratedRegex("""
         \A(
-            (?<name>case-\d+\.js | tiles/[^/]+/\d+-\d+\.jpg)
+            (?<name>case-\d+\.js | tiles/[^/]+/\d+-\d+\.jpg | figure-patients\.csv)
+            | (?<name>figures/(heatmap-\d+|decisive-tiles))\.(svg|pdf)
             | (?<name>slides/[^/]+)/\d+/\d+_\d+\.jpg
             | (?<name>(?<map>qupath)/.+)\.(png|pgw|geojson)
         )(\.part)?\z

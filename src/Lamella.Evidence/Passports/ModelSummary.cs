@@ -22,7 +22,16 @@ internal static class ModelSummary
         // They contain names from the model's passport, which must not control the terminal.
         foreach (var caution in applied.Cautions)
             output.WriteLine(string.Concat(caution.Where(c => !char.IsControl(c))));
-        if (applied.HasPage)
-            output.WriteLine($"Page: {Path.Combine(folder, CasesJob.Page)}");
+        if (!applied.HasPage)
+            return;
+
+        if (DescribeFigures(folder) is { } figures)
+            output.WriteLine(figures);
+        output.WriteLine($"Page: {Path.Combine(folder, CasesJob.Page)}");
     }
+
+    /// <summary>Says where the figures of a page of cases are; null if it has none.</summary>
+    public static string? DescribeFigures(string folder) => File.Exists(Path.Combine(folder, CaseBookFiles.FigurePatients))
+        ? $"Figures for a paper, which show patients' tissue: {Path.Combine(folder, FigureFiles.FolderName)}"
+        : null;
 }

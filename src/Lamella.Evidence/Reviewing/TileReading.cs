@@ -15,9 +15,9 @@ internal sealed record TileReading(TileKey Key, ImmutableArray<TileAnswers> Read
         ReaderAgreement.Of([.. Readers.Select(r => r.Answers.Where((_, tile) => !IsWithout(tile)).ToImmutableArray())],
             [.. Key.Tiles.Where((_, tile) => !IsWithout(tile)).Select(t => t.Patient)]);
 
-    /// <summary>Gets the tiles on whose category most readers agree.</summary>
+    /// <summary>Gets the tiles that a reader has named, each once.</summary>
     public IReadOnlyList<ReadTile> Tiles =>
-        [.. Key.Tiles.Select((tile, i) => (tile, Category: CategoryOf(i))).Where(t => t.Category is not null)
+        [.. Key.Tiles.Zip(ChooseCategories(), (tile, category) => (tile, Category: category)).Where(t => t.Category is not null)
             .Select(t => new ReadTile(t.tile.Patient, t.tile.Kind, t.Category!.Value))];
 
     /// <summary>Counts the tiles by category.</summary>
@@ -34,16 +34,35 @@ internal sealed record TileReading(TileKey Key, ImmutableArray<TileAnswers> Read
             Needs = needs.IsEmpty ? null : needs,
             Proposals = proposals.Count == 0 ? null : [.. proposals.Take(TissueKinds.MaxCount)],
             IsAutomatic = Readers.All(reader => reader.IsAutomatic) ? true : null,
+            IsAveraged = Readers.Length > 1 ? true : null,
         };
     }
 
-    /// <summary>Gets the category that most readers give to a tile; null if there is a tie or no answer.</summary>
-    public int? CategoryOf(int tile)
+    /// <summary>
+    /// Gives each tile one of its readers' answers, so that each count is the mean of the readers' own, rounded to whole tiles. A majority
+    /// would keep only the clear tiles, and so show a larger excess than any reader saw.
+    /// </summary>
+    /// <returns>The category of each tile; null without an answer.</returns>
+    public int?[] ChooseCategories()
     {
-        if (IsWithout(tile))
-            return null;
-        var votes = Readers.Select(r => r.Answers[tile]).OfType<int>().CountBy(c => c).OrderByDescending(v => v.Value).Take(2).ToList();
-        return votes.Count == 0 || (votes.Count == 2 && votes[0].Value == votes[1].Value) ? null : votes[0].Key;
+        var chosen = new int?[Key.Tiles.Length];
+
+        // How far each count is behind the readers' mean. A tile goes to the answer that is furthest behind.
+        var owed = new Dictionary<(TileKind Kind, int Category), double>();
+        foreach (var (place, tile) in Key.Tiles.Index())
+        {
+            var answers = Readers.Select(reader => reader.Answers[place]).OfType<int>().Order().ToList();
+            if (answers.Count == 0 || IsWithout(place))
+                continue;
+
+            foreach (var answer in answers)
+                owed[(tile.Kind, answer)] = owed.GetValueOrDefault((tile.Kind, answer)) + (1.0 / answers.Count);
+            var category = answers.MaxBy(answer => owed[(tile.Kind, answer)]);
+            owed[(tile.Kind, category)]--;
+            chosen[place] = category;
+        }
+
+        return chosen;
     }
 
     private bool IsWithout(int tile) =>

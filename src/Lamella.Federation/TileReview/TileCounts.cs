@@ -23,6 +23,12 @@ internal sealed record TileCounts(long Patients, int Readers, double? Kappa, Imm
     /// <summary>Gets true if a program named the tiles, and no person; otherwise null.</summary>
     public bool? IsAutomatic { get; init; }
 
+    /// <summary>
+    /// Gets true if the counts are the mean of several readers'; otherwise null. Up to release 0.6.0, several readers gave a tile their
+    /// majority's answer, and ties were left out.
+    /// </summary>
+    public bool? IsAveraged { get; init; }
+
     /// <summary>The category of tiles that fit none of the study's.</summary>
     public const string Other = "other";
 

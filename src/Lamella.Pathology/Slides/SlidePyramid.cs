@@ -56,6 +56,27 @@ internal sealed record SlidePyramid(int Width, int Height, int Levels, double Sc
     public static void WriteSquare(ISlide slide, double x, double y, double side, int pixels, string path) =>
         Save(path, RenderSquare(slide, x, y, side, pixels));
 
+    /// <summary>Reads a rectangle of a level back from its images. The rectangle must be inside the level.</summary>
+    /// <param name="level">The folder of the level.</param>
+    public static RgbImage Read(string level, int left, int top, int columns, int rows)
+    {
+        var picture = RgbImage.Blank(columns, rows);
+        for (var y = top / Side * Side; y < top + rows; y += Side)
+        {
+            for (var x = left / Side * Side; x < left + columns; x += Side)
+            {
+                using var image = Image.JpegloadBuffer(File.ReadAllBytes(Path.Combine(level, $"{x / Side}_{y / Side}.jpg")));
+                var part = new RgbImage(image.Width, image.Height, image.WriteToMemory<byte>());
+                var start = Math.Max(x, left);
+                var count = Math.Min(x + part.Width, left + columns) - start;
+                for (var row = Math.Max(y, top); row < Math.Min(y + part.Height, top + rows); row++)
+                    part.Row(row - y).Slice(3 * (start - x), 3 * count).CopyTo(picture.Row(row - top)[(3 * (start - left))..]);
+            }
+        }
+
+        return picture;
+    }
+
     /// <summary>Renders a square of a slide as JPEG.</summary>
     internal static byte[] RenderSquare(ISlide slide, double x, double y, double side, int pixels) =>
         Encode(ReadRegion(slide, new RegionReader(slide, slide.Levels.Count, Fidelity.Overview), x, y, side, side, pixels, pixels), 85);
@@ -96,7 +117,8 @@ internal sealed record SlidePyramid(int Width, int Height, int Levels, double Sc
 
     private static void Save(string path, byte[] picture) => DurableFile.Replace(path, stream => stream.Write(picture));
 
-    private static byte[] Encode(RgbImage picture, int quality)
+    /// <summary>Encodes a picture as JPEG, without metadata.</summary>
+    internal static byte[] Encode(RgbImage picture, int quality)
     {
         using var raw = Image.NewFromMemory(picture.Pixels, picture.Width, picture.Height, 3, Enums.BandFormat.Uchar);
         using var image = raw.Copy(interpretation: Enums.Interpretation.Srgb);

@@ -75,7 +75,7 @@ internal sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMo
             withRegions += regions is null ? 0 : 1;
             var data = describer.Describe(tiles, explanations, drawn, choices.Patients.Contains(tiles.PatientId), cancellation);
             ArchiveNotice ??= data.Notice;
-            book.Write(i, data with
+            book.Write(i, book.AddFigures(tiles.PatientId, data) with
             {
                 Regions = regions,
                 Curves = explained.Test(i, explanations),

@@ -24,6 +24,10 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 
     /// <summary>Gets the number of those who have the explained class, or an event.</summary>
     public int Positives { get; init; }
+
+    /// <summary>Gets the name of the figure with the decisive tiles, without its extension; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Figure { get; init; }
 }
 
 /// <summary>How well a model's maps do when they are tested.</summary>
@@ -118,6 +122,10 @@ internal sealed record CaseSlide(string? Folder, int Width, int Height, int Leve
 
     /// <summary>Gets the outlines of drawn regions, each as x, y, x, y, ...</summary>
     public ImmutableArray<double[]> Drawn { get; init; } = [];
+
+    /// <summary>Gets the name of the figure with its heatmap, without its extension; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Figure { get; init; }
 }
 
 /// <summary>One of the tiles that speak most for or against the result.</summary>

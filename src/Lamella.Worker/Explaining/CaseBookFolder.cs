@@ -23,8 +23,9 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
 
     private readonly Dictionary<string, (SlideRecord Slide, int X, int Y, double Side, int Pixels)> tiles = [];
     private readonly Dictionary<string, QuPathMap> maps = [];
+    private readonly CaseFigures figures = new(folder);
 
-    /// <summary>Names of this run's files; those of a slide's pyramid, or of its map, have one name together.</summary>
+    /// <summary>Names of this run's files; those of a slide's pyramid, of its map, or of a figure have one name together.</summary>
     private readonly HashSet<string> current = [];
 
     /// <summary>Checks that a folder is empty, or has an earlier case book.</summary>
@@ -71,6 +72,9 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
 
     public void AddMap(SlideRecord slide, QuPathMap map) => maps[Name($"{QuPath}/{slides.NameOf(slide)}")] = map;
 
+    /// <inheritdoc cref="CaseFigures.Add"/>
+    public CaseData AddFigures(string patient, CaseData data) => figures.Add(patient, data);
+
     /// <summary>Writes a patient's slides and tiles.</summary>
     /// <param name="number">Number of the patient in the index.</param>
     public void Write(int number, CaseData data) => WriteScript(Name($"case-{number}.js"), $"book.load({number},", data);
@@ -80,7 +84,8 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
     public string Write(CaseIndex index, CancellationToken cancellation)
     {
         WriteTiles(cancellation);
-        WriteScript(Index, "book.open(", index);
+        current.UnionWith(figures.Write(index.Output, index.Range[0], cancellation));
+        WriteScript(Index, "book.open(", index with { Figure = figures.PanelName });
         if (maps.Count > 0)
             WriteMaps(index.Range[0]);
         ViewerFiles.WriteTo(folder, CaseBookFiles.Viewer);

@@ -19,6 +19,15 @@ internal sealed class QuPathMap((double Across, double Down) extent, string outp
     /// <summary>Opacity of the strongest colour; QuPath can make it weaker.</summary>
     private const int MaxOpacity = 200;
 
+    /// <summary>Gets the red, green, blue and opacity of a contribution.</summary>
+    /// <param name="range">Contribution at which colours end.</param>
+    public static byte[] GetColor(double contribution, double range)
+    {
+        var color = contribution > 0 ? QuPathTiles.ForColor : QuPathTiles.AgainstColor;
+        var opacity = (byte)Math.Ceiling(MaxOpacity * Math.Pow(Math.Min(1, Math.Abs(contribution) / range), 0.7));
+        return [(byte)color[0], (byte)color[1], (byte)color[2], opacity];
+    }
+
     /// <summary>Writes the files, the world file first.</summary>
     /// <param name="path">Their path without their extensions.</param>
     /// <param name="range">Contribution at which colours end.</param>
@@ -32,9 +41,7 @@ internal sealed class QuPathMap((double Across, double Down) extent, string outp
         var pixels = new byte[checked(width * height * 4)];
         foreach (var (x, y, contribution) in tiles)
         {
-            var color = contribution > 0 ? QuPathTiles.ForColor : QuPathTiles.AgainstColor;
-            var opacity = (byte)Math.Ceiling(MaxOpacity * Math.Pow(Math.Min(1, Math.Abs(contribution) / range), 0.7));
-            byte[] pixelOfTile = [(byte)color[0], (byte)color[1], (byte)color[2], opacity];
+            var pixelOfTile = GetColor(contribution, range);
             for (var i = 0; i < Detail * Detail; i++)
                 pixelOfTile.CopyTo(pixels.AsSpan(4 * (((Row(y) + (i / Detail)) * width) + Column(x) + (i % Detail))));
         }

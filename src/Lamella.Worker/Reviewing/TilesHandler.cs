@@ -56,8 +56,9 @@ internal static class TilesHandler
         TilesJob job, Action<int> progress, CancellationToken cancellation)
     {
         var (reading, shape) = (folder.Read(), UpdateLayout.ShapeOf(protocol));
-        NamedTile[] named = [.. folder.ReadFeatures().Index().Where(t => reading.CategoryOf(t.Index) is not null)
-            .Select(t => new NamedTile(reading.Key.Tiles[t.Index].Patient, reading.CategoryOf(t.Index)!.Value, t.Item))];
+        var categories = reading.ChooseCategories();
+        NamedTile[] named = [.. folder.ReadFeatures().Index().Where(t => categories[t.Index] is not null)
+            .Select(t => new NamedTile(reading.Key.Tiles[t.Index].Patient, categories[t.Index]!.Value, t.Item))];
         if (named.Length == 0)
             return [];
         using var bags = new BagCache(0);

@@ -18,25 +18,82 @@ public sealed class TileReadingTests : FolderTests
         var chance = (SaysTumour(One) * SaysTumour(Other)) + ((1 - SaysTumour(One)) * (1 - SaysTumour(Other)));
         Assert.Equal((bothRight + bothWrong - chance) / (1 - chance), reading.Agreement!.Value.Kappa, 0.01);
 
-        // Only tiles on which they agree count.
-        double Odds(double share) => ((share * bothRight) + ((1 - share) * bothWrong)) / (((1 - share) * bothRight) + (share * bothWrong));
+        // Together they err as often as they do on average.
+        const double Error = (One + Other) / 2;
+        static double Odds(double share) =>
+            ((share * (1 - Error)) + ((1 - share) * Error)) / (((1 - share) * (1 - Error)) + (share * Error));
         var ratio = OddsRatio.Of(reading.Count(5)!.TableOf("tumour", isHigh: true)!)!.Value;
         Assert.Equal(1, ratio.Value / (Odds(Decisive) / Odds(Random)), 0.05);
         Assert.InRange(Odds(Decisive) / Odds(Random), ratio.Interval.Low, ratio.Interval.High);
-        Assert.Equal(Tiles * (bothRight + bothWrong), reading.Tiles.Count, Tiles * 0.01);
+        Assert.Equal(Tiles, reading.Tiles.Count);
 
         TileAnswers Read(string name, double error) =>
             new(key.Id, name, [.. tumour.Select(t => (int?)(t == draw.NextDouble() >= error ? 0 : 1))]);
     }
 
     [Fact]
-    public void Most_readers_decide_and_a_tie_does_not_count()
+    public void A_tile_counts_once_for_the_readers_who_named_it()
     {
-        var key = Key([.. Enumerable.Range(0, 4).Select(i => new KeyedTile(i, TileKind.For))]);
+        var key = Key([.. Enumerable.Range(0, 5).Select(i => new KeyedTile(i, TileKind.For))]);
         var reading = new TileReading(key,
-            [new(key.Id, "A", [0, 1, 1, null]), new(key.Id, "B", [0, 0, 2, null]), new(key.Id, "C", [1, 0, 0, 2])]);
-        Assert.Equal([new(0, TileKind.For, 0), new(1, TileKind.For, 0), new(3, TileKind.For, 2)], reading.Tiles);
+            [new(key.Id, "A", [0, 0, 0, null, null]), new(key.Id, "B", [0, 0, 0, null, null]), new(key.Id, "C", [1, 1, 1, 2, null])]);
+
+        // One of three readers saw stroma in three tiles, so one tile counts as stroma.
+        Assert.Equal([0, 1, 0, 2, null], reading.ChooseCategories());
+        Assert.Equal(4, reading.Tiles.Count);
     }
+
+    [Fact]
+    public void Readers_with_excesses_of_49_and_59_have_54_together_and_no_narrower_interval()
+    {
+        // Of 100 decisive tiles, they see tumour in 74 and 79. Of 100 random ones, in 25 and 20. They seldom err on the same tile.
+        var key = Key([.. Enumerable.Range(0, 200).Select(i => new KeyedTile(i % 100, i < 100 ? TileKind.For : TileKind.Random))]);
+        var one = Read("A", tile => tile is < 74 or (>= 100 and < 125));
+        var other = Read("B", tile => tile is (>= 19 and < 98) or (>= 123 and < 143));
+
+        var together = Excess(one, other);
+
+        Assert.Equal(0.49, Excess(one).Value, 9);
+        Assert.Equal(0.59, Excess(other).Value, 9);
+        Assert.Equal(0.54, together.Value, 0.0101);
+        Assert.Equal(together, Excess(other, one));
+        Assert.InRange(together.Variance, Excess(other).Variance, Excess(one).Variance);
+
+        var counts = new TileReading(key, [one, other]).Count(5)!;
+        var tissue = new TissueEvidence(new TissueQuestion(key.Categories, true, null), [new SiteTiles(key.Site, counts)], null);
+        var findings = TissueAnswer.Read(tissue, TrainingWays.Of("private"), isAtChance: false)!;
+        Assert.Contains("Readers agree poorly (kappa 0.15).", findings.Answer.Sentences);
+        Assert.True(findings.Reviews[0].IsAveraged);
+
+        TileAnswers Read(string name, Func<int, bool> seesTumour) =>
+            new(key.Id, name, [.. Enumerable.Range(0, 200).Select(tile => (int?)(seesTumour(tile) ? 0 : 1))]);
+        TissueExcess Excess(params ImmutableArray<TileAnswers> readers) =>
+            TissueExcess.Of(new TileReading(key, readers).Count(5)!, "tumour", raises: true, setAside: [])!;
+    }
+
+    [Fact]
+    public void Each_count_of_several_readers_is_their_mean_in_whole_tiles()
+    {
+        var draw = new RandomStream(1, "", "test", 0);
+        for (var review = 0; review < 200; review++)
+        {
+            var key = Key([.. Enumerable.Range(0, 200).Select(i => new KeyedTile(i % 40, (TileKind)draw.NextInt(3)))]);
+            ImmutableArray<TileAnswers> readers = [.. Enumerable.Range(0, 2 + (review % 3))
+                .Select(reader => new TileAnswers(key.Id, $"{reader}", [.. key.Tiles.Select(_ => (int?)draw.NextInt(3))]))];
+            var own = readers.SelectMany(reader => new TileReading(key, [reader]).Tiles).ToList();
+
+            foreach (var (cell, count) in new TileReading(key, readers).Tiles.CountBy(tile => (tile.Kind, tile.Category)))
+                Assert.Equal(own.Count(tile => (tile.Kind, tile.Category) == cell) / (double)readers.Length, count, 1.001);
+        }
+    }
+
+    [Theory]
+    [InlineData(null, null, null)]
+    [InlineData(0.4, null, "Readers\u2019 kappa: 0.40.")]
+    [InlineData(0.39, -0.05, "Readers agree poorly (kappa \u22120.05 to 0.39).")]
+    [InlineData(0.8, 0.1, "Some readers agree poorly (kappa 0.10 to 0.80).")]
+    public void Poor_agreement_is_said_in_words(double? one, double? other, string? expected) =>
+        Assert.Equal(expected, TissueAnswer.DescribeKappas([one, other]));
 
     [Fact]
     public void A_need_is_named_if_the_counts_name_the_tissue_and_enough_patients_have_it()

@@ -9,6 +9,7 @@ public sealed class TissuePageTests : FolderTests
     [
         "cases.js", "index.html", "viewer.js", "predictions.csv", "case-0.js", "case-1.js.part", "slides/A7-2/9/0_0.jpg",
         "tiles/A7-448-224/0-448.jpg", "qupath/A7.pgw", "qupath/A7.png", "qupath/A7.geojson", "qupath/show-map.groovy",
+        "figures/heatmap-01.svg", "figures/heatmap-01.pdf", "figures/decisive-tiles.pdf.part", "figure-patients.csv",
     ];
 
     private static readonly string[] Review =
@@ -26,7 +27,7 @@ public sealed class TissuePageTests : FolderTests
     {
         WriteCases("cases", Study);
         WriteReview("tiles", Study);
-        string[] notes = ["notes.txt", "qupath/my-regions.geojson", "slides/talk.pptx"];
+        string[] notes = ["figures/figure-2.pdf", "notes.txt", "qupath/my-regions.geojson", "slides/talk.pptx"];
         string[] answers = ["readers/tiles-Dr-Silva.json", "tiles-Dr-Costa.json"];
         Put("cases", notes);
         Put("tiles", answers);

@@ -5,6 +5,9 @@ internal static class TissueAnswer
 {
     private const string Question = "Which tissue does the model rely on?";
 
+    /// <summary>Agreement below this kappa is called poor (Fleiss 1981).</summary>
+    private const double MinFairKappa = 0.4;
+
     /// <param name="isAtChance">Whether the model may predict no better than chance.</param>
     /// <returns>Null if the report has no model on tiles to answer for.</returns>
     public static TissueFindings? Read(TissueEvidence? tissue, StudyProtocol protocol, bool isAtChance)
@@ -16,6 +19,8 @@ internal static class TissueAnswer
 
         var effects = TissueRanking.Rank(question.Kinds, tissue.Reviews);
         var sentences = DescribeStrength(effects).ToList();
+        if (DescribeKappas(tissue.Reviews.Select(review => review.Counts.Kappa)) is { } agreement)
+            sentences.Add(agreement);
         if (tissue.Model is { } other)
             sentences.Add($"This answer is about the model {ReportFormat.Quote(other)}, which reads tiles.");
         else if (isAtChance)
@@ -36,6 +41,21 @@ internal static class TissueAnswer
     /// <param name="prediction">What the tissue raises or lowers.</param>
     public static string Conclude(ImmutableArray<TissueEffect> effects, string prediction) =>
         string.Join(' ', DescribeStrength(effects).Prepend(GetHeadline(effects, prediction, StudySetting.Consortium)));
+
+    /// <summary>Says in a few words how far the readers agree; null if no hospital has a kappa.</summary>
+    public static string? DescribeKappas(IEnumerable<double?> ofHospitals)
+    {
+        var kappas = ofHospitals.OfType<double>().Order().ToList();
+        if (kappas.Count == 0)
+            return null;
+
+        // Adding 0 removes the sign of a negative kappa that was rounded to 0.
+        var ends = new[] { kappas[0], kappas[^1] }.Select(kappa => $"{kappa + 0.0:0.00}".Replace('-', '\u2212'));
+        var range = string.Join(" to ", ends.Distinct());
+        if (kappas[0] >= MinFairKappa)
+            return $"Readers\u2019 kappa: {range}.";
+        return $"{(kappas[^1] < MinFairKappa ? "Readers" : "Some readers")} agree poorly (kappa {range}).";
+    }
 
     private static string GetHeadline(ImmutableArray<TissueEffect> effects, string prediction, StudySetting setting)
     {
@@ -67,7 +87,10 @@ internal static class TissueAnswer
     private static string InPoints(double? share) => $"{(int)Math.Round(100 * share!.Value)}".Replace('-', '\u2212');
 
     private static HospitalReview DescribeReview(SiteTiles review) =>
-        new(review.Site, review.Counts.Readers, review.Counts.Kappa, review.Counts.IsAutomatic is true, review.Counts.Proposals ?? []);
+        new(review.Site, review.Counts.Readers, review.Counts.Kappa, review.Counts.IsAutomatic is true, review.Counts.Proposals ?? [])
+        {
+            IsAveraged = review.Counts.IsAveraged is true,
+        };
 
     private static TissueFindings DescribeOpen(TissueQuestion? question, StudyProtocol protocol)
     {
@@ -141,4 +164,8 @@ internal sealed record TissueFindings(ReportAnswer Answer, TissueQuestion? Quest
 /// <param name="Kappa">The agreement of the readers; null with one.</param>
 /// <param name="IsAutomatic">Whether a program named the tiles.</param>
 /// <param name="Proposals">The patterns that the readers proposed after the blinded part.</param>
-internal sealed record HospitalReview(SiteId Site, int Readers, double? Kappa, bool IsAutomatic, ImmutableArray<string> Proposals);
+internal sealed record HospitalReview(SiteId Site, int Readers, double? Kappa, bool IsAutomatic, ImmutableArray<string> Proposals)
+{
+    /// <summary>Gets whether the counts are the mean of several readers', and not their majority's.</summary>
+    public bool IsAveraged { get; init; }
+}

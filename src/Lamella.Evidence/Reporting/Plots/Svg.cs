@@ -9,6 +9,9 @@ internal static class Svg
     /// <summary>Class of the drawing for narrow screens, which only the page has.</summary>
     internal const string Narrow = "narrow";
 
+    /// <summary>The attribute with a picture's bytes, in the form that drawing programs read too.</summary>
+    internal static readonly XName Link = XName.Get("href", "http://www.w3.org/1999/xlink");
+
     /// <summary>
     /// Creates a drawing with a title and a description for screen readers. <paramref name="id"/> must be unique on the page.
     /// </summary>
@@ -42,6 +45,14 @@ internal static class Svg
     /// <summary>Draws a rectangle.</summary>
     public static XElement Rect(double x, double y, double width, double height, string style) =>
         El("rect", At("x", N(x)), At("y", N(y)), At("width", N(width)), At("height", N(height)), Class(style));
+
+    /// <summary>Draws a JPEG picture in colour, stretched to a rectangle. A PDF needs its numbers of pixels.</summary>
+    public static XElement Jpeg(double x, double y, double width, double height, byte[] jpeg, int columns, int rows) => El(
+        "image",
+        At("x", N(x)), At("y", N(y)), At("width", N(width)), At("height", N(height)), At("preserveAspectRatio", "none"),
+        At("data-columns", columns), At("data-rows", rows),
+        new XAttribute(XNamespace.Xmlns + "xlink", Link.NamespaceName),
+        new XAttribute(Link, $"data:image/jpeg;base64,{Convert.ToBase64String(jpeg)}"));
 
     /// <summary>Draws a mark whose shape and colour show the kind of arm.</summary>
     public static XElement Mark(string kind, double x, double y, double r = 4.5) => kind switch

@@ -34,10 +34,24 @@ internal static class TissueSection
         yield return $"For the tissue review, {drawer} drew the tiles that raised or lowered predictions most, from "
             + $"{setting.IfSeveral("its ")}tested patients, and random tiles of the same patients. A direction was left out if the other "
             + "made the difference between high and low predictions. Readers named the tissue without knowing which "
-            + $"tile was which ({string.Join("; ", readers)}).{rounding} The difference between a tissue\u2019s shares of decisive and "
-            + $"random tiles {estimate}. Its interval allows for tiles of one patient being alike, and for all "
-            + "kinds in both directions (Bonferroni). A further tissue had to stand out both with and without the stronger ones."
+            + $"tile was which ({string.Join("; ", readers)}).{DescribeRule(tissue.Reviews)}{rounding} The difference between a "
+            + $"tissue\u2019s shares of decisive and random tiles {estimate}. Its interval allows for tiles of one patient being alike, "
+            + "and for all kinds in both directions (Bonferroni). A further tissue had to stand out both with and without the "
+            + "stronger ones."
             + setting.IfSeveral(" Differences between hospitals were tested with Cochran\u2019s Q.");
+    }
+
+    /// <summary>Says how the answers of several readers were joined, after a space; empty with one reader at each hospital.</summary>
+    private static string DescribeRule(ImmutableArray<HospitalReview> reviews)
+    {
+        var rule = reviews.Any(review => review.IsAveraged)
+            ? " Each tile counted once, and disagreements were shared out so that each count is the mean of the readers\u2019 own."
+            : "";
+        var earlier = reviews.Where(review => review is { Readers: > 1, IsAveraged: false }).Select(review => review.Site.Value).ToList();
+        if (earlier.Count == 0)
+            return rule;
+        return $"{rule} At {ReportFormat.List(earlier)}, the readers\u2019 majority decided and ties were left out, which can overstate "
+            + "an excess.";
     }
 
     private static string DescribeReaders(HospitalReview review)

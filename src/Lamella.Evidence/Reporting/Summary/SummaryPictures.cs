@@ -86,6 +86,8 @@ internal sealed class SummaryPictures(ReportView view)
             .Select(row => row with { Name = $"{row.Name} ({row.Note})", Note = "" });
         var hospitals = new HospitalShare(tissue.Reviews.Length, view.Hospitals.Length);
         var caption = (tissue.Reviews.IsEmpty ? "" : view.Setting.IfSeveral($"Reviewed at {hospitals}; ")) + "95 % intervals.";
+        if (TissueAnswer.DescribeKappas(tissue.Reviews.Select(review => review.Kappa)) is { } agreement)
+            caption += $" {agreement}";
         if (tissue.Model is { } other)
             caption += $" Model: {other}.";
         if (tissue.Question is { IsPrespecified: false })

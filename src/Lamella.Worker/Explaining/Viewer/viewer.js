@@ -170,6 +170,7 @@ const book = (() => {
     look();
     showRegions();
     showTiles();
+    showFigures(slide);
     $('short').children[1].replaceChildren(...Proof.sumUp(index.models[state.model], index));
     $('proof').lastChild.replaceChildren(...Proof.describe(index.models[state.model], index, data.curves[state.model]));
     const { name, scores } = index.cases[state.case], { model } = state;
@@ -215,6 +216,17 @@ const book = (() => {
     isFollowing = true;
     views.filter(v => v !== moved && v.bounds).forEach(v => v.osd.viewport.fitBounds(moved.bounds, true));
     isFollowing = false;
+  }
+
+  // Links the files that were written with the page. A served page has none.
+  function showFigures(slide) {
+    const link = (name, format) => element('a', { href: `${name}.${format.toLowerCase()}`, textContent: format });
+    const figures = [['This heatmap', slide.figure], ['Decisive tiles of all cases', index.figure]].filter(([, name]) => name);
+    const model = index.models.length > 1 ? `They show the model “${index.models[0].name}”. ` : '';
+    $('figures').hidden = figures.length === 0;
+    $('figures').lastChild.replaceChildren(
+      ...figures.map(([title, name]) => element('p', {}, `${title}: `, link(name, 'PDF'), ' or ', link(name, 'SVG'))),
+      element('p', {}, `${model}They name no patient, but your hospital decides whether its tissue may be published.`));
   }
 
   // Says how a model's result changes without the regions that were drawn.
