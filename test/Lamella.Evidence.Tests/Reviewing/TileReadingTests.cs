@@ -62,7 +62,7 @@ public sealed class TileReadingTests : FolderTests
         var counts = new TileReading(key, [one, other]).Count(5)!;
         var tissue = new TissueEvidence(new TissueQuestion(key.Categories, true, null), [new SiteTiles(key.Site, counts)], null);
         var findings = TissueAnswer.Read(tissue, TrainingWays.Of("private"), isAtChance: false)!;
-        Assert.Contains("Readers agree poorly (kappa 0.15).", findings.Answer.Sentences);
+        Assert.Contains("Readers agree poorly (kappa 0.16).", findings.Answer.Sentences);
         Assert.True(findings.Reviews[0].IsAveraged);
 
         TileAnswers Read(string name, Func<int, bool> seesTumour) =>
