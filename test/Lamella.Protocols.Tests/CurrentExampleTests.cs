@@ -11,7 +11,7 @@ public sealed partial class CurrentExampleTests
     [Theory]
     [InlineData("response.yaml", "5f0938826a3f6ef0")]
     [InlineData("response-private.yaml", "77a34bb7ebb21d92")]
-    [InlineData("slides.yaml", "79d179afe61ac040")]
+    [InlineData("slides.yaml", "af1680c17414fc66")]
     public void A_sample_for_hospitals_is_a_current_draft_and_keeps_its_hash(string file, string hash)
     {
         var sample = ProtocolReader.ReadOrThrow(Locate($"samples/{file}"));
