@@ -76,8 +76,8 @@ public sealed class AnalysedDraftTests : DraftTests
     [InlineData(20, false)]
     public async Task Noisy_survival_curves_need_the_smallest_cell_of_events_and_no_C_index(int minimumCell, bool areShown)
     {
-        // Twelve of 300 patients die in the first year, and all others are followed for longer.
-        string Row(int i) => $"P{i},h{i % 3},{40 + (i * 7 % 41)},{(i < 12 ? $"{i + 0.5},1" : $"{30 + (i % 37)},0")}";
+        // Nine of 300 patients die in the first year, and all others are followed for longer.
+        string Row(int i) => $"P{i},h{i % 3},{40 + (i * 7 % 41)},{(i < 9 ? $"{i + 0.5},1" : $"{30 + (i % 37)},0")}";
         File.WriteAllLines(PathOf("rare.csv"), ["patient,hospital,age,months,died", .. Enumerable.Range(0, 300).Select(Row)]);
         var study = new DraftedStudy(Cli.Commands.All, PathOf("rare.yaml"), Folder);
         study.Draft("--table", PathOf("rare.csv"), "--site", "hospital", "--time", "months", "--event", "died");
@@ -95,7 +95,7 @@ public sealed class AnalysedDraftTests : DraftTests
         var sizes = rows.Where(row => row["time"] == "0").Select(row => Number(row, "atRisk"));
         var shares = rows.Where(row => row["time"] == "12").Select(row => Number(row, "survival"));
         var survivors = sizes.Zip(shares, (size, share) => size * share).Sum();
-        Assert.Equal(288, survivors, tolerance: 6.0);
+        Assert.Equal(291, survivors, tolerance: 6.0);
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public sealed class AnalysedDraftTests : DraftTests
         var all = outcome.Findings.AllFigures.Arms.Single(s => s is { Strategy: "regression", Scope.Kind: FigureKind.Overall });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
-        Assert.Equal(["outcomes", "centre", "follow-up", "rough", "influence"],
+        Assert.Equal(["outcomes", "fine-times", "centre", "follow-up", "tied-times", "rough", "influence"],
             Read(outcome, "totals.csv").Select(row => row["tally"].Split(':')[^1]).Distinct());
     }
 

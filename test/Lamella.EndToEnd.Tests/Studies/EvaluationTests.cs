@@ -12,7 +12,7 @@ public class EvaluationTests
     [Trait("Tier", "long")]
     public async Task Hospitals_test_a_model_on_patients_it_was_not_trained_on_as_a_simulation_and_predict_do()
     {
-        using var hospitals = new TableConsortium();
+        using var hospitals = new TableConsortium(patients: 150);
         await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
         {
             Processes = [],
@@ -30,16 +30,19 @@ public class EvaluationTests
 
         var tested = Aucs(consortium.PathOf("tested"));
         Assert.Equal(["site:north", "site:west"], tested.Keys);
-        Assert.All(tested, site => Assert.Equal(Aucs(consortium.PathOf("fetched"))[site.Key], site.Value));
+        Assert.All(tested, site => Assert.Equal(Aucs(consortium.PathOf("fetched"))[site.Key].Patients, site.Value.Patients));
 
+        // A hospital that only tests signs its figure with noise. A simulation has the predictions.
         await DeployedConsortium.DoAsync("simulate", file, "--data", hospitals.Data, "--out", consortium.PathOf("simulated"));
-        Assert.Equal(tested["site:west"], Aucs(consortium.PathOf("simulated"))["site:west"]);
+        var simulated = Aucs(consortium.PathOf("simulated"))["site:west"];
+        Assert.Equal(simulated.Auc, tested["site:west"].Auc, tolerance: 0.08);
+        Assert.NotEqual(simulated, tested["site:west"]);
         var west = Path.Combine(hospitals.Data, "west");
         await DeployedConsortium.DoAsync("predict", passport, "--map", Path.Combine(west, "map.yaml"), "--out", consortium.PathOf("all"),
             LamellaCommand.Unconfined);
         var outcomes = Rows(Path.Combine(west, "table.csv"));
         var predicted = Rows(consortium.PathOf("all", ModelJob.Predictions));
-        Assert.Equal(tested["site:west"].Auc, Math.Round(RocAuc.Of([.. predicted.Values.Select(r => float.Parse(r[1]))],
+        Assert.Equal(simulated.Auc, Math.Round(RocAuc.Of([.. predicted.Values.Select(r => float.Parse(r[1]))],
             [.. predicted.Keys.Select(id => float.Parse(outcomes[id][4]))])!.Value, 4));
     }
 
