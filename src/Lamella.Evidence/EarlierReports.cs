@@ -8,8 +8,8 @@ internal static class EarlierReports
     private static readonly string[] Files =
     [
         ReportWriter.FileName, ResultsFile.ResultsName, ComparisonsImport.FileName, ProtocolYaml.FileName, TripodChecklist.FileName,
-        StudyTables.SummaryName, ComparisonsImport.TableName, StudyTables.CurvesName, CharacteristicsTable.FileName, CoefficientTable.FileName,
-        ReportFindings.FileName, EffectTables.EffectsName, EffectTables.SubgroupsName, EffectTables.SurvivalName,
+        StudyTables.SummaryName, ComparisonsImport.TableName, StudyTables.CurvesName, CharacteristicsTable.FileName,
+        CoefficientTable.FileName, ReportFindings.FileName, EffectTables.EffectsName, EffectTables.SubgroupsName, EffectTables.SurvivalName,
     ];
 
     /// <summary>

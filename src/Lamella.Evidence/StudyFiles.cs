@@ -98,7 +98,8 @@ internal static class StudyFiles
         if (shown.HasResults)
             StudyTables.WriteTotals(folder, model);
 
-        DurableFile.ReplaceText(Path.Combine(folder, ProtocolYaml.FileName), ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
+        var protocol = ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds);
+        DurableFile.ReplaceText(Path.Combine(folder, ProtocolYaml.FileName), protocol);
         ReportFiles.Write(folder, shown, shown.Findings.Clearance is { HasMembersReport: true } ? members : null);
         SharingNote.Write(folder, shown);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);

@@ -55,7 +55,8 @@ internal static class ShapesCommand
         CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
-        var trail = await ShapeRunner.RunAsync(shape, Path.Combine(folder, $"{shape.Seed}"), options.EndsAtReport, cancellation, hasSequel: true);
+        var own = Path.Combine(folder, $"{shape.Seed}");
+        var trail = await ShapeRunner.RunAsync(shape, own, options.EndsAtReport, cancellation, hasSequel: true);
         lock (log)
         {
             var isWorthKeeping = log.Add(trail, watch.Elapsed.TotalSeconds);

@@ -61,7 +61,8 @@ internal static class DeployedStudy
         var isReviewed = model.Protocol.Strategies.Any(strategy => strategy.Name == run.Strategy);
         if (!isReviewed && !model.IsPrimary)
             return model;
-        var reviews = study.TileReviews.Values.Where(review => review.Run == run).Select(review => new SiteTiles(review.Site, review.Counts));
+        var reviews = study.TileReviews.Values.Where(review => review.Run == run)
+            .Select(review => new SiteTiles(review.Site, review.Counts));
         var tissue = new TissueEvidence(TissueQuestion.Of(study), [.. reviews], isReviewed ? null : run.Strategy);
         var canAsk = study.Cancellation is null && TissueQuestion.ReadsTiles(study.Protocol.ForModel(run.Strategy));
         return canAsk || !tissue.Reviews.IsEmpty ? model with { Tissue = tissue } : model;

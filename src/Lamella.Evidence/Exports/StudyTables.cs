@@ -38,7 +38,8 @@ internal static class StudyTables
     private static IEnumerable<object?[]> ListSummaryRows(ReportModel model, ArmFigure arm)
     {
         var runs = model.Results.Runs.Where(run => run.ArmId == arm.Arm);
-        var measured = runs.SelectMany(run => run.Metrics).Where(value => value.Scope == RowNames.Of(arm.Scope)).ToLookup(value => value.Name);
+        var scope = RowNames.Of(arm.Scope);
+        var measured = runs.SelectMany(run => run.Metrics).Where(value => value.Scope == scope).ToLookup(value => value.Name);
         foreach (var metric in MetricSet.For(model.Protocol.Task).Metrics.Select(metric => metric.Name))
         {
             if (metric == model.Figures.Metric)

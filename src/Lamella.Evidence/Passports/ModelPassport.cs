@@ -185,7 +185,9 @@ internal sealed record ModelPassport
             return result;
 
         var counted = withheld.Sizes.Contains(site) ? result with { N = 0 } : result;
-        return withheld.Figures.Contains(site) ? counted with { Value = null, Low = null, High = null, Withheld = Withholding.Reason } : counted;
+        if (!withheld.Figures.Contains(site))
+            return counted;
+        return counted with { Value = null, Low = null, High = null, Withheld = Withholding.Reason };
     }
 
     /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>

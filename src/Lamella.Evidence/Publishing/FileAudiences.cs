@@ -55,7 +55,9 @@ internal static class FileAudiences
             return "it has no masked totals over all hospitals";
         if (!protocol.TestsEveryPatient)
             return "it counts the training and test patients of each hospital apart";
-        return view.IsSimulated && protocol.RetrainedStudy is not null ? "a simulation cannot compare it with the study that it retrains" : null;
+        if (view.IsSimulated && protocol.RetrainedStudy is not null)
+            return "a simulation cannot compare it with the study that it retrains";
+        return null;
     }
 
     /// <summary>Says who may have a model; null if differential privacy protects it. Anybody can repeat a simulation's noise.</summary>

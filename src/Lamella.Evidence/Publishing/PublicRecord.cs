@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>The one step from the members' record to the public one. Every key and row stays, and the conclusions are drawn anew.</summary>
+/// <summary>The one step from the members' record to the public one. Every key and row stays, and the conclusions are drawn again.</summary>
 internal sealed class PublicRecord(ReportView members, Withholding withheld)
 {
     /// <summary>One more figure about fewer withheld hospitals than this could be solved for the outcomes of each.</summary>
@@ -62,7 +62,9 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
 
         var shown = all.Find(members.MainArm, PatientScope.At(new SiteId(site)));
         var counted = figure with { Patients = shown?.Patients ?? 0 };
-        return shown?.Withheld is { } why ? counted with { Value = null, Low = null, High = null, Level = null, Absence = $"Withheld: {why}." } : counted;
+        if (shown?.Withheld is not { } reason)
+            return counted;
+        return counted with { Value = null, Low = null, High = null, Level = null, Absence = $"Withheld: {reason}." };
     }
 
     private IEnumerable<ArmFigure> ListArms()

@@ -57,7 +57,7 @@ internal sealed class EpsilonWords(TrainingPlan plan)
     public string DescribeTraining(ReportView view)
     {
         if (view.IsSimulated)
-            return $"Training imitated differential privacy with epsilon {guarantee.Epsilon}, with public noise and so without a guarantee.";
+            return $"Training imitated differential privacy with epsilon {guarantee.Epsilon}, with public noise and without a guarantee.";
 
         var promise = $"Training had differential privacy with epsilon {guarantee.Epsilon}.";
         return string.Join(' ', DescribeAttempts(view.Course.Attempts).Prepend(promise));

@@ -11,7 +11,8 @@ internal sealed record MeanInterval(double Mean, double? Low, double? High)
     public static MeanInterval? Create(double? value, double? low, double? high) => value is null ? null : new(value.Value, low, high);
 
     /// <summary>Gives the estimate of a metric its interval.</summary>
-    public static MeanInterval OfMetric(Estimate figure) => new(figure.Value, figure.GetMetricInterval().Low, figure.GetMetricInterval().High);
+    public static MeanInterval OfMetric(Estimate figure) =>
+        new(figure.Value, figure.GetMetricInterval().Low, figure.GetMetricInterval().High);
 
     /// <summary>Averages values; null without any.</summary>
     public static MeanInterval? Of(IReadOnlyCollection<double> values)

@@ -38,7 +38,11 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
 
     public static void Remember(SimulationOptions options)
     {
-        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel) { Tried = options.TriedStudies, Seen = options.Seen };
+        var origin = new Origin(options.Command, options.SyntheticData, options.Parallel)
+        {
+            Tried = options.TriedStudies,
+            Seen = options.Seen,
+        };
         JsonFile.Replace(Path.Combine(options.Output, OriginFile), origin);
     }
 

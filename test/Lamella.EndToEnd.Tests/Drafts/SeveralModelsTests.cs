@@ -14,7 +14,8 @@ public sealed class SeveralModelsTests : DraftTests
         Assert.True(network.IsPrimary);
         Assert.InRange(network.Federated!.Value!.Value, 0.87, 1);
         Assert.InRange(Federated(outcome, MetricNames.LogLoss)!.Value, 0, 0.5);
-        Assert.Equal(network.Within!.Value!.Value - Model(outcome, "clinical").Within!.Value!.Value, network.OverClinical!.Value!.Value, 1e-9);
+        Assert.Equal(network.Within!.Value!.Value - Model(outcome, "clinical").Within!.Value!.Value,
+            network.OverClinical!.Value!.Value, 1e-9);
         Assert.Equal(VerdictKind.Better, outcome.Findings.Slides!.Verdict);
         Assert.Contains(outcome.Findings.Slides.Headline, File.ReadAllText(outcome.ReportFile));
 

@@ -2,7 +2,7 @@ namespace Lamella.EndToEnd.Tests;
 
 internal static class StoredRecord
 {
-    /// <summary>Keeps only the record and the protocol of some results, and requires that they give the same report and checklist.</summary>
+    /// <summary>Keeps only the record and the protocol, which must give the same report and checklist.</summary>
     public static void AssertSuffices(string results)
     {
         var alone = Directory.CreateDirectory(Path.Combine(results, "..", $"alone-{Path.GetFileName(results)}")).FullName;

@@ -24,7 +24,8 @@ public sealed class SimulatedPassportTests : IDisposable
         Assert.All(passport.Passport.MainResults, result => Assert.Equal(tested.TestRows(result.Scope).Length, result.N));
         Assert.Contains(ModelPassport.SimulationNotice, text);
         Assert.Contains(ModelPassport.SimulationNotice, File.ReadAllText(Path.Combine(ResultsPassport.Find(Results), PassportFolder.Card)));
-        Assert.Equal((true, false, true), (passport.Passport.IsSimulated, passport.ProvesIdentity, passport.HasOwnCard() && passport.HasOwnOnnx()));
+        Assert.Equal((true, false, true),
+            (passport.Passport.IsSimulated, passport.ProvesIdentity, passport.HasOwnCard() && passport.HasOwnOnnx()));
     }
 
     [Fact]

@@ -14,7 +14,7 @@ public sealed class DeployedStudyTests : FolderTests
         var comparisons = ReadComparisons();
 
         // Own: (.70 + .80 + .86) / 3; gains .10, .05, -.02 and .01 more under the second seed.
-        var joint = comparisons.Arms.Single(s => s.ArmName == "federated" && s.Strategy == "fedavg" && s.Scope == PatientScope.MeanOfHospitals);
+        var joint = comparisons.Arms.Single(s => s.Arm == ArmId.Federated("fedavg") && s.Scope == PatientScope.MeanOfHospitals);
         Assert.Equal(((0.70 + 0.80 + 0.86 + 0.13) / 3) + 0.005, joint.Value!.Value, 12);
         Assert.Equal((0.70 + 0.80 + 0.86) / 3,
             comparisons.Arms.Single(s => s.ArmName == "local" && s.Scope == PatientScope.MeanOfHospitals).Value!.Value, 12);

@@ -96,7 +96,8 @@ public sealed class PassportTests : FolderTests
             return file;
         }
 
-        return (example, DeployedStudy.WritePassport(example.Ledger.Entries, example.Study, model: null, Open, SimulatedSignatures.SignerOf("hub"),
+        return (example, DeployedStudy.WritePassport(example.Ledger.Entries, example.Study, model: null, Open,
+            SimulatedSignatures.SignerOf("hub"),
             SimulatedSignatures.Scheme, PathOf("model"))!);
     }
 }

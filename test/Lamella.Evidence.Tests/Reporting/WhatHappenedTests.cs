@@ -45,9 +45,10 @@ public sealed class WhatHappenedTests
             new(new SiteId(site), 100, [ObservedExpected.OfEvents("yes", new(observed, observed - 0.08, observed + 0.08), 0.3)], null);
         var found = Find();
         var together = new PredictionCurves(0) { ObservedExpected = Fit("both", 0.3).ObservedExpected };
-        var external = new GroupFindings(PatientGroup.External) { Curves = together, CalibrationByHospital = [Fit("east", 0.1), Fit("west", 0.5)] };
+        var training = found.Groups[0] with { Curves = together };
+        var external = training with { Group = PatientGroup.External, CalibrationByHospital = [Fit("east", 0.1), Fit("west", 0.5)] };
 
-        var warnings = CalibrationText.ListWarnings(new ReportView(Study, found with { Groups = [found.Groups[0] with { Curves = together }, external] }));
+        var warnings = CalibrationText.ListWarnings(new ReportView(Study, found with { Groups = [training, external] }));
 
         string[] expected = ["The predicted risks are too high at east.", "The predicted risks are too low at west."];
         Assert.Equal(expected, warnings.Select(warning => warning.Brief));

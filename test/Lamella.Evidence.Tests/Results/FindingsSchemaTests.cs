@@ -38,6 +38,8 @@ public sealed class FindingsSchemaTests
         // A number that is not finite is written as null.
         if (type == typeof(double))
             schema = new JsonObject { ["type"] = new JsonArray("number", "null") };
+        if (type == typeof(SiteId) || type == typeof(PatientScope))
+            schema = new JsonObject { ["type"] = type == context.TypeInfo.Type ? "string" : new JsonArray("string", "null") };
         if (schema is not JsonObject node)
             return schema;
 

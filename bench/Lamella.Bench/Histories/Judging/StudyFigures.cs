@@ -58,8 +58,8 @@ internal sealed class StudyFigures
         AddTables(prefix, Path.Combine(folder, "results", "predictions"));
         using var document = JsonDocument.Parse(File.ReadAllText(findings));
 
-        // A fresh project has no answers.
-        foreach (var part in document.RootElement.EnumerateObject().Where(part => part.Name != "tissue"))
+        // A fresh project has no answers, and no earlier studies for its course to name.
+        foreach (var part in document.RootElement.EnumerateObject().Where(part => part.Name is not ("tissue" or "course")))
             AddNumbers($"{prefix}findings.json, {part.Name}", part.Value);
     }
 

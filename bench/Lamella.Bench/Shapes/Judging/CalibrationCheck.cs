@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Lamella.Bench;
 
@@ -57,7 +58,7 @@ internal sealed record CalibrationCheck(ulong Seed, string Group, double? Factor
 
     private static bool IsAbout(string warning, string scope)
     {
-        if (!warning.StartsWith("The predict", StringComparison.Ordinal) || ShapedHospital.Testing.Any(warning.Contains))
+        if (!warning.StartsWith("The predict", StringComparison.Ordinal) || Regex.IsMatch(warning, @" at x\d\."))
             return false;
         if (warning.Contains("external hospitals"))
             return scope == StatedFigure.External;

@@ -35,7 +35,8 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
     }
 
     /// <summary>Runs the study with a further training hospital, which rejects it.</summary>
-    public static async Task RunWithRejectionAsync(StudyTrail trail, ShapedDraft draft, UserTerminal terminal, CancellationToken cancellation)
+    public static async Task RunWithRejectionAsync(StudyTrail trail, ShapedDraft draft, UserTerminal terminal,
+        CancellationToken cancellation)
     {
         var text = await File.ReadAllTextAsync(draft.Protocol, cancellation);
         text = Regex.Replace(text, "(?m)^sites:.*", $"$0\n  - {{id: {ShapedSequel.Refuser}, role: train}}");

@@ -148,6 +148,6 @@ internal sealed record ProjectStudy(PilotFolder Folder, string Results, StudyPro
     /// <summary>Counts the different studies. New slides for the same question make no further one.</summary>
     public static int CountTried(IEnumerable<ProjectStudy> studies) => studies.DistinctBy(study => study.DescribeQuestion()).Count();
 
-    private string DescribeQuestion() =>
-        ProtocolEncoding.EncodeText(new { Folder.Number, Protocol.Task, Protocol.Inputs.Clinical, Protocol.Include, Protocol.Primary, Features });
+    private string DescribeQuestion() => ProtocolEncoding.EncodeText(
+        new { Folder.Number, Protocol.Task, Protocol.Inputs.Clinical, Protocol.Include, Protocol.Primary, Features });
 }

@@ -16,7 +16,8 @@ internal static class TripodChecklist
     public static string Write(ReportContents report)
     {
         var protocol = report.View.Protocol;
-        ChecklistItem[] items = [.. ListFixed(protocol, NameSources(report.View)), .. ListPatients(report), .. ListResults(report), .. ListModel(report.View)];
+        var general = ListFixed(protocol, NameSources(report.View));
+        ChecklistItem[] items = [.. general, .. ListPatients(report), .. ListResults(report), .. ListModel(report.View)];
         var ordered = items
             .OrderBy(item => int.Parse(string.Concat(item.Item.TakeWhile(char.IsDigit))))
             .ThenBy(item => item.Item, StringComparer.Ordinal);
@@ -146,8 +147,10 @@ internal static class TripodChecklist
 
         yield return new("13", "class imbalance", imbalance);
         yield return new("15", "output of the model", output);
-        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Figures.ProtocolSha256}. {TimingText.Describe(view)}", "where readers find it");
-        yield return new("18f", "code sharing", $"Lamella (Apache-2.0); the command is in the report, \"{ProvenanceSection.GetTitle(view)}\"");
+        yield return new("18c", "protocol", $"protocol.yaml, SHA-256 {view.Figures.ProtocolSha256}. {TimingText.Describe(view)}",
+            "where readers find it");
+        yield return new("18f", "code sharing",
+            $"Lamella (Apache-2.0); the command is in the report, \"{ProvenanceSection.GetTitle(view)}\"");
     }
 
     /// <summary>Lists the measures that the report shows, which are not those that each hospital signs.</summary>

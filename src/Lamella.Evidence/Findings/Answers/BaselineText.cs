@@ -5,8 +5,8 @@ internal static class BaselineText
 {
     public static IEnumerable<string> Describe(ReportView view)
     {
-        ArmDifference? Find(ArmKind rival) =>
-            view.Figures.Differences.FirstOrDefault(difference => difference.Rival.Kind == rival && difference.Strategy == view.Findings.Model);
+        ArmDifference? Find(ArmKind rival) => view.Figures.Differences
+            .FirstOrDefault(difference => difference.Rival.Kind == rival && difference.Strategy == view.Findings.Model);
 
         if (Find(ArmKind.Ensemble) is { Value: not null } fromEnsemble)
             yield return $"Averaging the predictions of the hospitals\u2019 own models {Compare(view, fromEnsemble)}";

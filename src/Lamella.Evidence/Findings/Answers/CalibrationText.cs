@@ -25,11 +25,15 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
 
     private string SlopeName => curves.IsSlopeOfGroups ? "calibration slope, estimated from groups of patients," : "calibration slope";
 
-    /// <summary>Lists the warnings, the hardest test first. Where a group as a whole gets none, the errors of its hospitals may cancel.</summary>
+    /// <summary>Lists the warnings, the hardest test first. In a group without any, the errors of the hospitals may cancel.</summary>
     public static IEnumerable<ReportWarning> ListWarnings(ReportView view) => ListHardestFirst(view).SelectMany(group =>
-        Of(view, group).ListWarnings().ToList() is [_, ..] ofGroup ? ofGroup : (group.CalibrationByHospital ?? []).SelectMany(fit => Warn(view, fit)));
+    {
+        var ofGroup = Of(view, group).ListWarnings().ToList();
+        return ofGroup.Count > 0 ? ofGroup : (group.CalibrationByHospital ?? []).SelectMany(fit => Warn(view, fit));
+    });
 
-    public static IEnumerable<string> ListLimits(ReportView view) => ListHardestFirst(view).SelectMany(group => Of(view, group).ListLimits());
+    public static IEnumerable<string> ListLimits(ReportView view) =>
+        ListHardestFirst(view).SelectMany(group => Of(view, group).ListLimits());
 
     /// <summary>Formats an observed or expected value: a share in per cent, or a number.</summary>
     public static string Format(TaskSpec task, double? value) =>
@@ -67,7 +71,8 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
             + "further patients before you take them at face value.";
     }
 
-    private static IEnumerable<GroupFindings> ListHardestFirst(ReportView view) => view.Findings.Groups.Skip(1).Concat(view.Findings.Groups.Take(1));
+    private static IEnumerable<GroupFindings> ListHardestFirst(ReportView view) =>
+        view.Findings.Groups.Skip(1).Concat(view.Findings.Groups.Take(1));
 
     private static CalibrationText Of(ReportView view, GroupFindings group) =>
         new(view.Protocol, group.Curves, view.Findings.Groups.Length == 1 ? "" : $" {GroupWords.Of(group).Place}");
@@ -77,7 +82,7 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
     {
         var slope = fit.CalibrationSlope;
         var isClear = Math.Abs((slope?.Mean ?? 1) - 1) > Widening * (slope?.High - slope?.Low) / 2;
-        var curves = new PredictionCurves(CountNoise: 0) { ObservedExpected = fit.ObservedExpected, CalibrationSlope = isClear ? slope : null };
+        var curves = new PredictionCurves(0) { ObservedExpected = fit.ObservedExpected, CalibrationSlope = isClear ? slope : null };
         return new CalibrationText(view.Protocol, curves, $" at {view.SiteName(fit.Site.Value)}").ListWarnings();
     }
 

@@ -6,7 +6,7 @@ namespace Lamella.Evidence;
 /// </summary>
 internal sealed class HeldOutSlides(ReportFindings findings)
 {
-    /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a gain or a ratio. Null for none.</summary>
+    /// <summary>Gets the group that answers: one that refutes the slides, or else the first with a gain or a ratio.</summary>
     public GroupFindings? Group => findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group)?.High < 0)
         ?? findings.Groups.Skip(1).FirstOrDefault(group => FindGain(group) is not null)
         ?? findings.Groups.Skip(1).FirstOrDefault(group => FindRatio(group) is not null);
@@ -33,11 +33,12 @@ internal sealed class HeldOutSlides(ReportFindings findings)
         if (!isYes)
             return ofTraining;
 
-        return FindRatio(Group)?.Low > 1
-            ? Restate(VerdictKind.NotShown, $"The slide score is associated with the outcome {where}, but a better prediction is not shown.")
-            : Restate(VerdictKind.NotShown, $"Not confirmed {where}: only the training patients show that the slides add.");
+        var headline = FindRatio(Group)?.Low > 1
+            ? $"The slide score is associated with the outcome {where}, but a better prediction is not shown."
+            : $"Not confirmed {where}: only the training patients show that the slides add.";
+        return Restate(VerdictKind.NotShown, headline);
 
-        ReportAnswer Restate(VerdictKind verdict, string headline) => ofTraining with { Headline = headline, Verdict = verdict };
+        ReportAnswer Restate(VerdictKind verdict, string words) => ofTraining with { Headline = words, Verdict = verdict };
     }
 
     /// <summary>Finds the adjusted ratio of the slide score in a group; null without one.</summary>

@@ -50,7 +50,8 @@ internal static class StudyLimits
             return view.Protocol.Texts.ListLimits(view).Concat(ListOfRuns(view));
         if (view.IsLocal)
         {
-            const string LeftOut = "Patients whose slides trained the model were left out. Another slide of such a patient is not recognised.";
+            const string LeftOut =
+                "Patients whose slides trained the model were left out. Another slide of such a patient is not recognised.";
             return view.Course.IsOverlapChecked ? [LeftOut] : [];
         }
 

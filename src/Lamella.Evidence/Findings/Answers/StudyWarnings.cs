@@ -37,8 +37,8 @@ internal static class StudyWarnings
             yield return new(WarningKind.Leak, leak) { Brief = "A predictor may give away the outcome." };
         if (view.IsLocal && view.Setting.IsTest && !view.Course.IsOverlapChecked)
         {
-            const string Overlap = "Overlap with the training patients was not checked, because the model\u2019s files do not identify them. "
-                + "If it was trained on some of these patients, its results are too high.";
+            const string Overlap = "Overlap with the training patients was not checked, because the model\u2019s files do not identify "
+                + "them. If it was trained on some of these patients, its results are too high.";
             yield return new(WarningKind.Data, Overlap) { Brief = "Overlap with the training patients was not checked." };
         }
 

@@ -21,13 +21,16 @@ internal sealed class TotalsLimits(ReportView view)
         if (protocol.Task is SurvivalTask)
         {
             yield return view.Findings.Effects.Any(effects => effects.Calibration is not null)
-                ? "The predicted survival assumes a constant hazard. Its calibration was measured at one time, and only for whole risk groups."
+                ? "The predicted survival assumes a constant hazard. Its calibration was measured at one time, and only for whole risk "
+                    + "groups."
                 : "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
         }
 
         foreach (var limit in ListSmallGroups().Concat(view.IsLocal ? [] : ListOfSums()).Concat(CalibrationText.ListLimits(view)))
             yield return limit;
-        if (groups.Any(group => group.Totals.Hospitals > Math.Max(1, group.CalibrationByHospital?.Length ?? 0) && !group.Curves.ObservedExpected.IsEmpty))
+
+        var pooling = groups.Where(group => group.Totals.Hospitals > Math.Max(1, group.CalibrationByHospital?.Length ?? 0));
+        if (pooling.Any(group => !group.Curves.ObservedExpected.IsEmpty))
             yield return "Predictions and outcomes are compared over several hospitals, whose errors can cancel. Check them at your own.";
     }
 
@@ -37,7 +40,8 @@ internal sealed class TotalsLimits(ReportView view)
     /// <summary>Gets whether the interval of the leading held-out group reaches chance; null without such a figure.</summary>
     private static bool? IsHeldOutAtChance(ModelFigures figures, string? model)
     {
-        var lead = GroupWords.HeldOut.Select(group => figures.Find(ArmId.Federated(model), group.Scope)).OfType<ArmFigure>().FirstOrDefault();
+        var lead = GroupWords.HeldOut.Select(group => figures.Find(ArmId.Federated(model), group.Scope))
+            .OfType<ArmFigure>().FirstOrDefault();
         return lead is null ? null : lead.Low <= ReportFormat.Chance(figures.Metric);
     }
 
@@ -85,10 +89,11 @@ internal sealed class TotalsLimits(ReportView view)
         if (view.Course.Attempts > 1)
             yield return "If a patient withdrew consent during the study, the numbers that her hospital signed still count her.";
 
-        var strategies = view.Course.Runs.Where(run => run.IsTested && run.ArmId.Kind == ArmKind.Federated).DistinctBy(run => run.Strategy).Count();
+        var tested = view.Course.Runs.Where(run => run.IsTested && run.ArmId.Kind == ArmKind.Federated);
+        var strategies = tested.DistinctBy(run => run.Strategy).Count();
         var first = strategies < protocol.Strategies.Length ? "the first of them" : "the first";
         if (strategies > 1)
-            yield return $"{strategies} strategies were compared. The answer above is about {view.Findings.Model}, {first} in the protocol.";
+            yield return $"{strategies} strategies were compared. The answer is about {view.Findings.Model}, {first} in the protocol.";
     }
 
     /// <summary>Explains the noise in each group whose totals might have been exact.</summary>

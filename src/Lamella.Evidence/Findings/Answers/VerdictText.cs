@@ -16,7 +16,8 @@ internal static class VerdictText
         return difference.Verdict ?? VerdictKind.NotShown;
     }
 
-    public static ReportAnswer Decline(params string[] reasons) => new(Question, GetHeadline(VerdictKind.Unknown), reasons, VerdictKind.Unknown);
+    public static ReportAnswer Decline(params string[] reasons) =>
+        new(Question, GetHeadline(VerdictKind.Unknown), reasons, VerdictKind.Unknown);
 
     /// <summary>Gets the answer, which says so where the federated model may be no better than chance.</summary>
     public static ReportAnswer Answer(ReportView view, ArmDifference difference, IReadOnlyList<string> sentences)

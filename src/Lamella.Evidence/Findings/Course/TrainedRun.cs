@@ -3,7 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>One arm under one seed.</summary>
 /// <param name="Strategy">Its strategy, when federated.</param>
 /// <param name="ModelSha256">Null if it has no model file.</param>
-internal sealed record TrainedRun(string Arm, string? Strategy, ulong Seed, int Rounds, string? ModelSha256, bool IsTested, bool IsDegraded);
+internal sealed record TrainedRun(string Arm, string? Strategy, ulong Seed, int Rounds, string? ModelSha256,
+    bool IsTested, bool IsDegraded);
 
 /// <summary>How a federated run ended.</summary>
 /// <param name="Status"><c>completed</c>, <c>completed-degraded</c>, <c>failed</c> or <c>cancelled</c>.</param>

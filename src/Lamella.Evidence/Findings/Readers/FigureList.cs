@@ -54,7 +54,8 @@ internal sealed class FigureList(ReportModel report)
     private ReportedFigure ReadMetric(PatientScope scope, List<SiteId> sites)
     {
         var found = FindSummary(scope);
-        var figure = Create(scope.Kind, found?.Hospitals, sites, found?.Patients, MeanInterval.Create(found?.Value, found?.Low, found?.High));
+        var estimate = MeanInterval.Create(found?.Value, found?.Low, found?.High);
+        var figure = Create(scope.Kind, found?.Hospitals, sites, found?.Patients, estimate);
         return found?.Withheld is { } reason ? figure with { Absence = $"Withheld: {reason}." } : figure;
     }
 

@@ -97,7 +97,8 @@ internal sealed class FindingsReader(ReportModel model)
     private IEnumerable<SiteId> ListTalliedSites() =>
         tallied.SelectMany(group => group.Tally.Hospitals).Select(hospital => hospital.Site).Distinct();
 
-    private IEnumerable<SiteId> ListUntallied() => tallied.Count == 0 ? [] : protocol.Sites.Select(site => site.Id).Except(ListTalliedSites());
+    private IEnumerable<SiteId> ListUntallied() =>
+        tallied.Count == 0 ? [] : protocol.Sites.Select(site => site.Id).Except(ListTalliedSites());
 
     private bool HasWorked(SiteId site) => model.Course.Deployment is not { } ledger
         || ledger.ScoringStatuses.Any(status => status.Site == site && status.ReportedModels > 0)

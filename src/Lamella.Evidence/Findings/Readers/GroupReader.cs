@@ -35,6 +35,8 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var hasSmallOutcome = outcomes.Any(count => count < protocol.Reporting.MinimumCell);
         var counted = totals.HasExactCounts ? totals.ReadExactCharacteristics() : (ImmutableArray<CharacteristicRow>?)null;
         var fits = totals.IsOfAddedCohorts ? report.CohortFits : new HospitalFits(protocol, totals).Read();
+        var isOneHospital = totals.Hospitals == 1 && !totals.IsOfAddedCohorts;
+        var byHospital = fits.IsEmpty || isOneHospital ? (ImmutableArray<HospitalFit>?)null : fits;
         var byOutcome = isMain ? totals.ReadCharacteristicsByOutcome() : [];
         return group with
         {
@@ -48,7 +50,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
-            CalibrationByHospital = fits.IsEmpty || (totals.Hospitals == 1 && !totals.IsOfAddedCohorts) ? null : fits,
+            CalibrationByHospital = byHospital,
         };
     }
 

@@ -57,7 +57,8 @@ internal sealed class HospitalPatientsReader(ReportModel model, ImmutableArray<G
     {
         var withholding = sites.Where(site => site.WithholdsExclusions(minimum));
         var byRole = withholding.GroupBy(site => protocol.Sites.First(spec => spec.Id == site.Site).Role);
-        return hasExactTotals && byRole.Any(own => HospitalRule.RevealsParts(own.Sum(site => site.CountExcluded(reason)), own.Count(), minimum));
+        return hasExactTotals
+            && byRole.Any(own => HospitalRule.RevealsParts(own.Sum(site => site.CountExcluded(reason)), own.Count(), minimum));
     }
 
     private IEnumerable<HospitalColumn> ListCrossValidated()
@@ -96,7 +97,10 @@ internal sealed class HospitalPatientsReader(ReportModel model, ImmutableArray<G
     }
 
     private HospitalColumn CountOutcome(string head, string label, bool isTest) => Count(head, CountedPatients.Outcome, site =>
-        site.WithholdsOutcomes(minimum, isTest) ? null : site.Outcomes.Where(one => one.Label == label).Sum(one => isTest ? one.Test : one.Train));
+    {
+        var patients = site.Outcomes.Where(one => one.Label == label).Sum(one => isTest ? one.Test : one.Train);
+        return site.WithholdsOutcomes(minimum, isTest) ? null : patients;
+    });
 
     private IEnumerable<DataNote> ListNotes()
     {

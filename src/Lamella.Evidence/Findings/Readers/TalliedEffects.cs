@@ -49,7 +49,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         return new LogRankTest(chiSquared, freedom, p);
     }
 
-    /// <summary>The slides have one adjusted ratio: that of the summary, which accounts for all clinical predictors of all patients.</summary>
+    /// <summary>The slides have one adjusted ratio: that of the summary, which accounts for all clinical predictors.</summary>
     private static EffectFindings UseSummaryRatio(EffectFindings effects, Estimate? coefficient)
     {
         var slides = effects.Alone[0] with { LogRatio = coefficient?.Value, StandardError = coefficient?.StandardError };

@@ -4,7 +4,8 @@ namespace Lamella.Evidence;
 internal sealed class BaselineTrainingText(ReportView view)
 {
     private readonly StudyProtocol protocol = view.Protocol;
-    private readonly BaselineSpec baselines = view.IsSimulated ? view.Protocol.Baselines : Capability.WithoutSkipped(view.Protocol.Baselines);
+    private readonly BaselineSpec baselines =
+        view.IsSimulated ? view.Protocol.Baselines : Capability.WithoutSkipped(view.Protocol.Baselines);
 
     public IEnumerable<string> Describe()
     {

@@ -40,7 +40,7 @@ internal sealed class DesignText(ReportView view)
 
     private string DescribePrivateTest()
     {
-        var marks = protocol.Split.ReadsMarks ? "The hospitals\u2019 tables say who is in the test set, which took no part in training. " : "";
+        var marks = protocol.Split.ReadsMarks ? $"{Tables} say who is in the test set, which took no part in training. " : "";
         return $"{marks}{GuaranteeTexts.Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
     }
 

@@ -28,11 +28,12 @@ internal static class MethodsSection
     {
         var protocol = view.Protocol;
         yield return DescribeSize(view);
-        if (view.Course.AbsentHospitals.Length is > 0 and var absent)
+        var absent = view.Course.AbsentHospitals.Length;
+        if (absent > 0)
             yield return $"{ReportFormat.Count(absent, "further hospital was", "further hospitals were")} invited, but took no part.";
 
-        var hasNoOtherStain = view.Findings.Groups.All(group => group is { IsExact: true, Flow.Slides: { } slides } && slides[SlideUse.OtherStain] == 0);
-        if (Stains.Selects(protocol.Stain) && !hasNoOtherStain)
+        var mayHaveOtherStain = view.Findings.Groups.Any(group => !group.IsExact || group.Flow!.Slides?[SlideUse.OtherStain] != 0);
+        if (Stains.Selects(protocol.Stain) && mayHaveOtherStain)
             yield return $"Any slide that was recorded with another stain than {protocol.Stain} was left out.";
         if (protocol.Stain is not null)
             yield return $"{(view.Setting.IsJoint ? "Within each hospital, slides" : "Slides")} with identical features were counted once.";

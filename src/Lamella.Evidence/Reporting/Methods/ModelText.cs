@@ -16,8 +16,8 @@ internal static class ModelText
         if (shape.Regression is null)
             return text;
 
-        return $"{text} The model\u2019s linear score is the mean of the network\u2019s and that of a ridge regression on the pooled tiles, "
-            + "which was fitted to the same patients. Own and pooled models are such means too.";
+        return $"{text} The model\u2019s linear score is the mean of the network\u2019s and that of a ridge regression on the pooled "
+            + "tiles, which was fitted to the same patients. Own and pooled models are such means too.";
     }
 
     private static string Name(StudyProtocol p)

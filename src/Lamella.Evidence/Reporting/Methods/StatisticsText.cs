@@ -3,8 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Describes how the main result, the comparisons and their intervals were calculated.</summary>
 internal sealed class StatisticsText(ReportView view)
 {
-    private const string Doubling = "Variances over patients were doubled, because in a cross-validation each patient\u2019s outcome shapes "
-        + "the scores of the others.";
+    private const string Doubling = "Variances over patients were doubled, because in a cross-validation each patient\u2019s outcome "
+        + "shapes the scores of the others.";
 
     private const string ScoreInterval = "The interval is a score interval (Newcombe 2006) with the variance of Hanley and McNeil (1982) "
         + "or, where it is larger, of DeLong et al. (1988). Proportions have Wilson intervals.";
@@ -92,7 +92,8 @@ internal sealed class StatisticsText(ReportView view)
             + FigureNotes.DescribeCentring(protocol.Task);
         if (protocol.Baselines.Local)
         {
-            var pairs = protocol is { Split: CrossValidation, Task: not RegressionTask } ? "; this comparison uses pairs of the same fold" : "";
+            var isByFold = protocol is { Split: CrossValidation, Task: not RegressionTask };
+            var pairs = isByFold ? "; this comparison uses pairs of the same fold" : "";
             text += $" Every hospital with {FigureNotes.DescribeOwnModel(protocol)} also trained a model of its own{pairs}.";
         }
 
@@ -140,7 +141,8 @@ internal sealed class StatisticsText(ReportView view)
         var table = totals.IsExact
             ? $"Outcomes were tabulated by rank from {(HidesOutcomes ? "a cosine" : "such a")} series, and each patient"
             : "Patients were counted by outcome and range of score, and each";
-        return $"{table} was then compared with that table, which removes the error of ranges and noise to the first order. {ScoreInterval}";
+        return $"{table} was then compared with that table, which removes the error of ranges and noise to the first order. "
+            + ScoreInterval;
     }
 
     private string DescribePrivateFigures()

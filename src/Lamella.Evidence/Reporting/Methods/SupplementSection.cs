@@ -20,10 +20,22 @@ internal static class SupplementSection
         El("p", string.Join(' ', TrainingText.Describe(view))),
         El("p", string.Join(' ', new BaselineTrainingText(view).Describe())),
         ModelsSection.BuildMethods(view),
-        El("h3", "Privacy"),
-        view.IsSimulated && !view.IsLocal ? El("p", Imitated) : null,
-        El("p", string.Join(' ', view.IsLocal ? [Unprotected] : view.Protocol.Texts.DescribePrivacy(view))),
+        BuildPrivacy(view),
         El("h3", "Statistical analysis"),
         view.Findings.Methods.Select(paragraph => El("p", paragraph)),
         view.Protocol.Task is not RegressionTask && EffectsText.Describe(view).Any() ? El("p", EffectsText.DescribeFits(view)) : null);
+
+    private static IEnumerable<XElement> BuildPrivacy(ReportView view)
+    {
+        yield return El("h3", "Privacy");
+        if (view.IsLocal)
+        {
+            yield return El("p", Unprotected);
+            yield break;
+        }
+
+        if (view.IsSimulated)
+            yield return El("p", Imitated);
+        yield return El("p", string.Join(' ', view.Protocol.Texts.DescribePrivacy(view)));
+    }
 }

@@ -9,7 +9,7 @@ internal static class TimingText
             return "Lamella cannot tell whether the protocol was written before any results had been seen.";
 
         var fixing = view.Course.Deployment is { } ledger
-            ? $"Entry {ledger.ProposalEntry} of the ledger fixed the protocol on {ledger.ProposalDate}, before any hospital had approved it."
+            ? $"Entry {ledger.ProposalEntry} of the ledger fixed the protocol on {ledger.ProposalDate}, before any hospital approved it."
             : "";
         var owner = view.IsSimulated ? "project" : "federation";
         if (seen.Count == 0)

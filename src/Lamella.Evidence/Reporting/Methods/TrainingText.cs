@@ -84,7 +84,8 @@ internal static class TrainingText
         var rounds = DescribeRounds(training.Rounds, canEndEarly: training.EarlyStopping is not null);
         var accumulation = training.Accumulate > 1 ? $", {training.Accumulate} batches a step" : "";
         var place = setting.IfSeveral(" at each hospital");
-        yield return $"{(setting.IsJoint ? "Federated training" : "Training")} took {rounds} of {DescribeRound(training)}{place}, with batches of "
+        var subject = setting.IsJoint ? "Federated training" : "Training";
+        yield return $"{subject} took {rounds} of {DescribeRound(training)}{place}, with batches of "
             + $"{ReportFormat.Count(training.Batch, "patient")}{accumulation}.";
         if (training.TilesPerStep is { } tiles)
             yield return $"A step saw at most {tiles:#,0} tiles of a patient, drawn at random.";

@@ -68,9 +68,17 @@ internal sealed class ForestPlot(string unit, double reference)
         foreach (var (head, rows) in groups)
         {
             if (head.Length > 0)
-                shapes.Add(Svg.Text(0, y += RowHeight, Svg.Shorten(head, layout.Characters), "strong"));
+            {
+                y += RowHeight;
+                shapes.Add(Svg.Text(0, y, Svg.Shorten(head, layout.Characters), "strong"));
+            }
+
             foreach (var row in rows)
-                shapes.AddRange(DrawRow(row, axis, y += RowHeight + layout.Above, layout));
+            {
+                y += RowHeight + layout.Above;
+                shapes.AddRange(DrawRow(row, axis, y, layout));
+            }
+
             y += GroupGap;
         }
 
@@ -80,8 +88,10 @@ internal sealed class ForestPlot(string unit, double reference)
 
     private IEnumerable<XElement> DrawHeads(Layout layout)
     {
-        if (Heads is not var (notes, numbers))
+        if (Heads is not { } heads)
             return [];
+
+        var (notes, numbers) = heads;
         if (layout == Narrow)
             return [Svg.Text(0, 14, $"In brackets: {notes.ToLowerInvariant()}", "small")];
         return [Svg.Text(layout.Left - 16, 14, notes, "small", "end"), Svg.Text(layout.Width, 14, numbers, "small", "end")];

@@ -29,7 +29,8 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             return null;
 
         var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
-        return Section("effects", heading, El("p", "The protocol names these analyses." + TimingText.Note(view, StudyPart.Adjustment)), ListRatios());
+        var origin = "The protocol names these analyses." + TimingText.Note(view, StudyPart.Adjustment);
+        return Section("effects", heading, El("p", origin), ListRatios());
     }
 
     public XElement? BuildSubgroups()
@@ -155,7 +156,8 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
     private XElement DrawSubgroupMetrics()
     {
-        var plot = ForestPlot.OfMetric(view, CountHead).Draw($"{idPrefix}subgroups", $"{view.MetricName} in subgroups", GroupByVariable(CreateMetricRow));
+        var groups = GroupByVariable(CreateMetricRow);
+        var plot = ForestPlot.OfMetric(view, CountHead).Draw($"{idPrefix}subgroups", $"{view.MetricName} in subgroups", groups);
         var legend = setting.IfSeveral(" within hospitals.") + " Lines: 95 % intervals.";
         legend += NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))

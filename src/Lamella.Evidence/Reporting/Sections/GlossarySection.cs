@@ -29,6 +29,7 @@ internal static class GlossarySection
 
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
+        var source = view.IsLocal ? "source" : "hospitals";
         foreach (var term in view.IsLocal ? [] : OfFederation(view))
             yield return term;
 
@@ -36,7 +37,7 @@ internal static class GlossarySection
             + "vary between seeds are partly due to chance.");
         yield return (
             "95 % interval",
-            $"An approximate range for the true value: what other patients of the same {(view.IsLocal ? "source" : "hospitals")} might give. "
+            $"An approximate range for the true value: what other patients of the same {source} might give. "
                 + (view.Metric == MetricNames.Auc
                     ? "That of an AUC holds for few patients, too (Newcombe 2006). Others are "
                     : "It is ")

@@ -74,10 +74,11 @@ internal static class ModelsSection
 
     private static XElement BuildTable(ReportView view)
     {
+        ArmDifference? FindOverOwn(ModelTable.Row row) => row.Overview is null ? view.Figures.OverOwn : row.Overview.OverOwn;
         var table = new ModelTable(view);
         var columns = table.Scopes.ConvertAll(named => new Column(named.Name, row => ModelTable.Show(row.Find(named.Scope))));
         if (view.Figures.OverOwn is not null)
-            columns.Add(new("minus own models", row => ModelTable.Show(row.Overview is null ? view.Figures.OverOwn : row.Overview.OverOwn)));
+            columns.Add(new("minus own models", row => ModelTable.Show(FindOverOwn(row))));
         if (view.Figures.Models.Any(model => model.OverClinical is not null))
             columns.Add(new("minus clinical", row => ModelTable.Show(row.Overview?.OverClinical)));
 
@@ -114,8 +115,11 @@ internal static class ModelsSection
             + $"lower their loss by {100 * StudyModels.MinGain:0} % ({losses}).";
     }
 
-    private static XElement BuildLink(ReportView view, ModelOverview model) =>
-        El("a", At("href", $"{(view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName)}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+    private static XElement BuildLink(ReportView view, ModelOverview model)
+    {
+        var folder = view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName;
+        return El("a", At("href", $"{folder}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+    }
 
     private sealed record Column(string Head, Func<ModelTable.Row, (string Value, string? Range)> Show);
 }

@@ -44,7 +44,8 @@ internal static class ProvenanceSection
         yield return Table(
             "Each hospital\u2019s signed answer to the study.",
             ["Hospital", "Answer", "By", "Role", "When", "Key (SHA-256, first digits)"],
-            ledger.Consents.Select(c => (object?[])[view.SiteName(c.Site.Value), c.Answer, c.By, c.Role, c.When, El("td", Class("hash"), c.Key)]));
+            ledger.Consents.Select(c =>
+                (object?[])[view.SiteName(c.Site.Value), c.Answer, c.By, c.Role, c.When, El("td", Class("hash"), c.Key)]));
     }
 
     private static XElement Facts(string caption, IEnumerable<EnvironmentFact> facts) =>

@@ -14,7 +14,7 @@ internal static class SitesSection
     {
         var rows = new List<ForestRow>();
         if (view.FindMain(PatientScope.At(site.Id)) is { } main)
-            rows.Add(ForestRow.Of(view.ArmName(view.MainArm), main) with { Note = main.Patients == 0 ? "withheld" : $"{main.Patients:#,0}" });
+            rows.Add(ForestRow.Of(view.ArmName(view.MainArm), main) with { Note = main.Patients.ToString("#,0;;withheld") });
         if (view.Figures.Find(ArmId.OwnModel(site.Id), PatientScope.At(site.Id)) is { } own)
             rows.Add(ForestRow.Of("Its own model", own) with { Kind = "local" });
 
@@ -32,7 +32,7 @@ internal static class SitesSection
             : " Line: 95 % interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals differ in their "
                 + "patients, so compare models within a hospital.";
         if (view.Protocol.Split is CrossValidation && !ScopeScores.JoinsFolds(view.Protocol))
-            legend += " A training hospital\u2019s figure is its mean over the folds, so it can differ from that of its pooled predictions.";
+            legend += " A training hospital\u2019s figure is its mean over the folds, and can differ from that of all its predictions.";
         if (view.Protocol.Split is CrossValidation { TestSet: true })
             legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (hospitals.Exists(hospital => hospital.Rows.Any(row => row.Estimate is null)))

@@ -194,7 +194,7 @@ internal sealed class SummaryPictures(ReportView view)
         return DrawDifference(ToEffectRow(ReportFormat.Capital(GroupWords.Of(group).Name), gain));
     }
 
-    /// <summary>The held-out ratio decides the words of the answer only where the training patients say yes, and the gain does not.</summary>
+    /// <summary>The held-out ratio decides the words only where the training patients say yes, and the gain does not.</summary>
     private XElement? DrawSlideEffect(ReportedFigure effect)
     {
         List<ForestRow> rows = [ToEffectRow(JudgedPatients, effect)];

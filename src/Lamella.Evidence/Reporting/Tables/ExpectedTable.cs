@@ -35,10 +35,11 @@ internal static class ExpectedTable
             caption = $"Calibration in each cohort that has {Tally.MinGroup} patients{enough}, with 95 % intervals. A slope of 1 is ideal.";
 
         var rows = hospitals.SelectMany(hospital => hospital.ObservedExpected.Select(compared => BuildHospitalRow(hospital, compared)));
-        return Table(caption, [group.IsOfAddedCohorts ? "Cohort" : "Hospital", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
+        var place = group.IsOfAddedCohorts ? "Cohort" : "Hospital";
+        return Table(caption, [place, "Outcome", "Expected", "Observed", "Calibration slope"], rows);
 
-        object?[] BuildHospitalRow(HospitalFit hospital, ObservedExpected compared) =>
-            [view.SiteName(hospital.Site.Value), .. BuildRow(protocol, compared)[..3], BuildCell(hospital.CalibrationSlope, ReportFormat.Value)];
+        object?[] BuildHospitalRow(HospitalFit fit, ObservedExpected compared) =>
+            [view.SiteName(fit.Site.Value), .. BuildRow(protocol, compared)[..3], BuildCell(fit.CalibrationSlope, ReportFormat.Value)];
     }
 
     private static object?[] BuildRow(StudyProtocol protocol, ObservedExpected compared)

@@ -75,7 +75,8 @@ internal static class HospitalTable
             + "Test patients: largest number in any one run. Patients who withdraw consent are left out of later work but still counted.";
         var caption = protocol.Split switch
         {
-            _ when protocol.IsPrivate => "Hospitals and their patients. Under differential privacy, no hospital says how many it has tested.",
+            _ when protocol.IsPrivate =>
+                "Hospitals and their patients. Under differential privacy, no hospital says how many it has tested.",
             CrossValidation { TestSet: true } =>
                 $"{Signed} Hospitals that train count only their cross-validated patients here; the test set is counted as a whole below.",
             CrossValidation => $"{Signed} In a cross-validation every patient trains and is tested.",

@@ -15,7 +15,7 @@ internal sealed class PatientFlow(ReportView view, List<GroupFindings> groups)
     /// <summary>Gets the smallest count that is shown. Noise alone could give one within three standard deviations of 0.</summary>
     private double MinShown => Math.Max(1, Math.Ceiling(3 * flow.CountNoise));
 
-    /// <summary>Builds the figure; null if the totals have none. Where they can be exact, external hospitals get one of their own.</summary>
+    /// <summary>Builds the figure; null without counts. Where totals can be exact, external hospitals get one of their own.</summary>
     public static XElement? Build(ReportView view)
     {
         var isSeparate = view.Protocol.Plan.Recipe.PermitsExactTotals;
@@ -49,10 +49,12 @@ internal sealed class PatientFlow(ReportView view, List<GroupFindings> groups)
         var found = parts.Aggregate((sum, part) => new ShownCount(sum.Low + part.Low, sum.High + part.High));
         var remark = found.Value is null ? $" A range hides a count below {protocol.Reporting.MinimumCell}." : "";
         if (flow.CountNoise > 0)
-            remark = $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {MinShown} may be missing.";
+            remark = $" Counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {MinShown} may be missing.";
         if (flow.Slides is not null)
             remark += $" At most {SlideCounts.MaxOfPatient} slides of a patient count in each box.";
-        return Draw(id, [new(0, $"Patients found: {About}{found}", source), .. ListExclusions(), DescribeAnalysed()], remark + DescribeOmission());
+
+        var first = new Box(0, $"Patients found: {About}{found}", source);
+        return Draw(id, [first, .. ListExclusions(), DescribeAnalysed()], remark + DescribeOmission());
     }
 
     private bool IsShown(double? count) => count is null || count >= MinShown;

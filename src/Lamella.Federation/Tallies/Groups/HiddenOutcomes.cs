@@ -49,7 +49,8 @@ internal sealed record HiddenOutcomes(double Figure, double Difference, double S
     public static HiddenOutcomes? Find(StudyProtocol model, PatientGroup group)
     {
         var isHeldOut = group is PatientGroup.External or PatientGroup.TestSet;
-        return isHeldOut && model is { Analyses.HidesHeldOut: true, Privacy: null } ? Of(model.Task) : null;
+        var hides = isHeldOut && model.Analyses is { HidesHeldOut: true };
+        return hides && model.Plan.Guarantee is null ? Of(model.Task) : null;
     }
 
     public double GetNoise(OutcomeSum kind) => kind switch

@@ -5,6 +5,9 @@ namespace Lamella.Bench;
 /// <summary>The methods and the checklist say what the bench did: where the study ran, with whom, and what it changed afterwards.</summary>
 internal sealed class MethodsRule : IShapeRule
 {
+    /// <summary>The hospitals of a later validation.</summary>
+    private const int Validating = 2;
+
     private const string InAdvance = "beforehand|in advance|pre-?specified|fixed before";
 
     public IEnumerable<string> Judge(StudyTrail trail) =>
@@ -14,12 +17,12 @@ internal sealed class MethodsRule : IShapeRule
     public static IEnumerable<Course> ListCourses(StudyTrail trail)
     {
         var all = trail.Patients.Select(patient => patient.Hospital).Distinct().Except([ShapedHospital.Unwanted]).ToList();
-        var ofStudy = trail.Shape.Has(Trait.LaterValidation) ? all.Except(ShapedHospital.Testing).Count() : all.Count;
+        var ofStudy = trail.Shape.Has(Trait.LaterValidation) ? all.Count - Validating : all.Count;
         var isReal = trail.Shape.Has(Trait.Processes);
         Course[] courses =
         [
             new(trail.Results, ofStudy, IsReal: isReal, IsFirst: isReal),
-            new(trail.Validation, ShapedHospital.Testing.Length, IsReal: false, IsFirst: false) { IsTest = true },
+            new(trail.Validation, Validating, IsReal: false, IsFirst: false) { IsTest = true },
             new(trail.Rejected, ofStudy, IsReal: true, IsFirst: true),
             new(trail.FirstPilot, Hospitals: null, IsReal: false, IsFirst: true),
             new(trail.EditedPilot, Hospitals: null, IsReal: false, IsFirst: false) { IsEdited = true },
@@ -35,7 +38,7 @@ internal sealed class MethodsRule : IShapeRule
 
         // Where it ran
         if (Regex.IsMatch(methods, "(?i)simulated|one computer") == course.IsReal)
-            yield return course.IsReal ? "The methods call real hospitals simulated." : "The methods do not say that one computer had all data.";
+            yield return "The methods are wrong about whether one computer had all data.";
         if (!course.IsReal && Regex.IsMatch(methods, "The hospitals (trained|tested)|They exchanged|The coordinator saw"))
             yield return "The methods describe a simulation as work between hospitals.";
         if (checklist.Contains("approval by each hospital") != course.IsReal)
@@ -46,7 +49,7 @@ internal sealed class MethodsRule : IShapeRule
         // What was fixed when
         var claimsTiming = Regex.IsMatch($"{report.Text} {checklist}", InAdvance);
         if (claimsTiming != course.IsFirst)
-            yield return course.IsFirst ? "The methods do not say that the protocol came first." : "A sentence says that the protocol came first.";
+            yield return "The report or the checklist is wrong about whether the protocol came first.";
         foreach (var text in new[] { methods, checklist })
         {
             if (Regex.IsMatch(text, "After a result had been seen, the primary model") != course.IsEdited)
@@ -62,8 +65,9 @@ internal sealed class MethodsRule : IShapeRule
         var hasHeldOut = report.Figures.Exists(figure => figure.Scope is StatedFigure.External or StatedFigure.TestSet);
         if (hasHeldOut && checklist.Contains("Not applicable: in the cross-validation"))
             yield return "The checklist overlooks the held-out patients.";
-        if (report.Summary.Answers.Exists(answer => answer.StartsWith("Yes: the slides add", StringComparison.Ordinal) && answer.Contains("also"))
-            && !report.FindAnswer("slides add")!.Contains("The slides improve the prediction there."))
+
+        var isConfirmed = report.Summary.Answers.Exists(answer => Regex.IsMatch(answer, "^Yes: the slide.*, also "));
+        if (isConfirmed && !report.FindAnswer("slides add")!.Contains("The slides improve the prediction there."))
             yield return "A yes for held-out patients has no gain there whose interval excludes 0.";
     }
 
