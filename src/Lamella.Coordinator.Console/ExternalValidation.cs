@@ -56,7 +56,7 @@ internal static class ExternalValidation
         {
             Origin = passport.TrainedSha256,
         };
-        var protocol = EvaluationProtocol.Create(trained, passport.Strategy, name, request.Sites, start);
+        var protocol = EvaluationProtocol.Create(trained, passport.Strategy, name, request.Sites, start, passport.RiskCuts);
         if (request.OnlyNewPatients)
             protocol = EvaluationProtocol.ForNewPatients(protocol, trained, study);
 

@@ -42,6 +42,19 @@ internal sealed record EffectFindings
     /// <summary>Gets the curve of each risk group, from the lowest risk; empty in other tasks.</summary>
     public required ImmutableArray<RiskCurve> Curves { get; init; }
 
+    /// <summary>Gets the model's scores at which further risk groups begin; null if held-out patients were cut anew, or in other tasks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<double>? RiskCuts { get; init; }
+
+    /// <summary>Gets the risk groups without a curve. They are empty, or between hospitals so small that they join the nearest.</summary>
+    public ImmutableArray<string> EmptyGroups { get; init; } = [];
+
+    /// <summary>Gets the tests of proportional hazards; empty unless the patients are on one computer.</summary>
+    public ImmutableArray<HazardTest> HazardTests { get; init; } = [];
+
+    /// <summary>Gets the AUC at each of the protocol's times that has enough patients; empty unless they are on one computer.</summary>
+    public ImmutableArray<AucAtTime> AucByTime { get; init; } = [];
+
     /// <summary>Gets why the curves have only their first point; null unless they are withheld.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? CurvesAbsence { get; init; }
@@ -113,12 +126,23 @@ internal sealed record SubgroupEffect(string Variable, string Label, Effect Scor
 /// <summary>The survival of a group by predicted risk.</summary>
 internal sealed record RiskCurve(string Name, GroupSize Size, IReadOnlyList<SurvivalPoint> Points)
 {
+    /// <summary>Gets its place among all risk groups, from 0 for the lowest.</summary>
+    public int Place { get; init; }
+
     /// <summary>Gets the median survival; null if the curve ends above one half.</summary>
     public double? Median => SurvivalSummary.FindMedian([this]);
 
     /// <summary>Gets the time at which it ends. A curve that has reached 0 stays there.</summary>
     internal double KnownUntil => Points[^1] is { Survival: > 0 } last ? last.Time : double.MaxValue;
 }
+
+/// <summary>The test of Grambsch and Therneau that a hazard ratio is the same at all times.</summary>
+/// <param name="Term">The model's score, a term of the table of ratios, or all of these terms.</param>
+internal sealed record HazardTest(string Term, double ChiSquared, int DegreesOfFreedom, double P);
+
+/// <summary>How well the score tells the patients who have the event by a time from those who are still without it.</summary>
+/// <param name="Auc">The cumulative/dynamic AUC with its 95 % interval.</param>
+internal sealed record AucAtTime(double Time, MeanInterval Auc);
 
 /// <summary>The log-rank test, stratified by hospital.</summary>
 internal sealed record LogRankTest(double ChiSquared, int DegreesOfFreedom, double P);

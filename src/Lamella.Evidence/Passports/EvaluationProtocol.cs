@@ -17,9 +17,11 @@ internal static class EvaluationProtocol
     }
 
     /// <summary>Creates the protocol, with masks and the analyses of the model's study. Its reader says what cannot be tested.</summary>
-    public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)
+    /// <param name="riskCuts">Those of the model's passport; null without any.</param>
+    public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start,
+        ImmutableArray<double>? riskCuts = null)
     {
-        var analyses = trained.Analyses ?? new AnalysesSpec();
+        var analyses = (trained.Analyses ?? new AnalysesSpec()) with { RiskCuts = riskCuts };
         return RetiredStudies.RemoveKeys(Strip(trained, strategy, name, sites, start)) with
         {
             SecureAggregation = new SecureAggregationSpec(),

@@ -76,6 +76,10 @@ internal sealed record ModelPassport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FeatureContract? Features { get; init; }
 
+    /// <summary>Gets the scores at which a survival model's further risk groups begin; null if its study has fixed none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<double>? RiskCuts { get; init; }
+
     /// <summary>Gets the SHA-256 of each file beside the passport.</summary>
     public ImmutableSortedDictionary<string, string> Files { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
@@ -128,6 +132,7 @@ internal sealed record ModelPassport
             Limits = findings.Limits,
             Written = view.Course.Written,
             Features = protocol.Inputs.Bags is null ? null : view.Course.Features,
+            RiskCuts = findings.Effects.FirstOrDefault(one => one.Group == PatientGroup.Development)?.RiskCuts is [_, ..] cuts ? cuts : null,
         };
         passport = AddOrigin(passport, view);
         if (FileAudiences.WarnOfModel(protocol, view.IsSimulated) is { } ofModel)

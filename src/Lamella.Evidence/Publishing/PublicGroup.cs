@@ -57,7 +57,7 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
             return result;
         var reason = isNearEarlier ? Reason : "Withheld: the hospital has too few patients with or without the event.";
         var starts = result.Curves.Select(curve => curve with { Points = [curve.Points[0]] });
-        return result with { Curves = [.. starts], Calibration = null, CurvesAbsence = reason };
+        return result with { Curves = [.. starts], Calibration = null, HazardTests = [], AucByTime = [], CurvesAbsence = reason };
 
         GroupSize HideEvents(GroupSize size) => outcomes.IsEmpty ? size with { Events = null } : size;
 

@@ -17,7 +17,7 @@ public sealed record AnalysesSpec
 
     /// <summary>
     /// Gets which totals the hospitals send. A new study has version 3. In version 2, held-out patients got the same totals as those who
-    /// train, and tied times counted half. A stored protocol without a version is retired.
+    /// train and risk groups of their own, and tied times counted half. A stored protocol without a version is retired.
     /// </summary>
     public int? Version { get; init; }
 
@@ -30,11 +30,17 @@ public sealed record AnalysesSpec
     /// <summary>Gets the variables beside which the score of the slides gets an odds or hazard ratio; null: no such ratios.</summary>
     public ImmutableArray<string>? AdjustFor { get; init; }
 
+    /// <summary>Gets the codes that count as one in ratios and subgroups; null: none.</summary>
+    public ImmutableArray<CodeMerger>? MergeCodes { get; init; }
+
     /// <summary>Gets the variables in whose groups the model is also tested; null: none.</summary>
     public ImmutableArray<SubgroupSpec>? Subgroups { get; init; }
 
     /// <summary>Gets the number of groups by predicted risk whose survival is shown; null: three.</summary>
     public int? RiskGroups { get; init; }
+
+    /// <summary>Gets the rising scores at which a finished model's further risk groups begin; null: a validation cuts anew.</summary>
+    public ImmutableArray<double>? RiskCuts { get; init; }
 
     /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>
     public ImmutableArray<double>? Times { get; init; }
@@ -60,6 +66,9 @@ public sealed record AnalysesSpec
 
     /// <summary>Gets whether held-out patients get fewer and noisier sums than those who train (<see cref="HiddenOutcomes"/>).</summary>
     internal bool HidesHeldOut => Version > OldestVersion;
+
+    /// <summary>Gets whether held-out patients are divided at the cut-offs of the patients on whom the model was developed.</summary>
+    internal bool KeepsRiskCuts => Version > OldestVersion;
 
     /// <summary>Keeps the keys that a study with differential privacy has.</summary>
     internal AnalysesSpec KeepPrivate() => new() { Version = Version, CountOutliers = CountOutliers, MeasureScale = MeasureScale };

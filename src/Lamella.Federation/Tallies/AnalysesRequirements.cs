@@ -10,14 +10,17 @@ internal static class AnalysesRequirements
     {
         var usable = protocol.Dictionary
             .Where(variable => !protocol.Task.OutcomeVariables.Contains(variable.Name))
+            .Select(variable => new CodeLevels(variable, analyses.MergeCodes ?? []).Variable)
             .Where(variable => variable is { Type: VariableType.Number } or { Type: VariableType.Code, Codes.Length: > 1 })
             .ToList();
         return
         [
             CheckTask(protocol.Task, analyses),
+            CheckMergers(protocol, analyses),
             .. CheckTerms(protocol, analyses, usable),
             CheckSubgroups(analyses.Subgroups ?? [], usable),
             .. CheckSurvival(protocol.Task, analyses),
+            CheckRiskCuts(protocol, analyses),
         ];
     }
 
@@ -44,6 +47,25 @@ internal static class AnalysesRequirements
         var asksForRatios = analyses.AdjustFor is not null || analyses.Subgroups is not null;
         return (asksForRatios && task is not (BinaryTask or SurvivalTask),
             new("analyses", "Odds and hazard ratios need two classes or survival.", "without adjustFor and subgroups"));
+    }
+
+    /// <summary>A merger of a variable without a ratio or subgroups has no effect, so it may stay when that variable is removed.</summary>
+    private static (bool, MaskConflict) CheckMergers(StudyProtocol protocol, AnalysesSpec analyses)
+    {
+        var mergers = (analyses.MergeCodes ?? []).Where(merger => analyses.ListVariables().Contains(merger.Variable));
+        var merged = mergers.SelectMany(merger => merger.Codes.Select(code => $"{merger.Variable}={code}")).ToList();
+        var known = protocol.Dictionary.SelectMany(variable => variable.Codes.Select(code => $"{variable.Name}={code}"));
+        var unfit = merged.Except(known).Union(merged.CountBy(code => code).Where(code => code.Value > 1).Select(code => code.Key)).ToList();
+        return (unfit.Count > 0, new("analyses.mergeCodes", Reject(unfit).TrimEnd(), "codes of the dictionary, each once"));
+    }
+
+    private static (bool, MaskConflict) CheckRiskCuts(StudyProtocol protocol, AnalysesSpec analyses)
+    {
+        var maxCuts = (analyses.RiskGroups ?? RiskGroups.Usual) - 1;
+        var fit = protocol is { IsEvaluation: true, Task: SurvivalTask } && AreRising(analyses.RiskCuts ?? [], maxCuts);
+        return (analyses.RiskCuts is not null && !fit,
+            new("analyses.riskCuts", "They are the cut-offs of a finished model. A study that trains finds its own.",
+                $"at most {maxCuts} rising scores, in the test of a survival model"));
     }
 
     private static IEnumerable<(bool, MaskConflict)> CheckTerms(StudyProtocol protocol, AnalysesSpec analyses, List<Variable> usable)

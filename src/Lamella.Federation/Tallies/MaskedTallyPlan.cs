@@ -64,7 +64,7 @@ internal sealed class MaskedTallyPlan : TallyPlan
             return Declare(group);
 
         var ofHospitals = group == PatientGroup.External ? HospitalCalibration?.Declare() : null;
-        return [.. Declare(group, hidesOutcomes: true), .. ofHospitals ?? [], .. Effects.RiskGroups?.DeclarePredicted() ?? []];
+        return [.. Declare(group, hidesOutcomes: true), .. ofHospitals ?? [], .. Effects.RiskGroups?.DeclareHeldOut() ?? []];
     }
 
     private List<Tally> Declare(PatientGroup group, bool hidesOutcomes = false)

@@ -22,7 +22,7 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets all that a <see cref="PrivateTally"/> reads of them.</summary>
     public IReadOnlyList<ReportPatient> Standardised { get; init; } = [];
 
-    /// <summary>Gets their values of the variables that the analyses read.</summary>
+    /// <summary>Gets their values of the variables that the analyses read, as <see cref="CodeLevels"/>.</summary>
     public IReadOnlyList<ImmutableArray<double>> Analysed { get; init; } = [];
 
     /// <summary>Gets their clinical columns, as the model reads them.</summary>

@@ -9,6 +9,9 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
     /// <summary>Gets the patients behind the totals of a local study; null wherever they need protection.</summary>
     public TalliedPatients? Patients { get; init; }
 
+    /// <summary>Gets the totals of the patients on whom the model was developed, if these are those of a held-out group.</summary>
+    public TallyTotals? Development { get; init; }
+
     /// <inheritdoc cref="HiddenOutcomes.Find"/>
     public HiddenOutcomes? Hidden { get; private init; }
 
@@ -45,6 +48,7 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
         return new TallyTotals([.. selected.Select(total => total with { Name = total.Name[prefix.Length..] })], noiseFactor)
         {
             Hidden = hidden,
+            Development = prefix.Length > 0 ? this : null,
         };
     }
 

@@ -6,7 +6,10 @@ namespace Lamella.Protocols;
 internal static partial class DraftAnalyses
 {
     /// <summary>The share of the patients who must have all variables that are adjusted for.</summary>
-    public const double MinComplete = 0.85;
+    private const double MinComplete = 0.85;
+
+    /// <summary>An established factor is worth more missing values.</summary>
+    private const double MinCompleteEstablished = 2.0 / 3;
 
     /// <summary>With up to so many training patients, a third risk group would end the survival curves early.</summary>
     private const int MaxSmallStudy = 300;
@@ -14,7 +17,10 @@ internal static partial class DraftAnalyses
     /// <summary>The threshold that every draft has.</summary>
     private const double UsualThreshold = 0.2;
 
-    /// <summary>Gets a variable's place in the order in which the ratios are adjusted for it. Referees ask for stage and grade.</summary>
+    /// <summary>The rank of a variable that is no established factor.</summary>
+    private const int OtherRank = 5;
+
+    /// <summary>Gets a variable's place in the order in which the ratios are adjusted for it. Referees ask for the first ones.</summary>
     public static int RankTerm(string name)
     {
         var words = ColumnName.ToWords(name);
@@ -22,7 +28,25 @@ internal static partial class DraftAnalyses
             return 0;
         if (Grade().IsMatch(words))
             return 1;
-        return name.StartsWith("age", StringComparison.OrdinalIgnoreCase) ? 2 : 3;
+        if (Nodes().IsMatch(words))
+            return 2;
+        if (name.StartsWith("age", StringComparison.OrdinalIgnoreCase))
+            return 3;
+        return SiteOrVirus().IsMatch(words) ? 4 : OtherRank;
+    }
+
+    public static bool IsEstablished(Variable variable) => RankTerm(variable.Name) < OtherRank;
+
+    /// <summary>Gets the share of the patients who must be left in the regression once it has a variable.</summary>
+    public static double GetMinComplete(Variable variable) => IsEstablished(variable) ? MinCompleteEstablished : MinComplete;
+
+    /// <summary>Gets the terms that an established factor may take, so that those after it get theirs. A number takes one.</summary>
+    public static int ShareTerms(int room, IEnumerable<Variable> later)
+    {
+        var established = later.Where(IsEstablished).ToList();
+        var numbers = established.Count(variable => variable.Type == VariableType.Number);
+        var sharing = 1 + established.Count - numbers;
+        return (int)Math.Ceiling((double)(room - numbers) / sharing);
     }
 
     /// <summary>
@@ -51,8 +75,10 @@ internal static partial class DraftAnalyses
         if (!hasRatios)
             return analyses;
 
-        var terms = basis.ChooseTerms(training, hasBags);
-        analyses = analyses with { Subgroups = ChooseSubgroups(terms) };
+        var levels = basis.ChooseTerms(training, hasBags);
+        var terms = levels.ConvertAll(term => term.Variable);
+        ImmutableArray<CodeMerger> mergers = [.. levels.SelectMany(term => term.Mergers)];
+        analyses = analyses with { Subgroups = ChooseSubgroups(terms), MergeCodes = mergers.IsEmpty ? null : mergers };
 
         // With slides, even an empty list asks for the ratio of their score.
         if (hasBags || terms.Count > 0)
@@ -99,4 +125,11 @@ internal static partial class DraftAnalyses
 
     [GeneratedRegex(@"grad(e|ing)|\bgrado?\b|gleason|isup|fuhrman|nottingham|differen[tz]i")]
     private static partial Regex Grade();
+
+    // The number of nodes that were removed describes the operation, and not the tumour.
+    [GeneratedRegex(@"^(?!.*(resect|examin|remov|total|harvest|entfernt)).*(\b(lymph)?nod(es?|al)\b|lymphknoten|ganglio(ns|s)\b)")]
+    private static partial Regex Nodes();
+
+    [GeneratedRegex(@"\b(tumou?r|primary|anatomic(al)?) (sub)?(site|location)\b|lo[ck]ali[sz]ation|\bp ?16\b|\bhpv\b")]
+    private static partial Regex SiteOrVirus();
 }

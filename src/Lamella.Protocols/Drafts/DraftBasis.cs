@@ -66,4 +66,4 @@ internal sealed record DraftHospital(SiteId Id, string Name, int All, bool MayBe
 /// <summary>Chooses the variables to adjust for.</summary>
 /// <param name="training">The hospitals that train.</param>
 /// <param name="hasScore">Whether the score of the slides is a further term.</param>
-internal delegate List<Variable> TermChooser(IReadOnlySet<SiteId> training, bool hasScore);
+internal delegate List<CodeLevels> TermChooser(IReadOnlySet<SiteId> training, bool hasScore);

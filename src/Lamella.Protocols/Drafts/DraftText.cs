@@ -133,6 +133,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
                 : $"  thresholds: {List(cuts)}   # from which a doctor would act; one is near the share of positives",
             analyses.AdjustFor is not { } terms ? null
                 : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
+            analyses.MergeCodes is not { } mergers ? null
+                : $"  mergeCodes: {List(mergers.Select(m => $"{{variable: {Of(m.Variable)}, codes: {ListOf(m.Codes)}}}"))}"
+                    + "   # one level in ratios and subgroups",
             analyses.Subgroups is not { } groups ? null : "  subgroups: "
                 + List(groups.Select(g => $"{{variable: {Of(g.Variable)}{(g.Cuts is { } at ? $", cuts: {List(at)}" : "")}}}")),
             analyses.RiskGroups is not { } count ? null : $"  riskGroups: {count}",

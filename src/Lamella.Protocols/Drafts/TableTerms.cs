@@ -15,34 +15,38 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
     /// <summary>The follow-up in each row; null unless it is a survival study.</summary>
     private readonly double[]? times = plan.Time is null ? null : DraftGuess.ValuesOf(plan.Time, []);
 
-    /// <summary>Tries stage, grade and age, then the others in the table's order, and keeps each that the patients bear.</summary>
+    /// <summary>Tries the established factors, then the others in the table's order, and keeps each that the patients bear.</summary>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
-    public List<Variable> Choose(bool hasScore)
+    public List<CodeLevels> Choose(bool hasScore)
     {
         var patients = ListPatients();
         var completeCases = patients;
         var chosen = new List<Candidate>();
-        foreach (var column in plan.Variables.Where(plan.IsPredictor).OrderBy(c => DraftAnalyses.RankTerm(c.Name)))
+        var columns = plan.Variables.Where(plan.IsPredictor).OrderBy(c => DraftAnalyses.RankTerm(c.Name)).ToList();
+        var variables = columns.ConvertAll(column => dictionary.First(v => v.Name == column.Name));
+        foreach (var (i, variable) in variables.Index())
         {
-            if (chosen.Count == AnalysesSpec.MaxTerms)
+            if (CountTerms(chosen) == AnalysesSpec.MaxTerms)
                 break;
 
-            var candidate = new Candidate(dictionary.First(v => v.Name == column.Name), Read(column));
-            var remaining = completeCases.FindAll(row => candidate.Cells[row] is not null);
-            if (remaining.Count < DraftAnalyses.MinComplete * patients.Count)
+            var values = ReadValues(columns[i], variable);
+            var remaining = completeCases.FindAll(row => !double.IsNaN(values[row]));
+            if (remaining.Count < Math.Min(completeCases.Count, DraftAnalyses.GetMinComplete(variable) * patients.Count))
                 continue;
 
-            List<Candidate> extended = [.. chosen, candidate];
-            if (CountTerms(extended) > CountAllowedTerms(remaining, hasScore))
-                continue;
-            if (!CanHaveRatio(candidate, remaining) || !AreDistinct(extended, remaining))
+            var room = CountAllowedTerms(remaining, hasScore) - CountTerms(chosen);
+            var levels = DraftAnalyses.IsEstablished(variable)
+                ? Merge(variable, values, remaining, DraftAnalyses.ShareTerms(room, variables.Skip(i + 1)))
+                : new CodeLevels(variable, []);
+            var candidate = new Candidate(levels, Array.ConvertAll(values, levels.Convert));
+            if (levels.Terms > room || !CanHaveRatio(candidate, remaining) || !AreDistinct([.. chosen, candidate], remaining))
                 continue;
 
-            chosen = extended;
+            chosen.Add(candidate);
             completeCases = remaining;
         }
 
-        return chosen.ConvertAll(candidate => candidate.Variable);
+        return chosen.ConvertAll(candidate => candidate.Levels);
     }
 
     private static string?[] Read(DraftColumn column)
@@ -51,7 +55,37 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
         return [.. column.Cells.Select(cell => cell.Length == 0 || missing.Contains(cell) ? null : CodeNormaliser.Of(cell))];
     }
 
-    private static int CountTerms(List<Candidate> candidates) => candidates.Sum(c => ClinicalTerms.List(c.Variable).Count());
+    /// <summary>Reads each row's number, or the index of its code; NaN where it is missing.</summary>
+    private static double[] ReadValues(DraftColumn column, Variable variable)
+    {
+        var codes = variable.Codes.Select(CodeNormaliser.Of).ToList();
+        var notKnown = variable.Codes.IndexOf(Variable.NotKnown);
+        return Array.ConvertAll(Read(column), ReadCell);
+
+        double ReadCell(string? cell)
+        {
+            if (variable.Type == VariableType.Code)
+            {
+                var code = cell is null ? notKnown : codes.IndexOf(cell);
+                return code < 0 ? double.NaN : code;
+            }
+
+            if (cell is null)
+                return double.NaN;
+
+            // An unreadable number counts as the typical one.
+            var isNumber = double.TryParse(cell.Replace(',', '.'), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number);
+            return isNumber ? number : variable.Typical ?? double.NaN;
+        }
+    }
+
+    private static int CountTerms(List<Candidate> candidates) => candidates.Sum(candidate => candidate.Levels.Terms);
+
+    private CodeLevels Merge(Variable variable, double[] values, List<int> patients, int maxTerms)
+    {
+        List<int> Select(List<int> codes) => patients.FindAll(row => codes.Contains((int)values[row]));
+        return new LevelMerger(variable, codes => Select(codes).Count, codes => IsLarge(Select(codes))).Merge(maxTerms);
+    }
 
     /// <summary>Lists one row of each included patient with an outcome who is cross-validated.</summary>
     private List<int> ListPatients()
@@ -85,15 +119,16 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
         return Math.Min(AnalysesSpec.MaxTerms, terms);
     }
 
-    /// <summary>A number needs a scale. Each code needs enough patients, and half of a term's events.</summary>
+    /// <summary>A level needs enough patients, and half of a term's events.</summary>
+    private bool IsLarge(List<int> level) => level.Count >= Tally.MinGroup && CountEvents(level) >= StratifiedFit.EventsPerTerm / 2.0;
+
+    /// <summary>A number needs a scale, and a code large levels.</summary>
     private bool CanHaveRatio(Candidate candidate, List<int> patients)
     {
         if (candidate.Variable.Type == VariableType.Number)
             return candidate.Variable is { Typical: not null, Spread: > 0 };
 
-        var largeLevels = patients.GroupBy(row => candidate.Cells[row])
-            .Where(level => level.Count() >= Tally.MinGroup)
-            .Count(level => CountEvents([.. level]) >= StratifiedFit.EventsPerTerm / 2.0);
+        var largeLevels = patients.GroupBy(row => candidate.Values[row]).Count(level => IsLarge([.. level]));
         return largeLevels >= Math.Max(2, candidate.Variable.Codes.Length);
     }
 
@@ -124,23 +159,14 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
 
         FitRow ToFitRow(int row)
         {
-            var terms = candidates.SelectMany(candidate => ClinicalTerms.Encode(candidate.Variable, candidate.GetValue(row))!);
+            var terms = candidates.SelectMany(candidate => ClinicalTerms.Encode(candidate.Variable, candidate.Values[row])!);
             return new FitRow([.. terms], isEvent[row], times?[row] ?? 0);
         }
     }
 
-    /// <param name="Cells">The variable's cell in each row; null where it is missing.</param>
-    private sealed record Candidate(Variable Variable, string?[] Cells)
+    /// <param name="Values">The number or the level in each row; NaN where it is missing.</param>
+    private sealed record Candidate(CodeLevels Levels, double[] Values)
     {
-        /// <summary>Gets the index of a code, or a number. An unreadable number counts as the typical one.</summary>
-        public double GetValue(int row)
-        {
-            var cell = Cells[row]!;
-            if (Variable.Type == VariableType.Code)
-                return Variable.Codes.Select(CodeNormaliser.Of).ToList().IndexOf(cell);
-            if (double.TryParse(cell.Replace(',', '.'), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number))
-                return number;
-            return Variable.Typical!.Value;
-        }
+        public Variable Variable => Levels.Variable;
     }
 }

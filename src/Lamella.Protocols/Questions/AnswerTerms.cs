@@ -1,26 +1,38 @@
 namespace Lamella.Protocols;
 
-/// <summary>Chooses the variables to adjust for from noisy counts: those that few patients lack, and whose codes are all common.</summary>
+/// <summary>Chooses the variables to adjust for from noisy counts: those that few patients lack, and whose levels are all common.</summary>
 internal static class AnswerTerms
 {
     /// <param name="found">The answers of the hospitals that train.</param>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
-    public static List<Variable> Choose(Feasibility found, bool hasScore)
+    public static List<CodeLevels> Choose(Feasibility found, bool hasScore)
     {
         var events = found.Question.Task is SurvivalTask ? found.Outcomes[1] : found.Outcomes.Min();
         var room = Math.Min(AnalysesSpec.MaxTerms, (int)(events / StratifiedFit.EventsPerTerm) - (hasScore ? 1 : 0));
-        var mayLack = (1 - DraftAnalyses.MinComplete) * found.Eligible;
-        List<Variable> chosen = [];
-        foreach (var (i, variable) in found.Question.Predictors.Index().OrderBy(v => DraftAnalyses.RankTerm(v.Item.Name)))
+        var incomplete = 0L;
+        var ranked = found.Question.Predictors.Index().OrderBy(v => DraftAnalyses.RankTerm(v.Item.Name)).ToList();
+        List<CodeLevels> chosen = [];
+        foreach (var (place, (predictor, variable)) in ranked.Index())
         {
-            var ((missing, margin), terms) = (found.CountValue(i, 0), ClinicalTerms.List(variable).Count());
+            var (missing, margin) = found.CountValue(predictor, 0);
             var lacking = missing > margin ? missing : 0;
-            var hasRareCode = Enumerable.Range(1, variable.Codes.Length)
-                .Any(cell => found.CountValue(i, cell).Patients - margin < Tally.MinGroup);
-            if (terms > room || lacking > mayLack || hasRareCode)
+            if (lacking > 0 && incomplete + lacking > (1 - DraftAnalyses.GetMinComplete(variable)) * found.Eligible)
                 continue;
-            chosen.Add(variable);
-            (room, mayLack) = (room - terms, mayLack - lacking);
+
+            // The variances of the codes' noise add up.
+            double Count(IEnumerable<int> codes) => codes.Sum(code => found.CountValue(predictor, code + 1).Patients);
+            bool IsLarge(List<int> codes) => Count(codes) - (margin * Math.Sqrt(codes.Count)) >= Tally.MinGroup;
+            var share = DraftAnalyses.ShareTerms(room, ranked.Skip(place + 1).Select(later => later.Item));
+            var levels = DraftAnalyses.IsEstablished(variable)
+                ? new LevelMerger(variable, Count, IsLarge).Merge(share)
+                : new CodeLevels(variable, []);
+            var codesByLevel = Enumerable.Range(0, variable.Codes.Length).GroupBy(code => levels.Convert(code));
+            if (levels.Terms == 0 || levels.Terms > room || !codesByLevel.All(codes => IsLarge([.. codes])))
+                continue;
+
+            chosen.Add(levels);
+            room -= levels.Terms;
+            incomplete += lacking;
         }
 
         return chosen;

@@ -70,6 +70,10 @@ internal static class StudySchema
             "Binary tasks: probabilities from which a patient is called positive. Default: none."),
         new("adjustFor", Texts, "The variables for which the slide score's odds or hazard ratio is adjusted, in binary and survival "
             + "tasks. By default, the report has no ratios."),
+        new("mergeCodes", new ListSchema(new GroupSchema(
+                new("variable", Text, "A variable of the dictionary.", true),
+                new("codes", new ListSchema(Text, 2, 1000), "Its codes that count as one.", true)), 1, 100),
+            "Codes that are one level in the ratios and subgroups, such as a rare stage and its neighbour. Default: none."),
         new("subgroups", new ListSchema(new GroupSchema(
                 new("variable", Text, "A variable of the dictionary.", true),
                 new("cuts", new ListSchema(new NumberSchema(-1e12, 1e12), 1, AnalysesSpec.MaxLevels - 1),
@@ -77,6 +81,9 @@ internal static class StudySchema
             "Binary and survival tasks: groups of patients that get a figure and a ratio of their own. Default: none."),
         new("riskGroups", new IntegerSchema(2, AnalysesSpec.MaxRiskGroups),
             $"Survival: the number of groups by predicted risk. Default: {RiskGroups.Usual}."),
+        new("riskCuts", new ListSchema(new NumberSchema(-1e12, 1e12), 1, AnalysesSpec.MaxRiskGroups - 1),
+            "In the test of a survival model: the scores at which its further risk groups begin, from its passport. By default, the "
+                + "patients are cut into equal groups anew."),
         new("times", new ListSchema(new NumberSchema(0, 1e12, isMinExclusive: true), 1, AnalysesSpec.MaxTimes),
             "Survival: the rising times at which it is estimated. Default: five round times that fit the dictionary."));
 

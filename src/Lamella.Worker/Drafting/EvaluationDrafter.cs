@@ -30,7 +30,7 @@ internal static class EvaluationDrafter
         {
             var passport = PassportFolder.Open(ResultsPassport.Find(path));
             return new GivenModel(TrainedModel.Open(passport), passport.Passport.Strategy, !passport.ProvesIdentity,
-                passport.ProvesIdentity ? passport.Passport.TrainedSha256 : null);
+                passport.ProvesIdentity ? passport.Passport.TrainedSha256 : null, passport.Passport.RiskCuts);
         }
 
         if (protocolFile is null)
@@ -76,7 +76,7 @@ internal static class EvaluationDrafter
         {
             Origin = given.Origin,
         };
-        var protocol = EvaluationProtocol.Create(model.Protocol, given.Strategy, name, sites, start);
+        var protocol = EvaluationProtocol.Create(model.Protocol, given.Strategy, name, sites, start, given.RiskCuts);
         var text = ProtocolYaml.Write(protocol, protocol.Seeds);
         if (model.Features is { Declared: true, NamesEncoder: true } features)
             text += $"# The model fits only features made like this, and each map must say so:\n# {MapWriter.Declare(features)}\n";
@@ -94,5 +94,6 @@ internal static class EvaluationDrafter
     }
 
     /// <param name="Strategy">The strategy that trained it.</param>
-    private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated, string? Origin = null);
+    private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated, string? Origin = null,
+        ImmutableArray<double>? RiskCuts = null);
 }

@@ -69,13 +69,14 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         var cohort = data.Cohort!;
         var included = isTestSet ? cohort.HeldOut : cohort.Train.UnionBy(cohort.Test, p => p.Id);
         var values = cohort.Test.Concat(cohort.HeldOut).ToDictionary(p => p.Id, p => p.Analysed);
+        var levels = (protocol.Analyses?.ListVariables() ?? []).Select(name => CodeLevels.Of(protocol, name)).ToList();
         var members = included.Select(patient => patient.Id).ToHashSet();
         var slides = cohort.Slides.Where(slide => slide.IsUsed ? members.Contains(slide.Patient) : !isTestSet).ToList();
         var outlined = slides.Where(slide => slide.IsUsed && slide.IsOutlined).CountBy(slide => slide.Patient);
         return new(tested.Scored)
         {
             Site = data.Site.Id,
-            Analysed = [.. tested.Patients.Select(id => values[id])],
+            Analysed = [.. tested.Patients.Select(id => levels.Zip(values[id], (own, value) => own.Convert(value)).ToImmutableArray())],
             Rows = [.. included.Select(RowOf)],
             Excluded = isTestSet ? [] : cohort.Excluded,
             Slides = [.. slides.GroupBy(slide => slide.Patient, slide => slide.Use).Select(own => own.ToArray())],

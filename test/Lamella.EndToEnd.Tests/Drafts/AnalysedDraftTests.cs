@@ -15,7 +15,7 @@ public sealed class AnalysedDraftTests : DraftTests
         var outcome = await SimulateAsync(study, NoBaselines);
 
         var adjusted = Read(outcome, "effects.csv").Where(row => row["analysis"] == "adjusted").ToDictionary(row => row["term"]);
-        Assert.Equal(["age", "nodes", "echo"], adjusted.Keys);
+        Assert.Equal(["nodes", "age", "echo"], adjusted.Keys);
         Assert.All(adjusted.Values, row => Assert.Equal("834", row["patients"]));
         AssertCovers(adjusted["nodes"], Math.E);
         AssertCovers(adjusted["echo"], 1);

@@ -45,7 +45,7 @@ public sealed class AnswerDrafterTests
         Assert.Equal((5, 3, true), (study.MainSites.Length, study.Quorum.Sites, study.RequireSlides));
         Assert.Equal((Response.Title, Slides.Contract), (study.Title, study.Inputs.Bags!.ContractSha256));
         Assert.Equal(["clinical", "regression", "network"], study.Strategies.Select(s => s.Name));
-        Assert.Equal(["age", "ki67", "node"], study.Analyses!.AdjustFor!.Value.ToList());
+        Assert.Equal(["node", "age", "ki67"], study.Analyses!.AdjustFor!.Value.ToList());
     }
 
     [Theory]

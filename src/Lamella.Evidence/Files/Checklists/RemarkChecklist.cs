@@ -61,7 +61,9 @@ internal static class RemarkChecklist
             .Cite(hasAdjusted, $"{EffectTables.EffectsName} (adjusted)", "a multivariable analysis");
         yield return new ChecklistItem("17", "the marker beside standard variables", "", "which variables are the standard, and why")
             .Cite(hasAdjusted && effects!.HasSlideScore, "Report, \"What the slides add\"", "the marker\u2019s adjusted effect");
-        yield return new ChecklistItem("18", "assumptions, sensitivity, validation", Methods, $"whether {assumption}, which was not tested")
+        yield return new ChecklistItem("18", "assumptions, sensitivity, validation", Methods)
+            .Cite(effects?.HazardTests is [_, ..], "Report, \"Survival by predicted risk\" (test of proportional hazards)",
+                $"whether {assumption}, which was not tested")
             .Cite(report.HasPart("shortcuts"), "Report, \"Disease or hospital?\"")
             .Cite(report.HasSubgroups, EffectTables.SubgroupsName);
         yield return new("19", "interpretation, limitations", "Report, \"Summary\" and \"What cannot be concluded\"",

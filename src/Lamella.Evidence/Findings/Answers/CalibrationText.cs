@@ -102,7 +102,7 @@ internal sealed class CalibrationText(StudyProtocol protocol, GroupFindings grou
 
         var outcome = ReportFormat.Quote(compared.Name);
         if (compared.Time is { } time)
-            outcome = $"the event within {OutcomeText.DescribeTime(protocol, time)}";
+            outcome = $"the event within {TimeUnit.Of(protocol).Describe(time)}";
         return $"The model expected {expected} of the patients to have {outcome}, and {observed} were observed.";
     }
 

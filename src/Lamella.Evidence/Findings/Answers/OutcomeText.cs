@@ -16,22 +16,14 @@ internal static class OutcomeText
         if (DescribeFollowUp(protocol, group) is { } followUp)
             yield return followUp;
         if (group.MedianSurvival is { } median)
-            yield return $"The median survival was about {DescribeTime(protocol, median)}.";
+            yield return $"The median survival was about {TimeUnit.Of(protocol).Describe(median)}.";
     }
 
     public static string? DescribeFollowUp(StudyProtocol protocol, GroupFindings group)
     {
         if (group.MedianFollowUp is not { } median)
             return null;
-        return $"The median follow-up was about {DescribeTime(protocol, median)} (reverse Kaplan-Meier method).";
-    }
-
-    /// <summary>Gives a time of a survival study with its unit.</summary>
-    public static string DescribeTime(StudyProtocol protocol, double time)
-    {
-        var variable = ((SurvivalTask)protocol.Task).Time;
-        var unit = new StudyWords(protocol).UnitOf(variable);
-        return unit.Length > 0 ? $"{ReportFormat.Time(time)} {unit}" : $"{ReportFormat.Time(time)}, in the unit of {variable}";
+        return $"The median follow-up was about {TimeUnit.Of(protocol).Describe(median)} (reverse Kaplan-Meier method).";
     }
 
     private static string CountOutcomes(StudyProtocol protocol, GroupFindings group)

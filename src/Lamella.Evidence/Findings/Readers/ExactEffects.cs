@@ -58,7 +58,7 @@ internal sealed class ExactEffects(StudyProtocol model, TalliedFigures figures)
     private RiskCurve ReadCurve(StepTable table, int group)
     {
         var points = table.ReadSurvival(plan.RiskGroups!.Times, figures.VarianceFactor);
-        return new RiskCurve(TalliedEffects.NameGroup(group, plan.RiskGroups.Count), CreateSize(table.Patients, table.Events), points);
+        return TalliedEffects.CreateCurve(plan.RiskGroups, totals, group, CreateSize(table.Patients, table.Events), points);
     }
 
     private SurvivalCalibration? ReadCalibration(ImmutableArray<RiskCurve> curves)

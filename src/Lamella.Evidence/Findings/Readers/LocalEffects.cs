@@ -14,8 +14,7 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
     /// <summary>Fits the calibration slope: the coefficient of the log-risk in Cox's regression. Null if it is not determined.</summary>
     public static MeanInterval? FitSlope(ScoredPatients patients, double varianceFactor)
     {
-        var mean = patients.Scores.Average();
-        var rows = patients.Scores.Select((score, i) => new FitRow([score - mean], patients.Outcome[i] == 1, patients.Time[i])).ToList();
+        var rows = ListScoreRows(patients);
         if (LocalFit.Run(width: 1, coefficients => new Stratum(rows, coefficients).DeriveCox())[0] is not { } slope)
             return null;
 
@@ -32,13 +31,62 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
         var patients = figures.Totals.Patients!;
         var rowsByGroup = plan.AssignGroups(patients, figures.Totals).Index().GroupBy(row => row.Item, row => row.Index);
         var groups = rowsByGroup.OrderBy(rows => rows.Key).Select(rows => patients.Scored.Take([.. rows])).ToList();
-        var curves = groups.Select((members, group) => ReadCurve(TalliedEffects.NameGroup(group, plan.Count), members)).ToImmutableArray();
-        var calibration = Calibrate(groups, curves, plan.Times);
-        return effects with { HasExactCurves = true, HasEveryEvent = true, Curves = curves, Calibration = calibration };
+        var curves = groups.Select(ReadCurve).ToImmutableArray();
+        return effects with
+        {
+            HasExactCurves = true,
+            HasEveryEvent = true,
+            Curves = curves,
+            Calibration = Calibrate(groups, curves, plan.Times),
+            HazardTests = [.. TestHazards(patients)],
+            AucByTime = [.. MeasureAuc(patients.Scored, plan.Times)],
+        };
+    }
+
+    /// <summary>Centres the scores, so that no risk is clipped.</summary>
+    private static List<FitRow> ListScoreRows(ScoredPatients patients)
+    {
+        var mean = patients.Scores.Average();
+        return [.. patients.Scores.Select((score, i) => new FitRow([score - mean], patients.Outcome[i] == 1, patients.Time[i]))];
+    }
+
+    /// <summary>Tests the model's score alone, then each variable in the regression with all of them, and then these together.</summary>
+    private IEnumerable<HazardTest> TestHazards(TalliedPatients patients)
+    {
+        var tests = new List<(string Term, (double ChiSquared, int Freedom)? Result)>
+        {
+            ("Model\u2019s score", ProportionalHazards.Fit(ListScoreRows(patients.Scored))?.Test(_ => true)),
+        };
+        var fit = figures.Plan.Effects.Adjusted ?? figures.Plan.Effects.Alone.FirstOrDefault();
+        if (fit is not null && ProportionalHazards.Fit(fit.ReadRows(patients, figures.Totals)) is { } table)
+        {
+            var names = fit.Terms.Select(term => term.Variable?.Name ?? "Slide score").ToList();
+            tests.AddRange(names.Distinct().Select(name => (name, table.Test(term => names[term] == name))));
+            if (fit == figures.Plan.Effects.Adjusted)
+                tests.Add(("All adjusted terms", table.Test(_ => true)));
+        }
+
+        foreach (var (term, result) in tests)
+        {
+            if (result is var (chiSquared, freedom))
+                yield return new HazardTest(term, chiSquared, freedom, TalliedEffects.GetP(chiSquared, freedom));
+        }
+    }
+
+    private IEnumerable<AucAtTime> MeasureAuc(ScoredPatients patients, ImmutableArray<double> times)
+    {
+        foreach (var time in times)
+        {
+            if (TimeDependentAuc.Measure(patients, (float)time) is not { } auc)
+                continue;
+
+            var interval = (auc with { VarianceFactor = figures.VarianceFactor }).GetMetricInterval();
+            yield return new AucAtTime(time, new MeanInterval(auc.Value, interval.Low, interval.High));
+        }
     }
 
     /// <summary>Each time has two points, before and after its events, so that a line through them is a step function.</summary>
-    private static RiskCurve ReadCurve(string name, ScoredPatients members)
+    private RiskCurve ReadCurve(ScoredPatients members, int group)
     {
         List<SurvivalPoint> points = [new(Time: 0, members.Count, Survival: 1, Low: 1, High: 1)];
         foreach (var step in KaplanMeier.Of(members.Time, members.Outcome))
@@ -47,7 +95,8 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
             points.Add(new SurvivalPoint(step.Time, step.AtRisk - step.Events - step.Censored, step.Survival, step.Low, step.High));
         }
 
-        return new RiskCurve(name, new GroupSize(members.Count, (int)members.Outcome.Sum()), points);
+        var size = new GroupSize(members.Count, (int)members.Outcome.Sum());
+        return TalliedEffects.CreateCurve(figures.Plan.Effects.RiskGroups!, figures.Totals, group, size, points);
     }
 
     /// <summary>Compares at the protocol's middle time, or at the last one that all groups reach.</summary>
@@ -56,8 +105,9 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
         if (((SurvivalTask)model.Task).TypicalTime is not { } typical)
             return null;
 
-        // Only the protocol's times count, because the end of a curve is one patient's time.
-        var end = curves.Min(curve => curve.KnownUntil);
+        // Only the protocol's times count, because the end of a curve is one patient's time. A tiny group must not limit the others.
+        var deciding = Math.Min(RiskGroups.MinHeldOutGroup, curves.Max(curve => curve.Size.Patients));
+        var end = curves.Where(curve => curve.Size.Patients >= deciding).Min(curve => curve.KnownUntil);
         if (times.Take((times.Length / 2) + 1).Where(stated => stated <= end).ToList() is not [.., var time])
             return null;
 

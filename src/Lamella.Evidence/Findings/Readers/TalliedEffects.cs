@@ -17,6 +17,11 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
 
     private string ScoreName => plan.HasSlideScore ? "slide score" : "model\u2019s score";
 
+    private string[] AllGroupNames => plan.RiskGroups is { } groups ? NameGroups(groups, totals) : [];
+
+    /// <summary>Gets the names of the risk groups that have totals.</summary>
+    private List<string> GroupNames => plan.RiskGroups?.ListFilled(totals).ConvertAll(place => AllGroupNames[place]) ?? [];
+
     /// <summary>Reads those of a group; null if it has sent only its size.</summary>
     public static EffectFindings? Read(StudyProtocol model, TalliedFigures figures)
     {
@@ -40,13 +45,21 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
 
     public LogRankTest? ReadLogRank()
     {
-        if (plan.RiskGroups?.Fit.ReadScoreTest(totals, varianceFactor) is not { } chiSquared)
+        var freedom = GroupNames.Count - 1;
+        if (plan.RiskGroups?.Fit.ReadScoreTest(totals, varianceFactor, freedom) is not { } chiSquared)
             return null;
+        return new LogRankTest(chiSquared, freedom, GetP(chiSquared, freedom));
+    }
 
-        // The upper tail of the chi-squared distribution is the regularised gamma function Q(freedom / 2, x / 2).
-        var freedom = plan.RiskGroups.Count - 1;
-        var p = SpecialFunctions.GammaUpperRegularized(freedom / 2.0, chiSquared / 2);
-        return new LogRankTest(chiSquared, freedom, p);
+    /// <summary>The upper tail of the chi-squared distribution is the regularised gamma function Q(freedom / 2, x / 2).</summary>
+    public static double GetP(double chiSquared, int freedom) =>
+        SpecialFunctions.GammaUpperRegularized(freedom / 2.0, Math.Max(0, chiSquared) / 2);
+
+    /// <summary>Creates the curve of a risk group that has totals.</summary>
+    public static RiskCurve CreateCurve(RiskGroups groups, TallyTotals totals, int group, GroupSize size, List<SurvivalPoint> points)
+    {
+        var place = groups.ListFilled(totals)[group];
+        return new RiskCurve(NameGroups(groups, totals)[place], size, points) { Place = place };
     }
 
     /// <summary>The slides have one adjusted ratio: that of the summary, which accounts for all clinical predictors of all patients.</summary>
@@ -63,15 +76,19 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         return new GroupSize((int)Math.Round(patients), (int)Math.Round(events));
     }
 
-    public static string NameGroup(int group, int groups)
+    /// <summary>Groups that are cut anew validate no cut-off, so their names state no risk.</summary>
+    private static string[] NameGroups(RiskGroups groups, TallyTotals totals)
     {
-        string[] names = groups switch
+        var areAnew = totals.Development is not null && !groups.Cuts.AreKept;
+        return (groups.Count, areAnew) switch
         {
-            2 => ["Low", "High"],
-            3 => ["Low", "Intermediate", "High"],
-            _ => ["Low", "Low-intermediate", "High-intermediate", "High"],
+            (2, false) => ["Low risk", "High risk"],
+            (3, false) => ["Low risk", "Intermediate risk", "High risk"],
+            (_, false) => ["Low risk", "Low-intermediate risk", "High-intermediate risk", "High risk"],
+            (2, true) => ["Lower half", "Upper half"],
+            (3, true) => ["Lowest third", "Middle third", "Highest third"],
+            (_, true) => ["Lowest quarter", "Second quarter", "Third quarter", "Highest quarter"],
         };
-        return $"{names[group]} risk";
     }
 
     private string DescribeWithholding(bool isMasked)
@@ -94,20 +111,22 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         WhyWithheld = DescribeWithholding(isMasked: !isAlone),
         Alone = [.. plan.Alone.SelectMany(fit => ReadTerms(fit))],
         Adjusted = ReadAdjusted(),
-        RiskGroups = ReadTerms(plan.RiskGroups?.Fit),
+        RiskGroups = ReadTerms(plan.RiskGroups?.Fit, GroupNames.Count - 1),
+        RiskCuts = plan.RiskGroups?.Cuts.Read(totals),
+        EmptyGroups = [.. AllGroupNames.Except(GroupNames)],
         Subgroups = [.. plan.Subgroups.Select(ReadSubgroup).GroupBy(level => level.Variable).SelectMany(AddUp)],
         Curves = [.. ReadCurves()],
         LogRank = ReadLogRank(),
     };
 
-    private ImmutableArray<Effect> ReadTerms(StratifiedFit? fit)
+    private ImmutableArray<Effect> ReadTerms(StratifiedFit? fit, int maxTerms = int.MaxValue)
     {
         if (fit is null)
             return [];
 
         var size = fit.IsSmall(totals) ? null : Count(fit);
         var effects = new List<Effect>();
-        foreach (var (term, coefficient) in fit.Terms.Zip(fit.Read(totals, varianceFactor)))
+        foreach (var (term, coefficient) in fit.Terms.Zip(fit.Read(totals, varianceFactor)).Take(maxTerms))
         {
             var (name, unit) = NameTerm(term);
             effects.Add(new Effect(name, unit, coefficient?.Value, coefficient?.StandardError, size));
@@ -154,7 +173,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
     {
         if (plan.RiskGroups is not { } groups || totals.HasExactOutcomes)
             yield break;
-        var sizes = FitToAll([.. Enumerable.Range(0, groups.Count).Select(group => Round(groups.CountGroup(totals, group)))]);
+        var sizes = FitToAll([.. Enumerable.Range(0, GroupNames.Count).Select(group => Round(groups.CountGroup(totals, group)))]);
         foreach (var (group, size) in sizes.Index())
         {
             // The number at risk starts with the whole group, and noise must not make it rise.
@@ -162,7 +181,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
             points[0] = points[0] with { AtRisk = size.Patients };
             for (var i = 1; i < points.Count; i++)
                 points[i] = points[i] with { AtRisk = Math.Min(points[i].AtRisk, points[i - 1].AtRisk) };
-            yield return new RiskCurve(NameGroup(group, groups.Count), size, points);
+            yield return CreateCurve(groups, totals, group, size, points);
         }
     }
 
@@ -205,7 +224,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         if (term == FitTerm.Score)
             return (ReportFormat.Capital(ScoreName), "per standard deviation");
         if (term.Variable is not { } variable)
-            return (NameGroup(term.Level, plan.RiskGroups!.Count), "against low risk");
+            return (GroupNames[term.Level], $"against {GroupNames[0].ToLowerInvariant()}");
         if (variable.Type != VariableType.Number)
             return (variable.Name, $"{variable.Codes[term.Level]} against {variable.Codes[0]}");
 

@@ -56,12 +56,22 @@ internal static class EffectsText
         var groups = view.Findings.Effects;
         var cuts = groups[0].IsExact ? "of about equal size by their predicted risk" : ByNormal;
         var method = groups[0].HasExactCurves ? $"the Kaplan-Meier method{(view.IsLocal ? "" : " on short intervals")}" : Actuarial;
-        var text = $"Patients were divided into {count} groups {cuts}. Survival was estimated by {method}, and compared by a log-rank test"
-            + $"{view.Setting.IfSeveral(" stratified by hospital")}.";
+        var text = $"Patients were divided into {count} groups {cuts}.";
+        if (view.Protocol.IsEvaluation && groups[0].RiskCuts is not null)
+            text = $"Patients were divided into {count} risk groups at the cut-offs that were fixed when the model was developed.";
+        else if (groups.Any(group => group.RiskCuts is null))
+            text += " The patients who only tested the model were cut anew, which validates no cut-off.";
+        else if (groups.Length > 1)
+            text += " The same cut-offs divided the patients who only tested the model.";
+        text += $" Survival was estimated by {method}, and compared by a log-rank test{view.Setting.IfSeveral(" stratified by hospital")}.";
         if (groups[0].HasExactCurves && view.Findings.Groups.Any(group => group.Totals.HidesOutcomes))
             text += $" Held-out patients got {Actuarial}.";
         if (groups.Any(group => group.Calibration is not null))
             text += " For calibration, each group\u2019s mean predicted survival at one time was compared with that estimate.";
+        if (groups.Any(group => !group.AucByTime.IsEmpty))
+            text += " The AUC at fixed times was cumulative/dynamic, with inverse probability of censoring weights.";
+        if (groups.Any(group => !group.HazardTests.IsEmpty))
+            text += " Proportional hazards were tested by the method of Grambsch and Therneau, on the Kaplan-Meier scale of time.";
         return text;
     }
 

@@ -1,38 +1,55 @@
 namespace Lamella.Evidence;
 
 /// <summary>Plots the survival of risk groups, with the patients at risk below. Curves from exact counts are steps.</summary>
-/// <param name="statedTimes">The protocol's times, at which the patients at risk are given.</param>
-/// <param name="test">The result of the log-rank test; empty for none.</param>
-internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<double> statedTimes, string timeTitle, string test)
+internal sealed class ActuarialPlot(ReportView view, EffectFindings effects)
 {
+    public const string YTitle = "Share without the event";
+
     private const double Top = 30, Row = 20, StepMark = 2.5;
 
-    /// <summary>The share of the axis that two labels need between them.</summary>
-    private const double MinGap = 0.15;
+    /// <summary>A point counts for a tick that lies within this share of its time, as 180 days do for six months.</summary>
+    private const double Tolerance = 0.02;
 
-    /// <summary>The style classes of one to four groups, from the lowest risk.</summary>
-    public static readonly string[][] Kinds =
-        [["federated"], ["federated", "local"], ["federated", "pooled", "local"], ["federated", "ensemble", "pooled", "local"]];
+    /// <summary>The style classes of two to four groups, from the lowest risk.</summary>
+    private static readonly string[][] Kinds =
+        [["federated", "local"], ["federated", "pooled", "local"], ["federated", "ensemble", "pooled", "local"]];
 
-    private readonly ImmutableArray<RiskCurve> groups = effects.Curves;
+    private readonly RiskGroups plan = view.TallyPlan.Effects.RiskGroups!;
 
-    /// <summary>Gets the title of the axis of time.</summary>
-    public static string NameTime(StudyProtocol protocol)
+    public TimeUnit Unit { get; } = TimeUnit.Of(view.Protocol);
+
+    /// <param name="test">The result of the log-rank test; empty for none.</param>
+    public XElement Draw(string id, string test)
     {
-        var time = ((SurvivalTask)protocol.Task).Time;
-        var words = new StudyWords(protocol);
-        var unit = words.UnitOf(time);
-        return unit.Length > 0 ? $"Time ({unit})" : $"Time ({words.LabelOf(time)})";
+        var narrow = Draw($"{id}-narrow", test, width: 350, left: 36, bottom: 250);
+        return Svg.FitScreen(Draw(id, test, width: 640, left: 190, bottom: 320), narrow);
     }
 
-    public XElement Draw(string id)
+    /// <summary>Creates the axis of time. Where curves are known only at some times, its ticks are multiples of the protocol's first.</summary>
+    public Axis CreateTimeAxis(double from, double to, int maxSteps)
     {
-        var narrow = Draw($"{id}-narrow", width: 350, left: 36, bottom: 250);
-        return Svg.FitScreen(Draw(id, width: 640, left: 190, bottom: 320), narrow);
+        var end = effects.Curves.Max(group => group.Points[^1].Time) / Unit.Length;
+        var reach = end * (1 + Tolerance);
+        var power = Math.Pow(10, Math.Floor(Math.Log10(Math.Max(end, double.Epsilon) / maxSteps)));
+        double[] round = Unit.Name == TimeUnit.Months && end > maxSteps ? [2, 3, 6, 12, 24, 36, 60, 120] : [power, 2 * power, 5 * power];
+        var steps = round.Concat([10 * power, 20 * power]).Where(step => reach / step < maxSteps + 1).ToList();
+
+        var first = plan.Times[0] / Unit.Length;
+        bool IsKnown(double step) => 2 * step <= reach && Math.Abs((Math.Round(step / first) * first) - step) <= Tolerance * step;
+        var spacing = effects.HasEveryEvent ? steps[0] : steps.FirstOrDefault(IsKnown, steps[0]);
+        return new Axis(0, Math.Max(spacing * Math.Max(1, Math.Floor(reach / spacing)), end), from, to, spacing: spacing);
+    }
+
+    /// <summary>Gets a group's curve, or with other heights a limit of its interval.</summary>
+    public PlotCurve Trace(RiskCurve group, Func<SurvivalPoint, double> getHeight)
+    {
+        var corners = effects.HasExactCurves ? ListSteps(group) : group.Points;
+        var points = corners.Select(point => new PlotPoint(point.Time / Unit.Length, getHeight(point)));
+        return new PlotCurve(Kinds[plan.Count - 2][group.Place], group.Name, [.. points]);
     }
 
     /// <summary>Lists a curve's corners. It falls in the middle of an interval, since a fall at the end would overstate survival.</summary>
-    public static IEnumerable<SurvivalPoint> ListSteps(RiskCurve group)
+    private static IEnumerable<SurvivalPoint> ListSteps(RiskCurve group)
     {
         yield return group.Points[0];
         foreach (var (before, after) in group.Points.Zip(group.Points.Skip(1)))
@@ -45,86 +62,46 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
     }
 
     /// <summary>Inside an interval, the number at its end is a lower limit.</summary>
-    private string ShowAtRisk(RiskCurve group, double time)
+    private string ShowAtRisk(RiskCurve group, double tick)
     {
-        var next = group.Points.First(point => point.Time >= time);
-        var sign = next.Time > time && !effects.HasEveryEvent ? "\u2265" : "";
-        return $"{sign}{Math.Max(0, next.AtRisk):#,0}";
+        var time = (float)(tick * Unit.Length);
+        if (effects.HasEveryEvent)
+            return $"{group.Points.FirstOrDefault(point => point.Time >= time).AtRisk:#,0}";
+        if (group.Points.Where(point => point.Time >= time * (1 - Tolerance)).ToList() is not [var next, ..])
+            return ReportFormat.Dash;
+        return $"{(next.Time > time * (1 + Tolerance) ? "\u2265" : "")}{Math.Max(0, next.AtRisk):#,0}";
     }
 
-    private XElement Draw(string id, double width, double left, double bottom)
+    private XElement Draw(string id, string test, double width, double left, double bottom)
     {
-        var end = groups.Max(group => group.Points[^1].Time);
-        var times = ListTimes(end);
-        var x = new Axis(0, end, left, width - 18);
-        var y = new Axis(0, 1, bottom, Top);
         var isBeside = left > width / 4;
-        var line = bottom + 62;
-
-        var content = DrawAxes(x, y, times);
-        content.Add(Svg.Text(isBeside ? left - 26 : 0, Top - 14, "Share without the event", "small"));
-        content.Add(Svg.Text((left + x[x.High]) / 2, bottom + 37, timeTitle, "small", "middle"));
-        content.Add(Svg.Text(left + 10, bottom - 12, test));
-        content.Add(Svg.Text(0, line, "Patients at risk", "strong small"));
-
-        var kinds = Kinds[groups.Length - 1];
-        foreach (var (group, kind) in groups.Zip(kinds))
+        var frame = new PlotFrame(CreateTimeAxis(left, width - 18, isBeside ? 8 : 6), new Axis(0, 1, bottom, Top), Unit.Title, YTitle);
+        var line = frame.Height + 22;
+        List<XElement> content = [.. frame.DrawGrid(), Svg.Text(0, line, "Patients at risk", "strong small")];
+        foreach (var group in effects.Curves)
+            content.Add(frame.DrawBand(Trace(group, point => point.Low), Trace(group, point => point.High)));
+        foreach (var group in effects.Curves)
         {
-            var band = Trace(group, x, point => y[point.High]).Concat(Trace(group, x, point => y[point.Low]).Reverse());
-            content.Add(Svg.Path(band, $"band {kind}", closed: true));
-        }
-
-        foreach (var (group, kind) in groups.Zip(kinds))
-        {
-            line += Row;
-            content.Add(Svg.Path(Trace(group, x, point => y[point.Survival]), $"curve {kind}"));
+            var curve = Trace(group, point => point.Survival);
+            content.Add(frame.DrawLine(curve.Points, curve.Kind));
             if (!effects.HasEveryEvent)
-                content.AddRange(group.Points.Skip(1).Select(point => DrawMark(kind, x[point.Time], y[point.Survival])));
-            content.Add(Svg.Mark(kind, 6, line - 4));
-            content.Add(Svg.Text(18, line, group.Name));
+                content.AddRange(group.Points.Skip(1).Select(point => DrawMark(frame, curve.Kind, point)));
 
+            line += Row;
+            content.Add(Svg.Mark(curve.Kind, 6, line - 4));
+            content.Add(Svg.Text(18, line, group.Name));
             line += isBeside ? 0 : Row - 3;
-            foreach (var time in times.Where(time => time <= group.Points[^1].Time))
-                content.Add(Svg.Text(x[time], line, ShowAtRisk(group, time), "number", "middle"));
+            content.AddRange(frame.X.Ticks.Select(tick => Svg.Text(frame.X[tick], line, ShowAtRisk(group, tick), "number", "middle")));
         }
 
-        var ends = groups.Select(group => $"{group.Name}: {group.Points[^1].Survival:0.00} at {group.Points[^1].Time:0.###}");
+        content.Add(Svg.Text(left + 10, bottom - 12, test));
+        var ends = effects.Curves.Select(group => $"{group.Name}: {group.Points[^1].Survival:0.00} at {Unit.Describe(group.Points[^1].Time)}");
         return Svg.Plot(id, width, line + 8, "Survival by predicted risk", $"{string.Join("; ", ends)}. {test}".TrimEnd(), content);
     }
 
-    private XElement DrawMark(string kind, double x, double y) =>
-        effects.HasExactCurves ? Svg.Mark(kind, x, y, StepMark) : Svg.Mark(kind, x, y);
-
-    /// <summary>Lists the times on the axis. Its end is marked too where it lies well beyond the last of the protocol's.</summary>
-    private List<double> ListTimes(double end)
+    private XElement DrawMark(PlotFrame frame, string kind, SurvivalPoint point)
     {
-        var times = statedTimes.Where(time => time <= end).Prepend(0).ToList();
-        if (end - times[^1] > MinGap * end)
-            times.Add(end);
-        return times;
-    }
-
-    private static List<XElement> DrawAxes(Axis x, Axis y, List<double> times)
-    {
-        var shapes = new List<XElement>();
-        foreach (var share in y.Ticks)
-        {
-            shapes.Add(Svg.Line(x[0], y[share], x[x.High], y[share], share == 0 ? "axis" : "grid"));
-            shapes.Add(Svg.Text(x[0] - 8, y[share] + 4, y.Label(share), "small", "end"));
-        }
-
-        foreach (var time in times)
-        {
-            shapes.Add(Svg.Line(x[time], y[0], x[time], y[0] + 5, "axis"));
-            shapes.Add(Svg.Text(x[time], y[0] + 19, $"{time:#,0.###}", "small", "middle"));
-        }
-
-        return shapes;
-    }
-
-    private IEnumerable<(double X, double Y)> Trace(RiskCurve group, Axis x, Func<SurvivalPoint, double> getHeight)
-    {
-        var corners = effects.HasExactCurves ? ListSteps(group) : group.Points;
-        return corners.Select(point => (x[point.Time], getHeight(point)));
+        var (x, y) = (frame.X[point.Time / Unit.Length], frame.Y[point.Survival]);
+        return effects.HasExactCurves ? Svg.Mark(kind, x, y, StepMark) : Svg.Mark(kind, x, y);
     }
 }

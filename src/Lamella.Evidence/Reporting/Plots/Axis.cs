@@ -8,7 +8,8 @@ internal sealed class Axis
     private readonly string format;
 
     /// <summary>Creates an axis from <paramref name="low"/> to <paramref name="high"/>, drawn between two pixel positions.</summary>
-    public Axis(double low, double high, double from, double to, int ticks = 5)
+    /// <param name="spacing">The distance of the ticks; null for a round one that gives about so many <paramref name="ticks"/>.</param>
+    public Axis(double low, double high, double from, double to, int ticks = 5, double? spacing = null)
     {
         if (!(high > low))
         {
@@ -18,7 +19,7 @@ internal sealed class Axis
 
         var rough = (high - low) / ticks;
         var power = Math.Pow(10, Math.Floor(Math.Log10(rough)));
-        var step = new[] { 1, 2, 5, 10 }.First(m => m * power >= rough * 0.7) * power;
+        var step = spacing ?? new[] { 1, 2, 5, 10 }.First(m => m * power >= rough * 0.7) * power;
         Low = low;
         High = high;
         this.from = from;

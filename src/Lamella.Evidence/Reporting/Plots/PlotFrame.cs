@@ -36,6 +36,9 @@ internal sealed record PlotFrame(Axis X, Axis Y, string XTitle, string YTitle)
     public XElement DrawLine(IEnumerable<PlotPoint> points, string kind) =>
         Svg.Path(points.Select(point => (X[point.X], Y[point.Y])), $"curve {kind}");
 
+    public XElement DrawBand(PlotCurve low, PlotCurve high) =>
+        Svg.Path(high.Points.Concat(low.Points.Reverse()).Select(point => (X[point.X], Y[point.Y])), $"band {low.Kind}", closed: true);
+
     /// <summary>Draws the means of groups, or faint marks for single patients.</summary>
     public IEnumerable<XElement> DrawMarks(IEnumerable<PlotPoint> points, bool arePatients = false) =>
         points.Select(point => Svg.Mark(arePatients ? "federated faint" : "federated", X[point.X], Y[point.Y], arePatients ? 2.75 : 4.5));

@@ -4,6 +4,7 @@ namespace Lamella.Evidence;
 internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
     private readonly string stratified = view.Setting.Stratified;
+    private readonly TimeUnit unit = TimeUnit.Of(view.Protocol);
 
     private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : MinNoisyAtRisk;
 
@@ -15,7 +16,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (effects.CurvesAbsence is not null)
             return [El("p", Class("withheld"), $"There are no curves. {effects.CurvesAbsence}"), BuildTable()];
         if (effects.Curves.Any(curve => curve.Points.Count > 1))
-            return [DrawCurves(), BuildTable(), .. BuildCalibration()];
+            return [DrawCurves(), BuildTable(), .. BuildChecks(), .. BuildCalibration()];
 
         var reason = $"There are no survival curves: each risk group has fewer than {MinAtRisk} patients at risk.";
         return [El("p", Class("withheld"), reason)];
@@ -37,9 +38,42 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
         if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
             legend += $" {competing}";
-        var times = view.TallyPlan.Effects.RiskGroups!.Times;
-        var plot = new ActuarialPlot(effects, times, ActuarialPlot.NameTime(view.Protocol), test).Draw(id);
-        return Figure(plot, El("b", "Survival by predicted risk."), legend);
+        return Figure(new ActuarialPlot(view, effects).Draw(id, test), El("b", "Survival by predicted risk."), DescribeCuts() + legend);
+    }
+
+    private string DescribeCuts()
+    {
+        if (effects.RiskCuts is not { } cuts)
+            return " These patients were cut into equal groups anew, so the groups validate no cut-off.";
+        if (cuts.IsEmpty)
+            return "";
+
+        var scores = ReportFormat.List([.. cuts.Select(cut => $"{cut:0.00##}".Replace('-', '\u2212'))]);
+        var origin = effects.Group == PatientGroup.Development ? "on these patients" : "when the model was developed";
+        var text = $" The score is cut at {scores}, as fixed {origin}.";
+        foreach (var name in effects.EmptyGroups.Select(name => name.ToLowerInvariant()))
+        {
+            text += effects.HasEveryEvent
+                ? $" No patient has {name}."
+                : $" Fewer than about {RiskGroups.MinHeldOutGroup} patients have {name}, and count in the nearest group.";
+        }
+
+        return text;
+    }
+
+    private IEnumerable<XElement> BuildChecks()
+    {
+        var words = new StudyWords(view.Protocol);
+        var rows = new List<object?[]>();
+        foreach (var (time, auc) in effects.AucByTime)
+            rows.Add([$"AUC at {unit.Describe(time)}", $"{ReportFormat.Value(auc.Mean)} ({ReportFormat.Range(auc.Low, auc.High)})"]);
+        foreach (var (term, chiSquared, freedom, p) in effects.HazardTests)
+            rows.Add([$"Proportional hazards: {words.LabelOf(term)}", $"\u03C7\u00B2({freedom}) = {chiSquared:0.0}, {ReportFormat.P(p)}"]);
+
+        const string Caption = "The AUC at fixed times with 95 % intervals, and the test of proportional hazards. A small p value means "
+            + "that the term\u2019s hazard ratio changes over time, so that it is only an average.";
+        if (rows.Count > 0)
+            yield return Table(Caption, ["Measure", "Result"], rows);
     }
 
     private string DescribeCurves()
@@ -63,9 +97,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (effects.Calibration is not { } calibration)
             yield break;
 
-        var variable = view.Protocol.Task.OutcomeVariables[0];
-        var unit = new StudyWords(view.Protocol).UnitOf(variable);
-        var time = unit.Length > 0 ? $"{calibration.Time:#,0.###} {unit}" : $"{variable} = {calibration.Time:#,0.###}";
+        var time = unit.Name.Length > 0 ? unit.Describe(calibration.Time) : $"{unit.Variable} = {unit.Format(calibration.Time)}";
         var id = $"{view.GetIdPrefix(effects.Group)}calibration";
         var plot = PredictionPlots.DrawCalibration(id, calibration.Groups, $"Predicted survival at {time}", "Observed survival");
         var values = effects.Curves.Zip(calibration.Groups, (curve, group) =>
@@ -77,13 +109,14 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private XElement BuildTable()
     {
         var caption = $"Risk groups, with hazard ratios against the lowest and 95 % intervals{stratified}. {DescribeTest()}";
-        var unit = new StudyWords(view.Protocol).UnitOf(view.Protocol.Task.OutcomeVariables[0]);
-        var median = unit.Length > 0 ? $"Median survival ({unit})" : "Median survival";
+        var median = unit.Name.Length > 0 ? $"Median survival ({unit.Name})" : "Median survival";
         return Table(caption, ["Group", "Patients", "Events", median, "Hazard ratio"], effects.Curves.Select(BuildRow));
     }
 
     private string DescribeTest()
     {
+        if (effects.Curves.Length == 1)
+            return "There is only one group, and so no log-rank test.";
         if (effects.LogRank is not { } test)
             return "There are too few events for a log-rank test.";
         return $"Log-rank test: \u03C7\u00B2 = {test.ChiSquared:0.0} with {ReportFormat.Count(test.DegreesOfFreedom, "degree")} of "
@@ -92,7 +125,9 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     private object?[] BuildRow(RiskCurve curve, int group)
     {
-        var events = curve.Size.Patients < MinAtRisk || curve.Size.Events is null ? ReportFormat.Dash : $"{curve.Size.Events:#,0}";
+        var events = (curve.Size.Patients < MinAtRisk && !effects.HasEveryEvent) || curve.Size.Events is null
+            ? ReportFormat.Dash
+            : $"{curve.Size.Events:#,0}";
         var ratio = group == 0 ? El("td", "1") : EffectsSection.BuildCell(view, effects.RiskGroups[group - 1]);
         return [curve.Name, $"{curve.Size.Patients:#,0}", events, ShowMedian(curve), ratio];
     }
@@ -103,6 +138,6 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
             return ReportFormat.Dash;
         if (curve.Median is not { } median)
             return "not reached";
-        return effects.HasEveryEvent ? ReportFormat.Time(median) : $"about {ReportFormat.Time(median)}";
+        return effects.HasEveryEvent ? unit.Format(median) : $"about {unit.Format(median)}";
     }
 }

@@ -58,19 +58,15 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
     {
         var effects = view.Findings.Effects.FirstOrDefault(one => one.Group == group.Group);
         var groups = effects?.Curves ?? [];
-        if (groups.IsEmpty || groups.Any(risk => risk.Points.Count < 2))
+        if (groups.IsEmpty || groups.All(risk => risk.Points.Count < 2))
             return null;
 
-        var kinds = ActuarialPlot.Kinds[groups.Length - 1];
-        var curves = new List<PlotCurve>();
-        foreach (var (risk, kind) in groups.Zip(kinds))
+        var plot = new ActuarialPlot(view, effects!);
+        var curves = groups.Select(risk => plot.Trace(risk, point => point.Survival) with { Name = risk.Name.Split(' ')[0] }).ToList();
+        var frame = CreateFrame(new(0, 1), new(0, 1), plot.Unit.Title, ActuarialPlot.YTitle) with
         {
-            var corners = ActuarialPlot.ListSteps(risk).Select(point => new PlotPoint(point.Time, point.Survival));
-            curves.Add(new PlotCurve(kind, risk.Name.Split(' ')[0], [.. corners]));
-        }
-
-        var times = new Interval(0, groups.Max(risk => risk.Points[^1].Time));
-        var frame = CreateFrame(times, new(0, 1), ActuarialPlot.NameTime(view.Protocol), "Share without the event");
+            X = plot.CreateTimeAxis(Left, Left + Side, maxSteps: 5),
+        };
 
         // Curves can lie apart by chance, or because the hospitals differ.
         var test = DescribeTest(effects!);
@@ -84,6 +80,8 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
     /// <summary>Gives the log-rank test in lines that fit below the legend.</summary>
     private static string[] DescribeTest(EffectFindings effects)
     {
+        if (effects.Curves.Length == 1)
+            return ["All patients are", "in one group"];
         if (effects.LogRank is not { } test)
             return ["Too few events", "for a test"];
         var p = ReportFormat.P(test.P);

@@ -43,7 +43,7 @@ internal static class ExpectedTable
 
         var name = protocol.Task is RegressionTask ? new StudyWords(protocol).Outcome : compared.Name;
         if (compared.Time is { } time)
-            name = $"Event within {OutcomeText.DescribeTime(protocol, time)}";
+            name = $"Event within {TimeUnit.Of(protocol).Describe(time)}";
         return [name, Format(compared.Expected), BuildCell(compared.Observed, Format), BuildCell(compared.Ratio, ratio => $"{ratio:0.00}")];
     }
 

@@ -27,7 +27,7 @@ internal sealed class ClinicalMirror
         this.scores = scores;
         analysed = model.Analyses!.ListVariables();
         var extraNames = (model.Analyses.AdjustFor ?? []).Except(model.Inputs.Clinical).ToList();
-        extra = extraNames.ConvertAll(name => model.Dictionary.First(variable => variable.Name == name));
+        extra = extraNames.ConvertAll(name => CodeLevels.Of(model, name).Variable);
         var extraTerms = extra.SelectMany(ClinicalTerms.List).Count();
         var columns = CovariateLayout.Columns(model);
         width = Math.Min(MaxColumns, extraTerms + columns.Length);

@@ -66,7 +66,7 @@ internal sealed class EffectPlan
 
     private static Tally MarkAsRatio(Tally tally) => tally with { MinHeldOut = HiddenOutcomes.MinForRatios };
 
-    private Variable FindVariable(string name) => model.Dictionary.First(variable => variable.Name == name);
+    private Variable FindVariable(string name) => CodeLevels.Of(model, name).Variable;
 
     private IEnumerable<StratifiedFit> CreateUnivariableFits(List<Variable> covariates)
     {

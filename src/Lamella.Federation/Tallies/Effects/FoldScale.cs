@@ -43,6 +43,19 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     public double[] Standardise(TalliedPatients patients, TallyTotals totals) =>
         Array.ConvertAll(Scale(patients, totals, Rounds), Clip);
 
+    /// <summary>Turns a z-score into the score of the released model, which is the mean of the folds' models.</summary>
+    public double Restore(double standardised, TallyTotals totals) => Enumerable.Range(0, folds).Average(fold =>
+    {
+        var value = standardised;
+        for (var round = Rounds - 1; round >= 0; round--)
+        {
+            var scale = ReadScale(totals, round, fold);
+            value = scale.Mean + (value * scale.Deviation);
+        }
+
+        return value;
+    });
+
     private string NameOf(int round) => $"{name}-{round + 1}";
 
     private double[] CountPatients(TalliedPatients patients, TallyTotals earlier)

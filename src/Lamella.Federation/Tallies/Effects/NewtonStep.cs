@@ -61,6 +61,9 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
         return new NewtonStep([.. damped], width);
     }
 
+    /// <summary>Gets the step for only the first terms.</summary>
+    public NewtonStep Take(int terms) => new([.. cells.Take(terms), .. cells.Skip(width).Take(CountCells(terms) - terms)], terms);
+
     /// <summary>Damps all terms but the first well above the noise, so that they may be constant or repeat each other.</summary>
     public NewtonStep DampNuisanceTerms() => Damp(3 * Tally.MinSignal * Tally.SumNoise, firstTerm: 1);
 

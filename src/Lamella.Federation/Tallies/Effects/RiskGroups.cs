@@ -8,33 +8,40 @@ internal sealed class RiskGroups
     private const string CountsName = "life-table";
     private const string MissedName = "life-table-missed";
     private const string PredictedName = "life-table-predicted";
+    private const string SizesName = "risk-group-sizes";
     private const int UsualTimes = 5;
 
     /// <summary>A held-out group has no exact curves, so its noisy ones go on while so many are at risk.</summary>
     public const int MinHeldOutAtRisk = 10;
 
-    /// <summary>The quantiles of the normal distribution that give two, three and four equal groups.</summary>
-    private static readonly double[][] Borders = [[0], [-0.4307, 0.4307], [-0.6745, 0, 0.6745]];
+    /// <summary>Fixed cut-offs can leave a few held-out patients in a group. Below so many, its sums would describe their outcomes.</summary>
+    public const int MinHeldOutGroup = 10;
 
     private readonly StudyProtocol model;
-    private readonly FoldScale score;
+
+    /// <summary>The first round in which the cut-offs are known.</summary>
+    private readonly int cutsRound;
 
     public RiskGroups(StudyProtocol model, FoldScale score)
     {
         this.model = model;
-        this.score = score;
         Count = model.Analyses!.RiskGroups ?? Usual;
         Times = model.Analyses.Times ?? GetUsualTimes(TallyPlan.ScaleOf(model));
+        Cuts = new RiskCuts(model, score, Count);
+        cutsRound = model.Plan.Recipe.PermitsExactTotals ? RangeTally.Round + 1 : FoldScale.Rounds;
         var terms = Enumerable.Range(1, Count - 1).Select(group => new FitTerm(Variable: null, group));
         Fit = new StratifiedFit("risk-groups", model, [.. terms], ListDesignRows)
         {
-            FirstRound = model.Plan.Recipe.PermitsExactTotals ? RangeTally.Round + 1 : FoldScale.Rounds,
+            // Held-out patients are first counted in their groups without outcomes.
+            FirstRound = Cuts.AreKept ? cutsRound + 1 : cutsRound,
         };
     }
 
     public int Count { get; }
 
     public ImmutableArray<double> Times { get; }
+
+    public RiskCuts Cuts { get; }
 
     /// <summary>Gets the regression that compares each group with that of the lowest risk.</summary>
     public StratifiedFit Fit { get; }
@@ -56,18 +63,22 @@ internal sealed class RiskGroups
 
     public IEnumerable<Tally> Declare()
     {
-        var counts = Tally.OfCounts(CountsName, FoldScale.Rounds, cells: Count * Intervals * 2,
+        var counts = Tally.OfCounts(CountsName, Fit.FirstRound, cells: Count * Intervals * 2,
             "1 at the risk group, the interval of time and the outcome", CountOutcomes);
-        var missed = Tally.OfCounts(MissedName, FoldScale.Rounds, cells: Count * Times.Length,
+        var missed = Tally.OfCounts(MissedName, Fit.FirstRound, cells: Count * Times.Length,
             "if censored, how much more or less than half of that interval the patient missed", SumMissed);
         Tally[] table = [counts, missed];
         var noisy = table.Select(tally => tally.ServingCurves(OutcomeSum.Count) with { Use = TallyUse.NoisyOutcomes });
         return [.. noisy, .. Fit.Declare()];
     }
 
-    /// <summary>Lists the predicted survival of held-out patients. A model that was trained by a partial likelihood has none.</summary>
-    public IEnumerable<Tally> DeclarePredicted()
+    /// <summary>Lists what only held-out patients need: the sizes of their groups, and their predicted survival.</summary>
+    public IEnumerable<Tally> DeclareHeldOut()
     {
+        if (Cuts.AreKept)
+            yield return Tally.OfCounts(SizesName, cutsRound, Count, "1 at the risk group, without the outcome", CountSizes);
+
+        // A model that was trained by a partial likelihood only ranks patients.
         if (model.Task is not SurvivalTask { TypicalTime: not null })
             yield break;
         yield return Tally.OfSums(PredictedName, Fit.FirstRound, Count * Intervals, "the predicted survival, at the risk group",
@@ -98,16 +109,26 @@ internal sealed class RiskGroups
         return (counts.Sum(count => count.Censored + count.Events), counts.Sum(count => count.Events));
     }
 
-    /// <summary>Gets each patient's group, from 0 for the lowest risk.</summary>
+    /// <summary>
+    /// Lists the groups that have totals, which are numbered by their place in this list. The model's cut-offs can leave a group of
+    /// held-out patients empty or too small.
+    /// </summary>
+    public List<int> ListFilled(TallyTotals totals)
+    {
+        var all = Enumerable.Range(0, Count).ToList();
+        if (!Cuts.AreKeptIn(totals))
+            return all;
+
+        var sizes = totals.Patients is { } patients ? CountSizes(patients, totals) : [.. totals[SizesName]];
+        var needed = Math.Min(totals.Patients is null ? MinHeldOutGroup : 1, sizes.Max());
+        return all.FindAll(group => sizes[group] >= needed);
+    }
+
+    /// <summary>Gets each patient's place in <see cref="ListFilled"/>. The patients of a group that is too small join the nearest.</summary>
     public IEnumerable<int> AssignGroups(TalliedPatients patients, TallyTotals earlier)
     {
-        if (earlier.Patients is not null)
-            return DivideByRank(patients.Scored.Scores);
-        if (earlier.IsExact)
-            return model.Plan.Methods[0].Tally!.Exact!.Survival!.AssignGroups(patients, earlier);
-
-        var borders = Borders[Count - 2];
-        return score.Standardise(patients, earlier).Select(risk => borders.Count(border => risk >= border));
+        var filled = ListFilled(earlier);
+        return Cuts.Divide(patients, earlier).Select(group => filled.IndexOf(filled.MinBy(other => Math.Abs(other - group))));
     }
 
     private static double[] ListRoundSteps(Variable time, double exactStep)
@@ -124,7 +145,8 @@ internal sealed class RiskGroups
 
     private ImmutableArray<(double Censored, double Events)> ReadCounts(TallyTotals totals, int group)
     {
-        var table = totals[CountsName].Chunk(2).Select(pair => (Censored: pair[0], Events: pair[1])).ToList();
+        var filled = totals[CountsName].Chunk(2).Take(ListFilled(totals).Count * Intervals);
+        var table = filled.Select(pair => (Censored: pair[0], Events: pair[1])).ToList();
         var ofGroup = table.Skip(group * Intervals).Take(Intervals);
         if (Fit.IsSmall(totals))
             return [.. ofGroup];
@@ -138,13 +160,7 @@ internal sealed class RiskGroups
 
     private int IntervalOf(float time) => Times.Count(end => time > (float)end);
 
-    /// <summary>Divides scores into equal groups. Equal scores stay together, which can leave the last groups empty.</summary>
-    private IEnumerable<int> DivideByRank(float[] scores)
-    {
-        var sorted = scores.Order().ToList();
-        var starts = Enumerable.Range(1, Count - 1).Select(group => sorted[group * sorted.Count / Count]).Except([sorted[0]]).ToList();
-        return scores.Select(risk => starts.Count(start => risk >= start));
-    }
+    private double[] CountSizes(TalliedPatients patients, TallyTotals earlier) => Tally.Count(Cuts.Divide(patients, earlier), Count);
 
     private IEnumerable<double[]?> ListDesignRows(TalliedPatients patients, TallyTotals earlier) =>
         AssignGroups(patients, earlier).Select(group => ClinicalTerms.GetIndicators(group, Count));

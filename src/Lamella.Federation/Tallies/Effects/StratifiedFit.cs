@@ -110,10 +110,11 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     /// Cox regression it is the stratified log-rank test. It is <c>U' inverse(varianceFactor I + s^2) U</c>, with the gradient U and the
     /// information I at 0, and the variance s^2 of the noise on the diagonal.
     /// </summary>
-    public double? ReadScoreTest(TallyTotals totals, double varianceFactor)
+    /// <param name="testedTerms">How many of the first terms are tested; null for all.</param>
+    public double? ReadScoreTest(TallyTotals totals, double varianceFactor, int? testedTerms = null)
     {
-        var atZero = ReadStep(totals, 0);
-        if (IsSmall(totals) || GetDamping(atZero, totals.SumNoise) > 0)
+        var atZero = ReadStep(totals, 0).Take(testedTerms ?? terms.Length);
+        if (testedTerms == 0 || IsSmall(totals) || GetDamping(atZero, totals.SumNoise) > 0)
             return null;
 
         var inverse = atZero.Invert(Math.Pow(totals.SumNoise, 2) / varianceFactor);
@@ -219,7 +220,8 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     private double CountRarerOutcome(double patients, double events) =>
         model.Task is SurvivalTask ? events : Math.Min(events, patients - events);
 
-    private List<FitRow> ReadRows(TalliedPatients patients, TallyTotals earlier)
+    /// <summary>Lists the patients of the fit.</summary>
+    public List<FitRow> ReadRows(TalliedPatients patients, TallyTotals earlier)
     {
         var rows = new List<FitRow>();
         foreach (var (i, values) in listDesignRows(patients, earlier).Index())

@@ -47,7 +47,7 @@ internal sealed class Subgroup
     /// <summary>Lists the subgroups into which a variable divides the patients.</summary>
     public static IEnumerable<Subgroup> List(StudyProtocol model, SubgroupSpec spec, FoldScale score, StratifiedMetrics metrics)
     {
-        var variable = model.Dictionary.First(v => v.Name == spec.Variable);
+        var variable = CodeLevels.Of(model, spec.Variable).Variable;
         var levels = spec.Cuts is { } cuts ? cuts.Length + 1 : variable.Codes.Length;
         return Enumerable.Range(0, levels).Select(level => new Subgroup(model, spec, variable, level, score, metrics));
     }

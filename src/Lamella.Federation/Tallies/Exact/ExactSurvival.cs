@@ -32,13 +32,14 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         yield return predicted with { Use = TallyUse.ExactOutcomes, ExactNoise = Tally.SlightNoise };
     }
 
-    /// <summary>Gets each patient's risk group. The cuts are the counted borders nearest to equal shares.</summary>
-    public int[] AssignGroups(TalliedPatients patients, TallyTotals totals)
+    /// <summary>Reads the scores at which further risk groups begin: the counted borders nearest to equal shares.</summary>
+    public ImmutableArray<double> ReadCuts(TallyTotals totals)
     {
-        var counts = bins.ScoreRanges[0].Read(totals).Counts;
+        var ranges = bins.ScoreRanges[0].Read(totals);
+        var counts = ranges.Counts;
         var cuts = Enumerable.Range(1, groups.Count - 1).Select(group => FindNearest((double)group * counts.Patients / groups.Count));
         var borders = counts.Join(cuts, bins.SmallestCell, wanted: int.MaxValue);
-        return Array.ConvertAll(bins.ScoreRanges[0].Assign(patients.Scored, totals), range => RangeCounts.FindJoined(borders, range));
+        return [.. borders[1..^1].Select(border => ranges.Proposed.Edges[border - 1])];
 
         int FindNearest(double below) => Enumerable.Range(0, counts.Ranges).MinBy(border => Math.Abs(counts.CountBelow(border) - below));
     }
@@ -126,7 +127,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
 
     private IEnumerable<Place> Locate(TalliedPatients patients, TallyTotals totals, Intervals plan)
     {
-        foreach (var (row, group) in AssignGroups(patients, totals).Index())
+        foreach (var (row, group) in groups.AssignGroups(patients, totals).Index())
         {
             var time = patients.Scored.Time[row];
             var leaving = plan.Leaving[group];
@@ -144,7 +145,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
     private double[] CountLeaving(TalliedPatients patients, TallyTotals earlier)
     {
         var ranges = bins.TimeRanges.Assign(patients.Scored, earlier);
-        return Tally.Count(AssignGroups(patients, earlier).Zip(ranges, (group, range) => (group * width) + range), Cells);
+        return Tally.Count(groups.AssignGroups(patients, earlier).Zip(ranges, (group, range) => (group * width) + range), Cells);
     }
 
     private double[] CountEvents(TalliedPatients patients, TallyTotals earlier) =>
@@ -166,7 +167,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
     {
         var time = Plan(earlier).CommonTime ?? 0;
         var sums = new double[groups.Count];
-        foreach (var (group, score) in AssignGroups(patients, earlier).Zip(patients.Scored.Scores))
+        foreach (var (group, score) in groups.AssignGroups(patients, earlier).Zip(patients.Scored.Scores))
             sums[group] += RiskGroups.PredictSurvival(task, score, time);
         return sums;
     }

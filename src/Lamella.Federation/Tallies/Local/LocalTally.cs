@@ -28,22 +28,24 @@ internal sealed record LocalTally(TalliedHospital Hospital) : StudyTally(Totals:
 
     private static StudyTally AddSums(StudyTally tally, StudyProtocol model, PatientGroup group, TalliedPatients patients)
     {
-        var totals = Sum((MaskedTallyPlan)model.Plan.Methods[0].Tally!, patients);
+        var development = tally.AtHand.GetValueOrDefault(PatientGroup.Development) ?? new TallyTotals(tally.Totals);
+        TallyTotals Open(ImmutableArray<TallyTotal> sums) =>
+            new(sums, noiseFactor: 0) { Patients = patients, Development = group == PatientGroup.Development ? null : development };
+
+        var totals = Sum((MaskedTallyPlan)model.Plan.Methods[0].Tally!, patients, Open);
         var named = totals.Select(total => total with { Name = HeldOutTallies.PrefixOf(group) + total.Name });
-        return tally with { Totals = tally.Totals.AddRange(named), AtHand = tally.AtHand.Add(group, Open(totals, patients)) };
+        return tally with { Totals = tally.Totals.AddRange(named), AtHand = tally.AtHand.Add(group, Open(totals)) };
     }
 
-    private static TallyTotals Open(ImmutableArray<TallyTotal> totals, TalliedPatients patients) =>
-        new(totals, noiseFactor: 0) { Patients = patients };
-
     /// <summary>Every group gets the tallies of the main one, without those that only protect small groups.</summary>
-    private static ImmutableArray<TallyTotal> Sum(MaskedTallyPlan plan, TalliedPatients patients)
+    private static ImmutableArray<TallyTotal> Sum(MaskedTallyPlan plan, TalliedPatients patients,
+        Func<ImmutableArray<TallyTotal>, TallyTotals> open)
     {
         var totals = ImmutableArray<TallyTotal>.Empty;
         foreach (var tally in plan.ListPlain().Where(tally => tally.IsSent(isExact: false, isPrimary: true)))
         {
             var isDefined = patients.Scored.Count > 0 && (patients.AllFinite || !tally.IsAboutModel);
-            var cells = isDefined ? tally.Sum(patients, Open(totals, patients)) : new double[tally.Cells];
+            var cells = isDefined ? tally.Sum(patients, open(totals)) : new double[tally.Cells];
             totals = totals.Add(new TallyTotal(tally.Name, [.. cells]));
         }
 

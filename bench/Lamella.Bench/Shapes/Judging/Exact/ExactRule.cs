@@ -74,8 +74,9 @@ internal sealed class ExactRule : IShapeRule
     {
         foreach (var level in group.Effects["subgroups"]!.AsArray())
         {
-            var rows = group.Rows.FindAll(row => known[row.Id].Cells.GetValueOrDefault($"{level!["variable"]}") == $"{level["label"]}");
-            if (rows.Count == 0 || level!["score"]!["size"] is not { } size)
+            var codes = $"{level!["label"]}".Split('/');
+            var rows = group.Rows.FindAll(row => codes.Contains(known[row.Id].Cells.GetValueOrDefault($"{level["variable"]}")));
+            if (rows.Count == 0 || level["score"]!["size"] is not { } size)
                 continue;
 
             var events = rows.Count(row => row.Outcome == 1);
