@@ -14,6 +14,8 @@ public sealed class DraftAnalysesTests
 
     [Theory]
     [InlineData("side age_at_diagnosis histological_grade ajcc_pathologic_stage")]
+    [InlineData("number_of_resected_lymph_nodes hpv_association_p16 age number_of_positive_lymph_nodes pT_stage")]
+    [InlineData("smoking primary_tumor_site age")]
     [InlineData("sex Age Gleason pT")]
     [InlineData("smoker age Grading UICC-Stadium")]
     public void Stage_and_grade_are_adjusted_for_before_age_and_the_rest(string leastImportantFirst)
@@ -21,6 +23,29 @@ public sealed class DraftAnalysesTests
         var names = leastImportantFirst.Split(' ');
 
         Assert.Equal(Enumerable.Reverse(names), names.OrderBy(DraftAnalyses.RankTerm));
+    }
+
+    [Theory]
+    [InlineData("I=60 II=70 III=67 IV=3", 8, "I II III/IV")]
+    [InlineData("T1=50 T2a=8 T2b=40 T3=90 TX=4", 8, "T1 T2a/T2b T3/TX")]
+    [InlineData("I=60 II=30 III=50 IV=40", 2, "I II/III IV")]
+    [InlineData("larynx=90 mouth=80 nose=5 throat=25", 8, "larynx mouth nose/throat")]
+    [InlineData("G1=5 G2=100 GX=60", 8, "G1 G2 GX")]
+    public void Rare_levels_join_a_neighbour(string counts, int maxTerms, string expected)
+    {
+        var cells = counts.Split(' ').Select(cell => cell.Split('=')).ToList();
+        var variable = new Variable
+        {
+            Name = "factor",
+            Type = VariableType.Code,
+            Codes = [.. cells.Select(cell => cell[0])],
+            KnownAt = KnownAt.Diagnosis,
+        };
+        double Count(List<int> codes) => codes.Sum(code => int.Parse(cells[code][1]));
+
+        var levels = new LevelMerger(variable, Count, codes => Count(codes) >= 20).Merge(maxTerms);
+
+        Assert.Equal(expected, string.Join(' ', levels.Variable.Codes));
     }
 
     [Theory]

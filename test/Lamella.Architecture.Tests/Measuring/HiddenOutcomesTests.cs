@@ -41,6 +41,24 @@ public sealed class HiddenOutcomesTests
         static bool Differ((double First, double Second) sums) => Math.Abs(sums.First - sums.Second) > 1e-6;
     }
 
+    [Theory]
+    [InlineData(0, "Low risk, Intermediate risk, High risk", 2)]
+    [InlineData(0.9, "Intermediate risk, High risk", 1)]
+    [InlineData(5, "High risk", 0)]
+    public void The_training_cut_offs_divide_them_and_a_tiny_risk_group_has_no_sums(double shift, string names, int freedom)
+    {
+        var study = new HeldOutStudy(SmallStudy.Survival, 160, hospitals: 2, seed: 1) { Shift = shift };
+        var figures = study.ReadFigures(Primary, consents: true);
+
+        var effects = TalliedEffects.Read(study.ProtocolOf(Primary), figures)!;
+
+        Assert.Equal(names, string.Join(", ", effects.Curves.Select(curve => curve.Name)));
+        Assert.Equal(freedom, effects.LogRank?.DegreesOfFreedom ?? 0);
+        Assert.Equal(160, effects.Curves.Sum(curve => curve.Size.Patients));
+        var scores = study.Describe(study.Patients, Primary).Scored.Scores;
+        Assert.Equal(scores.Count(score => score >= effects.RiskCuts!.Value[^1]), effects.Curves[^1].Size.Patients, 10.0);
+    }
+
     [Fact]
     public void A_new_attempt_repeats_the_noise_and_another_secret_does_not()
     {

@@ -24,6 +24,20 @@ public sealed class RareValueTests : TableDraftTests
     }
 
     [Fact]
+    public async Task The_table_of_ratios_keeps_a_stage_whose_rare_codes_join_their_neighbours()
+    {
+        var chances = Draw(chance => chance);
+        DraftFrom(Write(("stage", StageOf), ("outcome", i => chances[i] < 0.2 + (0.6 * i / Rows) ? "yes" : "no")));
+
+        var outcome = await SimulateAsync(Drafted);
+
+        var ratios = File.ReadAllText(Path.Combine(outcome.Folder, "effects.csv"));
+        Assert.Equal([2, 2], Protocol.Analyses!.MergeCodes!.Value.Select(merger => merger.Codes.Length));
+        Assert.Matches("adjusted,stage,T3/T4 against (Tis/T1|T1/Tis),240,", ratios);
+        Assert.Contains("stage,T3/T4,80,", File.ReadAllText(Path.Combine(outcome.Folder, "subgroups.csv")));
+    }
+
+    [Fact]
     public void A_protocol_that_does_not_merge_gets_a_warning()
     {
         DraftStages();

@@ -50,6 +50,9 @@ internal sealed class HeldOutStudy
 
     public List<HeldOutPatient> Patients { get; }
 
+    /// <summary>Gets by how much the risks of these patients exceed those of the training patients.</summary>
+    public double Shift { get; init; }
+
     /// <summary>Gets the possible outcomes.</summary>
     public (float Outcome, float Time)[] Candidates => field ??= Protocol.Task switch
     {
@@ -81,7 +84,8 @@ internal sealed class HeldOutStudy
     {
         var hospitals = ListHospitals(model);
         var exact = new ExactOrder(consents, Exposed: [], model == Primary);
-        var totals = TallyTrial.Sum(protocol, hospitals, exact, PatientGroup.External, site => new(GetDraws(site), site, attempt, []));
+        var totals = TallyTrial.Sum(protocol, hospitals, exact, PatientGroup.External, site => new(GetDraws(site), site, attempt, []),
+            Protocol.Task is SurvivalTask ? TallyDevelopment(protocol, model) : null);
         var members = hospitals.Select(hospital => new TalliedHospital(hospital.Site!.Value, hospital.Scored.Count));
         return new StudyTally(totals, hospitals.Count, [.. members]);
     }
@@ -123,6 +127,15 @@ internal sealed class HeldOutStudy
             Analysed = own.ConvertAll(patient => patient.Values.ToImmutableArray()),
             Rows = [.. own.Zip(outcomes, (patient, one) => patient.Values.Append(one.Outcome).ToArray())],
         };
+    }
+
+    /// <summary>Takes the totals that fix the cut-offs of the risk groups. The training patients have the same scores, less a shift.</summary>
+    private List<TallyTotal> TallyDevelopment(StudyProtocol protocol, int model)
+    {
+        var patients = Describe(Patients.ConvertAll(one => one with { Risks = Array.ConvertAll(one.Risks, risk => risk - Shift) }), model);
+        var noisy = new ExactOrder(Consents: false, Exposed: [], model == Primary);
+        var totals = TallyTrial.Sum(protocol, [patients], noisy, PatientGroup.Development, site => new(site, site, seed, []));
+        return [.. totals.Where(total => !total.Name.StartsWith(HeldOutTallies.PrefixOf(PatientGroup.External), StringComparison.Ordinal))];
     }
 
     /// <summary>The last contact is equally likely after each step.</summary>
