@@ -42,12 +42,12 @@ internal sealed record EffectFindings
     /// <summary>Gets the curve of each risk group, from the lowest risk; empty in other tasks.</summary>
     public required ImmutableArray<RiskCurve> Curves { get; init; }
 
-    /// <summary>Gets the model's scores at which further risk groups begin; null if held-out patients were cut anew, or in other tasks.</summary>
+    /// <summary>Gets the scores at which further risk groups begin; null in other tasks, or if these patients were cut anew.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<double>? RiskCuts { get; init; }
 
-    /// <summary>Gets the risk groups without a curve. They are empty, or between hospitals so small that they join the nearest.</summary>
-    public ImmutableArray<string> EmptyGroups { get; init; } = [];
+    /// <summary>Gets the risk groups that are too small for a curve. Their patients count in the nearest group.</summary>
+    public ImmutableArray<SmallRiskGroup> SmallGroups { get; init; } = [];
 
     /// <summary>Gets the tests of proportional hazards; empty unless the patients are on one computer.</summary>
     public ImmutableArray<HazardTest> HazardTests { get; init; } = [];
@@ -135,6 +135,9 @@ internal sealed record RiskCurve(string Name, GroupSize Size, IReadOnlyList<Surv
     /// <summary>Gets the time at which it ends. A curve that has reached 0 stays there.</summary>
     internal double KnownUntil => Points[^1] is { Survival: > 0 } last ? last.Time : double.MaxValue;
 }
+
+/// <param name="Patients">Null between hospitals, where they are fewer than about ten.</param>
+internal sealed record SmallRiskGroup(string Name, int? Patients);
 
 /// <summary>The test of Grambsch and Therneau that a hazard ratio is the same at all times.</summary>
 /// <param name="Term">The model's score, a term of the table of ratios, or all of these terms.</param>

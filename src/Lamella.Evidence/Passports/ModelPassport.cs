@@ -110,6 +110,7 @@ internal sealed record ModelPassport
         if (view.HasResults)
             results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
 
+        var developed = findings.Effects.FirstOrDefault(one => one.Group == PatientGroup.Development);
         long CountPatients(Participation part) => withheld.Sizes.Contains(part.Site) ? 0 : part.Samples;
         var passport = new ModelPassport
         {
@@ -132,7 +133,7 @@ internal sealed record ModelPassport
             Limits = findings.Limits,
             Written = view.Course.Written,
             Features = protocol.Inputs.Bags is null ? null : view.Course.Features,
-            RiskCuts = findings.Effects.FirstOrDefault(one => one.Group == PatientGroup.Development)?.RiskCuts is [_, ..] cuts ? cuts : null,
+            RiskCuts = developed?.RiskCuts is [_, ..] cuts ? cuts : null,
         };
         passport = AddOrigin(passport, view);
         if (FileAudiences.WarnOfModel(protocol, view.IsSimulated) is { } ofModel)

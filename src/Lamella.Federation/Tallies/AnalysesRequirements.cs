@@ -55,7 +55,8 @@ internal static class AnalysesRequirements
         var mergers = (analyses.MergeCodes ?? []).Where(merger => analyses.ListVariables().Contains(merger.Variable));
         var merged = mergers.SelectMany(merger => merger.Codes.Select(code => $"{merger.Variable}={code}")).ToList();
         var known = protocol.Dictionary.SelectMany(variable => variable.Codes.Select(code => $"{variable.Name}={code}"));
-        var unfit = merged.Except(known).Union(merged.CountBy(code => code).Where(code => code.Value > 1).Select(code => code.Key)).ToList();
+        var repeated = merged.Where(code => merged.IndexOf(code) != merged.LastIndexOf(code));
+        var unfit = merged.Except(known).Union(repeated).ToList();
         return (unfit.Count > 0, new("analyses.mergeCodes", Reject(unfit).TrimEnd(), "codes of the dictionary, each once"));
     }
 

@@ -46,7 +46,11 @@ internal static partial class DraftAnalyses
         var established = later.Where(IsEstablished).ToList();
         var numbers = established.Count(variable => variable.Type == VariableType.Number);
         var sharing = 1 + established.Count - numbers;
-        return (int)Math.Ceiling((double)(room - numbers) / sharing);
+        var equalShare = (int)Math.Ceiling((double)(room - numbers) / sharing);
+
+        // Patients without a value can be a further level.
+        var needed = established.Count + established.Count(variable => variable.Codes.Contains(Variable.NotKnown));
+        return Math.Min(equalShare, room - needed);
     }
 
     /// <summary>

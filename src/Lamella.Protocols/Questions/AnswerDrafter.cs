@@ -82,7 +82,8 @@ internal static class AnswerDrafter
             OutcomeCodes = question.ListIncludedCodes(question.Find(question.Task.OutcomeVariables[0])).Count,
             Hospitals = found.Usable.ConvertAll(h =>
                 new DraftHospital(h.Site.Id, h.Site.Name, CountAtLeast(h.Counts), MayBeEmpty: Feasibility.MayBeEmpty(h.Counts))),
-            ChooseTerms = (training, hasScore) => choices.AdjustFor?.Distinct().Select(name => new CodeLevels(question.Find(name), [])).ToList()
+            ChooseTerms = (training, hasScore) =>
+                choices.AdjustFor?.Distinct().Select(name => new CodeLevels(question.Find(name), [])).ToList()
                 ?? AnswerTerms.Choose(SelectAnswers(asked, training), hasScore),
         };
     }

@@ -71,6 +71,23 @@ public sealed class AnalysedDraftTests : DraftTests
             AssertCovers(row, Math.E));
     }
 
+    [Fact]
+    public async Task The_passport_carries_the_cut_offs_of_the_report_into_a_validation()
+    {
+        var study = DraftTable([200], isSurvival: true);
+        var outcome = await SimulateAsync(study);
+
+        study.Run("study", "evaluate", outcome.Folder, "--sites", "elm", "--out", PathOf("later.yaml"));
+
+        var cut = Assert.Single(PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.RiskCuts!.Value);
+        Assert.Equal([cut], ProtocolReader.ReadOrThrow(PathOf("later.yaml")).Analyses!.RiskCuts!.Value);
+        var report = File.ReadAllText(outcome.ReportFile);
+        Assert.Contains($"The score is cut at {cut:0.00##}".Replace('-', '\u2212'), report);
+        Assert.Contains("Proportional hazards: All adjusted terms", report);
+        Assert.Contains("AUC at 12 months", report);
+        Assert.Contains("test of proportional hazards", File.ReadAllText(Path.Combine(outcome.Folder, "remark.md")));
+    }
+
     [Theory]
     [InlineData(5, true)]
     [InlineData(20, false)]
@@ -171,6 +188,8 @@ public sealed class AnalysedDraftTests : DraftTests
     [InlineData("analyses.subgroups=[{variable: age}]", "{variable: age, cuts: [50]}")]
     [InlineData("analyses.subgroups=[{variable: age, cuts: [60, 50]}]", "rising cuts")]
     [InlineData("analyses.riskGroups=3", "for survival")]
+    [InlineData("analyses.riskCuts=[0.5]", "in the test of a survival model")]
+    [InlineData("analyses.mergeCodes=[{variable: nodes, codes: [positive, many]}]", "'nodes=many' does not fit")]
     [InlineData("analyses.times=[2, 1]", "rising times")]
     public void An_invalid_analysis_is_refused_with_what_is_allowed(string setting, string allowed)
     {

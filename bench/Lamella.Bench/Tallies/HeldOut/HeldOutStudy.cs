@@ -129,7 +129,7 @@ internal sealed class HeldOutStudy
         };
     }
 
-    /// <summary>Takes the totals that fix the cut-offs of the risk groups. The training patients have the same scores, less a shift.</summary>
+    /// <summary>Takes the totals that fix the cut-offs. The training patients have the same scores, less a shift.</summary>
     private List<TallyTotal> TallyDevelopment(StudyProtocol protocol, int model)
     {
         var patients = Describe(Patients.ConvertAll(one => one with { Risks = Array.ConvertAll(one.Risks, risk => risk - Shift) }), model);

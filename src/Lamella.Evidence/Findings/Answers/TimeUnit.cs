@@ -39,4 +39,11 @@ internal sealed record TimeUnit(string Name, double Length, string Variable)
     public string Format(double time) => ReportFormat.Time(time / Length);
 
     public string Describe(double time) => Name.Length > 0 ? $"{Format(time)} {Name}" : $"{Format(time)}, in the unit of {Variable}";
+
+    /// <summary>Gives a time that the protocol has fixed, such as "1 year".</summary>
+    public string State(double time)
+    {
+        var number = (time / Length).ToString(Length == 1 ? "#,0.###" : "#,0.#");
+        return Name.Length > 0 ? $"{number} {(number == "1" ? Name.TrimEnd('s') : Name)}" : $"{Variable} = {number}";
+    }
 }

@@ -113,11 +113,17 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         Adjusted = ReadAdjusted(),
         RiskGroups = ReadTerms(plan.RiskGroups?.Fit, GroupNames.Count - 1),
         RiskCuts = plan.RiskGroups?.Cuts.Read(totals),
-        EmptyGroups = [.. AllGroupNames.Except(GroupNames)],
+        SmallGroups = [.. ListSmallGroups()],
         Subgroups = [.. plan.Subgroups.Select(ReadSubgroup).GroupBy(level => level.Variable).SelectMany(AddUp)],
         Curves = [.. ReadCurves()],
         LogRank = ReadLogRank(),
     };
+
+    private IEnumerable<SmallRiskGroup> ListSmallGroups()
+    {
+        var sizes = totals.Patients is { } patients ? plan.RiskGroups?.CountSizes(patients, totals) : null;
+        return AllGroupNames.Except(GroupNames).Select(name => new SmallRiskGroup(name, (int?)sizes?[Array.IndexOf(AllGroupNames, name)]));
+    }
 
     private ImmutableArray<Effect> ReadTerms(StratifiedFit? fit, int maxTerms = int.MaxValue)
     {

@@ -25,7 +25,7 @@ internal sealed class ActuarialPlot(ReportView view, EffectFindings effects)
         return Svg.FitScreen(Draw(id, test, width: 640, left: 190, bottom: 320), narrow);
     }
 
-    /// <summary>Creates the axis of time. Where curves are known only at some times, its ticks are multiples of the protocol's first.</summary>
+    /// <summary>Creates the axis of time. Curves with few points get ticks at multiples of the protocol's first time.</summary>
     public Axis CreateTimeAxis(double from, double to, int maxSteps)
     {
         var end = effects.Curves.Max(group => group.Points[^1].Time) / Unit.Length;
@@ -95,7 +95,8 @@ internal sealed class ActuarialPlot(ReportView view, EffectFindings effects)
         }
 
         content.Add(Svg.Text(left + 10, bottom - 12, test));
-        var ends = effects.Curves.Select(group => $"{group.Name}: {group.Points[^1].Survival:0.00} at {Unit.Describe(group.Points[^1].Time)}");
+        var ends = effects.Curves.Select(group =>
+            $"{group.Name}: {group.Points[^1].Survival:0.00} at {Unit.Describe(group.Points[^1].Time)}");
         return Svg.Plot(id, width, line + 8, "Survival by predicted risk", $"{string.Join("; ", ends)}. {test}".TrimEnd(), content);
     }
 

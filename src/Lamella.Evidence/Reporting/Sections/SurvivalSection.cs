@@ -51,11 +51,12 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         var scores = ReportFormat.List([.. cuts.Select(cut => $"{cut:0.00##}".Replace('-', '\u2212'))]);
         var origin = effects.Group == PatientGroup.Development ? "on these patients" : "when the model was developed";
         var text = $" The score is cut at {scores}, as fixed {origin}.";
-        foreach (var name in effects.EmptyGroups.Select(name => name.ToLowerInvariant()))
+        foreach (var (name, patients) in effects.SmallGroups)
         {
-            text += effects.HasEveryEvent
-                ? $" No patient has {name}."
-                : $" Fewer than about {RiskGroups.MinHeldOutGroup} patients have {name}, and count in the nearest group.";
+            var count = patients?.ToString() ?? $"fewer than about {RiskGroups.MinHeldOutGroup}";
+            text += patients == 0
+                ? $" No patient has {name.ToLowerInvariant()}."
+                : $" The patients at {name.ToLowerInvariant()} ({count}) count in the nearest group.";
         }
 
         return text;
@@ -66,7 +67,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         var words = new StudyWords(view.Protocol);
         var rows = new List<object?[]>();
         foreach (var (time, auc) in effects.AucByTime)
-            rows.Add([$"AUC at {unit.Describe(time)}", $"{ReportFormat.Value(auc.Mean)} ({ReportFormat.Range(auc.Low, auc.High)})"]);
+            rows.Add([$"AUC at {unit.State(time)}", $"{ReportFormat.Value(auc.Mean)} ({ReportFormat.Range(auc.Low, auc.High)})"]);
         foreach (var (term, chiSquared, freedom, p) in effects.HazardTests)
             rows.Add([$"Proportional hazards: {words.LabelOf(term)}", $"\u03C7\u00B2({freedom}) = {chiSquared:0.0}, {ReportFormat.P(p)}"]);
 
@@ -97,7 +98,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (effects.Calibration is not { } calibration)
             yield break;
 
-        var time = unit.Name.Length > 0 ? unit.Describe(calibration.Time) : $"{unit.Variable} = {unit.Format(calibration.Time)}";
+        var time = unit.State(calibration.Time);
         var id = $"{view.GetIdPrefix(effects.Group)}calibration";
         var plot = PredictionPlots.DrawCalibration(id, calibration.Groups, $"Predicted survival at {time}", "Observed survival");
         var values = effects.Curves.Zip(calibration.Groups, (curve, group) =>

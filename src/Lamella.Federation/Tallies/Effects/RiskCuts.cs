@@ -28,8 +28,8 @@ internal sealed class RiskCuts(StudyProtocol model, FoldScale score, int groups)
             return [];
 
         var sorted = scores.Order().ToList();
-        var starts = Enumerable.Range(1, groups - 1).Select(group => sorted[group * sorted.Count / groups]);
-        return [.. starts.Distinct().Where(start => start > sorted[0]).Select(start => RoundBetween(sorted.FindLast(s => s < start), start))];
+        var starts = Enumerable.Range(1, groups - 1).Select(group => sorted[group * sorted.Count / groups]).Distinct();
+        return [.. starts.Where(start => start > sorted[0]).Select(start => RoundBetween(sorted.FindLast(s => s < start), start))];
     }
 
     public bool AreKeptIn(TallyTotals totals) => totals.Development is not null && AreKept;

@@ -14,8 +14,11 @@ internal sealed class RiskGroups
     /// <summary>A held-out group has no exact curves, so its noisy ones go on while so many are at risk.</summary>
     public const int MinHeldOutAtRisk = 10;
 
-    /// <summary>Fixed cut-offs can leave a few held-out patients in a group. Below so many, its sums would describe their outcomes.</summary>
+    /// <summary>Fixed cut-offs can leave a few held-out patients in a group. The sums of fewer would describe their outcomes.</summary>
     public const int MinHeldOutGroup = 10;
+
+    /// <summary>On one computer, so many suffice for a curve and a ratio.</summary>
+    private const int MinLocalGroup = 5;
 
     private readonly StudyProtocol model;
 
@@ -120,16 +123,19 @@ internal sealed class RiskGroups
             return all;
 
         var sizes = totals.Patients is { } patients ? CountSizes(patients, totals) : [.. totals[SizesName]];
-        var needed = Math.Min(totals.Patients is null ? MinHeldOutGroup : 1, sizes.Max());
+        var needed = Math.Min(totals.Patients is null ? MinHeldOutGroup : MinLocalGroup, sizes.Max());
         return all.FindAll(group => sizes[group] >= needed);
     }
 
-    /// <summary>Gets each patient's place in <see cref="ListFilled"/>. The patients of a group that is too small join the nearest.</summary>
+    /// <summary>Gets each patient's place in <see cref="ListFilled"/>. A group that is too small joins the nearest.</summary>
     public IEnumerable<int> AssignGroups(TalliedPatients patients, TallyTotals earlier)
     {
         var filled = ListFilled(earlier);
         return Cuts.Divide(patients, earlier).Select(group => filled.IndexOf(filled.MinBy(other => Math.Abs(other - group))));
     }
+
+    /// <summary>Counts the patients between the cut-offs, before any group joins another.</summary>
+    public double[] CountSizes(TalliedPatients patients, TallyTotals earlier) => Tally.Count(Cuts.Divide(patients, earlier), Count);
 
     private static double[] ListRoundSteps(Variable time, double exactStep)
     {
@@ -166,8 +172,6 @@ internal sealed class RiskGroups
     }
 
     private int IntervalOf(float time) => Times.Count(end => time > (float)end);
-
-    private double[] CountSizes(TalliedPatients patients, TallyTotals earlier) => Tally.Count(Cuts.Divide(patients, earlier), Count);
 
     private IEnumerable<double[]?> ListDesignRows(TalliedPatients patients, TallyTotals earlier) =>
         AssignGroups(patients, earlier).Select(group => ClinicalTerms.GetIndicators(group, Count));

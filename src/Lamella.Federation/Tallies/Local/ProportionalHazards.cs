@@ -10,7 +10,7 @@ internal sealed class ProportionalHazards
     /// <summary>The places of the terms that vary. Nobody in a cohort may have a code.</summary>
     private readonly List<int> varying;
 
-    /// <summary>For each time of events: g(t), and their Schoenfeld residuals and covariance as cells of a <see cref="NewtonStep"/>.</summary>
+    /// <summary>For each time: g(t), and its Schoenfeld residuals and their covariance as cells of a <see cref="NewtonStep"/>.</summary>
     private readonly List<(double G, double[] Cells)> steps = [];
 
     private ProportionalHazards(List<FitRow> rows, List<int> varying, double[] coefficients)

@@ -36,7 +36,7 @@ internal static class TimeDependentAuc
         return new Estimate(auc, variance, NoiseVariance: 0) { ClassSizes = [(cases.Count, controls.Count)] };
     }
 
-    /// <summary>The inverse chance to be uncensored is proportional to <c>survival just before / at risk</c>. The weights add up to 1.</summary>
+    /// <summary>The inverse chance to be uncensored follows <c>survival just before / at risk</c>. The weights add up to 1.</summary>
     private static Dictionary<int, double> Weigh(ScoredPatients patients, List<int> cases, ImmutableArray<SurvivalStep> curve)
     {
         var byTime = curve.Index().ToDictionary(
