@@ -31,7 +31,8 @@ public sealed record AnalysesSpec
     public ImmutableArray<string>? AdjustFor { get; init; }
 
     /// <summary>Gets the codes that count as one in ratios and subgroups; null: none.</summary>
-    public ImmutableArray<CodeMerger>? MergeCodes { get; init; }
+    [JsonInclude]
+    internal ImmutableArray<CodeMerger>? MergeCodes { get; init; }
 
     /// <summary>Gets the variables in whose groups the model is also tested; null: none.</summary>
     public ImmutableArray<SubgroupSpec>? Subgroups { get; init; }

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Codes of a variable that count as one level in ratios and subgroups. The models do not read it.</summary>
-public sealed record CodeMerger
+internal sealed record CodeMerger
 {
     /// <summary>Gets the variable's name in the dictionary.</summary>
     public required string Variable { get; init; }

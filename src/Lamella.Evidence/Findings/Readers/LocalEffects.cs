@@ -68,8 +68,8 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
 
         foreach (var (term, result) in tests)
         {
-            if (result is var (chiSquared, freedom))
-                yield return new HazardTest(term, chiSquared, freedom, TalliedEffects.GetP(chiSquared, freedom));
+            if (result is { } test)
+                yield return new HazardTest(term, test.ChiSquared, test.Freedom, TalliedEffects.GetP(test.ChiSquared, test.Freedom));
         }
     }
 

@@ -102,7 +102,8 @@ internal sealed class ActuarialPlot(ReportView view, EffectFindings effects)
 
     private XElement DrawMark(PlotFrame frame, string kind, SurvivalPoint point)
     {
-        var (x, y) = (frame.X[point.Time / Unit.Length], frame.Y[point.Survival]);
+        var x = frame.X[point.Time / Unit.Length];
+        var y = frame.Y[point.Survival];
         return effects.HasExactCurves ? Svg.Mark(kind, x, y, StepMark) : Svg.Mark(kind, x, y);
     }
 }
