@@ -15,7 +15,7 @@ internal sealed record PatientCell(bool? IsNew, string[] Hospitals)
     public bool Contains(SmallestCell cell)
     {
         var hasOutcome = Outcome is null ? cell.Outcome != AuditedPatient.Excluded : cell.Outcome == Outcome;
-        var hasLevel = Level is null || cell.Level == Level;
+        var hasLevel = Level is null || Level.Split('/').Contains(cell.Level);
         var hasPeriod = IsNew is null || cell.IsNew == IsNew;
         return hasOutcome && hasLevel && hasPeriod && Hospitals.Contains(cell.Hospital);
     }

@@ -42,7 +42,7 @@ internal sealed record EffectFindings
     /// <summary>Gets the curve of each risk group, from the lowest risk; empty in other tasks.</summary>
     public required ImmutableArray<RiskCurve> Curves { get; init; }
 
-    /// <summary>Gets the scores at which further risk groups begin; null in other tasks, or if these patients were cut anew.</summary>
+    /// <summary>Gets the scores at which further risk groups begin; null in other tasks, or if these patients were cut again.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<double>? RiskCuts { get; init; }
 

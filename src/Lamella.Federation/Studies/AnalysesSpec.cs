@@ -40,7 +40,7 @@ public sealed record AnalysesSpec
     /// <summary>Gets the number of groups by predicted risk whose survival is shown; null: three.</summary>
     public int? RiskGroups { get; init; }
 
-    /// <summary>Gets the rising scores at which a finished model's further risk groups begin; null: a validation cuts anew.</summary>
+    /// <summary>Gets the rising scores at which a finished model's further risk groups begin; null: a validation cuts again.</summary>
     public ImmutableArray<double>? RiskCuts { get; init; }
 
     /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>

@@ -82,7 +82,7 @@ internal static class StudySchema
             $"Survival: the number of groups by predicted risk. Default: {RiskGroups.Usual}."),
         new("riskCuts", new ListSchema(new NumberSchema(-1e12, 1e12), 1, AnalysesSpec.MaxRiskGroups - 1),
             "In the test of a survival model: the scores at which its further risk groups begin, from its passport. By default, the "
-                + "patients are cut into equal groups anew."),
+                + "patients are cut into equal groups again."),
         new("times", new ListSchema(new NumberSchema(0, 1e12, isMinExclusive: true), 1, AnalysesSpec.MaxTimes),
             "Survival: the rising times at which it is estimated. Default: five round times that fit the dictionary."));
 

@@ -85,7 +85,7 @@ internal sealed class HeldOutStudy
         var hospitals = ListHospitals(model);
         var exact = new ExactOrder(consents, Exposed: [], model == Primary);
         var totals = TallyTrial.Sum(protocol, hospitals, exact, PatientGroup.External, site => new(GetDraws(site), site, attempt, []),
-            Protocol.Task is SurvivalTask ? TallyDevelopment(protocol, model) : null);
+            Protocol.Task is SurvivalTask ? TallyDevelopment(model) : null);
         var members = hospitals.Select(hospital => new TalliedHospital(hospital.Site!.Value, hospital.Scored.Count));
         return new StudyTally(totals, hospitals.Count, [.. members]);
     }
@@ -130,11 +130,11 @@ internal sealed class HeldOutStudy
     }
 
     /// <summary>Takes the totals that fix the cut-offs. The training patients have the same scores, less a shift.</summary>
-    private List<TallyTotal> TallyDevelopment(StudyProtocol protocol, int model)
+    private List<TallyTotal> TallyDevelopment(int model)
     {
         var patients = Describe(Patients.ConvertAll(one => one with { Risks = Array.ConvertAll(one.Risks, risk => risk - Shift) }), model);
         var noisy = new ExactOrder(Consents: false, Exposed: [], model == Primary);
-        var totals = TallyTrial.Sum(protocol, [patients], noisy, PatientGroup.Development, site => new(site, site, seed, []));
+        var totals = TallyTrial.Sum(ProtocolOf(Clinical), [patients], noisy, PatientGroup.Development, site => new(site, site, seed, []));
         return [.. totals.Where(total => !total.Name.StartsWith(HeldOutTallies.PrefixOf(PatientGroup.External), StringComparison.Ordinal))];
     }
 

@@ -76,11 +76,11 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         return new GroupSize((int)Math.Round(patients), (int)Math.Round(events));
     }
 
-    /// <summary>Groups that are cut anew validate no cut-off, so their names state no risk.</summary>
+    /// <summary>Groups that are cut again validate no cut-off, so their names state no risk.</summary>
     private static string[] NameGroups(RiskGroups groups, TallyTotals totals)
     {
-        var areAnew = totals.Development is not null && !groups.Cuts.AreKept;
-        return (groups.Count, areAnew) switch
+        var areOwn = totals.Development is not null && !groups.Cuts.AreKept;
+        return (groups.Count, areOwn) switch
         {
             (2, false) => ["Low risk", "High risk"],
             (3, false) => ["Low risk", "Intermediate risk", "High risk"],

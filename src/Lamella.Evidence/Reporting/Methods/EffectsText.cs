@@ -60,7 +60,7 @@ internal static class EffectsText
         if (view.Protocol.IsEvaluation && groups[0].RiskCuts is not null)
             text = $"Patients were divided into {count} risk groups at the cut-offs that were fixed when the model was developed.";
         else if (groups.Any(group => group.RiskCuts is null))
-            text += " The patients who only tested the model were cut anew, which validates no cut-off.";
+            text += " The patients who only tested the model were cut again, which validates no cut-off.";
         else if (groups.Length > 1)
             text += " The same cut-offs divided the patients who only tested the model.";
         text += $" Survival was estimated by {method}, and compared by a log-rank test{view.Setting.IfSeveral(" stratified by hospital")}.";

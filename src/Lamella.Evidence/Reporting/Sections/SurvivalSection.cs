@@ -44,7 +44,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private string DescribeCuts()
     {
         if (effects.RiskCuts is not { } cuts)
-            return " These patients were cut into equal groups anew, so the groups validate no cut-off.";
+            return " These patients were cut into equal groups again, so the groups validate no cut-off.";
         if (cuts.IsEmpty)
             return "";
 

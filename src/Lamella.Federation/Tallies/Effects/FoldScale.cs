@@ -44,17 +44,25 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
         Array.ConvertAll(Scale(patients, totals, Rounds), Clip);
 
     /// <summary>Turns a z-score into the score of the released model, which is the mean of the folds' models.</summary>
-    public double Restore(double standardised, TallyTotals totals) => Enumerable.Range(0, folds).Average(fold =>
+    public double Restore(double standardised, TallyTotals totals)
     {
-        var value = standardised;
-        for (var round = Rounds - 1; round >= 0; round--)
+        // The scale of a nearly empty fold is mostly noise, so each fold counts by its patients.
+        var weights = totals[patientsName].Select(patients => Math.Max(1, patients)).ToList();
+        var sum = 0.0;
+        foreach (var (fold, weight) in weights.Index())
         {
-            var scale = ReadScale(totals, round, fold);
-            value = scale.Mean + (value * scale.Deviation);
+            var value = standardised;
+            for (var round = Rounds - 1; round >= 0; round--)
+            {
+                var scale = ReadScale(totals, round, fold);
+                value = scale.Mean + (value * scale.Deviation);
+            }
+
+            sum += weight * value;
         }
 
-        return value;
-    });
+        return sum / weights.Sum();
+    }
 
     private string NameOf(int round) => $"{name}-{round + 1}";
 

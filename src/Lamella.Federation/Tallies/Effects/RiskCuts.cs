@@ -18,7 +18,7 @@ internal sealed class RiskCuts(StudyProtocol model, FoldScale score, int groups)
         _ => [-0.6745, 0, 0.6745],
     };
 
-    /// <summary>Gets whether held-out patients are divided at the model's cut-offs, and not anew.</summary>
+    /// <summary>Gets whether held-out patients are divided at the model's cut-offs, and not at their own.</summary>
     public bool AreKept => model.Analyses!.KeepsRiskCuts && (!model.IsEvaluation || model.Analyses.RiskCuts is not null);
 
     /// <summary>Divides scores into equal groups. Equal scores stay together, which can leave fewer cut-offs.</summary>
@@ -34,7 +34,7 @@ internal sealed class RiskCuts(StudyProtocol model, FoldScale score, int groups)
 
     public bool AreKeptIn(TallyTotals totals) => totals.Development is not null && AreKept;
 
-    /// <summary>Reads the model's cut-offs for a group; null for held-out patients who are cut anew.</summary>
+    /// <summary>Reads the model's cut-offs for a group; null for held-out patients who are cut again.</summary>
     public ImmutableArray<double>? Read(TallyTotals totals)
     {
         if (totals.Development is null)
