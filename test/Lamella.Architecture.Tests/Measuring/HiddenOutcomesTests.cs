@@ -43,7 +43,7 @@ public sealed class HiddenOutcomesTests
 
     [Theory]
     [InlineData(0, "Low risk, Intermediate risk, High risk", 2)]
-    [InlineData(0.9, "Intermediate risk, High risk", 1)]
+    [InlineData(1.6, "Intermediate risk, High risk", 1)]
     [InlineData(5, "High risk", 0)]
     public void The_training_cut_offs_divide_them_and_a_tiny_risk_group_has_no_sums(double shift, string names, int freedom)
     {
