@@ -31,15 +31,17 @@ internal static class TallyTrial
     }
 
     /// <summary>Takes all rounds for one group of patients. Its hospitals are h0, h1 and so on.</summary>
+    /// <param name="others">The finished totals of another group, which this one reads.</param>
     public static ImmutableArray<TallyTotal> Sum(StudyProtocol model, IReadOnlyList<TalliedPatients> hospitals, ExactOrder? exact,
-        PatientGroup group, Func<SiteId, Blur> getDraws)
+        PatientGroup group, Func<SiteId, Blur> getDraws, IReadOnlyList<TallyTotal>? others = null)
     {
         var (plan, totals) = (model.Plan.Methods[0].Tally!, ImmutableArray<TallyTotal>.Empty);
         for (var round = 0; round < plan.Rounds; round++)
         {
             var order = new AttemptOrder(1, hospitals.Count, [], false) { Tally = totals, Exact = exact };
             var files = hospitals.Select((patients, i) => plan.Sum(round, patients, order, getDraws(new($"h{i}")), "", group)).ToList();
-            totals = totals.AddRange(plan.Read(round, [.. files[0].Select((_, cell) => files.Sum(file => (double)file[cell]))]));
+            var read = plan.Read(round, [.. files[0].Select((_, cell) => files.Sum(file => (double)file[cell]))]);
+            totals = totals.AddRange(read.Select(total => others?.FirstOrDefault(other => other.Name == total.Name) ?? total));
         }
 
         return totals;

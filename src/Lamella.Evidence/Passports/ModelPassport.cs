@@ -76,6 +76,10 @@ internal sealed record ModelPassport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FeatureContract? Features { get; init; }
 
+    /// <summary>Gets the scores at which a survival model's further risk groups begin; null if its study has fixed none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<double>? RiskCuts { get; init; }
+
     /// <summary>Gets the SHA-256 of each file beside the passport.</summary>
     public ImmutableSortedDictionary<string, string> Files { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
@@ -106,6 +110,7 @@ internal sealed record ModelPassport
         if (view.HasResults)
             results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
 
+        var developed = findings.Effects.FirstOrDefault(one => one.Group == PatientGroup.Development);
         long CountPatients(Participation part) => withheld.Sizes.Contains(part.Site) ? 0 : part.Samples;
         var passport = new ModelPassport
         {
@@ -128,6 +133,7 @@ internal sealed record ModelPassport
             Limits = findings.Limits,
             Written = view.Course.Written,
             Features = protocol.Inputs.Bags is null ? null : view.Course.Features,
+            RiskCuts = developed?.RiskCuts is [_, ..] cuts ? cuts : null,
         };
         passport = AddOrigin(passport, view);
         if (FileAudiences.WarnOfModel(protocol, view.IsSimulated) is { } ofModel)

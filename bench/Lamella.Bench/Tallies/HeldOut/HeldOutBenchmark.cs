@@ -66,6 +66,8 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
     /// <summary>Checks the middle risk group at the second time.</summary>
     private static double? CoversSurvival(RiskGroups groups, TalliedFigures figures)
     {
+        if (groups.ListFilled(figures.Totals).Count < 2)
+            return null;
         if (groups.ReadSurvival(figures.Totals, group: 1, varianceFactor: 1) is not [_, _, var point, ..])
             return null;
         return Covers(new Interval(point.Low, point.High), groups.ReadPredicted(figures.Totals, group: 1, point.Time)!.Value);
