@@ -141,7 +141,8 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
             return;
 
         exactGroups.Add($"{group["group"]}");
-        if (!$"{group["curves"]!["absence"]}".Contains("earlier study"))
+        var hasNoise = group["totals"]!["hidesOutcomes"] is not null;
+        if (!hasNoise && !$"{group["curves"]!["absence"]}".Contains("earlier study"))
             ownIntervals.Add($"{group["group"]}");
         Add(all with { Outcome = AuditedPatient.Excluded }, group["flow"]!["excluded"]![0]!["patients"]);
         foreach (var (outcome, count) in consortium.Outcomes.Zip(List(group["outcomes"])))
