@@ -57,7 +57,7 @@ analyses:                     # figures and curves over all hospitals, from mask
   version: 3
   exact: true
   thresholds: [0.2, 0.5]
-  adjustFor: [age, ki67, node]
+  adjustFor: [node, age, ki67]
   subgroups: [{variable: age, cuts: [60]}, {variable: node}]
 quorum: {sites: 3}            # after the deadline, one absent hospital is left out
 reporting:

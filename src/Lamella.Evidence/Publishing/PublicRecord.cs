@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>The one step from the members' record to the public one. Every key and row stays, and the conclusions are drawn again.</summary>
+/// <summary>The one step from the members' record to the public one. Every key and row stays; conclusions are drawn again.</summary>
 internal sealed class PublicRecord(ReportView members, Withholding withheld)
 {
     /// <summary>One more figure about fewer withheld hospitals than this could be solved for the outcomes of each.</summary>
