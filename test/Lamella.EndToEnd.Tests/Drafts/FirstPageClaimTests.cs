@@ -53,14 +53,16 @@ public sealed class FirstPageClaimTests : DraftTests
         Assert.Empty(JsonSchemaCheck.FindFaults("findings.schema.json", Path.Combine(outcome.Folder, ReportFindings.FileName)));
     }
 
-    [Fact]
-    public async Task Without_a_clinical_model_the_ratio_at_the_new_hospital_decides()
+    [Theory]
+    [InlineData(160, "Not confirmed at the external hospitals")]
+    [InlineData(70, "held-out ones give no test of it")]
+    public async Task Without_a_clinical_model_the_ratio_at_the_new_hospital_decides_if_it_has_one(int patients, string headline)
     {
         static double GetRisk(string hospital, double age, double lesion) => hospital == "new" ? age : age + (2 * lesion);
 
-        var outcome = await RunAsync([("first", 60), ("second", 60), ("new", 70)], GetRisk, "--external", "new", "--head", "linear");
+        var outcome = await RunAsync([("first", 60), ("second", 60), ("new", patients)], GetRisk, "--external", "new", "--head", "linear");
 
-        Assert.StartsWith("Not confirmed at the external hospitals", outcome.Findings.Slides!.Headline);
+        Assert.Contains(headline, outcome.Findings.Slides!.Headline);
         Assert.Equal(VerdictKind.NotShown, outcome.Findings.Slides.Verdict);
     }
 

@@ -46,15 +46,16 @@ public sealed class SharingTests : FolderTests
     }
 
     [Fact]
-    public void The_table_of_a_private_simulation_has_no_tiny_hospital()
+    public void A_private_simulation_has_no_table_of_patients_like_the_study_that_it_rehearses()
     {
         var rows = from hospital in Hospitals.Zip([50, 40, 2])
                    from i in Enumerable.Range(0, hospital.Second)
                    select $"{hospital.First}{i},{hospital.First},{40 + (i * 7 % 37)},{i % 2}";
 
-        Simulate(rows.Prepend("patient,hospital,age,response"), "--site", "hospital", "--epsilon", "5");
+        var report = Simulate(rows.Prepend("patient,hospital,age,response"), "--site", "hospital", "--epsilon", "5");
 
-        Assert.Contains("Patients,50,withheld,withheld,92", File.ReadLines(PathOf("results", "patients.csv")));
+        Assert.False(File.Exists(PathOf("results", "patients.csv")));
+        Assert.DoesNotContain("patients.csv", report);
     }
 
     [Fact]
