@@ -23,11 +23,11 @@ public sealed partial class CurrentExampleTests
     [Fact]
     public void A_draft_of_0_6_0_whose_result_chose_its_model_keeps_its_hash()
     {
-        string[] earlier = ["primary=result", "models.network.model.averageWith=~"];
+        string[] earlier = ["primary=result", "models.network.model.averageWith=~", "analyses.version=2"];
 
         var reading = ProtocolReader.ReadFile(Locate("samples/slides.yaml"), earlier, mayBeFinished: true);
 
-        Assert.StartsWith("fc36999f65c0c7dd", ProtocolEncoding.Hash(reading.Protocol!));
+        Assert.StartsWith("fc36999f65c0c7dd", ProtocolEncoding.Hash(reading.Begun!));
     }
 
     [Theory]

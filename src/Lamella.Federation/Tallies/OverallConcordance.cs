@@ -119,11 +119,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     private IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output)
     {
         var points = bins.Place(patients, totals, output);
-        if (bins.Ties is not { } ties)
-            return points;
-
-        var tied = TiedTimes.Read(totals);
-        return points.Zip(patients.Time, (point, time) => point with { Tied = tied.GetValueOrDefault(ties.CellOf(time)) });
+        return bins.Ties?.Mark(points, patients.Time, totals) ?? points;
     }
 
     private double[] SumResiduals(TalliedPatients patients, TallyTotals earlier)

@@ -51,6 +51,13 @@ internal sealed class TiedTimes(double typical)
         return [histogram with { IsAboutModel = false }, outcomes with { IsAboutModel = false }];
     }
 
+    /// <summary>Tells each patient's point who shares her time.</summary>
+    public IEnumerable<PairPoint> Mark(IEnumerable<PairPoint> points, float[] times, TallyTotals totals)
+    {
+        var tied = Read(totals);
+        return points.Zip(times, (point, time) => point with { Tied = tied.GetValueOrDefault(CellOf(time)) });
+    }
+
     /// <summary>Gets the cell of a time in the histogram; -1 if it lies outside.</summary>
     public int CellOf(double time)
     {

@@ -14,7 +14,7 @@ public sealed class TiedTimesTests
         var ofPatients = PatientMetric.Measure(SmallStudy.Survival, patients)!;
 
         Assert.Equal(expected, ofPatients.Value, tolerance: 1e-6);
-        Assert.Equal(expected, exact.Overall!.Value, tolerance: 0.01);
+        Assert.Equal(expected, exact.Overall!.Value, tolerance: 0.006);
         Assert.Equal(expected, exact.Within!.Figure.Value, tolerance: 0.01);
         Assert.Equal(expected, TiedTimesBenchmark.Tally(patients, isExact: false, seed: 1).Overall!.Value, tolerance: 0.01);
         Assert.Equal(expected, TiedTimesBenchmark.TallyPrivately(patients, seed: 1).Overall!.Value, tolerance: 0.02);

@@ -159,6 +159,15 @@ internal sealed class ExactBins : ScoreBins
     private double[] CountOutcomes(TalliedPatients patients, TallyTotals earlier) =>
         Tally.Count(patients.Scored.Outcome.Select(outcome => (int)outcome), Classes);
 
-    private double[] SumSeries(TalliedPatients patients, TallyTotals earlier) =>
-        [.. Enumerable.Range(0, Tables).SelectMany(output => CreateTable(earlier).Sum(Rank(patients.Scored, earlier, output)))];
+    private double[] SumSeries(TalliedPatients patients, TallyTotals earlier)
+    {
+        var sums = new List<double>();
+        for (var output = 0; output < Tables; output++)
+        {
+            var ranks = Rank(patients.Scored, earlier, output);
+            sums.AddRange(CreateTable(earlier).Sum(Ties?.Mark(ranks, patients.Scored.Time, earlier) ?? ranks));
+        }
+
+        return [.. sums];
+    }
 }

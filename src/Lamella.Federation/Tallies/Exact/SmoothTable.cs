@@ -36,9 +36,9 @@ internal sealed class SmoothTable(bool isSurvival, double patients, HiddenOutcom
                 if (!isSurvival)
                     continue;
 
-                sums[MaxTerms + k] += events * Wave(k, patient.Time);
+                sums[MaxTerms + k] += events * WaveOfTime(k, patient);
                 for (var j = 0; j < terms; j++)
-                    sums[IndexOfPair(j, k)] += Wave(j, patient.Time) * Wave(k, patient.Score);
+                    sums[IndexOfPair(j, k)] += WaveOfTime(j, patient) * Wave(k, patient.Score);
             }
         }
 
@@ -95,6 +95,13 @@ internal sealed class SmoothTable(bool isSurvival, double patients, HiddenOutcom
     {
         var frequency = Math.PI * (term + 1);
         return (Math.Sin(frequency * end) - Math.Sin(frequency * start)) / frequency;
+    }
+
+    /// <summary>Patients who share a time have the middle of their ranks. The table needs them spread over all of these.</summary>
+    private double WaveOfTime(int term, PairPoint patient)
+    {
+        var span = (patient.Tied.Censored + patient.Tied.Events) / patients;
+        return span > 0 ? Integrate(term, patient.Time - (span / 2), patient.Time + (span / 2)) / span : Wave(term, patient.Time);
     }
 
     private double[] SpreadEvenly(ImmutableArray<double> sums, double events, int ranges) =>
