@@ -6,6 +6,9 @@ internal sealed class TotalsAttackBenchmark : IBenchmark
     private const int Studies = 20, Size = 60;
     private const double MaxPoints = 15;
 
+    /// <summary>The noise was chosen on the seeds up to this one.</summary>
+    private const int TunedSeeds = 100;
+
     /// <summary>The smallest sizes that get a figure, curves, each hospital's own figures, and ratios.</summary>
     private static readonly (int Patients, int Hospitals)[] Limits =
         [(Tally.MinGroup, 1), (HiddenOutcomes.MinForCurves, 1), (2 * HiddenOutcomes.MinForOwnFigures, 2), (HiddenOutcomes.MinForRatios, 1)];
@@ -58,7 +61,9 @@ internal sealed class TotalsAttackBenchmark : IBenchmark
         double Average(int patients, int hospitals, bool consents = true, bool knowsStart = false)
         {
             var studies = patients > 2 * Size ? Studies / 5 : Studies * Size / patients;
-            return TallyTrial.Repeat(studies, seed => Attack(new(task, patients, hospitals, seed), consents, knowsStart, seed)).Average();
+            var points = TallyTrial.Repeat(studies, seed =>
+                Attack(new HeldOutStudy(task, patients, hospitals, TunedSeeds + seed), consents, knowsStart, seed));
+            return points.Average();
         }
     }
 }

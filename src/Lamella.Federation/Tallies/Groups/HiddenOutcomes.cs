@@ -40,7 +40,7 @@ internal sealed record HiddenOutcomes(double Figure, double Difference, double S
     public static HiddenOutcomes Of(TaskSpec task) => task switch
     {
         BinaryTask => new(Figure: 0.5, Difference: 0.3, Squares: 0.2, Curve: 1.5, Count: 2, PatientsPerTerm: 30),
-        SurvivalTask => new(Figure: 0.6, Difference: 0.5, Squares: 0.3, Curve: 3, Count: 1.7, PatientsPerTerm: 80),
+        SurvivalTask => new(Figure: 0.7, Difference: 0.6, Squares: 0.4, Curve: 3.5, Count: 2, PatientsPerTerm: 80),
         MulticlassTask => new(Figure: 1.4, Difference: 1, Squares: 1.5, Curve: 2.5, Count: 3, PatientsPerTerm: 60),
         _ => new(Figure: 2, Difference: 1.5, Squares: 5, Curve: 2.5, Count: 2, PatientsPerTerm: 30),
     };
