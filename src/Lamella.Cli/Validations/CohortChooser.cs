@@ -46,7 +46,7 @@ internal sealed class CohortChooser(ValidationRequest given, bool isUnconfined, 
         if (named is not null && !isNewName)
             return named;
 
-        foreach (var known in pilot?.ListCohorts() ?? ListUsual())
+        foreach (var known in pilot?.ListCohorts() ?? ListUsual().FindAll(IsOfSameModel))
         {
             if ((named is null || known.IsFinished) && await IsSameAsync(known.Request, isNamed: false))
                 return known.FullName;
@@ -90,6 +90,11 @@ internal sealed class CohortChooser(ValidationRequest given, bool isUnconfined, 
 
     private static List<ValidationFolder> ListUsual() =>
         [.. Number(UsualFolder).Select(ValidationFolder.Find).TakeWhile(folder => folder is not null).OfType<ValidationFolder>()];
+
+    /// <summary>The validation of another model must keep its results and its adjustment. A model may have been moved.</summary>
+    private bool IsOfSameModel(ValidationFolder known) => known.Request.Model == given.Model
+        || !known.IsFinished
+        || AdjustmentFile.Identify(known.Passport) == AdjustmentFile.Identify(ResultsPassport.Find(given.Model));
 
     /// <summary>A cohort is called like its folder, unless the study has another of that name.</summary>
     private SiteId Name(string place, bool isNamed)

@@ -203,13 +203,14 @@ internal sealed class ValidationFolder
         return place;
     }
 
-    private List<(float Risk, float Outcome)> ReadRisks()
+    public ImmutableArray<PredictionRow> ReadPredictions()
     {
         var protocol = ResultsProtocol.Read(Results);
         var file = PredictionsCsv.FileName(ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
-        var rows = PredictionsCsv.Read(Path.Combine(Results, PredictionsCsv.FolderName, file)).Rows;
-        return [.. rows.Select(row => (row.Scores[0], row.Outcome))];
+        return PredictionsCsv.Read(Path.Combine(Results, PredictionsCsv.FolderName, file)).Rows;
     }
+
+    private List<(float Risk, float Outcome)> ReadRisks() => [.. ReadPredictions().Select(row => (row.Scores[0], row.Outcome))];
 
     /// <summary>Finds its store or its folder of features; null if its model reads no slides.</summary>
     private string? FindFeatures() => Request switch

@@ -213,7 +213,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
             if (pilot is not null)
                 DurableFile.Delete(CohortPredictions.FolderOf(pilot.Results, request.Name));
             if (OutputFolder.IsStarted(folder.Results))
-                terminal.Say($"The model or the data of '{request.Name}' have changed. Its earlier results are in {folder.SetAside()}.");
+                terminal.Say($"The model, data or analyses of '{request.Name}' have changed. Earlier results: {folder.SetAside()}");
         }
 
         var options = new SimulationOptions
@@ -233,7 +233,8 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
 
         var cohorts = new AddedCohorts(pilot.Results, ResultsProtocol.Read(pilot.Results));
         var warnings = folder.ReadFindings().Warnings.Where(warning => warning.Kind == WarningKind.Data).Select(warning => warning.Text);
-        if (cohorts.Test(request.Name, whole, [.. warnings], cancellation) is not { } other)
+        var own = new ValidatedCohort([.. warnings], folder.ReadPredictions());
+        if (cohorts.Test(request.Name, whole, own, cancellation) is not { } other)
             return;
 
         terminal.Say($"Warning: the pilot's report leaves this cohort out, because some of its slides are in the cohort '{other}' too.");

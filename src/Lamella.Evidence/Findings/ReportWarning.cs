@@ -34,4 +34,7 @@ public enum WarningKind
 
     /// <summary>Predictions that do not match the outcomes.</summary>
     Calibration,
+
+    /// <summary>Choices that were made with a result in sight.</summary>
+    Change,
 }

@@ -27,6 +27,7 @@ internal static class ModelCard
                 El(
                     "main",
                     Section("use", "What it is for", El("p", passport.Predicts), El("p", "It reads ", Inputs(protocol), "."),
+                        protocol.Model.AverageWith is null ? null : El("p", $"It is the {ModelWords.Describe(protocol)}."),
                         El("p", StudyLimits.Research)),
                     Section("results", "How well it did", El("p", passport.Answer),
                         Table($"{ReportFormat.Metric(passport.Results[0].Name)} " + (FoldFits.AveragesFolds(protocol)

@@ -136,6 +136,12 @@ internal sealed record ModelPassport
             RiskCuts = developed?.RiskCuts is [_, ..] cuts ? cuts : null,
         };
         passport = AddOrigin(passport, view);
+        if (passport.RiskCuts is { } borders)
+        {
+            var scores = ReportFormat.List([.. borders.Select(cut => $"{cut}".Replace('-', '\u2212'))]);
+            passport = passport with { Predicts = $"{passport.Predicts} A higher risk group begins at {scores}." };
+        }
+
         if (FileAudiences.WarnOfModel(protocol, view.IsSimulated) is { } ofModel)
             passport = passport with { Privacy = passport.Privacy.Add(ofModel) };
 

@@ -17,8 +17,15 @@ internal static class SharingNote
             return $"This report is for members of the consortium, because it can describe small groups. Publish {ReportWriter.FileName}.";
 
         var cell = view.Protocol.Reporting.MinimumCell;
-        return $"This report may be published. It withholds what would count fewer than {cell} patients of a hospital, an outcome or a "
-            + $"characteristic. Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
+        var withheld = $"withholds what would count fewer than {cell} patients of a hospital, an outcome or a characteristic.";
+        if (!HasExactCohorts(view))
+        {
+            return $"This report may be published. It {withheld} Its curves and two-by-two tables count outcomes among at least {cell} "
+                + "patients with similar scores.";
+        }
+
+        var ofCohorts = "Of the external cohort, this report has your exact figures, and some describe single patients.";
+        return string.Join(' ', [ofCohorts, .. SinglePatients.List(view), $"Of the other patients, it {withheld}"]);
     }
 
     /// <summary>Points to the note of a results folder, or says how one of an earlier release gets one.</summary>
@@ -51,6 +58,8 @@ internal static class SharingNote
         DurableFile.ReplaceText(Path.Combine(folder, FileName), string.Join("\n\n", paragraphs) + "\n");
     }
 
+    private static bool HasExactCohorts(ReportView view) => view.Findings.Groups.Any(group => group.IsOfAddedCohorts);
+
     private static IEnumerable<string> Introduce(Audience audience, ReportView view) => audience switch
     {
         Audience.Public => IntroducePublic(view),
@@ -64,7 +73,7 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return view.IsLocal ? "## For the public, after your own check" : "## For the public";
+        yield return view.IsLocal || HasExactCohorts(view) ? "## For the public, after your own check" : "## For the public";
         yield return MarkdownText.Escape(DescribeReport(view));
         if (FileAudiences.IsCleared(view))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";

@@ -30,6 +30,12 @@ internal sealed class ReportView
 
     public StudySetting Setting => Protocol.Setting;
 
+    /// <summary>Gets the words for one group. Added cohorts are compared within each of them, whatever the study did.</summary>
+    public StudySetting SettingOf(PatientGroup group) =>
+        Findings.Groups.FirstOrDefault(one => one.Group == group) is { IsOfAddedCohorts: true } cohorts
+            ? Setting with { IsJoint = cohorts.Totals.Hospitals > 1 }
+            : Setting;
+
     public TallyPlan TallyPlan => Protocol.Plan.Methods[0].Tally!;
 
     /// <inheritdoc cref="ReportFindings.IsLocal"/>

@@ -121,7 +121,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
             ReadComparisons();
     }
 
-    private void ReadComparisons()
+    protected void ReadComparisons()
     {
         Within = ReadWithin();
         OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);

@@ -52,7 +52,13 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets whether no other hospital is in their held-out group, so that small groups must stay out of them.</summary>
     public bool IsAlone { get; init; }
 
+    /// <summary>Gets them by cohort or hospital, if they are pooled from several on one computer; otherwise empty.</summary>
+    public IReadOnlyList<TalliedPatients> Strata { get; init; } = [];
+
     public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);
+
+    /// <summary>Lists the patients who may be compared with each other.</summary>
+    public IReadOnlyList<TalliedPatients> ListStrata() => Strata.Count > 0 ? Strata : [this];
 
     /// <summary>Gets whether a patient has the event, or the class that an output is about.</summary>
     public bool HasEvent(int row, int output) => Scored.Outcome[row] == (Scored.Outputs > 1 ? output : 1);

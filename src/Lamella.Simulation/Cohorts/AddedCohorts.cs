@@ -20,21 +20,21 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
 
     /// <summary>Tests every model on a cohort, and stores the results in place of those with the same name.</summary>
     /// <param name="source">The cohort's data, with the patients to leave out.</param>
-    /// <param name="warnings">What its own report says about its data.</param>
+    /// <param name="own">What its own validation has found.</param>
     /// <returns>Another cohort that has some of its slides; null for none. Nothing is then stored, so that nobody counts twice.</returns>
     /// <exception cref="LamellaException">The data are invalid, or a model has no passport.</exception>
-    public SiteId? Test(SiteId name, SiteSource source, List<string> warnings, CancellationToken cancellation)
+    public SiteId? Test(SiteId name, SiteSource source, ValidatedCohort own, CancellationToken cancellation)
     {
         var place = CohortPredictions.FolderOf(results, name);
         var unfinished = place + DurableFile.TemporaryExtension;
         DurableFile.Delete(unfinished);
         DurableFile.CreateFolder(unfinished);
         var shared = source.Shared();
-        var cohorts = study.EachModel().Select(model => Test(model, name, shared, unfinished, cancellation)).ToList();
+        var cohorts = study.EachModel().Select(model => Test(model, name, shared, own, unfinished, cancellation)).ToList();
         var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile);
         var signatures = slides.Select(slide => slide.ReadSignature().Hash).OfType<string>().ToHashSet();
         DurableFile.ReplaceText(Path.Combine(unfinished, SlidesName), string.Join('\n', signatures.Order(StringComparer.Ordinal)));
-        JsonFile.Replace(Path.Combine(unfinished, WarningsName), new Doubted(warnings), JsonSerializerOptions.Web);
+        JsonFile.Replace(Path.Combine(unfinished, WarningsName), new Doubted(own.Warnings), JsonSerializerOptions.Web);
 
         DurableFile.Delete(place);
         foreach (var other in Names)
@@ -65,27 +65,28 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
             return model with { Course = course };
 
         var protocol = Extend(model.Protocol);
-        StudyTally Add(params TestedCohort[] cohorts)
+        StudyTally Add(List<CohortPart> pooled)
         {
-            var members = cohorts.Select(cohort => new TalliedHospital(cohort.Name, cohort.Patients));
-            return LocalTally.AddCohorts(model.Tally, protocol, [.. members], Pool(model.Name, [.. cohorts.Select(cohort => cohort.Name)]));
+            var members = pooled.Select(part => new TalliedHospital(part.Name, part.Predictions.Count));
+            return LocalTally.AddCohorts(model.Tally, protocol, [.. members], CohortValues.Pool(pooled));
         }
 
-        // The errors of several cohorts can cancel.
-        var alone = tested.Length > 1 ? tested.Select(cohort => Add(cohort).ListFurtherFigures(protocol).First()) : [];
+        // The errors of several cohorts or hospitals can cancel.
+        var parts = Names.SelectMany(name => Divide(name, model.Name)).ToList();
+        var alone = parts.Count > 1 ? parts.Select(part => Add([part]).ListFurtherFigures(protocol).First()) : [];
         return model with
         {
             Course = course,
             Protocol = protocol,
             DeclaredProtocol = Extend(model.DeclaredProtocol!),
-            Tally = Add([.. tested]),
+            Tally = Add(parts),
             CohortFits = [.. alone.Select(figures => new HospitalFits(protocol, figures).ReadCohort()).OfType<HospitalFit>()],
         };
     }
 
     private static string ValuesName(string model) => $"values-{model}.json";
 
-    private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, string folder, CancellationToken cancellation)
+    private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, ValidatedCohort own, string folder, CancellationToken cancellation)
     {
         var strategy = model.Strategies[0].Name;
         var tested = new CohortExamples(Path.Combine(results, SimulatedReports.PlaceOf(study, model)), name, source);
@@ -102,7 +103,8 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         PredictionsCsv.Write(folder, predictions, model.Task);
 
         var described = LocalStudy.Describe(test, tested.Site, predictions, clinical: null, isTestSet: false);
-        JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), CohortValues.Of(described), CohortValues.Format);
+        var values = CohortValues.Of(described) with { Hospitals = own.ListHospitals(patients.Select(patient => patient.PatientId), name) };
+        JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), values, CohortValues.Format);
         return tested.Site.Cohort;
     }
 
@@ -120,15 +122,13 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         return warnings.Select(warning => $"In the external cohort {ReportFormat.Quote(name.Value)}: {warning}");
     }
 
-    private TalliedPatients Pool(string model, List<SiteId> names)
+    private IEnumerable<CohortPart> Divide(SiteId name, string model)
     {
-        List<PredictionRow> Read(string name) => [.. names.SelectMany(cohort => CohortPredictions.Read(results, cohort, name))];
-        var files = names.Select(name => Path.Combine(CohortPredictions.FolderOf(results, name), ValuesName(model)));
-        var values = files.Select(file => JsonFile.Read<CohortValues>(file, CohortValues.Format)!).ToList();
-        var patients = CohortValues.Pool(values, Read(model));
-        if (study.ClinicalBaselineOf(model) is not { } clinical)
-            return patients;
-        return patients with { Clinical = PredictionTable.Score(Read(clinical)).Scores };
+        var file = Path.Combine(CohortPredictions.FolderOf(results, name), ValuesName(model));
+        var values = JsonFile.Read<CohortValues>(file, CohortValues.Format)!;
+        var rows = CohortPredictions.Read(results, name, model);
+        var clinical = study.ClinicalBaselineOf(model) is { } baseline ? CohortPredictions.Read(results, name, baseline) : [];
+        return values.Divide(name, rows, clinical);
     }
 
     private sealed record Doubted(List<string> Warnings);

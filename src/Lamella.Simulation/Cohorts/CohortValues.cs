@@ -19,6 +19,9 @@ internal sealed record CohortValues(
     List<SlideUse[]> Slides,
     List<int> OutlinedSlides)
 {
+    /// <summary>Gets each patient's hospital; null unless the cohort has several.</summary>
+    public List<string>? Hospitals { get; init; }
+
     /// <summary>Gets the format of the file. A missing value is NaN.</summary>
     public static JsonSerializerOptions Format { get; } = new(JsonSerializerOptions.Web)
     {
@@ -35,13 +38,32 @@ internal sealed record CohortValues(
         [.. patients.Slides],
         [.. patients.OutlinedSlides]);
 
-    /// <summary>Pools cohorts.</summary>
-    /// <param name="rows">The predictions of all of them, one cohort after the other.</param>
-    public static TalliedPatients Pool(List<CohortValues> cohorts, List<PredictionRow> rows)
+    /// <summary>Divides the cohort by hospital. The first one takes the counts that describe all of them.</summary>
+    /// <param name="clinical">The predictions of the model on clinical data alone; empty without one.</param>
+    public IEnumerable<CohortPart> Divide(SiteId name, ImmutableArray<PredictionRow> rows, ImmutableArray<PredictionRow> clinical)
     {
+        var byHospital = Enumerable.Range(0, rows.Length).GroupBy(row => Hospitals is null ? name : new SiteId(Hospitals[row]));
+        foreach (var (index, own) in byHospital.OrderBy(own => own.Key).Index())
+        {
+            List<T> Take<T>(IReadOnlyList<T> values) => values.Count == 0 ? [] : [.. own.Select(row => values[row])];
+            var counts = index == 0 ? this : this with { Rows = [], Excluded = [], Slides = [], OutlinedSlides = [] };
+            var tiles = Tiles is null ? null : Take(Tiles).ToArray();
+            var values = counts with { Analysed = Take(Analysed), Covariates = Take(Covariates), Tiles = tiles };
+            yield return new CohortPart(own.Key, values, Take(rows), Take(clinical));
+        }
+    }
+
+    /// <summary>Pools cohorts or their hospitals, each of which stays a stratum.</summary>
+    public static TalliedPatients Pool(List<CohortPart> parts)
+    {
+        var cohorts = parts.ConvertAll(part => part.Values);
+        var rows = parts.SelectMany(part => part.Predictions).ToList();
+        var clinical = parts.SelectMany(part => part.Clinical).ToList();
         var excluded = cohorts.SelectMany(cohort => cohort.Excluded).GroupBy(count => count.Key, count => count.Value);
         return new TalliedPatients(PredictionTable.Score(rows))
         {
+            Strata = parts.Count > 1 ? parts.ConvertAll(part => Pool([part])) : [],
+            Clinical = clinical.Count == 0 ? null : PredictionTable.Score(clinical).Scores,
             OfSlides = [.. rows.SelectMany(row => row.SlideScores)],
             Analysed = [.. cohorts.SelectMany(cohort => cohort.Analysed)],
             Rows = [.. cohorts.SelectMany(cohort => cohort.Rows)],
@@ -53,3 +75,7 @@ internal sealed record CohortValues(
         };
     }
 }
+
+/// <summary>An added cohort, or one of its hospitals, with one model's predictions.</summary>
+/// <param name="Clinical">Those of the model on clinical data alone; empty without one.</param>
+internal sealed record CohortPart(SiteId Name, CohortValues Values, List<PredictionRow> Predictions, List<PredictionRow> Clinical);

@@ -42,6 +42,26 @@ public sealed class ValidationTests : ProjectTests
     }
 
     [Fact]
+    public async Task A_model_that_only_tells_hospitals_apart_is_not_confirmed_by_them()
+    {
+        await RunFirstStudyAsync();
+
+        // The slides of even patients look like those of responders. Within each hospital, they say nothing.
+        var patients = Enumerable.Range(100, 80).ToList();
+        string HospitalOf(int i) => i % 2 == 0 ? "sick" : "well";
+        WriteTable(Second, "patient,age,response,hospital", patients,
+            i => $"{IdOf(i)},{40 + (i * 7 % 31)},{Answer(i % 2 == 0 ^ i % 14 < 2)},{HospitalOf(i)}");
+        WriteBags("second", patients);
+        await ValidateAsync(typed: null, Pilot, Second, "--site", "hospital");
+
+        var findings = ReportFindings.Read(Path.Combine(Pilot, "results"), ResultsProtocol.Read(Path.Combine(Pilot, "results")));
+        Assert.True(findings.Figures.Find(FigureKind.External)!.Low > 0.6);
+        Assert.True(findings.Groups[1].Figures.Find(FigureKind.WithinHospitals)!.Low < 0.5);
+        Assert.NotEqual(VerdictKind.Better, findings.Slides!.Verdict);
+        Assert.Equal(["sick", "well"], findings.Groups[1].CalibrationByHospital!.Value.Select(fit => fit.Site.Value));
+    }
+
+    [Fact]
     public async Task A_colleague_matches_her_table_to_a_passport_and_adjusts_its_risks()
     {
         await RunFirstStudyAsync();

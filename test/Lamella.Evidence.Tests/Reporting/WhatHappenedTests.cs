@@ -20,6 +20,7 @@ public sealed class WhatHappenedTests
     [Theory]
     [InlineData(0.02, 1.3, VerdictKind.Better, "Yes: the slides add to the clinical data, also at the external hospitals.")]
     [InlineData(-0.07, 1.3, VerdictKind.NotShown, "The slide score is associated with the outcome at the external hospitals, but")]
+    [InlineData(0.0002, 1.3, VerdictKind.NotShown, "The slide score is associated with the outcome at the external hospitals, but")]
     [InlineData(-0.07, 0.9, VerdictKind.NotShown, "Not confirmed at the external hospitals")]
     public void Only_an_external_gain_confirms_a_yes(double lowestGain, double lowestRatio, VerdictKind verdict, string words)
     {

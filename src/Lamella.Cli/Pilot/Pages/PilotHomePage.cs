@@ -38,7 +38,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
     {
         var link = El("a", Class("button main"), At("href", ReportWriter.FileName), "Open the report");
         var findings = pilot.ReadFindings();
-        var warnings = findings.Warnings.Where(warning => warning.Kind == WarningKind.Origin);
+        var warnings = findings.Warnings.Where(warning => warning.Kind is WarningKind.Origin or WarningKind.Change);
         return El(
             "section",
             Class("card"),

@@ -46,6 +46,7 @@ internal static class RemarkChecklist
         var hasAdjusted = effects?.Adjusted is [{ Ratio: not null }, ..];
         var lacksTerm = hasAdjusted && effects!.Adjusted.Any(term => term.Ratio is null);
         var countGap = report.FindFlowGap() is { Length: > 0 } ofFlow ? ofFlow : report.FindEventGap();
+        var testsHazards = report.View.Findings.Effects.Any(group => group.HazardTests is [_, ..]);
         var assumption = isSurvival ? "hazards are proportional" : "effects are linear";
 
         yield return new ChecklistItem("12", "flow of patients, events in each analysis", People, countGap)
@@ -62,7 +63,7 @@ internal static class RemarkChecklist
         yield return new ChecklistItem("17", "the marker beside standard variables", "", "which variables are the standard, and why")
             .Cite(hasAdjusted && effects!.HasSlideScore, "Report, \"What the slides add\"", "the marker\u2019s adjusted effect");
         yield return new ChecklistItem("18", "assumptions, sensitivity, validation", Methods)
-            .Cite(effects?.HazardTests is [_, ..], "Report, \"Survival by predicted risk\" (test of proportional hazards)",
+            .Cite(testsHazards, "Report, \"Survival by predicted risk\" (test of proportional hazards)",
                 $"whether {assumption}, which was not tested")
             .Cite(report.HasPart("shortcuts"), "Report, \"Disease or hospital?\"")
             .Cite(report.HasSubgroups, EffectTables.SubgroupsName);

@@ -25,11 +25,13 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
 
     private string SlopeName => curves.IsSlopeOfGroups ? "calibration slope, estimated from groups of patients," : "calibration slope";
 
-    /// <summary>Lists the warnings, the hardest test first. In a group without any, the errors of the hospitals may cancel.</summary>
+    /// <summary>Lists the warnings, the hardest test first. A group's warning speaks for its hospitals only if each has one.</summary>
     public static IEnumerable<ReportWarning> ListWarnings(ReportView view) => ListHardestFirst(view).SelectMany(group =>
     {
         var ofGroup = Of(view, group).ListWarnings().ToList();
-        return ofGroup.Count > 0 ? ofGroup : (group.CalibrationByHospital ?? []).SelectMany(fit => Warn(view, fit));
+        var byHospital = (group.CalibrationByHospital ?? []).Select(fit => Warn(view, fit).ToList()).ToList();
+        var isCommon = ofGroup.Count > 0 && byHospital.TrueForAll(own => own.Count > 0);
+        return isCommon ? ofGroup : byHospital.SelectMany(own => own).Concat(ofGroup);
     });
 
     public static IEnumerable<string> ListLimits(ReportView view) =>

@@ -14,6 +14,8 @@ internal static class CohortText
         yield return $"After the training, the finished models were tested on {patients} of {cohorts} ({names}). Patients whose slides "
             + "had trained them were left out, and a missing value counted as average. These figures were calculated from each "
             + "patient\u2019s prediction.";
+        if (view.Findings.Groups.Any(group => group is { IsOfAddedCohorts: true, Totals.Hospitals: > 1 }))
+            yield return "Gains and ratios compare only patients of the same hospital, and a cohort that names none counts as one.";
     }
 
     /// <summary>Gives each cohort's own figure, unless the headline is that figure.</summary>

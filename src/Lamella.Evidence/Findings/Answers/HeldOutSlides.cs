@@ -14,6 +14,9 @@ internal sealed class HeldOutSlides(ReportFindings findings)
     /// <summary>Finds the figure of the model with slides minus that of the clinical data alone.</summary>
     public static ReportedFigure? FindGain(GroupFindings group) => group.Figures.Find(FigureKind.MinusClinicalModel);
 
+    /// <summary>Gets whether a gain is shown. A limit that is printed as 0.000 does not count.</summary>
+    public static bool IsShown(ReportedFigure? gain) => gain?.Low >= 0.0005;
+
     /// <summary>Turns the answer of the training patients into that of the study. Only a gain in prediction confirms a "Yes".</summary>
     /// <param name="claim">What their "Yes" claims, without a full stop.</param>
     public ReportAnswer Judge(ReportAnswer ofTraining, string claim)
@@ -26,9 +29,9 @@ internal sealed class HeldOutSlides(ReportFindings findings)
         var gain = FindGain(Group);
         if (gain?.High < 0)
             return Restate(VerdictKind.Worse, $"No: {where}, the model with slides predicts worse than the clinical data alone.");
-        if (gain?.Low > 0 && isYes)
+        if (IsShown(gain) && isYes)
             return Restate(VerdictKind.Better, $"Yes: the slides add to the clinical data, also {where}.");
-        if (gain?.Low > 0)
+        if (IsShown(gain))
             return Restate(VerdictKind.NotShown, $"The slides improve the prediction {where}, but the training patients do not show it.");
         if (!isYes)
             return ofTraining;

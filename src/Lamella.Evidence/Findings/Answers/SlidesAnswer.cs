@@ -84,8 +84,9 @@ internal sealed class SlidesAnswer(ReportView view)
     {
         if (group?.ClinicalWithin is not { } clinical || group.Figures.Find(FigureKind.MinusClinicalModel)?.Value is not { } gain)
             return "";
-        var centring = study.Task is RegressionTask ? study.Setting.IfSeveral(", each without its mean error there") : "";
-        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)}{study.Setting.Within}{centring}.";
+        var setting = view.SettingOf(group.Group);
+        var centring = study.Task is RegressionTask ? setting.IfSeveral(", each without its mean error there") : "";
+        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)}{setting.Within}{centring}.";
     }
 
     private ReportAnswer AnswerFromEffect(ReportedFigure effect)
@@ -116,7 +117,7 @@ internal sealed class SlidesAnswer(ReportView view)
 
         var conclusion = gain switch
         {
-            { Low: > 0 } => "The slides improve the prediction there.",
+            _ when HeldOutSlides.IsShown(gain) => "The slides improve the prediction there.",
             { High: < 0 } => "The model with slides predicts worse there.",
             _ => "These patients alone do not show a difference.",
         };
@@ -133,7 +134,9 @@ internal sealed class SlidesAnswer(ReportView view)
 
         var estimate = new MeanInterval(ratio.Ratio!.Value, ratio.Low, ratio.High);
         var shown = ReportFormat.WithInterval(estimate, value => ReportFormat.Ratio(value!.Value));
-        return $"the slide score has the {ReportFormat.RatioName(study.Task)} {shown}, adjusted for the variables of their table.";
+        var terms = view.Findings.EffectsOf(group.Group).Adjusted.Skip(1).Select(term => new StudyWords(model).LabelOf(term.Name));
+        var adjusted = ReportFormat.List([.. terms.Distinct()]);
+        return $"the slide score has the {ReportFormat.RatioName(study.Task)} {shown}, adjusted for {adjusted}.";
     }
 
     private string? DescribeDifference()

@@ -22,7 +22,6 @@ internal static class StudyWarnings
         if (view.Protocol.Inputs.Bags?.Extraction?.DescribeFirstLook() is { } firstLook)
             yield return new(WarningKind.Origin, firstLook, "First look.");
 
-
         if (TimingText.Warn(view) is { } changed)
             yield return changed;
 

@@ -118,10 +118,11 @@ internal sealed class TotalsLimits(ReportView view)
             yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but they "
                 + "can differ from the hospitals\u2019 own figures in the second decimal.";
         }
-        else if (groups.Any(group => group.Totals is { HidesOutcomes: true, OnlySize: null }))
+
+        if (groups.Any(group => group.Totals is { HidesOutcomes: true, OnlySize: null }))
         {
-            yield return "Figures about held-out patients carry noise that hides their outcomes. Their intervals include it, but they can "
-                + "differ from exact ones in the second decimal.";
+            yield return "Figures about held-out patients carry noise that hides their outcomes. Their intervals include it. In a small "
+                + "group, a figure can be several hundredths from the exact one, and a curve more than a tenth.";
         }
     }
 }

@@ -5,10 +5,11 @@ internal sealed class HospitalFits(StudyProtocol protocol, TalliedFigures figure
 {
     private readonly HospitalCalibration? tally = figures.Plan.HospitalCalibration;
 
-    /// <summary>Reads the calibration of a group that is one cohort on this computer; null unless it has enough of each outcome.</summary>
+    /// <summary>Reads the calibration of a group that is one cohort on this computer; null if it would describe a few patients.</summary>
     public HospitalFit? ReadCohort()
     {
-        if (figures.Patients < Tally.MinGroup || figures.Outcomes?.Min() < HospitalCalibration.MinEvents)
+        var rarest = protocol.Task is SurvivalTask ? figures.Outcomes![1] : figures.Outcomes?.Min();
+        if (figures.Patients < Tally.MinGroup || rarest < protocol.Reporting.MinimumCell)
             return null;
 
         var group = new GroupFindings(figures.Group) { Curves = new TalliedCurves(figures).Read(protocol) };

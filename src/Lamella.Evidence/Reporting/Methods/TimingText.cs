@@ -22,8 +22,9 @@ internal static class TimingText
     /// <summary>Warns of choices among a pilot's results that were made with these in sight; null without any.</summary>
     public static ReportWarning? Warn(ReportView view)
     {
-        var chosen = view.Course.Seen?.Changed.RemoveAll(part => part > StudyPart.Margin) ?? [];
-        return chosen.IsEmpty || !view.IsSimulated ? null : new(WarningKind.Origin, DescribeChanges(chosen), "Changed afterwards.");
+        var changed = view.Course.Seen?.Changed ?? [];
+        var hasChosen = view.IsSimulated && changed.Any(part => part <= StudyPart.Margin);
+        return hasChosen ? new(WarningKind.Change, DescribeChanges(changed)) { Brief = "The study changed after a result." } : null;
     }
 
     /// <summary>Says that a part is exploratory, after a space; empty unless it was changed.</summary>

@@ -6,7 +6,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
     private const string CountHead = "Events / patients";
 
     private readonly string idPrefix = view.GetIdPrefix(effects.Group);
-    private readonly StudySetting setting = view.Setting;
+    private readonly StudySetting setting = view.SettingOf(effects.Group);
     private readonly StudyWords words = new(view.Protocol);
     private readonly string ratio = ReportFormat.Capital(effects.RatioName);
     private readonly string withheldNote = $" {ReportFormat.Capital(NameAbsent(view))}: {effects.WhyWithheld}.";

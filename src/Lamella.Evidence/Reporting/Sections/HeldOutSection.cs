@@ -12,8 +12,7 @@ internal static class HeldOutSection
 
         var hospitals = view.Setting.IfSeveral($" of {ReportFormat.Count(flow.Hospitals, "hospital")}");
         var whose = group.IsOfAddedCohorts ? "" : hospitals;
-        var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")}{whose} took "
-            + "no part in training, or in the choice of a model.";
+        var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")}{whose} took no part in training.";
         var curves = new CurvesSection(view, group);
         var effects = new EffectsSection(view, view.Findings.EffectsOf(group.Group));
         return Section(

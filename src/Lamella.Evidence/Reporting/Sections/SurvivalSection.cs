@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Shows the survival of groups by predicted risk, and compares them.</summary>
 internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
-    private readonly string stratified = view.Setting.Stratified;
+    private readonly string stratified = view.SettingOf(effects.Group).Stratified;
     private readonly TimeUnit unit = TimeUnit.Of(view.Protocol);
 
     private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : MinNoisyAtRisk;
@@ -135,7 +135,8 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     private string ShowMedian(RiskCurve curve)
     {
-        if (curve.Points.Count < 2)
+        var isNoisy = view.Findings.Groups.Any(group => group.Group == effects.Group && group.Totals.HidesOutcomes);
+        if (curve.Points.Count < 2 || isNoisy)
             return ReportFormat.Dash;
         if (curve.Median is not { } median)
             return "not reached";

@@ -32,11 +32,10 @@ internal static class ExpectedTable
         var caption = $"Calibration at each external hospital that has {HiddenOutcomes.MinForOwnFigures} patients{enough}. The sums have "
             + "noise, which the 95 % intervals include. A slope of 1 is ideal.";
         if (group.IsOfAddedCohorts)
-            caption = $"Calibration in each cohort that has {Tally.MinGroup} patients{enough}, with 95 % intervals. A slope of 1 is ideal.";
+            caption = $"Calibration in each cohort or hospital with {Tally.MinGroup} patients, with 95 % intervals. A slope of 1 is ideal.";
 
         var rows = hospitals.SelectMany(hospital => hospital.ObservedExpected.Select(compared => BuildHospitalRow(hospital, compared)));
-        var place = group.IsOfAddedCohorts ? "Cohort" : "Hospital";
-        return Table(caption, [place, "Outcome", "Expected", "Observed", "Calibration slope"], rows);
+        return Table(caption, ["Where", "Outcome", "Expected", "Observed", "Calibration slope"], rows);
 
         object?[] BuildHospitalRow(HospitalFit fit, ObservedExpected compared) =>
             [view.SiteName(fit.Site.Value), .. BuildRow(protocol, compared)[..3], BuildCell(fit.CalibrationSlope, ReportFormat.Value)];

@@ -14,7 +14,7 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
     private const int SumCells = 3, ResultCells = 6, Width = 2;
 
     /// <summary>The patients with an outcome, and those without it, that a result needs.</summary>
-    public const int MinEvents = 10;
+    private const int MinEvents = 10;
 
     /// <summary>Follow-up is too short if an event would stand for more patients.</summary>
     private const double MaxWeight = 3;
@@ -106,7 +106,8 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
         var sums = earlier[SumsName].Slice(SlotOf(patients.Site!.Value, output) * SumCells, SumCells);
         var predictions = ListPredictions(patients.Scored, output);
         var count = predictions.Length;
-        if (!IsNumber && Math.Min(sums[0], count - sums[0]) < MinEvents)
+        var rarer = Math.Min(sums[0], count - sums[0]);
+        if (!IsNumber && rarer < MinEvents)
             return [];
 
         var observed = sums[0] / count;
@@ -119,7 +120,10 @@ internal sealed class HospitalCalibration(StudyProtocol model, ScoreBins bins, R
 
         // Censoring raises the variance of an event from p (1 - p) to p (weight - p).
         var dispersion = IsNumber ? variance : (weight - observed) / (1 - observed);
-        var slope = FitSlope(predictions, sums, dispersion);
+
+        // With few patients of one outcome, the noise moves the fit further than its variance says.
+        var hasSlope = IsNumber || rarer >= MinEvents + (3 * Math.Sqrt(noiseVariance));
+        var slope = hasSlope ? FitSlope(predictions, sums, dispersion) : null;
         double[] results = [1, observed, error, expected, slope?.Value ?? 0, slope?.StandardError ?? 0];
         return Vectors.Multiply(results, patients.ReportedCount);
     }

@@ -72,7 +72,7 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     public ImmutableArray<Estimate?> Read(TallyTotals totals, double varianceFactor)
     {
         if (totals.Patients is not null && !HasNuisanceTerms)
-            return FitLocally(ReadRows(totals.Patients, totals), varianceFactor);
+            return FitLocally(totals.Patients, totals, varianceFactor);
 
         var estimates = new Estimate?[terms.Length];
         if (IsSmall(totals) || !HasConverged(totals))
@@ -175,9 +175,11 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
         return model.Task is SurvivalTask ? stratum.DeriveCox() : stratum.DeriveLogistic();
     }
 
-    private ImmutableArray<Estimate?> FitLocally(List<FitRow> rows, double varianceFactor)
+    private ImmutableArray<Estimate?> FitLocally(TalliedPatients patients, TallyTotals totals, double varianceFactor)
     {
-        var estimates = LocalFit.Run(terms.Length, coefficients => Derive(rows, coefficients));
+        var strata = patients.ListStrata().Select(stratum => ReadRows(stratum, totals)).ToList();
+        double[] DeriveAll(double[] coefficients) => strata.Select(rows => Derive(rows, coefficients)).Aggregate(Vectors.Add);
+        var estimates = LocalFit.Run(terms.Length, DeriveAll);
         return [.. estimates.Zip(terms, Widen)];
 
         Estimate? Widen(Estimate? estimate, FitTerm term) =>

@@ -39,10 +39,17 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
     protected override void ReadEstimates()
     {
         Patients = Members.Scored.Count;
-        Hospitals = 1;
+        Hospitals = Members.ListStrata().Count;
         Overall = WithVarianceFactor(PatientMetric.Measure(Model.Task, Members.Scored));
         if (Overall is null)
             return;
+
+        // A model that only tells pooled cohorts apart must gain nothing.
+        if (Hospitals > 1)
+        {
+            ReadComparisons();
+            return;
+        }
 
         Within = new PartEstimate(Overall, Hospitals, Patients);
         if (Members.Clinical is { } clinical && PatientMetric.Compare(Model.Task, Members.Scored, clinical) is { } difference)

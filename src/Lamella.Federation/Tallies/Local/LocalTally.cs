@@ -45,7 +45,12 @@ internal sealed record LocalTally(TalliedHospital Hospital) : StudyTally(Totals:
         foreach (var tally in plan.ListPlain().Where(tally => tally.IsSent(isExact: false, isPrimary: true)))
         {
             var isDefined = patients.Scored.Count > 0 && (patients.AllFinite || !tally.IsAboutModel);
-            var cells = isDefined ? tally.Sum(patients, open(totals)) : new double[tally.Cells];
+            var earlier = open(totals);
+
+            // Each stratum adds its sums as a hospital would.
+            var cells = new double[tally.Cells];
+            foreach (var stratum in isDefined ? patients.ListStrata() : [])
+                cells = Vectors.Add(cells, tally.Sum(stratum, earlier));
             totals = totals.Add(new TallyTotal(tally.Name, [.. cells]));
         }
 

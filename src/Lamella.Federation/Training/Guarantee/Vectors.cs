@@ -19,6 +19,8 @@ internal static class Vectors
     /// <summary>Gets the vector of length 1 in the same direction. Zero stays zero.</summary>
     public static double[] ToUnit(double[] vector) => Multiply(vector, 1 / Math.Max(1e-30, GetLength(vector)));
 
+    public static double[] Add(double[] first, double[] second) => [.. first.Zip(second, (one, other) => one + other)];
+
     public static double[] Multiply(ReadOnlySpan<double> vector, double factor)
     {
         var product = new double[vector.Length];
