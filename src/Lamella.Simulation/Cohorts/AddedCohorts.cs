@@ -86,7 +86,8 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
 
     private static string ValuesName(string model) => $"values-{model}.json";
 
-    private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, ValidatedCohort own, string folder, CancellationToken cancellation)
+    private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, ValidatedCohort own, string folder,
+        CancellationToken cancellation)
     {
         var strategy = model.Strategies[0].Name;
         var tested = new CohortExamples(Path.Combine(results, SimulatedReports.PlaceOf(study, model)), name, source);

@@ -189,6 +189,11 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
         yield return Step($"The model with its passport and ONNX file. {risk}", Link("Download the model", PilotDocuments.Model));
         if (pilot.HasHeatmaps || cohorts.Exists(cohort => cohort.HasHeatmaps))
             yield return Step("The heatmaps of all patients, or of chosen ones.", Link(QuPathDownloads.Title, QuPathDownloads.Page));
+        if (!pilot.HasHeatmaps)
+            yield break;
+
+        var figures = El("p", "Heatmaps and decisive tiles as PDF and SVG files, for a paper. This command writes them:");
+        yield return El("li", El("div", figures, Command($"{pilot.Folder.Command} --open false")));
     }
 
     private XElement BuildInvitation() => El(

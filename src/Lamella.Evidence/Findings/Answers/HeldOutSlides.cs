@@ -23,7 +23,7 @@ internal sealed class HeldOutSlides(ReportFindings findings)
     {
         var isYes = ofTraining.Verdict == VerdictKind.Better;
         if (Group is null)
-            return isYes ? Restate(VerdictKind.NotShown, $"Among the training patients {claim}; held-out ones give no test of it.") : ofTraining;
+            return isYes ? Restate(VerdictKind.NotShown, $"Among the training patients {claim}; no held-out figure tests it.") : ofTraining;
 
         var where = GroupWords.Of(Group).Place;
         var gain = FindGain(Group);
