@@ -54,7 +54,8 @@ public sealed class ValidationTests : ProjectTests
         WriteBags("second", patients);
         await ValidateAsync(typed: null, Pilot, Second, "--site", "hospital");
 
-        var findings = ReportFindings.Read(Path.Combine(Pilot, "results"), ResultsProtocol.Read(Path.Combine(Pilot, "results")));
+        var results = Path.Combine(Pilot, "results");
+        var findings = ReportFindings.Read(results, Simulation.ResultsProtocol.Read(results));
         Assert.True(findings.Figures.Find(FigureKind.External)!.Low > 0.6);
         Assert.True(findings.Groups[1].Figures.Find(FigureKind.WithinHospitals)!.Low < 0.5);
         Assert.NotEqual(VerdictKind.Better, findings.Slides!.Verdict);
