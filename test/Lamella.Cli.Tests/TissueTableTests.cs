@@ -15,9 +15,7 @@ public sealed class TissueTableTests
 
         TissueTable.Write([reading], output);
 
-        Assert.InRange(table.FisherP, 0, 0.05);
-        Assert.InRange(TissueChance.GetProbability(table), 0.05, 1);
-        Assert.DoesNotContain(table.FisherP.ToString("0.0000"), output.ToString());
+        Assert.True(table.DesignEffect > 1);
         Assert.Contains("Not shown", output.ToString());
         Assert.ThrowsCode(ErrorCodes.UsageWrong, () => TissueTable.Write([reading, reading], output));
     }

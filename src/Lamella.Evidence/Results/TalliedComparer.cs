@@ -101,7 +101,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
     private static bool IsUnfinished(ReportModel trained) => trained.Protocol.Plan.Methods[0].IsRegression && !trained.HasConverged;
 
-    /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
+    /// <summary>The figure that a single external hospital signs is about the same patients as its totals, so it leads.</summary>
     private ArmFigure? FindExactFigure(PatientScope scope, ImmutableArray<TalliedHospital> hospitals)
     {
         if (figures is LocalFigures || protocol.Plan.Recipe.WithholdsScores(trains: false))

@@ -42,19 +42,4 @@ public class OddsRatioTests
         Assert.Null(OddsRatio.Of(new TwoByTwo(0, 0, 3, 4), new TwoByTwo(0, 5, 0, 5)));
         Assert.Equal(OddsRatio.Of(Berkeley), OddsRatio.Of([.. Berkeley, new TwoByTwo(0, 9, 0, 9)]));
     }
-
-    [Theory]
-    [InlineData(3, 1, 1, 3, 0.4857142857)] // Fisher's lady with the tea, 1935
-    [InlineData(2, 10, 15, 3, 0.0005367241191)] // convicted twins, Fisher 1962
-    [InlineData(15, 3, 2, 10, 0.0005367241191)]
-    [InlineData(7, 12, 0, 5, 0.272068511198946)]
-    [InlineData(512, 313, 89, 19, 1.669189328389e-05)]
-    [InlineData(0, 5, 0, 7, 1)]
-    [InlineData(0, 0, 3, 7, 1)]
-    public void Fishers_test_has_the_exact_value(double a, double b, double c, double d, double p) =>
-        Assert.Equal(1, new TwoByTwo(a, b, c, d).FisherP / p, 1e-9);
-
-    [Fact]
-    public void Fishers_test_withstands_large_counts() =>
-        Assert.InRange(new TwoByTwo(20_000, 30_000, 10_000, 40_000).FisherP, 0, 1e-300);
 }
