@@ -93,15 +93,22 @@ public sealed class TalliedDraftTests : DraftTests
 
         var after = await SimulateAsync(study, [.. settings, "seeds=[42]"]);
 
+        var fold = ReadPredictions(Path.Combine(before.Folder, "by-model", "network")).Single(row => row.Id == "h0-0").Group;
+        var sharesHerFold = ReadPredictions(Path.Combine(before.Folder, "by-model", "network")).Select(row => row.Group == fold).ToList();
+
         // A federated regression draws the noise of all folds again when one changes; the pooled one has the same fits without noise.
-        foreach (var (model, arm) in new[] { ("regression", "pooled"), ("network", "federated") })
-        {
-            var pairs = ReadPredictions(Path.Combine(before.Folder, "by-model", model), arm)
-                .Zip(ReadPredictions(Path.Combine(after.Folder, "by-model", model), arm)).ToList();
-            var fold = pairs.Single(p => p.First.Id == "h0-0").First.Group;
-            Assert.All(pairs, p => Assert.Equal(p.First.Group == fold, p.First.Scores[0] == p.Second.Scores[0]));
-        }
+        foreach (var model in new[] { "regression", "network" })
+            Assert.Equal(sharesHerFold, ReadScores(before, model, "pooled").Zip(ReadScores(after, model, "pooled"), (a, b) => a == b));
+
+        // The federated mean has that noise too, so its regression is taken out again, which leaves rounding errors.
+        Assert.Equal(sharesHerFold, ReadNetworkAlone(before).Zip(ReadNetworkAlone(after), (a, b) => Math.Abs(a - b) < 1e-3));
     }
+
+    private static IEnumerable<float> ReadScores(StudyOutcome outcome, string model, string arm) =>
+        ReadPredictions(Path.Combine(outcome.Folder, "by-model", model), arm).Select(row => row.Scores[0]);
+
+    private static IEnumerable<double> ReadNetworkAlone(StudyOutcome outcome) => ReadScores(outcome, "network", "federated")
+        .Zip(ReadScores(outcome, "regression", "federated"), (mean, regression) => (2.0 * mean) - regression);
 
     private static ArmFigure Summary(StudyOutcome outcome, string scope) =>
         outcome.Findings.AllFigures.Arms.Single(s => s.ArmName == ArmNames.Federated && RowNames.Of(s.Scope) == scope);
