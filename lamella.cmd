@@ -10,7 +10,7 @@ if not defined OMP_NUM_THREADS set "OMP_NUM_THREADS=1"
 if not defined OMP_WAIT_POLICY set "OMP_WAIT_POLICY=PASSIVE"
 if not defined KMP_BLOCKTIME set "KMP_BLOCKTIME=0"
 
-where dotnet >nul 2>nul || (echo Lamella needs the .NET 10 SDK: https://dotnet.microsoft.com/download/dotnet/10.0 1>&2 & exit /b 3)
+where dotnet >nul 2>nul || (echo Lamella needs the .NET 11 SDK: https://dotnet.microsoft.com/download/dotnet/11.0 1>&2 & exit /b 3)
 
 set "VERB=%~1"
 if "%VERB%"=="test" goto test

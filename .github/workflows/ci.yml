@@ -19,13 +19,16 @@ jobs:
       options: --privileged --init
     steps:
       - name: Install git
-        run: apt-get update && apt-get install -y ca-certificates curl git libicu72 npm
+        run: apt-get update && apt-get install -y ca-certificates curl git libatomic1 libicu72
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - name: Run the tests
         run: .ci/run
 
@@ -40,13 +43,16 @@ jobs:
     environment: release
     steps:
       - name: Install git
-        run: apt-get update && apt-get install -y bzip2 ca-certificates curl git libicu72 npm openssl
+        run: apt-get update && apt-get install -y bzip2 ca-certificates curl git libatomic1 libicu72 openssl
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       # A site's bundle takes the licence of Intel's MKL from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -50,6 +50,7 @@ build() {
   local part=$1 log=$root/artifacts/build-$1.log started=$stamps/$1.started
   require_system_packages
   require_sdk
+  require_node
   build_identity >"$started"
   local what="Building what changed"
   [[ -d $root/artifacts/bin ]] || what="Building for the first time; packages that are missing are fetched, about 450 MB"

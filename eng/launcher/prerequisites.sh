@@ -1,4 +1,4 @@
-# What has to be on the machine before a build: the .NET SDK (never installed from here) and a few system packages (installed when root).
+# What has to be on the machine before a build: the .NET SDK and Node.js (never installed from here), and a few system packages (installed when root).
 
 # Sets $dotnet; the usual places are looked at where it is not on the PATH.
 find_dotnet() {
@@ -14,19 +14,28 @@ find_dotnet() {
 }
 
 require_sdk() {
-  (cd -- "$root" && "$dotnet" --version 2>/dev/null) | grep -q '^10\.' || explain_missing_sdk
+  (cd -- "$root" && "$dotnet" --version 2>/dev/null) | grep -q '^11\.' || explain_missing_sdk
 }
 
 explain_missing_sdk() {
   cat >&2 <<'TEXT'
-Lamella needs the .NET 10 SDK, which is not on this machine. On Debian 12, as root:
+Lamella needs the .NET 11 SDK, which is not on this machine. On Debian 12, as root:
 
   apt-get install -y curl ca-certificates
   curl -fsSLO https://packages.microsoft.com/config/debian/12/packages-microsoft-prod.deb
-  dpkg -i packages-microsoft-prod.deb && apt-get update && apt-get install -y dotnet-sdk-10.0
+  dpkg -i packages-microsoft-prod.deb && apt-get update && apt-get install -y dotnet-sdk-11.0
 
-Other systems: https://dotnet.microsoft.com/download/dotnet/10.0. Then run the same command again.
+Other systems: https://dotnet.microsoft.com/download/dotnet/11.0. Then run the same command again.
 TEXT
+  exit 3
+}
+
+# npm fetches the viewer of slides. Debian 12's own Node.js is too old, so the launcher does not install it.
+require_node() {
+  local version
+  version=$(node --version 2>/dev/null || true)
+  [[ $version =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= 26)) && command -v npm >/dev/null && return 0
+  echo "Lamella is built with Node.js 26 and its npm. Install them from https://nodejs.org/en/download, then run the same command again." >&2
   exit 3
 }
 
@@ -42,7 +51,6 @@ require_system_packages() {
   [[ $libraries == *libssl.so.3* ]] || missing+=(libssl3)
   [[ $libraries == *libopenslide.so.[01]* ]] || offer_openslide
   [[ -e /etc/ssl/certs/ca-certificates.crt || -e /etc/pki/tls/certs/ca-bundle.crt ]] || missing+=(ca-certificates)
-  command -v npm >/dev/null || missing+=(npm) # fetches the viewer of slides
   [[ ${#missing[@]} -eq 0 ]] && return 0
 
   if ! command -v apt-get >/dev/null; then

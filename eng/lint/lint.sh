@@ -28,7 +28,7 @@ mapfile -t javascript < <(scripts 'js|mjs|cjs')
 "$tools/node_modules/.bin/eslint" --config "$tools/eslint.config.mjs" --max-warnings 0 -- "${javascript[@]}"
 
 mapfile -t source < <(printf '%s\n' "${javascript[@]}" | grep -v '^test/' | sed "s#^eng/lint/#$tools/#")
-"$tools/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --skipLibCheck --target es2023 --module nodenext \
+"$tools/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --skipLibCheck --target es2025 --module nodenext \
   --moduleDetection legacy --typeRoots "$tools/node_modules/@types" --types node "${source[@]}"
 
 mapfile -t python < <(scripts py)

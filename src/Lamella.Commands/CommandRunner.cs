@@ -60,7 +60,8 @@ internal static partial class CommandRunner
             // A verb without a token cannot stop itself. It replaces files only as a whole, so the process may end beside it.
             var exitCode = await (parsed.Action is SynchronousCommandLineAction && stop.CanBeCanceled
                 ? Task.Run(InvokeAsync, stop).WaitAsync(stop) : InvokeAsync());
-            await error.WriteAsync(ExpectedType().Replace(errors.ToString(), type => NameOf(type.Groups[1].Value)));
+            var explained = ExpectedType().Replace(errors.ToString(), type => NameOf(type.Groups[1].Value));
+            await error.WriteAsync(explained, CancellationToken.None);
             return exitCode;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

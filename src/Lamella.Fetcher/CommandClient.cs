@@ -76,7 +76,7 @@ internal sealed partial class CommandClient(SlideArchive archive, TimeProvider t
         var (bytes, since) = (0L, time.GetTimestamp());
         for (var hasEnded = false; !hasEnded;)
         {
-            hasEnded = await Task.WhenAny(exit, Task.Delay(Interval)) == exit;
+            hasEnded = await exit.EndsWithinAsync(Interval, TimeProvider.System);
             var now = new DirectoryInfo(folder).EnumerateFiles("*", Copied).Sum(file => file.Exists ? file.Length : 0);
             if (now > archive.MaxBytes)
                 throw FetchException.TooLarge(archive);

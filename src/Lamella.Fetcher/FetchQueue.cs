@@ -26,7 +26,7 @@ internal sealed class FetchQueue(FetchFolder folder, ArchiveClients archives, Ti
 
             await StartAsync(areSearches: true);
             await StartAsync(areSearches: false);
-            await Task.WhenAny([Task.Delay(FetchFolder.Interval), .. entries.Values.Select(e => e.Work).Where(work => !work.IsCompleted)]);
+            await WaitForWorkAsync();
         }
     }
 
@@ -35,6 +35,15 @@ internal sealed class FetchQueue(FetchFolder folder, ArchiveClients archives, Ti
         await Task.WhenAll(entries.Values.Select(entry => entry.Stop.CancelAsync()));
         foreach (var name in entries.Keys.ToList())
             await RemoveAsync(name);
+    }
+
+    /// <summary>Waits until some work ends, but at most for one interval.</summary>
+    private async Task WaitForWorkAsync()
+    {
+        using var timer = new CancellationTokenSource();
+        var running = entries.Values.Select(entry => entry.Work).Where(work => !work.IsCompleted);
+        await Task.WhenAny([Task.Delay(FetchFolder.Interval, timer.Token), .. running]);
+        await timer.CancelAsync();
     }
 
     private Entry Read(string name)

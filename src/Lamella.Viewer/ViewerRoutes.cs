@@ -131,7 +131,7 @@ internal static class ViewerRoutes
 
     /// <summary>Answers with the result of work; while it runs, with 202 and how far it is.</summary>
     public static async Task<IResult> AnswerAsync<T>(Preparation<T> preparation, Func<T, IResult> answer) =>
-        await Task.WhenAny(preparation.Work, Task.Delay(TimeSpan.FromMilliseconds(400))) == preparation.Work
+        await preparation.Work.EndsWithinAsync(TimeSpan.FromMilliseconds(400), TimeProvider.System)
             ? answer(await preparation.Work)
             : Results.Accepted(value: preparation.Progress ?? new JobProgress(0, 1));
 }

@@ -36,11 +36,11 @@ internal sealed class PackageCache : IDisposable
 
     private void Write() => File.WriteAllText(Assets, JsonSerializer.Serialize(new
     {
-        targets = new Dictionary<string, object> { ["net10.0"] = new { }, ["net10.0/linux-x64"] = target },
+        targets = new Dictionary<string, object> { ["net11.0"] = new { }, ["net11.0/linux-x64"] = target },
         packageFolders = new Dictionary<string, object> { [folder.File("cache")] = new { } },
         project = new
         {
-            frameworks = new Dictionary<string, object> { ["net10.0"] = new { downloadDependencies = Array.Empty<object>() } }
+            frameworks = new Dictionary<string, object> { ["net11.0"] = new { downloadDependencies = Array.Empty<object>() } }
         },
     }));
 }

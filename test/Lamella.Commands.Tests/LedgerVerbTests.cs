@@ -127,7 +127,7 @@ public sealed class LedgerVerbTests : FolderTests
         var text = Text("bad.txt", [.. ledger.Entries.Select(e => e.Index == 4 ? e with { Time = 0 } : e)]);
         var (fault, report) = Run("verify", text, "--json");
 
-        var json = JsonDocument.Parse(report).RootElement;
+        var json = JsonElement.Parse(report);
         Assert.NotNull(fault);
         Assert.Equal(4, json.GetProperty("entries").GetInt64());
         Assert.Equal(4, json.GetProperty("flaw").GetProperty("entry").GetInt64());
@@ -145,7 +145,7 @@ public sealed class LedgerVerbTests : FolderTests
 
         Assert.Equal(5, Run("show", store, "--site", "south").Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
         Assert.Single(Run("show", store, "--site", "south", "--from", "8").Output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
-        Assert.Equal("head-seen", JsonDocument.Parse(Run("show", store, "--from", "8", "--json").Output).RootElement[0].GetProperty("event")
+        Assert.Equal("head-seen", JsonElement.Parse(Run("show", store, "--from", "8", "--json").Output)[0].GetProperty("event")
             .GetProperty("event").GetString());
     }
 
@@ -189,7 +189,7 @@ public sealed class LedgerVerbTests : FolderTests
         }
     }
 
-    private static JsonElement Verify(params string[] args) => JsonDocument.Parse(Run(["verify", .. args, "--json"]).Output).RootElement;
+    private static JsonElement Verify(params string[] args) => JsonElement.Parse(Run(["verify", .. args, "--json"]).Output);
 
     private static (string? Kind, long More) Compare(string first, string second)
     {

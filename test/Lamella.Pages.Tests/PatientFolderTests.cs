@@ -76,7 +76,7 @@ public sealed class PatientFolderTests : FolderTests
     private bool HasRegions(int number)
     {
         var script = File.ReadAllText(PathOf("cases", $"case-{number}.js"));
-        return JsonDocument.Parse(script[(script.IndexOf(',') + 1)..^3]).RootElement.GetProperty("regions").ValueKind != JsonValueKind.Null;
+        return JsonElement.Parse(script[(script.IndexOf(',') + 1)..^3]).GetProperty("regions").ValueKind != JsonValueKind.Null;
     }
 
     private IEnumerable<string> MapsIn(string format) => FilesIn("cases", "qupath")

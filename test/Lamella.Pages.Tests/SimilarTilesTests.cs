@@ -42,6 +42,6 @@ public sealed class SimilarTilesTests(CaseBookPages pages)
     private static JsonElement Read(CaseBookPages pages, int number)
     {
         var script = File.ReadAllText(Path.Combine(Path.GetDirectoryName(pages.Page)!, $"case-{number}.js"));
-        return JsonDocument.Parse(script[(script.IndexOf(',') + 1)..^3]).RootElement;
+        return JsonElement.Parse(script[(script.IndexOf(',') + 1)..^3]);
     }
 }

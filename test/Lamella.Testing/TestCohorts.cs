@@ -40,7 +40,7 @@ internal sealed class TestCohorts(SiteFolder folder)
     /// <summary>Records that something was made of a cohort as it is now.</summary>
     public void AddOrigin(RunId run, string what, StudyProtocol protocol, SiteId site, SiteCohort cohort)
     {
-        var use = new StudyUse(System.Text.Json.JsonDocument.Parse(ProtocolEncoding.Encode(protocol)).RootElement, site, null,
+        var use = new StudyUse(System.Text.Json.JsonElement.Parse(ProtocolEncoding.Encode(protocol)), site, null,
             TriesLeak: false);
         var found = Wait(service.DescribeAsync(cohort, cohort.NameKey, use, CancellationToken.None));
         var origins = new UpdateOrigins(folder);

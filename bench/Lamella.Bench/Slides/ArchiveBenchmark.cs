@@ -72,7 +72,7 @@ internal sealed class ArchiveBenchmark : IBenchmark
         using var command = LamellaProcess.Start(["slides", "extract", .. source, "--table", Path.Combine(folder, "table.csv"),
             "--out", store, $"--unconfined={!ConfinedWorker.HasSandbox}"]);
         var ended = command.WaitAsync();
-        while (await Task.WhenAny(ended, Task.Delay(50)) != ended)
+        while (!await ended.EndsWithinAsync(TimeSpan.FromMilliseconds(50), TimeProvider.System))
             peak = Math.Max(peak, Measure(new FetchFolder(FetchFolder.For(store))));
         var (exit, output, errors) = await ended;
         return exit == 0 ? (watch.Elapsed.TotalSeconds, peak, ArchiveSlides.HashBags(store))

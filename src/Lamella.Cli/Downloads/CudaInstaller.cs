@@ -10,7 +10,7 @@ namespace Lamella.Cli;
 /// <param name="said">Where the user reads what happens.</param>
 internal sealed class CudaInstaller(string folder, TextWriter said)
 {
-    private const string Package = "Microsoft.ML.OnnxRuntime.Gpu.Linux@1.31.0";
+    private const string Package = "Microsoft.ML.OnnxRuntime.Gpu.Linux@1.32.0";
 
     /// <summary>The last one marks the runtime as installed.</summary>
     private static readonly string[] OfRuntime =
@@ -85,7 +85,7 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
         said.WriteLine($"Downloading {Package} from NuGet, about 250 MB");
         var target = Path.Combine(Downloads, "runtime");
         var start = new ProcessStartInfo("dotnet", ["package", "download", Package, "--output", target, "--verbosity", "quiet"]);
-        await RunAsync(start, "Install the .NET 10 SDK (docs/guides/administrator/install.md).", cancellation);
+        await RunAsync(start, "Install the .NET 11 SDK (docs/guides/administrator/install.md).", cancellation);
         return target;
     }
 

@@ -20,7 +20,7 @@ internal static class CudaLibraries
             // TorchSharp asks for this library of the program by its path, and for all others by name.
             var folders = (AppContext.GetData("NATIVE_DLL_SEARCH_DIRECTORIES") as string ?? "").Split(Path.PathSeparator);
             LoadAs(Path.Combine(folder, Engine), folders.Select(f => Path.Combine(f, Engine)).FirstOrDefault(File.Exists) ?? Engine);
-            NativeLibrary.Load(Path.Combine(folder, TrainingRuntime.Library));
+            LoaderFault.Load(Path.Combine(folder, TrainingRuntime.Library));
         }
         catch (DllNotFoundException fault)
         {
@@ -36,7 +36,7 @@ internal static class CudaLibraries
     /// </summary>
     internal static unsafe nint LoadAs(string file, string replaced)
     {
-        var library = NativeLibrary.Load(file);
+        var library = LoaderFault.Load(file);
         ((nint*)library)[1] = Marshal.StringToCoTaskMemUTF8(replaced);
         return library;
     }

@@ -14,8 +14,8 @@ internal static class GradientRules
         var scale = limit / (Math.Sqrt(squares) + 1e-6);
         if (scale >= 1)
             return;
-        foreach (ref var value in gradient)
-            value = (float)(value * scale);
+        for (var i = 0; i < gradient.Length; i++)
+            gradient[i] = (float)(gradient[i] * scale);
     }
 
     /// <summary>Applies a strategy's correction to the gradient of the shared weights, which come first.</summary>

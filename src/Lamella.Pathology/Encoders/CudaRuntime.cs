@@ -45,7 +45,7 @@ internal static class CudaRuntime
             try
             {
                 NativeLibrary.SetDllImportResolver(typeof(InferenceSession).Assembly,
-                    (name, _, _) => name == "onnxruntime" ? NativeLibrary.Load(Path.Combine(folder, Library)) : 0);
+                    (name, _, _) => name == "onnxruntime" ? LoaderFault.Load(Path.Combine(folder, Library)) : 0);
             }
             catch (InvalidOperationException fault)
             {

@@ -6,13 +6,13 @@ internal sealed record OnnxLimits
     /// <summary>Minimum ir_version.</summary>
     public const int MinIrVersion = 3;
 
-    /// <summary>Maximum ir_version of ONNX Runtime 1.31.</summary>
+    /// <summary>The highest ir_version that is known to run.</summary>
     public const int MaxIrVersion = 13;
 
     /// <summary>Minimum version of the standard operators that ONNX Runtime supports.</summary>
     public const int MinOpset = 7;
 
-    /// <summary>Maximum version of the standard operators of ONNX Runtime 1.31.</summary>
+    /// <summary>The highest version of the standard operators that is known to run.</summary>
     public const int MaxOpset = 26;
 
     /// <summary>Gets the maximum file size in bytes. Default: just under 2 GiB, the limit of protobuf and of arrays.</summary>

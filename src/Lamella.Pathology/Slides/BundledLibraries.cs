@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -24,7 +22,7 @@ internal static class BundledLibraries
         if (!File.Exists(order))
             return last;
         foreach (var name in File.ReadLines(order).Where(l => l.Length > 0))
-            last = NativeLibrary.Load(Path.Combine(folder, name));
+            last = LoaderFault.Load(Path.Combine(folder, name));
         return last;
     }
 }

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Lamella.Pathology;
 
 /// <summary>The result of loading a library that the user installs.</summary>
@@ -23,7 +21,7 @@ internal sealed record InstalledLibrary(nint Handle, string? Cause = null)
         {
             try
             {
-                return new InstalledLibrary(NativeLibrary.Load(name));
+                return new InstalledLibrary(LoaderFault.Load(name));
             }
             catch (Exception fault) when (fault is DllNotFoundException or BadImageFormatException)
             {

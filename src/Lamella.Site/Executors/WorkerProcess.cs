@@ -90,7 +90,7 @@ internal sealed class WorkerProcess : IWorkerProcess
         }
 
         // Its last words may still be in the pipe.
-        await Task.WhenAny(draining, Task.Delay(wait, time));
+        await draining.EndsWithinAsync(wait, time);
         if (over is not null)
         {
             ReachedLimit = disk!.ReachedLimit;

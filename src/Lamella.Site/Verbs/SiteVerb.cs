@@ -99,7 +99,7 @@ internal static class SiteVerb
             ? client.PostAsync<T>(route, request, cancellation)
             : WithStoppedAsync(folder, services => action(services.GetRequiredService<TService>()));
         if (await Task.WhenAny(answer, Task.Delay(Patience, cancellation)) != answer)
-            await Console.Error.WriteLineAsync("Still waiting. Large data take a while, and on a cluster the job may wait in the queue.");
+            Console.Error.WriteLine("Still waiting. Large data take a while, and on a cluster the job may wait in the queue.");
         return await answer;
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Storage;
@@ -18,6 +19,12 @@ internal static partial class LoaderFault
                 + "newer; on an older system, use the container (docs/guides/administrator/containers.md).";
         }
     }
+
+    /// <summary>Loads a library by its path, or by its name in the system.</summary>
+    /// <exception cref="DllNotFoundException">It fails. Only the second call's error has the loader's words.</exception>
+    public static nint Load(string file) => NativeLibrary.TryLoad(file, out var library)
+        ? library
+        : NativeLibrary.Load(file, typeof(LoaderFault).Assembly, DllImportSearchPath.SafeDirectories);
 
     /// <summary>Gets the error for an exception that a library's failure to load has caused; null for any other.</summary>
     public static LamellaException? Find(Exception fault) => fault.GetBaseException() is DllNotFoundException

@@ -30,7 +30,7 @@ internal static class OutputScores
         double sum = 0;
         foreach (var value in row)
             sum += Math.Exp(value - greatest);
-        foreach (ref var value in row)
-            value = (float)(Math.Exp(value - greatest) / sum);
+        for (var i = 0; i < row.Length; i++)
+            row[i] = (float)(Math.Exp(row[i] - greatest) / sum);
     }
 }

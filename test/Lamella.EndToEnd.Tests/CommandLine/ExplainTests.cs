@@ -26,7 +26,7 @@ public sealed class ExplainTests : FolderTests
         Assert.Contains(PathOf("cases", CasesJob.Page), page);
 
         var script = await File.ReadAllTextAsync(PathOf("cases", "cases.js"));
-        var index = JsonDocument.Parse(script["book.open(".Length..^3]).RootElement;
+        var index = JsonElement.Parse(script["book.open(".Length..^3]);
         Assert.Equal(["Federated", "alder alone", "birch alone"],
             index.GetProperty("models").EnumerateArray().Select(m => m.GetProperty("name").GetString()));
         var federated = index.GetProperty("models")[0];
@@ -62,7 +62,7 @@ public sealed class ExplainTests : FolderTests
         foreach (var (i, entry) in index.GetProperty("cases").EnumerateArray().Index())
         {
             var script = File.ReadAllText(PathOf("cases", $"case-{i}.js"));
-            var regions = JsonDocument.Parse(script[(script.IndexOf(',') + 1)..^3]).RootElement.GetProperty("regions");
+            var regions = JsonElement.Parse(script[(script.IndexOf(',') + 1)..^3]).GetProperty("regions");
             if (regions.ValueKind == JsonValueKind.Null)
                 continue;
             tested++;

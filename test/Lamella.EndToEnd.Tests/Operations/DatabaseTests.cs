@@ -50,7 +50,7 @@ public sealed class DatabaseTests(PostgresServer server) : FolderTests, IClassFi
             using var hub = LamellaProcess.Start("coordinator", "run", place);
             await hub.HearAsync("listens on");
             var status = await LamellaCommand.RunAsync("coordinator", "status", place, "--json");
-            Assert.Equal(1, JsonDocument.Parse(status.Output).RootElement.GetProperty("entries").GetInt32());
+            Assert.Equal(1, JsonElement.Parse(status.Output).GetProperty("entries").GetInt32());
             Assert.Equal(0, await hub.EndAsync());
             var (_, output, told) = await hub.WaitAsync();
             all += status.Output + output + told;

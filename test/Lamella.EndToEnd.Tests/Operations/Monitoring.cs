@@ -23,7 +23,7 @@ internal sealed class Monitoring(Func<Command> program, string folder, ManualTim
         using var output = new StringWriter();
         var exit = await program.Parse([verb, folder, "--json"]).InvokeAsync(
             new InvocationConfiguration { Output = output, EnableDefaultExceptionHandler = false });
-        return (exit, JsonDocument.Parse(output.ToString()).RootElement);
+        return (exit, JsonElement.Parse(output.ToString()));
     }
 
     /// <summary>Until a check passes.</summary>

@@ -161,7 +161,7 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
 
     /// <summary>The study as <c>study status --json</c> tells it.</summary>
     public async Task<JsonElement> StatusAsync() =>
-        JsonDocument.Parse(await DoAsync("study", "status", Name, "--at", Coordinator, "--json")).RootElement.Clone();
+        JsonElement.Parse(await DoAsync("study", "status", Name, "--at", Coordinator, "--json"));
 
     /// <summary>Waits until the study is over, and fetches it.</summary>
     /// <returns>SHA-256 of each federated model's file.</returns>

@@ -23,7 +23,7 @@ public class PurgeTests
 
         // A running site.
         var home = consortium.PlaceOf("north");
-        var proof = JsonDocument.Parse(await DeployedConsortium.DoAsync("site", "purge", home, "small", "--json")).RootElement;
+        var proof = JsonElement.Parse(await DeployedConsortium.DoAsync("site", "purge", home, "small", "--json"));
         Assert.True(proof.GetProperty("isComplete").GetBoolean(), proof.ToString());
         After(north, study);
         Assert.True(proof.GetProperty("deleted").EnumerateArray().Sum(d => d.GetProperty("bytes").GetInt64()) > 10_000, proof.ToString());

@@ -98,7 +98,7 @@ public class StewardTests
         Assert.Equal("moved", (await SaidAsync<ApprovalRevoked>(client, consortium.PathOf("ledger.txt"))).Reason);
     }
 
-    private static string? First(string findings, string key) => JsonDocument.Parse(findings).RootElement[0].GetProperty(key).GetString();
+    private static string? First(string findings, string key) => JsonElement.Parse(findings)[0].GetProperty(key).GetString();
 
     /// <summary>What the site has said, as soon as the coordinator's ledger has it.</summary>
     private static async Task<T> SaidAsync<T>(LocalClient client, string file)

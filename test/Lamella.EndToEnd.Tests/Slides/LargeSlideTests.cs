@@ -33,7 +33,7 @@ public sealed class LargeSlideTests : FolderTests
         var (exit, output, errors) = await extraction.WaitAsync();
         Assert.True(exit == 0, errors);
         var peak = memory.PeakMegabytes ?? throw new InvalidOperationException("No worker of the command was seen.");
-        var tiles = JsonDocument.Parse(output).RootElement.GetProperty("summary").GetProperty("tiles").GetInt32();
+        var tiles = JsonElement.Parse(output).GetProperty("summary").GetProperty("tiles").GetInt32();
         TestContext.Current.TestOutputHelper!.WriteLine($"60,000 x 60,000 px: {tiles} tiles, worker's peak {peak:F0} MB, "
             + $"{Stopwatch.GetElapsedTime(started).TotalSeconds:F1} s (built in {Stopwatch.GetElapsedTime(built, started).TotalSeconds:F1} "
             + $"s, {new FileInfo(PathOf("slides", "large.tif")).Length / 1e6:F0} MB)");

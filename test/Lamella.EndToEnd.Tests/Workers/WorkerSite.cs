@@ -58,7 +58,7 @@ internal sealed class WorkerSite : ExecutorMedium
         job.WriteJob(
             new RoundJob
             {
-                Protocol = JsonDocument.Parse(ProtocolEncoding.Encode(protocol)).RootElement,
+                Protocol = JsonElement.Parse(ProtocolEncoding.Encode(protocol)),
                 Site = Site,
                 Run = Run,
                 Map = cohort.ToMap(),

@@ -65,7 +65,7 @@ internal sealed class DossierExample : IDisposable
     {
         var (page, document) = DossierWriter.Write(subject, folder.File("out"));
         var text = File.ReadAllText(page);
-        return (JsonDocument.Parse(File.ReadAllText(document)).RootElement.Clone(),
+        return (JsonElement.Parse(File.ReadAllText(document)),
             XDocument.Parse(text[(text.IndexOf('\n') + 1)..]), text);
     }
 

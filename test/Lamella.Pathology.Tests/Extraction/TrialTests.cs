@@ -58,7 +58,7 @@ public sealed class TrialTests : ExtractionTests
             SlideColumn = "accession",
             Overrides = PathOf("overrides.csv"),
         }));
-        while (await Task.WhenAny(trial, Task.Delay(FetchFolder.Interval, TimeProvider.System)) != trial)
+        while (!await trial.EndsWithinAsync(FetchFolder.Interval, TimeProvider.System))
         {
             if (fetch.List().Find(other => fetch.FindAnswer(other) is null) is not { } name || fetch.FindRequest(name) is not { } request)
                 continue;

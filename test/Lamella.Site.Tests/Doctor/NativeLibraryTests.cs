@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Lamella.Site.Tests;
 
 /// <summary>What people read when a native library does not load.</summary>
@@ -9,7 +7,7 @@ public sealed class NativeLibraryTests : FolderTests
     public void A_damaged_library_is_an_error_in_the_words_of_the_loader()
     {
         File.WriteAllText(PathOf("libcut.so"), "cut");
-        var thrown = Assert.Throws<DllNotFoundException>(() => NativeLibrary.Load(PathOf("libcut.so")));
+        var thrown = Assert.Throws<DllNotFoundException>(() => LoaderFault.Load(PathOf("libcut.so")));
 
         var fault = LoaderFault.Find(new TypeInitializationException("Reader", thrown))!;
 
@@ -17,6 +15,10 @@ public sealed class NativeLibraryTests : FolderTests
         Assert.Contains("container", fault.Remedy);
         Assert.Null(LoaderFault.Find(new InvalidOperationException()));
     }
+
+    [Fact]
+    public void A_library_that_is_not_installed_has_no_further_cause() =>
+        Assert.True(LoaderFault.IsAbsent("libnone.so.1", LoaderFault.Describe(Record.Exception(() => LoaderFault.Load("libnone.so.1"))!)));
 
     [Theory]
     [InlineData("/lib64/libc.so.6: version `GLIBC_2.34' not found (required by /app/libsums.so)")]

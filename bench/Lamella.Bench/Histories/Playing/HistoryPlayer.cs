@@ -186,7 +186,7 @@ internal sealed class HistoryPlayer(HistoryPlan plan, ExpectedProject project, H
     }
 
     private ChosenOptions MaybeChange(HistoryChoices choices) =>
-        chance.OneIn(3) ? new OptionChooser(chance).Draw(choices, isFirst: !project.Studies.Any()) : new(choices);
+        chance.OneIn(3) ? new OptionChooser(chance).Draw(choices, isFirst: project.Studies.Count == 0) : new(choices);
 
     private ExpectedStudy PickStudy() => chance.Pick(project.Studies);
 

@@ -30,9 +30,9 @@ internal static class StudiesCommand
                 await using var runner = new SeriesRunner(series, Path.Combine(folder, series.Studies[0].Name), options.IsDeployed);
                 foreach (var study in series.Studies)
                 {
-                    await output.WriteLineAsync($"{study.Name}: {study.Summary}");
+                    await output.WriteLineAsync($"{study.Name}: {study.Summary}", cancellation);
                     results.Add(await runner.RunAsync(study, cancellation));
-                    await output.WriteLineAsync(StudyResultText.Describe(results[^1]));
+                    await output.WriteLineAsync(StudyResultText.Describe(results[^1]), cancellation);
                 }
             }
         }
@@ -42,7 +42,7 @@ internal static class StudiesCommand
                 Directory.Delete(folder, recursive: true);
         }
 
-        await output.WriteLineAsync(StudyResultText.Summarise(results));
+        await output.WriteLineAsync(StudyResultText.Summarise(results), cancellation);
         if (options.JsonFile is not null)
             RowWriter.WriteJson(options.JsonFile, [.. results.SelectMany(result => result.ToRows())]);
         return StudyResult.IsSuccess(results) ? 0 : 1;

@@ -38,7 +38,7 @@ internal static partial class StudyMonitor
         for (var next = stream.MoveNextAsync().AsTask(); ;)
         {
             // Writes changes that came just after a line a few seconds later, even if nothing else changes.
-            if (await Task.WhenAny(next, Task.Delay(Interval, time)) != next)
+            if (!await next.EndsWithinAsync(Interval, time))
             {
                 Write();
                 continue;

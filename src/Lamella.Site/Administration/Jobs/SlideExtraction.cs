@@ -177,7 +177,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
             var running = Task.WhenAll(Enumerable.Range(0, Math.Min(count, total)).Select(place =>
                 RunWorkerAsync(job with { Place = place }, queue, workers, all, stop.Token)));
             while (!running.IsCompleted && queue.CountSlides() > 0)
-                await Task.WhenAny(running, Task.Delay(QueueInterval, time, CancellationToken.None));
+                await running.EndsWithinAsync(QueueInterval, time);
 
             // Jobs that still wait for a node have nothing left to do.
             await stop.CancelAsync();

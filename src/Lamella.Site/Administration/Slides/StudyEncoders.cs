@@ -104,7 +104,7 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
     {
         DurableFile.CreateFolder(place.FullName);
         var download = host.DownloadWeightsAsync(file, place.PartOf(file), cancellation);
-        while (await Task.WhenAny(download, Task.Delay(ProgressInterval, time, CancellationToken.None)) != download)
+        while (!await download.EndsWithinAsync(ProgressInterval, time))
         {
             if (new FileInfo(place.PartOf(file)) is { Exists: true } part)
                 progress(new JobProgress((int)(part.Length / Megabyte), Math.Max(1, (int)(file.Bytes / Megabyte))));

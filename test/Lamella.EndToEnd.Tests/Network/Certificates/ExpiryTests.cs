@@ -74,7 +74,7 @@ public class ExpiryTests
 
         // If the clock jumps in the middle of a hello, the site must reconnect after a pause. Without rounds, nothing else ends that.
         var ending = federation.EndAsync();
-        while (await Task.WhenAny(ending, Task.Delay(TimeSpan.FromMilliseconds(200))) != ending)
+        while (!await ending.EndsWithinAsync(TimeSpan.FromMilliseconds(200), TimeProvider.System))
         {
             if (study.Hospitals.Any(hospital => federation.HostOf(hospital.Site).Disconnection is not null))
                 time.Advance(TimeSpan.FromSeconds(1));

@@ -157,7 +157,7 @@ public sealed class DoctorLineTests : IAsyncDisposable
             UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead);
         var (exit, output, errors) = await LamellaCommand.RunAsync("site", "doctor", home, "--json");
         Assert.True(exit == 1, output + errors);
-        var lines = JsonDocument.Parse(output).RootElement.EnumerateArray().ToDictionary(l => l.GetProperty("check").GetString()!);
+        var lines = JsonElement.Parse(output).EnumerateArray().ToDictionary(l => l.GetProperty("check").GetString()!);
         Assert.Equal((ErrorCodes.KeyExposed, "fail"),
             (lines["key"].GetProperty("code").GetString(), lines["key"].GetProperty("verdict").GetString()));
         Assert.All(["coordinator", "clock", "engine"], check => Assert.Equal("pass", lines[check].GetProperty("verdict").GetString()));

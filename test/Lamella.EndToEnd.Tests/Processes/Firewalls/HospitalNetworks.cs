@@ -45,7 +45,7 @@ internal sealed class HospitalNetworks : IDisposable
     public (long Packets, long Bytes) Counted(string site, string counter)
     {
         var said = Run([.. In(site), "nft", "--json", "list", "counter", "inet", "hospital", counter]).Output;
-        var found = JsonDocument.Parse(said).RootElement.GetProperty("nftables").EnumerateArray()
+        var found = JsonElement.Parse(said).GetProperty("nftables").EnumerateArray()
             .First(e => e.TryGetProperty("counter", out _)).GetProperty("counter");
         return (found.GetProperty("packets").GetInt64(), found.GetProperty("bytes").GetInt64());
     }
