@@ -110,7 +110,7 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
 
     private IEnumerable<SubgroupEffect> Hide(List<SubgroupEffect> levels, ImmutableArray<int> outcomes)
     {
-        if (Hides(CountKind.SubgroupSizes, levels[0].Variable))
+        if (Hides(CountKind.SubgroupSizes, levels[0].Variable) || MergesHiddenCode(levels))
             return levels.Select(level => level with { Score = level.Score with { Size = null } });
         if (outcomes is not [var others, var events] || Hides(CountKind.SubgroupEvents, levels[0].Variable))
             return levels.Select(WithoutEvents);
@@ -122,6 +122,14 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
         if (restPatients > 0 && !IsLarge(restPatients, restEvents) && shown.Count > 0)
             shown.Remove(shown.MinBy(level => level.Score.Size!.Patients)!);
         return levels.Select(level => shown.Contains(level) ? level : WithoutEvents(level));
+    }
+
+    /// <summary>The size of a subgroup of merged codes, less a code that the table of patients shows, would give the hidden one.</summary>
+    private bool MergesHiddenCode(List<SubgroupEffect> levels)
+    {
+        var ofCode = $"{levels[0].Variable}: ";
+        var codes = findings.CountedCharacteristics?.Where(row => row.Summary.Label.StartsWith(ofCode, StringComparison.Ordinal)).ToList();
+        return codes?.Count > levels.Count && codes.Exists(code => code.Patients?.Value is null);
     }
 
     private bool IsLarge(int patients, int events) => Math.Min(events, patients - events) >= smallestCell;

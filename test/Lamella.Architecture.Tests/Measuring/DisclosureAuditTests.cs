@@ -1,6 +1,6 @@
 namespace Lamella.Architecture.Tests;
 
-/// <summary>Five consortia of the disclosure benchmark. The members' report withholds less, and shows that the audit can fail.</summary>
+/// <summary>Some consortia of the disclosure benchmark. The members' report withholds less, and shows that the audit can fail.</summary>
 public sealed class DisclosureAuditTests : FolderTests
 {
     [Theory]
@@ -29,6 +29,18 @@ public sealed class DisclosureAuditTests : FolderTests
         Assert.Contains("This figure is withheld", File.ReadAllText(Path.Combine(study.Retrained, "figures", figure)));
         foreach (var table in Directory.GetFiles(study.Results, "*.csv"))
             Assert.Equal(File.ReadLines(table).First(), File.ReadLines(Path.Combine(study.Retrained, Path.GetFileName(table))).First());
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task A_subgroup_of_merged_grades_does_not_give_the_rare_grade_away()
+    {
+        // The external hospital has 3 patients with G1, and 12 with G2.
+        var study = new AuditedStudy(new AuditedConsortium(43), Folder);
+        await study.RunAsync();
+
+        Assert.Empty(study.FindFaults(study.ReadPublicFiles()));
+        Assert.Contains("external,grade,G1/G2,,", File.ReadAllText(Path.Combine(study.Results, "subgroups.csv")));
     }
 
     [Fact]
