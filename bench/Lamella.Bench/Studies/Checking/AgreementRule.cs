@@ -33,7 +33,9 @@ internal static class AgreementRule
             yield break;
         }
 
-        if (check.IsTallied ? Math.Abs(headline.Value - all.Value) > MaxNoise : !IsSameFigure(check.Reproduced, headline.Value))
+        // The benchmark `held-out` judges the noise that hides outcomes. Here only the next limit applies to it.
+        var isWithinNoise = check.HidesOutcomes || Math.Abs(headline.Value - all.Value) <= MaxNoise;
+        if (check.IsTallied ? !isWithinNoise : !IsSameFigure(check.Reproduced, headline.Value))
             yield return $"The predictions for the headline's own hospitals give {check.Reproduced:0.000}.";
         if (Math.Round(Math.Abs(headline.Value - all.Value), 3) is > MaxDifference and var difference)
             yield return $"The figures differ by {difference:0.000}; the limit is {MaxDifference:0.00}.";

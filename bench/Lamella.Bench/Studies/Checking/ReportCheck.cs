@@ -16,6 +16,9 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     /// <summary>Gets whether the headline comes from noisy totals.</summary>
     public bool IsTallied { get; init; }
 
+    /// <summary>Gets whether the headline is that of held-out patients, whose outcomes are hidden by more noise.</summary>
+    public bool HidesOutcomes { get; init; }
+
     /// <summary>Gets the network's figure, recomputed for the same patients; null without a network or without totals.</summary>
     public double? Network { get; init; }
 
@@ -56,6 +59,7 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
             Metric = ReportFormat.Metric(reported.Findings.Metric),
             Model = reported.Findings.AllFigures.Model,
             IsTallied = totals.Length > 0,
+            HidesOutcomes = reported.Findings.Groups.Any(group => group.Totals.HidesOutcomes),
             Pooled = replayed.Findings.AllFigures.Arms
                 .FirstOrDefault(s => s is { Arm.Kind: ArmKind.Pooled, Scope.Kind: FigureKind.Overall })?.Value,
             OverOwn = reported.Findings.AllFigures.Differences
