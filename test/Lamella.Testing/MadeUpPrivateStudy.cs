@@ -42,7 +42,7 @@ internal sealed class MadeUpPrivateStudy
 
     public StudyProtocol Protocol { get; }
 
-    public PrivateRegression Method => (PrivateRegression)Protocol.Plan.Methods[0];
+    public PrivateTraining Method => (PrivateTraining)Protocol.Plan.Methods[0];
 
     /// <summary>Gets the standard deviation of the true linear predictor.</summary>
     public double Strength { get; init; } = 1.5;

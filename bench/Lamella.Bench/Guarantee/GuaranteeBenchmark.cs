@@ -72,15 +72,14 @@ internal sealed class GuaranteeBenchmark : IBenchmark
 
         var loaded = Study.Load(draft.File, draft.Data, ["privacy.epsilon=5"]);
         var protocol = loaded.Protocol;
-        var method = (PrivateRegression)protocol.Plan.Methods[0];
+        var method = (PrivateTraining)protocol.Plan.Methods[0];
         var examples = protocol.Sites
             .SelectMany(site => new SiteDataLoader(protocol, site, loaded.Sites[site.Id]).Load(protocol.Seeds[0]).WithTotals(null).All)
                 .ToList();
-        return new LoadedStudy(method,
-            PrivateRegressionWork.ReadRows(examples, new RegressionGradient(method.Shape, protocol.Task, [], examples)));
+        return new LoadedStudy(method, FitPatients.Read(method, examples));
     }
 
-    private sealed record LoadedStudy(PrivateRegression Method, List<FitPatient> Patients)
+    private sealed record LoadedStudy(PrivateTraining Method, List<FitPatient> Patients)
     {
         public double? Measure() => Enumerable.Range(1, Draws).Average(draw => PrivateTrial.Measure(Method, Patients, (ulong)draw));
 
@@ -100,7 +99,7 @@ internal sealed class GuaranteeBenchmark : IBenchmark
             var protocol = Method.Model with { Inputs = Method.Model.Inputs with { Bags = bags, Fusion = Fusion.Early } };
             var patients = Patients.Zip(other.Shuffle(seed: 1),
                 (own, lent) => own with { Row = (float[])[.. lent.Row.Span[..bags.Dimension], .. own.Row.Span] });
-            return new LoadedStudy((PrivateRegression)protocol.Plan.Methods[0], [.. patients]);
+            return new LoadedStudy((PrivateTraining)protocol.Plan.Methods[0], [.. patients]);
         }
     }
 }

@@ -114,6 +114,7 @@ internal sealed class PilotVerb
         writer.WriteLine($"Report: {Path.Combine(results, ReportWriter.FileName)}");
         writer.WriteLine(SharingNote.PointTo(results));
         writer.WriteLine($"The model: {ModelRiskTexts.WarnResearcher(pilot.Protocol)}");
+        writer.WriteLine($"For a model that others may have: {new GiveAway(pilot).Command}");
     }
 
     /// <exception cref="LamellaException">The file is neither a slide nor a list of DICOM files.</exception>

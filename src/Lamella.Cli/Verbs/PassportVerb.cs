@@ -19,11 +19,14 @@ internal static class PassportVerb
             var facts = passport.Passport;
             Console.WriteLine(EventDescriber.Plain($"{facts.Title} ({facts.Study}, strategy {facts.Strategy}, seed {facts.Seed})"));
             Console.WriteLine($"All {facts.Files.Count} files are unchanged since signing.");
+            var origin = facts.IsGiven ? passport.ReadProtocol().Setting.Unsigned : ModelPassport.SimulationNotice;
             Console.WriteLine(passport.ProvesIdentity
                 ? EventDescriber.Plain($"Signed with the key {passport.Key}. The model says that it comes from federation "
                     + $"'{facts.Federation}'. Ask its people whether this is their coordinator's key.")
-                : $"{ModelPassport.SimulationNotice} Its signature does not prove who made the model.");
-            if (FileAudiences.WarnOfModel(passport.ReadProtocol(), facts.IsSimulated) is { } warning)
+                : $"{origin} Its signature does not prove who made the model.");
+            if (facts.IsGiven)
+                Console.WriteLine($"It says: {EventDescriber.Plain(passport.Passport.Privacy.FirstOrDefault(""))}");
+            else if (FileAudiences.WarnOfModel(passport.ReadProtocol(), facts.IsSimulated) is { } warning)
                 Console.WriteLine(warning);
             if (passport.HasExactSums)
                 Console.WriteLine($"WARNING: {StartSpec.ScalingName} has exact sums, from which patients can be recognised. Do not pass "
@@ -41,7 +44,7 @@ internal static class PassportVerb
             Console.WriteLine(passport.HasOwnCard() ? $"Read before use: {Path.Combine(Path.GetFullPath(folder), PassportFolder.Card)}"
                 : DescribeOther(PassportFolder.Card));
         });
-        return new Command("passport", "Check a trained model that came with its passport.") { check };
+        return new Command("passport", "Check a model that came with its passport, or make one to give away.") { check, GiveVerb.Create() };
     }
 
     private static string DescribeOther(string file) => $"{file} is not what this version writes for the model: another version made "

@@ -92,11 +92,8 @@ internal static class PrivacyFindingsWriter
     {
         foreach (var forecast in found.Forecasts)
             WriteForecast(protocol, forecast, output);
-        if (found.Sites.Count == 0 && protocol.Plan.HasRegression)
+        if (found.Sites.Count == 0)
             output.WriteLine("To measure what the noise costs in accuracy, add --data FOLDER.");
-        if (protocol.Plan.Methods.Where(m => !m.IsRegression).Select(m => m.Name).ToList() is { Count: > 0 } networks)
-            output.WriteLine($"No accuracy is promised for {string.Join(", ", networks)}: noise can leave a network at chance, and only "
-                + "regressions (lbfgs) are tried here. Simulate the study first.");
     }
 
     private static void WriteForecast(StudyProtocol protocol, NoiseForecast forecast, TextWriter output)
@@ -111,8 +108,9 @@ internal static class PrivacyFindingsWriter
 
         var noisy = forecast.WithNoise;
         var metric = forecast.Metric switch { MetricNames.CIndex => "C-index", var name => name.ToUpperInvariant() };
-        output.WriteLine($"Accuracy{model} to expect: {metric} {noisy.Average():0.00} with noise ({noisy.Min():0.00} to {noisy.Max():0.00} "
-            + $"in {noisy.Length} draws), {plain:0.00} with the same steps without noise.");
+        var draws = noisy.Length > 1 ? $"{noisy.Min():0.00} to {noisy.Max():0.00} in {noisy.Length} draws" : "one draw";
+        output.WriteLine($"Accuracy{model} to expect: {metric} {noisy.Average():0.00} with noise ({draws}), {plain:0.00} with the same "
+            + "steps without noise.");
         output.WriteLine($"  {protocol.Texts.DescribeForecast(forecast.Patients)}");
         if (forecast.IsNearChance(noisy.Average()))
             output.WriteLine(forecast.IsNearChance(plain)

@@ -39,7 +39,7 @@ internal static class StudyDraftVerbs
         };
         var epsilon = new Option<double?>("--epsilon")
         {
-            Description = "The epsilon of differential privacy, with which one regression replaces all models and analyses. "
+            Description = "The epsilon of differential privacy, with which one model replaces all models and analyses. "
                 + $"Default: {PrivacySpec.UsualEpsilon} with --answers, and none with --table."
         };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };

@@ -6,18 +6,17 @@ internal static class ModelRiskTexts
     public const string SlideModel = "A slide model without differential privacy is not anonymous. Whoever has it and a patient's "
         + "slides can often tell whether she was in the study, and her outcome.";
 
-    public const string Recipients = $"Give it only to members of the consortium, {OrOthers}";
+    public const string Recipients = $"{OnlyMembers} of the consortium.";
 
     public const string WithGuarantee = "Differential privacy also covers the model, so the limits above apply to whoever has it.";
 
-    private const string OrOthers = "or to others under a contract that forbids identifying patients.";
+    public const string OnlyMembers = "Give it only to members";
 
     /// <summary>Says what a model without differential privacy reveals, and who may have it.</summary>
     public static string Warn(StudyProtocol protocol) => $"{DescribeExposure(protocol)} {Recipients}";
 
     /// <summary>Says the same to a researcher who works without a consortium.</summary>
-    public static string WarnResearcher(StudyProtocol protocol) =>
-        $"{DescribeExposure(protocol)} Give it only to members of your project, {OrOthers}";
+    public static string WarnResearcher(StudyProtocol protocol) => $"{DescribeExposure(protocol)} {OnlyMembers} of your project.";
 
     /// <summary>Describes a model without differential privacy.</summary>
     public static string DescribeExposure(StudyProtocol protocol)

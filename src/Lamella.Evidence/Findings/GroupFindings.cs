@@ -17,6 +17,10 @@ internal sealed record GroupFindings(PatientGroup Group)
 
     public GroupTotals Totals { get; init; } = new();
 
+    /// <summary>Gets whether the slides add among these held-out patients; null unless a private study tests that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SlideTest? SlideTest { get; init; }
+
     /// <summary>Gets the flow of patients; null under differential privacy.</summary>
     public FlowCounts? Flow { get; init; }
 
@@ -63,6 +67,11 @@ internal sealed record GroupFindings(PatientGroup Group)
 /// <param name="CalibrationSlope">With its 95 % interval; of several classes, the mean of theirs. Null if it is not determined.</param>
 internal sealed record HospitalFit(
     SiteId Site, int Patients, ImmutableArray<ObservedExpected> ObservedExpected, MeanInterval? CalibrationSlope);
+
+/// <summary>The score test whether the slides add to the clinical data.</summary>
+/// <param name="Z">Its statistic. Above 1.96, they add.</param>
+/// <param name="Detectable">About the gain in the study's metric that four studies of five would have found.</param>
+internal sealed record SlideTest(int Patients, double Z, double Detectable);
 
 /// <summary>How a group's totals came about, and what they lack.</summary>
 internal sealed record GroupTotals

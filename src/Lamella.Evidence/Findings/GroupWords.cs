@@ -44,6 +44,9 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
         var main = NameMain(protocol);
         var within = main == Everybody ? "within hospitals" : "same, within hospitals";
         var heldOut = ListHeldOut(protocol).Select(words => (words.Scope, words.Name));
+        if (!protocol.Plan.Methods[0].TestsTrainingPatients)
+            return [.. heldOut];
+
         return [.. heldOut, (PatientScope.Overall, main), (PatientScope.WithinHospitals, within)];
     }
 

@@ -5,11 +5,6 @@ internal static class ModelCard
 {
     public static XElement Of(ModelPassport passport, StudyProtocol protocol)
     {
-        var names = passport.Hospitals.ToDictionary(h => ScopeNames.Site(new SiteId(h.Site)), h => h.Name.Length > 0 ? h.Name : h.Site);
-        var everybody = protocol.Setting.IsJoint ? "all hospitals" : "the study";
-        names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? everybody : "the cross-validation";
-        foreach (var group in GroupWords.HeldOut)
-            names[group.Key] = $"the {group.Name} (released model)";
         return El(
             "html",
             At("lang", "en"),
@@ -22,21 +17,14 @@ internal static class ModelCard
                     El("h1", passport.Title),
                     El("p", Class("byline"), string.Join(" \u00B7 ", Byline(passport, protocol))),
                     passport.IsSimulated ? El("p", Class("notice"), protocol.Setting.Unsigned) : null,
-                    BuildWarning(passport, protocol),
+                    BuildWarning(passport),
                     protocol.Caution.Length > 0 ? El("p", Class("notice"), El("b", "Caution. "), protocol.Caution) : null),
                 El(
                     "main",
                     Section("use", "What it is for", El("p", passport.Predicts), El("p", "It reads ", Inputs(protocol), "."),
                         protocol.Model.AverageWith is null ? null : El("p", $"It is the {ModelWords.Describe(protocol)}."),
                         El("p", StudyLimits.Research)),
-                    Section("results", "How well it did", El("p", passport.Answer),
-                        Table($"{ReportFormat.Metric(passport.Results[0].Name)} " + (FoldFits.AveragesFolds(protocol)
-                            ? "of the folds' models, each on the patients that it was not trained on."
-                            : "on patients that it was not trained on."),
-                            ["Patients of", "Result", "95 % interval", "Patients"], passport.MainResults.Select(r => (object?[])[
-                                names.GetValueOrDefault(r.Scope, "mean of the hospitals"),
-                                r.Withheld is { } why ? "withheld: " + why : ReportFormat.Value(r.Value),
-                                ReportFormat.Range(r.Low, r.High), r.N == 0 ? ReportFormat.Dash : r.N.ToString("N0")]))),
+                    Section("results", "How well it did", El("p", passport.Answer), BuildResults(passport, protocol)),
                     Section("limits", "What cannot be concluded", El("ul", passport.Limits.Select(l => El("li", l)))),
                     ExtractionSection.Build(protocol),
                     BuildTraining(passport, protocol),
@@ -45,12 +33,36 @@ internal static class ModelCard
                 El("footer", El("p", "This page is part of the model's passport. Check it before use: ./lamella passport check FOLDER"))));
     }
 
-    /// <summary>A passport of an earlier release lacks the warning, and its signed card must still match.</summary>
-    private static XElement? BuildWarning(ModelPassport passport, StudyProtocol protocol)
+    private static XElement? BuildResults(ModelPassport passport, StudyProtocol protocol)
     {
-        var warning = FileAudiences.WarnOfModel(protocol, passport.IsSimulated);
-        return warning is not null && passport.Privacy.Contains(warning) ? El("p", Class("notice"), warning) : null;
+        if (passport.IsGiven)
+            return null;
+
+        var names = passport.Hospitals.ToDictionary(h => ScopeNames.Site(new SiteId(h.Site)), h => h.Name.Length > 0 ? h.Name : h.Site);
+        var everybody = protocol.Setting.IsJoint ? "all hospitals" : "the study";
+        names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? everybody : "the cross-validation";
+        foreach (var group in GroupWords.HeldOut)
+            names[group.Key] = $"the {group.Name} (released model)";
+
+        var tested = FoldFits.AveragesFolds(protocol)
+            ? "of the folds' models, each on the patients that it was not trained on."
+            : "on patients that it was not trained on.";
+        var rows = passport.MainResults.Select(r => new object?[]
+        {
+            names.GetValueOrDefault(r.Scope, "mean of the hospitals"),
+            r.Withheld is { } why ? "withheld: " + why : ReportFormat.Value(r.Value),
+            ReportFormat.Range(r.Low, r.High),
+            r.N == 0 ? ReportFormat.Dash : r.N.ToString("N0"),
+        });
+        var caption = $"{ReportFormat.Metric(passport.Results[0].Name)} {tested}";
+        return Table(caption, ["Patients of", "Result", "95 % interval", "Patients"], rows);
     }
+
+    /// <summary>Repeats the signed warning, whose words differ between releases.</summary>
+    private static XElement? BuildWarning(ModelPassport passport) =>
+        passport.Privacy.FirstOrDefault(line => line.Contains(ModelRiskTexts.OnlyMembers)) is { } warning
+            ? El("p", Class("notice"), warning)
+            : null;
 
     /// <returns>Null for a model that was fitted without rounds.</returns>
     private static XElement? BuildTraining(ModelPassport passport, StudyProtocol protocol)
@@ -100,7 +112,8 @@ internal static class ModelCard
             yield return $"Feature contract (SHA-256): {contract}";
         if (passport.Features is { } features && protocol.Inputs.Bags?.Extraction is null)
             yield return $"Encoder{(features.Declared ? ", as declared" : "")}: {features.EncoderSha256}";
-        yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
+        if (!passport.IsGiven)
+            yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
         if (!passport.IsSimulated)
             yield return $"Ledger of federation {passport.Federation}: entry {passport.Ledger.Index}, {passport.Ledger.Hash}";
     }

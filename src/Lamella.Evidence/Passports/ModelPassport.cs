@@ -40,6 +40,10 @@ internal sealed record ModelPassport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsSimulated { get; init; }
 
+    /// <summary>Gets whether it is a <see cref="GivenPassport"/>, whose noise is secret; not written otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGiven { get; init; }
+
     /// <summary>Gets the ledger's last entry when the passport was made.</summary>
     public required Head Ledger { get; init; }
 

@@ -134,7 +134,7 @@ internal sealed class PassportFolder
 
         if (passport.Files[ProtocolName] != passport.ProtocolSha256)
             throw Changed(ProtocolName, "the protocol belongs to another study");
-        if (passport.Results.IsDefaultOrEmpty)
+        if (passport.Results.IsDefault || (passport.Results.IsEmpty && !passport.IsGiven))
             throw Changed(Facts, "the model's results are missing");
         return new PassportFolder(folder, passport, signature, scheme.ProvesIdentity);
     }

@@ -20,6 +20,10 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     private string Promise => Plan.Recipe.DescribeGuarantee();
 
+    private PrivateTraining Method => (PrivateTraining)Plan.Methods[0];
+
+    private string Training => $"{(Method.IsNetwork ? "one attention network" : "one regression")} in {Method.Schedule.Rounds} rounds";
+
     private EpsilonWords Words => new(Plan);
 
     // 1. The checks
@@ -30,17 +34,21 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<string> ListPrivacySettings()
     {
-        yield return $"'privacy' replaces the file's models, training, folds and analyses by one regression in {PrivateRegression.Rounds} "
-            + "rounds, and its accuracy. There are no networks, curves, ratios, subgroups, hospitals' own models or verdict.";
+        var details = PrivateTally.HasFullReport(Protocol) ? " Held-out patients also give coarse curves and its calibration." : "";
+        yield return $"'privacy' replaces the file's models, training, folds and analyses by {Training}, and its accuracy.{details} There "
+            + "are no ratios, subgroups or hospitals' own models.";
         yield return Outside;
     }
 
-    public override string DescribeForecast(int patients) => $"Measured on the {patients:N0} training patients, each {DescribeOwnTest()}.";
+    public override string DescribeForecast(int patients) => Method.IsNetwork
+        ? $"Three quarters of the {patients:N0} training patients trained, and the others were tested."
+        : $"Measured on the {patients:N0} training patients, each {DescribeOwnTest()}.";
 
-    public override string DescribeOwnTest() => "without her own outcome";
+    public override string DescribeOwnTest() => Method.IsNetwork ? "only if she is held out" : "without her own outcome";
 
-    public override string DescribeTesting(int training, int heldOut) =>
-        $"{training:N0} patients train, and each is tested {DescribeOwnTest()}.";
+    public override string DescribeTesting(int training, int heldOut) => Method.IsNetwork
+        ? $"{training:N0} patients train, and {heldOut:N0} only test the model."
+        : $"{training:N0} patients train, and each is tested {DescribeOwnTest()}.";
 
     public override string DescribeRebuilt(UpdateLeak? leak) =>
         "No trial attack is run on updates with noise: differential privacy bounds every attack on them.";
@@ -80,8 +88,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         const string ForReport = $"sums for the model's accuracy, with the noise of differential privacy ({SiteMetrics.Analyses})";
         if (Trains(facts.Site))
         {
-            yield return new("leaves", $"sums for one regression in {PrivateRegression.Rounds} rounds, with the noise of differential "
-                + $"privacy; {Readable.Bytes(RunLength.BytesOfSite(Protocol))} in total");
+            yield return new("leaves", $"sums for {Training}, with the noise of differential privacy; "
+                + $"{Readable.Bytes(RunLength.BytesOfSite(Protocol))} in total");
             yield return new("", ForReport);
             yield return new("", $"the number of training patients, with noise and rounded up to {facts.Reported.Most:N0}; the policy's "
                 + "minimums apply to that");
@@ -166,13 +174,16 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IReadOnlyList<DossierShare> ListSpending()
     {
-        var method = (PrivateRegression)Plan.Methods[0];
-        var hasHeldOut = !Plan.Groups.HeldOut.IsEmpty;
+        var method = Method;
         List<DossierShare> shares = [new("The hospital's number of training patients", TrainingPlan.CountShare, HeldOut: 0)];
         foreach (var sums in method.Schedule.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
             shares.Add(new($"Fit: {sums.Key}", method.FitShare * sums.Sum(), HeldOut: 0));
-        foreach (var sums in method.Report.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
-            shares.Add(new($"Report: {sums.Key}", method.ReportShare * sums.Sum(), hasHeldOut ? sums.Sum() : 0));
+        var ofTraining = method.Report.List(PatientGroup.Development).ToLookup(sum => sum.Words, sum => sum.Share);
+        var heldOutSums = Plan.Groups.HeldOut.Take(1).SelectMany(group => method.Report.List(group));
+        var ofHeldOut = heldOutSums.ToLookup(sum => sum.Words, sum => sum.Share);
+        foreach (var words in ofTraining.Concat(ofHeldOut).Select(sums => sums.Key).Distinct())
+            shares.Add(new($"Report: {words}", method.ReportShare * ofTraining[words].Sum(), ofHeldOut[words].Sum()));
+
         return shares;
     }
 
@@ -244,8 +255,10 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<string> ListLimits(ReportView view)
     {
-        yield return "The privacy budget pays for few figures. The study has no curves, ratios or subgroups, and does not check "
-            + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
+        var lacking = PrivateTally.HasFullReport(Protocol)
+            ? "Only held-out patients give curves, which are coarse. The study has no ratios or subgroups."
+            : "The study has no curves, ratios or subgroups, and does not check whether its predictions are calibrated.";
+        yield return $"The privacy budget pays for few figures. {lacking} Counts of patients over all hospitals have noise.";
         if (Protocol.Task is RegressionTask)
         {
             var outcome = Protocol.Analyses!.CountOutliers is true ? "has too few outliers to be noticed" : "is skewed or has outliers";

@@ -9,7 +9,7 @@ internal static class ModelWords
         var head = model.Model;
         var inputs = model.Inputs;
         var kind = head.Blocks.IsEmpty ? "regression"
-            : head.Blocks.Any(b => b is GatedAttentionBlock) ? "attention network"
+            : head.Blocks.Any(b => b is GatedAttentionBlock or LinearAttentionBlock) ? "attention network"
             : $"{head.Head} network";
         if (head.AverageWith is not null)
             kind = $"mean of {kind} and regression";

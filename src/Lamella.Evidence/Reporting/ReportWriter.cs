@@ -43,7 +43,9 @@ internal static class ReportWriter
         yield return ("Who took part", ParticipationSection.Build(view));
         yield return ("Main results", AnswersSection.Build(view));
         yield return ("Performance", ModelsSection.Build(view));
-        yield return ("Curves", NameMainGroup(view, new CurvesSection(view, findings.Groups[0]).Build()));
+        if (view.Protocol.Plan.Methods[0].TestsTrainingPatients)
+            yield return ("Curves", NameMainGroup(view, new CurvesSection(view, findings.Groups[0]).Build()));
+
         foreach (var training in findings.Effects.Take(1))
         {
             var section = new EffectsSection(view, training);
@@ -51,8 +53,8 @@ internal static class ReportWriter
             yield return ("Subgroups", NameMainGroup(view, section.BuildSubgroups()));
         }
 
-        // Under differential privacy, the summary has all that is known about a held-out group.
-        foreach (var heldOut in view.Protocol.IsPrivate ? [] : findings.Groups.Skip(1))
+        // Without details, the summary has all that a private study knows about a held-out group.
+        foreach (var heldOut in findings.Groups.Skip(1).Where(group => !view.Protocol.IsPrivate || !group.Curves.ObservedExpected.IsEmpty))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
         if (!view.IsLocal)
             yield return ("By hospital", SitesSection.Build(view));

@@ -13,6 +13,7 @@ namespace Lamella.Federation;
 /// <item><c>deepmil</c>: linear embedding 128, gated attention 128, ReLU layers 128 and 64 (Ilse et al. 2018).</item>
 /// <item><c>attention</c>: embedding of 32 ReLU units, gated attention 32, one linear layer; small enough for a few hundred
 /// patients.</item>
+/// <item><c>linear-attention</c>: tiles of length 1, a linear attention, one linear layer; the network that <c>privacy</c> trains.</item>
 /// <item><c>transmil</c>: embedding 512, two Nystrom attention layers of 8 heads and 256 landmarks with position convolutions between (Shao
 /// et al. 2021).</item>
 /// <item><c>transformer</c>: embedding 512, class token, two layers of 8 heads, feed-forward 512 (sizes of Wagner et al. 2023, Cancer Cell
@@ -21,6 +22,8 @@ namespace Lamella.Federation;
 /// </summary>
 public static class HeadPresets
 {
+    internal const string LinearAttention = "linear-attention";
+
     private static readonly ImmutableArray<int> DefaultHidden = [128, 64];
 
     private static readonly Dictionary<string, (Func<HeadOptions, ModelSpec> Create, string[] Options)> Presets =
@@ -39,6 +42,7 @@ public static class HeadPresets
                 nameof(HeadOptions.Gated), nameof(HeadOptions.Dropout)]),
             ["attention"] = (Attention,
                 [nameof(HeadOptions.Width), nameof(HeadOptions.Attention), nameof(HeadOptions.Dropout), nameof(HeadOptions.Leaky)]),
+            [LinearAttention] = (_ => Chain(LinearAttention, [new LinearAttentionBlock { Name = "attention" }]), []),
             ["transmil"] = (TransMil,
                 [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads), nameof(HeadOptions.Landmarks)]),
             ["transformer"] = (Transformer, [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads),

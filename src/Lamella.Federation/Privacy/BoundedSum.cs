@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The one way in which patients enter what a <see cref="PrivateRegression"/> releases. Whatever a record or a published value is, adding
+/// The one way in which patients enter what a <see cref="PrivateTraining"/> releases. Whatever a record or a published value is, adding
 /// or removing a patient moves the sum by a vector of length 1 at most.
 /// </summary>
 internal static class BoundedSum

@@ -9,6 +9,12 @@ internal static class Purposes
     /// <summary>Order of training rows; step is the epoch.</summary>
     public const string Batches = "batches";
 
+    /// <summary>The noise on the sums that describe the variables of a model that is given away.</summary>
+    public const string GivenDictionary = "given-dictionary";
+
+    /// <summary>The noise on the sums of its fit; step is the round.</summary>
+    public const string GivenFit = "given-fit";
+
     /// <summary>Dropout masks; step is the training step.</summary>
     public const string Dropout = "dropout";
 

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The recipe with differential privacy: one <see cref="PrivateRegression"/> and its accuracy. One epsilon covers all that leaves about
+/// The recipe with differential privacy: one <see cref="PrivateTraining"/> and its report. One epsilon covers all that leaves about
 /// any patient (docs/explanations/guarantee.md).
 /// </summary>
 internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
@@ -12,7 +12,7 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
 
     public override bool ExcludesTissueCounts => true;
 
-    public override ShareTariff Tariff => new((PrivateRegression)Plan.Methods[0]);
+    public override ShareTariff Tariff => new((PrivateTraining)Plan.Methods[0]);
 
     public override ImmutableArray<SiteId> ChargedSites => SummingSites;
 
@@ -28,7 +28,7 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
         .. GuaranteeRequirements.Of(Study, models),
     ];
 
-    public override TrainingMethod CreateMethod(StrategySpec spec) => new PrivateRegression(Plan, spec);
+    public override TrainingMethod CreateMethod(StrategySpec spec) => new PrivateTraining(Plan, spec);
 
     public override TallyPlan CreateTally(StudyProtocol model) => new PrivateTallyPlan(model);
 

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>The whole study is one unit, of which each round takes its share.</summary>
-internal sealed class ShareTariff(PrivateRegression method) : BudgetTariff
+internal sealed class ShareTariff(PrivateTraining method) : BudgetTariff
 {
     public override double UnitCost => method.Cost;
 

@@ -71,6 +71,9 @@ public sealed record AnalysesSpec
     /// <summary>Gets whether held-out patients are divided at the cut-offs of the patients on whom the model was developed.</summary>
     internal bool KeepsRiskCuts => Version > OldestVersion;
 
+    /// <summary>Gets whether held-out patients of a study with differential privacy get <see cref="HeldOutDetails"/>.</summary>
+    internal bool HasPrivateDetails => Version > OldestVersion;
+
     /// <summary>Keeps the keys that a study with differential privacy has.</summary>
     internal AnalysesSpec KeepPrivate() => new() { Version = Version, CountOutliers = CountOutliers, MeasureScale = MeasureScale };
 

@@ -31,7 +31,7 @@ public abstract record SplitSpec
     public bool IsSameForAllSeeds => this is ColumnSplit or SeededSplit { Seed: not null };
 
     /// <summary>Gets whether the hospitals' maps say who is tested.</summary>
-    internal bool ReadsMarks => this is ColumnSplit or CrossValidation { TestSet: true };
+    internal bool ReadsMarks => this is ColumnSplit or CrossValidation { TestSet: true, TestShare: null };
 
     /// <summary>Gets the seed to which a run's results belong: in a cross-validation, all folds of a complete one together.</summary>
     public virtual ulong RepetitionOf(ulong seed) => seed;
@@ -72,6 +72,9 @@ public sealed record CrossValidation(int Folds = 5) : SplitSpec
     /// Gets whether each hospital's map marks a test set. Its patients are in no fold, and test the released model. Null: no.
     /// </summary>
     public bool? TestSet { get; init; }
+
+    /// <summary>Gets the chance with which each patient's secret lot puts her into the test set; null: the maps mark it.</summary>
+    public double? TestShare { get; init; }
 
     /// <summary>Gets the external hospitals that are reported apart from the test set, with all their patients; null: none.</summary>
     public ImmutableArray<SiteId>? OutsideTestSet { get; init; }

@@ -45,7 +45,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     public Estimate? Overall { get; protected set; }
 
     /// <summary>
-    /// Gets the figure of a <see cref="PrivateRegression"/> on the clinical data alone. Other studies have a run for that.
+    /// Gets the figure of a <see cref="PrivateTraining"/> on the clinical data alone. Other studies have a run for that.
     /// </summary>
     public Estimate? Clinical { get; protected set; }
 

@@ -61,6 +61,9 @@ internal abstract class TallyPlan
     /// <summary>Gets whether patients are scored again without their clinical values.</summary>
     public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
 
+    /// <summary>Gets the number of a survival study's risk groups, and the times at which their survival is estimated.</summary>
+    public virtual (int Count, ImmutableArray<double> Times) RiskLayout => (Effects.RiskGroups!.Count, Effects.RiskGroups.Times);
+
     /// <summary>Gets the fewest held-out patients who get more totals than their number.</summary>
     public virtual int MinHeldOutPatients => Tally.MinGroup;
 

@@ -24,7 +24,7 @@ internal static class MaskRequirements
             yield break;
 
         const string Key = "split.outsideTestSet", WithoutKey = $"or set '{Key}=~'";
-        yield return (!split.ReadsMarks, new(Key, "The study has no test set.", $"with testSet: true; {WithoutKey}"));
+        yield return (split.TestSet is not true, new(Key, "The study has no test set.", $"with testSet: true; {WithoutKey}"));
         yield return (outside.Distinct().Count() < outside.Length, new(Key, "A site is given twice.", "each site once"));
         var external = p.Sites.Where(site => site.Role == SiteRole.External).Select(site => site.Id);
         foreach (var site in outside.Except(external))
@@ -68,6 +68,8 @@ internal static class MaskRequirements
             $"{SingleSplit(p)}, without chooseRidge")),
         (p.Plan.Methods.Any(m => m.ChoosesRidge) && folds.Folds is < RidgeChoice.MinFolds or > MaxChoosingFolds, new("split.folds",
             "Each fold chooses its penalties on the others, with several fits.", $"{RidgeChoice.MinFolds} to {MaxChoosingFolds} folds")),
+        (folds.TestShare is not null, new("split.testShare", "Only a study with differential privacy draws a test set beside its folds.",
+            "without it")),
         (folds.Folds < 2, new("split.folds", "Only a study with differential privacy can test its patients without folds.", "2 or more")),
         ((long)folds.Folds * p.Seeds.Length >= MaxFits,
             new("split", "Each further fit averages the noise away.", $"seeds times folds of at most {MaxFits - 1}")),

@@ -16,6 +16,7 @@ internal sealed class LayerFactory(IReadOnlyDictionary<string, Tensor> parameter
     {
         var name = plan.Name;
         var rowsAreTiles = plan.In.Rows == 0;
+        var pool = new AttentionPool(plan.In.HasToken, rowsAreTiles);
         return plan.Block switch
         {
             LinearBlock => Linear(name),
@@ -23,7 +24,8 @@ internal sealed class LayerFactory(IReadOnlyDictionary<string, Tensor> parameter
             DropoutBlock b => new DropoutLayer(b.Rate),
             LayerNormBlock => Norm(name),
             GatedAttentionBlock b => new GatedAttentionLayer(
-                Linear($"{name}.v"), b.Gated ? Linear($"{name}.u") : null, Linear($"{name}.w"), plan.In.HasToken, rowsAreTiles),
+                Linear($"{name}.v"), b.Gated ? Linear($"{name}.u") : null, Linear($"{name}.w"), pool),
+            LinearAttentionBlock => new LinearAttentionLayer(parameters[$"{name}.weight"], pool),
             TopBottomBlock b => new TopBottomLayer(b.Top, b.Bottom, rowsAreTiles && !plan.In.HasToken),
             PoolBlock b => new PoolLayer(b.Function),
             SelfAttentionBlock b => new SelfAttentionLayer(

@@ -49,7 +49,14 @@ internal static class CohortReader
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var withOutcome = patients.Count;
         ImmutableArray<CohortPatient> heldOut = [];
-        if (protocol.Split is CrossValidation crossValidation && crossValidation.HasTestSetAt(site))
+        var secretShare = external ? null : (protocol.Split as CrossValidation)?.TestShare;
+        if (secretShare is { } share)
+        {
+            var drawnSets = Divide(patients, PatientSplit.DrawEach(patients, new SeededSplit(share), draws, seed));
+            patients = [.. drawnSets.Train];
+            heldOut = drawnSets.Test;
+        }
+        else if (protocol.Split is CrossValidation crossValidation && crossValidation.HasTestSetAt(site))
         {
             // A hospital that cannot train still keeps its training patients out of the test set.
             var marked = SplitByMarks(map, patients, joined, problems, notes);
@@ -112,7 +119,9 @@ internal static class CohortReader
         var cohort = Withdrawals.Apply(drawn, map, draws);                                             // (5)
 
         // A hospital that is too small to train may have nobody who is marked for the test set.
-        var mayBeEmpty = external && withOutcome > 0 && protocol.Split is CrossValidation { TestSet: true };
+        // Likewise, the lots may put all patients of a small hospital into that set.
+        var mayBeEmpty = secretShare is null ? external && withOutcome > 0 && protocol.Split.ReadsMarks && protocol.Split is CrossValidation
+            : !cohort.HeldOut.IsEmpty;
         if (!mayBeEmpty && !testsNewPatients)
             RequirePatients(site, external, cohort.Train, [.. cohort.Test, .. heldOut], notes);
 

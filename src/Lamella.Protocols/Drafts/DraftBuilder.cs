@@ -38,7 +38,8 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         };
 
         if (options.Epsilon is { } epsilon)
-            return AddGuarantee(study, epsilon);
+            return AddGuarantee(ChoosePrivateModel(study, patients), epsilon);
+
         if (choice.IsSingle)
             return DefaultSettings.Apply(study with { Inputs = models[0].Select(study.Inputs) });
         return DefaultSettings.Apply(study with { Models = models, Primary = choice.Primary });
@@ -54,6 +55,16 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
                 + "that varies.",
                 "Draft the study without an epsilon, complete it, and then switch on its line 'privacy'.");
         return GuaranteeSettings.Apply(DefaultSettings.Apply(study with { Privacy = new PrivacySpec { Epsilon = epsilon } }));
+    }
+
+    private StudyProtocol ChoosePrivateModel(StudyProtocol study, int training)
+    {
+        if (!choice.HasNetwork)
+            return study;
+
+        var members = basis.Hospitals.IntersectBy(study.Sites.Select(site => site.Id), hospital => hospital.Id);
+        var heldOut = members.Sum(hospital => hospital.All) - training;
+        return GuaranteeSettings.ChooseNetwork(study, training, heldOut);
     }
 
     private TaskSpec ChooseTask()

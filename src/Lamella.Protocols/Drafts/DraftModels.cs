@@ -85,6 +85,12 @@ internal sealed class DraftModels
     {
         if (options.Head.Length == 0 || IsRegressionOnly)
             return;
+        if (HasNetwork && options.Epsilon is not null)
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The head '{options.Head}' cannot be trained with differential privacy.",
+                "Remove --head for the private attention network, or write --head linear for the regression.");
+        }
+
         if (HasNetwork && NetworkRecipe.Heads.Contains(options.Head))
             return;
 

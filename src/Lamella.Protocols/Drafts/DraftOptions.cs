@@ -59,7 +59,7 @@ internal sealed record DraftOptions
     /// <summary>Gets the hash of the bags' feature contract; null if they do not state one.</summary>
     public string? BagContract { get; init; }
 
-    /// <summary>Gets the epsilon of a guarantee, which allows one regression only; null for masked sums with all models.</summary>
+    /// <summary>Gets the epsilon of a guarantee, which allows one model only; null for masked sums with all models.</summary>
     internal double? Epsilon { get; init; }
 
     /// <summary>Gets how bags with that contract are extracted; null if it is unknown.</summary>

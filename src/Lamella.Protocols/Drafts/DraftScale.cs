@@ -27,7 +27,11 @@ internal sealed partial record DraftScale(double Typical, double Spread, bool Is
     ];
 
     /// <summary>Gets whether textbooks give the typical value of a variable with this name.</summary>
-    public static bool IsInTextbooks(string name) => Known.Any(known => known.Name.IsMatch(name));
+    public static bool IsInTextbooks(string name) => FindByName(name) is not null;
+
+    /// <summary>Gets the scale that textbooks give a variable with this name, whatever its values; null for none.</summary>
+    public static (double Typical, double Spread)? FindByName(string name) =>
+        Known.Where(known => known.Name.IsMatch(name)).Select(known => ((double, double)?)(known.Typical, known.Spread)).FirstOrDefault();
 
     /// <summary>Gets a drafted variable's scale if it is that of the textbooks; else null.</summary>
     public static (double Typical, double Spread)? FindInTextbooks(Variable variable)

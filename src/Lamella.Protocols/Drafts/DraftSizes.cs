@@ -114,7 +114,7 @@ internal sealed class DraftSizes
     /// <summary>Keeps the hospitals that the author holds out apart from a table's test set.</summary>
     private SplitSpec WithExternal(SplitSpec split)
     {
-        if (split is not CrossValidation { TestSet: true } folds || external.Count == 0)
+        if (split is not CrossValidation { TestSet: true, TestShare: null } folds || external.Count == 0)
             return split;
         return folds with { OutsideTestSet = [.. external.Select(hospital => hospital.Id)] };
     }

@@ -7,9 +7,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 {
     private readonly StudyProtocol study = sizes.Protocol;
 
-    private RecipeRemarks Remarks => study.Plan.Recipe is GuaranteeRecipe
-        ? new("tested without her own outcome", "fit the model",
-            "# stands for the private regression; 'privacy' fixes model, training and strategies", Guarantee())
+    private RecipeRemarks Remarks => study.Plan.Methods[0] is PrivateTraining method
+        ? new(method.IsNetwork ? "not tested; the external hospitals test" : "tested without her own outcome", "fit the model",
+            "# stands for the private fit; 'privacy' fixes training and strategies", Guarantee())
         : new("tested", "are cross-validated", "# lbfgs reads only the rounds; a fit ends earlier when it has converged", Protection());
 
     public string Write() => string.Concat(Head().Concat(Patients()).Concat(Inputs()).Append(Split()).Concat(Models())
@@ -101,6 +101,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     {
         var split = (CrossValidation)study.Split;
         var folds = $"kind: cross-validation, folds: {split.Folds}";
+        if (split.TestShare is { } share)
+            return $"split: {MapOf(folds, $"testShare: {share}")}   # secret lots hold out this share of the patients, who test the model";
+
         if (!split.ReadsMarks)
             return $"split: {MapOf(folds)}   # every patient trains and is {Remarks.Tested}";
         var use = Remarks.TrainingUse;
@@ -159,7 +162,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         $"# {DraftWords.DescribeMasks(study)}",
         $"secureAggregation: {{deadlineHours: {study.SecureAggregation!.DeadlineHours}}}",
         "analyses: " + MapOf($"version: {study.Analyses!.Version}", study.Analyses.CountOutliers is true ? "countOutliers: true" : "")
-            + "   # the model's accuracy, from sums that differential privacy covers",
+            + "   # the report, from sums that differential privacy covers",
         .. Quorum(),
         "# Differential privacy takes the dictionary's codes, typical values and spreads to be public knowledge.",
         $"privacy: {{epsilon: {study.Privacy!.Epsilon}}}   # differential privacy; smaller is safer, and costs more accuracy",

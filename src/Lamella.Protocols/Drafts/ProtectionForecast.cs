@@ -21,7 +21,7 @@ internal sealed class ProtectionForecast
     private const double SomeRecognised = 0.1, MaxRecognised = 0.4;
 
     private readonly StudyProtocol study;
-    private readonly PrivateRegression method;
+    private readonly PrivateTraining method;
     private readonly IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes;
 
 
@@ -33,8 +33,14 @@ internal sealed class ProtectionForecast
         this.outcomes = outcomes;
         HasGuarantee = drafted.Plan.Recipe is GuaranteeRecipe;
         study = drafted with { Privacy = drafted.Privacy ?? new() { Epsilon = PrivacySpec.UsualEpsilon } };
+        if (!HasGuarantee && drafted.Plan.HasNetwork && HasCounts)
+        {
+            var external = drafted.Sites.Select(site => site.Id).Except(drafted.MainSites);
+            study = GuaranteeSettings.ChooseNetwork(study, CountOutcomes(drafted.MainSites).Sum(), CountOutcomes(external).Sum());
+        }
+
         study = GuaranteeSettings.Apply(DefaultSettings.Apply(study));
-        method = (PrivateRegression)study.Plan.Methods[0];
+        method = (PrivateTraining)study.Plan.Methods[0];
     }
 
     /// <summary>Gets whether the draft has the guarantee, and not masked sums alone.</summary>
@@ -49,7 +55,7 @@ internal sealed class ProtectionForecast
 
     public ProtectionChoice Guarantee => new(
         $"Differential privacy with epsilon {study.Privacy!.Epsilon}",
-        Gives: "One regression, and its accuracy with an interval. No network, curves, ratios, subgroups or figures of single hospitals.",
+        Gives: DescribeGiven(),
         Costs: $"{DescribeLoss()} {DescribeInterval()}".TrimEnd(),
         Reveals: $"No attacker recognises more than {100 * PrivacyAccountant.GetMembersFound(method.Cost):0} % of the patients, where "
             + $"guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %, if half of the hospitals are honest. This also covers the "
@@ -61,7 +67,15 @@ internal sealed class ProtectionForecast
 
     private bool HasCounts => outcomes.Count > 0;
 
-    private int Needed => method.Report.CountNeeded(PatientGroup.Development);
+    private string ModelName => method.IsNetwork ? "one attention network" : "one regression";
+
+    /// <summary>Gets the share of the training hospitals' patients that secret lots hold out.</summary>
+    private double SecretShare => (study.Split as CrossValidation)?.TestShare ?? 0;
+
+    /// <summary>Gets the patients of the rarest outcome that the training hospitals need for a figure with little noise.</summary>
+    private int Needed => method.IsNetwork
+        ? (int)(HeldOutDetails.MinEvents / (SecretShare > 0 ? SecretShare : 1))
+        : method.Report.CountNeeded(PatientGroup.Development);
 
     private string MetricName => study.Task switch
     {
@@ -94,7 +108,7 @@ internal sealed class ProtectionForecast
 
         var offer = Guarantee.Warnings.IsEmpty ? Guarantee.Costs : "These patients may be too few for it.";
         return [$"Protection: secure aggregation. {Masks.Reveals}", $"  {PrivacyLimits.AgreementNeeded}",
-            $"  --epsilon {PrivacySpec.UsualEpsilon} drafts one regression with differential privacy instead. {offer}"];
+            $"  --epsilon {PrivacySpec.UsualEpsilon} drafts {ModelName} with differential privacy instead. {offer}"];
     }
 
     /// <summary>Tells a data steward whether the guarantee could replace masked sums.</summary>
@@ -115,6 +129,14 @@ internal sealed class ProtectionForecast
         }
 
         return "The study has enough patients for differential privacy, which would limit this risk. You can ask the researcher for it.";
+    }
+
+    private string DescribeGiven()
+    {
+        var model = method.IsNetwork ? "One attention network with heatmaps" : "One regression";
+        var details = method.Report.Details is null ? "" : " Held-out patients give coarse curves and the calibration.";
+        var lacking = method.Report.Details is null ? "curves, ratios" : "ratios";
+        return $"{model}, and its accuracy with an interval.{details} No {lacking}, subgroups or figures of single hospitals.";
     }
 
     private string DescribeModels()
@@ -152,7 +174,9 @@ internal sealed class ProtectionForecast
 
     private string DescribeLoss()
     {
-        var smallAreas = study.Inputs.Bags is null ? "" : " It reads the mean of the tiles, and so misses a signal in a small area.";
+        var smallAreas = study.Inputs.Bags is null || method.IsNetwork
+            ? ""
+            : " It reads the mean of the tiles, and so misses a signal in a small area.";
         if (!HasCounts)
             return $"It loses accuracy, and is very uncertain below about {Needed:N0} {RarestWords} over all hospitals.{smallAreas}";
         if (study.Task is RegressionTask)
@@ -162,21 +186,26 @@ internal sealed class ProtectionForecast
         if (loss > MaxLoss)
             return $"The noise may leave the model near chance.{smallAreas}";
 
-        return $"The regression is likely to lose up to {Math.Ceiling(100 * loss) / 100:0.00} of its {MetricName}.{smallAreas}";
+        return $"The model is likely to lose up to {Math.Ceiling(100 * loss) / 100:0.00} of its {MetricName}.{smallAreas}";
     }
 
     /// <summary>Says how much the noise widens the headline's interval; empty if the patients are unknown.</summary>
     private string DescribeInterval()
     {
-        if (!HasCounts)
+        if (!HasCounts || (method.IsNetwork && study.Split.ReadsMarks))
             return "";
-        var figure = Forecast(PatientGroup.Development, study.MainSites);
+
+        var figure = method.IsNetwork ? ForecastHeldOut() : Forecast(PatientGroup.Development, study.MainSites);
         var exact = GetMargin(figure with { NoiseVariance = 0 });
         return $"The 95 % interval of its {MetricName} will be about \u00b1{GetMargin(figure):0.00}, and \u00b1{exact:0.00} without noise.";
     }
 
-    private Estimate Forecast(PatientGroup group, IEnumerable<SiteId> sites) =>
-        method.Report.Forecast(group, [.. CountOutcomes(sites).Select(count => Math.Max(1.0, count))]);
+    private Estimate ForecastHeldOut() => SecretShare > 0
+        ? Forecast(PatientGroup.TestSet, study.MainSites, SecretShare)
+        : Forecast(PatientGroup.External, study.Plan.Groups.ListSites(PatientGroup.External));
+
+    private Estimate Forecast(PatientGroup group, IEnumerable<SiteId> sites, double share = 1) =>
+        method.Report.Forecast(group, [.. CountOutcomes(sites).Select(count => Math.Max(1, share * count))]);
 
     private static double GetMargin(Estimate figure)
     {
@@ -189,11 +218,14 @@ internal sealed class ProtectionForecast
     {
         var sites = study.MainSites.Length;
         var noise = BoundedSum.GetNoise(method.FitShare, method.Cost) * Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
-        var columns = InputBlock.List(study).Sum(block => block.Width);
+
+        // The network's loss grows little with its features. It is about that of a regression on as many columns as this.
+        const int NetworkColumns = 100;
+        var columns = InputBlock.List(study).Sum(block => method.IsNetwork && !block.IsTable ? NetworkColumns : block.Width);
 
         // A mean over several classes suffers less from the rarest one. A number counts as two equal classes.
         var weight = CountOutcomes(study.MainSites).Count / 2.0;
-        return LossPerNoise * noise * Math.Sqrt(columns) / (weight * Math.Max(1, CountRarest(study.MainSites)));
+        return LossPerNoise * noise * Math.Sqrt(columns) / (weight * Math.Max(1, (1 - SecretShare) * CountRarest(study.MainSites)));
     }
 
     private IEnumerable<string> ListWarnings()

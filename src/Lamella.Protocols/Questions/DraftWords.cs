@@ -14,7 +14,7 @@ internal static class DraftWords
         ("Slides", DescribeSlides(study.Inputs.Bags)),
         ("Models", string.Join(' ', study.EachModel().Select(DescribeModel))
             + DescribePrimary(study)),
-        ("Testing", DescribeTesting(study.Split)),
+        ("Testing", study.Plan.Methods[0].TestsTrainingPatients ? DescribeTesting(study.Split) : DescribeHeldOut(study.Split)),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
         ("Protection", $"{DescribeMasks(study)} {DescribePrivacy(study)}"),
     ];
@@ -55,6 +55,13 @@ internal static class DraftWords
         _ => "The hospitals' tables mark each patient for training or testing.",
     };
 
+    private static string DescribeHeldOut(SplitSpec split) => split switch
+    {
+        CrossValidation { TestShare: { } share } => $"Secret lots hold out about {100 * share:0.#} % of the patients, who test the model.",
+        { ReadsMarks: true } => "The tables' test set tests the model. Training patients are not tested.",
+        _ => "The external hospitals test the model. Training patients are not tested.",
+    };
+
     private static string DescribeSlides(BagInput? bags) => bags switch
     {
         null => "None",
@@ -72,9 +79,17 @@ internal static class DraftWords
 
     private static IEnumerable<string> ListAnalyses(StudyProtocol study)
     {
-        if (study.Plan.Methods is [PrivateRegression method])
+        if (study.Plan.Methods is [PrivateTraining method])
         {
-            yield return $"How well the model predicts{(method.Schedule.Clinical is null ? "" : ", and how well the variables do alone")}.";
+            if (method.Report.Details is not { } details)
+            {
+                var alone = method.Schedule.Clinical is null ? "" : ", and how well the variables do alone";
+                yield return $"How well the model predicts{alone}.";
+                yield break;
+            }
+
+            var slides = details.SlideTest is null ? "" : ", and whether the slides add";
+            yield return $"How well the model predicts. For held-out patients also coarse curves, its calibration{slides}.";
             yield break;
         }
 

@@ -19,6 +19,7 @@ internal static class ModelSchemas
             new("hidden", Count(4096), "Width of the attention.", true),
             new("gated", Flag, "With the sigmoid gate (default true)."),
         ]),
+        ("linearAttention", "Gives each tile the length 1, and pools the tiles by a linear attention.", null, []),
         ("topBottom", "The highest and lowest values of each column.", null,
         [
             new("top", Count(1000), "The number of highest values.", true),

@@ -206,6 +206,9 @@ internal static class StudySchema
             new("folds", new IntegerSchema(1, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5; with privacy, 1."),
             new("testSet", Flag, "Whether each hospital's map marks a test set. Its patients are in no fold, and test the released "
                 + "model. Default: false."),
+            new("testShare", new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true),
+                "With privacy: each patient's chance of a secret lot for the test set. Default for a network without held-out "
+                + "patients: 0.25."),
             new("outsideTestSet", new ListSchema(Id, 1, 1000), "With testSet: the external hospitals that are reported apart, with all "
                 + "their patients. By default, an external hospital adds its test patients to the test set."),
         ]),

@@ -31,8 +31,11 @@ internal sealed record ArmContext(
         {
             if (withTraining)
                 Add(site.Site.Id, PredictionTable.Train, site.Patients.Train);
-            var hasBoth = site.Site.Role == SiteRole.Train && Study.Protocol.Split is CrossValidation { TestSet: true };
-            Add(site.Site.Id, hasBoth ? PredictionTable.OutOfFold : PredictionTable.Test, site.Patients.Test);
+            var trains = site.Site.Role == SiteRole.Train;
+            var hasBoth = trains && Study.Protocol.Split is CrossValidation { TestSet: true };
+            if (!trains || Study.Protocol.Plan.Methods[0].TestsTrainingPatients)
+                Add(site.Site.Id, hasBoth ? PredictionTable.OutOfFold : PredictionTable.Test, site.Patients.Test);
+
             Add(site.Site.Id, PredictionTable.Test, site.Patients.HeldOut);
         }
 

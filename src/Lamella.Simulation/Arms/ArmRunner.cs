@@ -125,7 +125,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     private List<TileEvidence> Evidence(LocalTrainer trainer, ArmModel model)
     {
         var evidence = new List<TileEvidence>();
-        var isAttention = protocol.Model.Blocks.Any(b => b is GatedAttentionBlock or ClassTokenBlock);
+        var isAttention = protocol.Model.Blocks.Any(b => b is GatedAttentionBlock or LinearAttentionBlock or ClassTokenBlock);
         foreach (var site in context.Data.Sites)
         {
             foreach (var patient in site.Test)

@@ -75,7 +75,7 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
         var trained = arm == ArmNames.OwnModels ? new ArmKey(ArmNames.Local(site), null, run.Seed) : KeyOf(run);
         var record = ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(trained)))!;
         var predictions = folder.ReadPredictions(trained);
-        var folds = SiteOf(run, site).Test.ToDictionary(p => p.PatientId, p => p.Fold);
+        var folds = SiteOf(run, site).Patients.Predicted.ToDictionary(p => p.PatientId, p => p.Fold);
         var rows = predictions.TestRows(ScopeNames.Site(site)).Select(row => row with { Group = folds[row.Id] }).ToList();
         return new TestedModel(record.ModelSha256!, new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows)));
     }

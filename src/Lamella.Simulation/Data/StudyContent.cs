@@ -51,6 +51,13 @@ internal sealed class StudyContent
         return new StudyContent(study.WithSlidesOf(results)).IsOf(results);
     }
 
+    /// <summary>Gets a name that only results of the same protocol and content have.</summary>
+    public static string NameResults(string results)
+    {
+        var begun = OutputFolder.ReadIdentity(results);
+        return ProtocolEncoding.HashText($"{OutputFolder.ReadProtocolHash(results)}:{begun?.ContentSha256 ?? begun?.DataSha256}");
+    }
+
     /// <summary>Gets whether results were begun on this content.</summary>
     public bool IsOf(string results)
     {

@@ -7,7 +7,7 @@ internal static class NoiseTrial
     {
         var metric = MetricSet.For(regression.Model.Task).Primary;
         var unknown = new NoiseForecast(regression.Method.Name, metric.Name, regression.PatientCount, null, []);
-        if (regression.PatientCount < MembershipRisk.MinPatients || regression.Method is not PrivateRegression method)
+        if (regression.PatientCount < MembershipRisk.MinPatients || regression.Method is not PrivateTraining method)
             return unknown;
         return PrivateTrial.Forecast(regression, method, unknown);
     }

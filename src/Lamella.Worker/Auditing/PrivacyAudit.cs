@@ -44,7 +44,7 @@ internal static class PrivacyAudit
         IEnumerable<(SiteSpec Site, SiteSource Source)> sites)
     {
         var training = sites.Where(s => s.Site.Role == SiteRole.Train).ToList();
-        foreach (var method in training.Count == 0 ? [] : methods.Where(method => method.IsRegression))
+        foreach (var method in training.Count == 0 ? [] : methods.Where(method => method.IsRegression || method is PrivateTraining))
         {
             var data = training.ConvertAll(s => new SiteDataLoader(method.Model, s.Site, s.Source).Load(study.Seeds[0]));
             yield return new AuditedRegression(method, Encode(method, data));

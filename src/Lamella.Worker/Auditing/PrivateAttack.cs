@@ -3,10 +3,10 @@ using MathNet.Numerics.LinearAlgebra;
 namespace Lamella.Worker;
 
 /// <summary>
-/// Attacks the two largest sums of a <see cref="PrivateRegression"/>. The attacker holds the rows of all patients, of whom a fifth did not
+/// Attacks the two largest sums of a private regression. The attacker holds the rows of all patients, of whom a fifth did not
 /// take part. To recognise members, he also knows their outcomes. The guarantee bounds every attack; this one shows what is typical.
 /// </summary>
-internal sealed class PrivateAttack(PrivateRegression method, IReadOnlyList<FitPatient> patients)
+internal sealed class PrivateAttack(PrivateTraining method, IReadOnlyList<FitPatient> patients)
 {
     private const int Parts = 5;
     private const double MemberShare = 1 - (1.0 / Parts), MemberVariance = MemberShare * (1 - MemberShare);
@@ -43,7 +43,7 @@ internal sealed class PrivateAttack(PrivateRegression method, IReadOnlyList<FitP
     {
         var files = new Dictionary<int, double[]>();
         var members = patients.Where((_, index) => isMember[index]).ToList();
-        var state = Vectors.Widen(new PrivateFit(method).Try(members, seed, files.Add));
+        var state = Vectors.Widen(new PrivateFit(method).Try(members, seed, (round, _, sums) => files.Add(round, sums)));
         var residuals = ToMatrix(patients.Select(patient => method.Schedule.Outcome.GetFirstResiduals(state, patient)));
 
         // In units of the noise, the kernels have the products of the patients' vectors, and the others their products with the sums.
@@ -51,7 +51,7 @@ internal sealed class PrivateAttack(PrivateRegression method, IReadOnlyList<FitP
         var ofDirections = ofMoments.Clone();
         var inMoments = Vector<double>.Build.Dense(patients.Count);
         var inDirections = residuals * 0;
-        foreach (var (index, block) in method.Schedule.Blocks.Index())
+        foreach (var (index, block) in method.Schedule.Blocks.Cast<BlockFit>().Index())
         {
             var moments = ReadTotal(files, BlockFit.MomentsRound, index);
             var matrix = SymmetricMatrix.Unpack(moments.Cells);

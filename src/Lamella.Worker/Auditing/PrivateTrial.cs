@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>Tries a <see cref="PrivateRegression"/> in one place, to measure what its noise costs.</summary>
+/// <summary>Tries a <see cref="PrivateTraining"/> in one place, to measure what its noise costs.</summary>
 internal static class PrivateTrial
 {
     private const int Draws = 3;
@@ -12,10 +12,13 @@ internal static class PrivateTrial
     private const double WithoutNoise = 1e5;
 
     /// <param name="unknown">The forecast without figures.</param>
-    public static NoiseForecast Forecast(AuditedRegression regression, PrivateRegression method, NoiseForecast unknown)
+    public static NoiseForecast Forecast(AuditedRegression regression, PrivateTraining method, NoiseForecast unknown)
     {
         List<Example> examples = [.. regression.Hospitals.SelectMany(hospital => hospital)];
-        var patients = PrivateRegressionWork.ReadRows(examples, regression.GradientOf(examples));
+        var patients = FitPatients.Read(method, examples);
+        if (method.IsNetwork)
+            return ForecastNetwork(method, patients, unknown);
+
         if (Measure(method.WithEpsilon(WithoutNoise), patients, seed: 0) is not { } exact)
             return unknown;
         var noisy = Enumerable.Range(1, Draws).Select(draw => Measure(method, patients, (ulong)draw));
@@ -24,19 +27,31 @@ internal static class PrivateTrial
     }
 
     /// <summary>Gets the exact figure of one draw: on the held-out patients if there are any, and else on all.</summary>
-    public static double? Measure(PrivateRegression method, List<FitPatient> patients, ulong seed)
+    public static double? Measure(PrivateTraining method, List<FitPatient> patients, ulong seed)
     {
         var state = new PrivateFit(method).Try(patients.FindAll(patient => !patient.IsHeldOut), seed);
         var heldOut = patients.FindAll(patient => patient.IsHeldOut);
         return Test(method, state, heldOut.Count > 0 ? heldOut : patients);
     }
 
-    public static double? Test(PrivateRegression method, float[] state, List<FitPatient> patients)
+    public static double? Test(PrivateTraining method, float[] state, List<FitPatient> patients) =>
+        Compute(method.Model.Task, patients, FoldModels.Score(method, state, patients));
+
+    /// <summary>Computes the task's first metric from the patients' scores, [patients, outputs].</summary>
+    public static double? Compute(TaskSpec task, List<FitPatient> patients, float[] scores)
     {
-        var task = method.Model.Task;
         float[]? times = task is SurvivalTask ? [.. patients.Select(patient => (float)patient.Time)] : null;
         float[] outcomes = [.. patients.Select(patient => (float)patient.Outcome)];
-        return MetricSet.For(task)
-            .Primary.Compute(new ScoredPatients(outcomes, FoldModels.Score(method, state, patients), task.Outputs, times));
+        return MetricSet.For(task).Primary.Compute(new ScoredPatients(outcomes, scores, task.Outputs, times));
+    }
+
+    /// <summary>A network takes long, so it gets one draw. Every fourth patient tests it.</summary>
+    private static NoiseForecast ForecastNetwork(PrivateTraining method, List<FitPatient> patients, NoiseForecast unknown)
+    {
+        List<FitPatient> divided = [.. patients.Select((patient, index) => patient with { IsHeldOut = index % 4 == 0 })];
+        if (Measure(method, divided, seed: 1) is not { } noisy)
+            return unknown;
+
+        return unknown with { WithoutNoise = Measure(method.WithEpsilon(WithoutNoise), divided, seed: 0), WithNoise = [noisy] };
     }
 }

@@ -53,8 +53,12 @@ internal sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, Site
     }
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
-    public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new((int)protocol.Plan.Recipe.ReportPatients(cohort.Drawn.Length - Aside(cohort), draws), Aside(cohort), cohort.DrawnTests.Length);
+    public PatientCounts GetReportedCounts(Cohort cohort)
+    {
+        // A hospital whose lots have put everybody into the test set must look like one with a patient who trains.
+        var training = Math.Max(cohort.Drawn.Length - Aside(cohort), Math.Min(1, cohort.DrawnHeldOut.Length));
+        return new((int)protocol.Plan.Recipe.ReportPatients(training, draws), Aside(cohort), cohort.DrawnTests.Length);
+    }
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
     public void OpenBags(Cohort cohort)

@@ -3,7 +3,7 @@ namespace Lamella.Worker;
 /// <summary>
 /// Handles the models of one seed as one array of weights: the model of all training patients, then that of each fold of a
 /// <see cref="CrossValidation"/>. A model that is the mean of its folds lacks the first; without folds, the array is just the model.
-/// A private regression has its last state there, which begins with the model.
+/// A private fit has its last state there, which begins with the model.
 /// </summary>
 internal static class FoldModels
 {
@@ -24,7 +24,7 @@ internal static class FoldModels
     /// <summary>Gets the head that leaves out a fold; with null, the finished model.</summary>
     public static float[] Select(StudyProtocol protocol, float[] models, int? fold)
     {
-        if (protocol.Plan.Methods[0] is PrivateRegression method)
+        if (protocol.Plan.Methods[0] is PrivateTraining method)
             return models[..method.Shape.Manifest.TotalCount];
         if (FoldFits.AveragesFolds(protocol))
             return fold is null ? models : models.Chunk(protocol.Plan.Methods[0].Shape.Manifest.TotalCount).ElementAt(fold.Value);
@@ -43,11 +43,16 @@ internal static class FoldModels
             [.. all.AsSpan((fold is null ? 0 : FoldFits.IndexOf(protocol, run.Seed, fold.Value)) * plan.Size, plan.Size)]);
     }
 
-    /// <summary>Scores each patient [n, outputs] with a private regression's last state, without her own term unless she ties.</summary>
-    internal static float[] Score(PrivateRegression method, float[] state, IEnumerable<FitPatient> patients)
+    /// <summary>Scores each patient [n, outputs] with a private fit. One who trains loses her own term, unless she ties.</summary>
+    internal static float[] Score(PrivateTraining method, float[] state, IEnumerable<FitPatient> patients)
     {
         var published = Vectors.Widen(state);
-        var outputs = TiedPatients.Mark(method, published, [.. patients]).SelectMany(method.Schedule.Model.OpenOutputs(published));
+
+        // A network tests no training patient, so all get the released model's scores.
+        var marked = method.IsNetwork
+            ? patients.Select(patient => patient with { IsHeldOut = true })
+            : TiedPatients.Mark(method, published, [.. patients]);
+        var outputs = marked.SelectMany(method.Schedule.Model.OpenOutputs(published));
         return OutputScores.Of(method.Model.Task, [.. outputs.Select(output => (float)output)]);
     }
 
@@ -55,8 +60,8 @@ internal static class FoldModels
     public static float[] Score(StudyProtocol protocol, LocalTrainer trainer, float[] models, IReadOnlyList<Example> patients,
         CancellationToken cancellation)
     {
-        if (protocol.Plan.Methods[0] is PrivateRegression method)
-            return Score(method, models, PrivateRegressionWork.ReadRows(patients, trainer));
+        if (protocol.Plan.Methods[0] is PrivateTraining method)
+            return Score(method, models, FitPatients.Read(method, patients));
         if (FoldFits.AveragesFolds(protocol))
             return OutputScores.Of(protocol.Task, trainer.Predict(models, patients, cancellation));
         var width = protocol.Task.Outputs;

@@ -7,7 +7,7 @@ internal static class TrainingWork
     /// <exception cref="NotSupportedException">The worker does not know the method.</exception>
     public static IRoundWork Choose(LocalStatistics statistics) => statistics.Method switch
     {
-        PrivateRegression method => new PrivateRegressionWork(method, statistics),
+        PrivateTraining method => new PrivateWork(method, statistics),
         PerturbedGradient => new PerturbedGradientWork(statistics),
         ExactGradient => new ExactGradientWork(statistics),
         LocalSteps { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),

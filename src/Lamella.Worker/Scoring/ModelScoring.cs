@@ -14,6 +14,9 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     public ImmutableArray<SiteScore> Score(float[] weights, string sha256, SiteExamples patients, Action<StepProgress> progress,
         CancellationToken cancellation)
     {
+        if (!protocol.Plan.Methods[0].TestsTrainingPatients && data.Site.Role == SiteRole.Train)
+            patients = patients with { Test = patients.HeldOut };
+
         var tested = new Dictionary<string, TestedModel>();
         var scores = new SiteScoring(study, run, data).Score(Test);
         new OwnFigures(patients.Test.Count, Measure(ArmNames.Federated), Measure(ArmNames.OwnModels)).Write(folder, run);

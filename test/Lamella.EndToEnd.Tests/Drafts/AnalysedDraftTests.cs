@@ -116,14 +116,15 @@ public sealed class AnalysedDraftTests : DraftTests
     }
 
     [Fact]
-    public async Task A_guarantee_gives_training_and_external_patients_a_figure_each_and_no_other_total()
+    public async Task A_guarantee_gives_each_group_a_figure_and_only_external_patients_their_survival()
     {
         var outcome = await SimulateAsync(DraftTable([400, 1, 200], isSurvival: true, "--external", "h2"), "privacy={epsilon: 5}");
 
         var all = outcome.Findings.AllFigures.Arms.Single(s => s is { Strategy: "regression", Scope.Kind: FigureKind.Overall });
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
-        Assert.Equal(["outcomes", "fine-times", "centre", "follow-up", "tied-times", "rough", "influence"],
+        Assert.Equal(
+            ["outcomes", "fine-times", "centre", "follow-up", "risk-cut", "excess", "tied-times", "rough", "influence", "survival"],
             Read(outcome, "totals.csv").Select(row => row["tally"].Split(':')[^1]).Distinct());
     }
 

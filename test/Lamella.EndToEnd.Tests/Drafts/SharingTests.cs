@@ -14,7 +14,7 @@ public sealed class SharingTests : FolderTests
         Assert.Contains("age, missing \u2020", report);
         Assert.Contains("\"age, missing\",2 (3 %)", File.ReadAllText(PathOf("results", "patients.csv")));
         Assert.Contains("the row \u201Cage, missing\u201D", File.ReadAllText(PathOf("results", SharingNote.FileName)));
-        Assert.Contains("under a contract", File.ReadAllText(PathOf("results", "passport", PassportFolder.Card)));
+        Assert.Contains(ModelRiskTexts.OnlyMembers, File.ReadAllText(PathOf("results", "passport", PassportFolder.Card)));
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class GuaranteeDossierTests : IDisposable
         Assert.Equal(1, shares.Sum(share => share.GetProperty("training").GetDouble()), 1e-9);
         Assert.Equal(1, shares.Sum(share => share.GetProperty("heldOut").GetDouble()), 1e-9);
         Assert.All(["How epsilon is spent", "What is not covered?", "up to 2 is spent"], words => Assert.Contains(words, text));
-        Assert.DoesNotMatch("gradients|exact results|results that it signs|a little noise|figures are not masked|risk groups", text);
+        Assert.DoesNotMatch("gradients|exact results|results that it signs|a little noise|figures are not masked", text);
     }
 
     [Theory]

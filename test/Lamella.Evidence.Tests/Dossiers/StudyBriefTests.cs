@@ -48,7 +48,7 @@ public sealed class StudyBriefTests(ITestOutputHelper output)
 
         Assert.Equal("Grave risk", brief.Risk.Name);
         Assert.Contains("right for 100 % of the training patients, and for 50 % of others", brief.Risk.Words);
-        Assert.Matches("is not anonymous.*under a contract.*recognised 79 %.*read 96 %", Read(brief, Holders));
+        Assert.Matches("is not anonymous.*only to members.*recognised 79 %.*read 96 %", Read(brief, Holders));
         Assert.Matches("98 % in a trial.*can still calculate those patients' outcomes", Read(brief, Members));
         Assert.DoesNotContain("earlier study", Read(brief, Members));
     }

@@ -20,6 +20,7 @@ public sealed class HeadExposureTests
     [
         [new PoolBlock(PoolKind.Mean)],
         [new GatedAttentionBlock(100)],
+        [new LinearAttentionBlock()],
         [new TopBottomBlock(1, 1), new PoolBlock(PoolKind.Flatten)],
         [new ClassTokenBlock(), new SelfAttentionBlock(2), new TakeClassTokenBlock()],
         [new NystromAttentionBlock(2, 4), new PositionConvolutionBlock(), new PoolBlock(PoolKind.Max)],

@@ -105,16 +105,16 @@ public sealed class PrivacyBudgetTests : FolderTests
         Task BookRoundAsync(int round, long entry) => BookAsync(study, round, entry, "ann");
         double GetSpentShare() => PrivacyAccountant.GetCost(Budget.GetSpent(), PrivacySpec.Delta) / madeUp.Method.Cost;
 
-        var rounds = Enumerable.Range(1, PrivateRegression.Rounds + madeUp.Method.Tally!.Rounds).ToList();
+        var rounds = Enumerable.Range(1, madeUp.Method.Schedule.Rounds + madeUp.Method.Tally!.Rounds).ToList();
         foreach (var round in rounds.Concat(rounds))
             await BookRoundAsync(round, entry: round);
         Assert.Equal(1, GetSpentShare(), 1e-6);
 
         await BookRoundAsync(BlockFit.DirectionRound, entry: 100);
-        Assert.Equal(1.39, GetSpentShare(), 0.01);
+        Assert.Equal(1.37, GetSpentShare(), 0.01);
 
         // A test patient pays the whole epsilon for each report.
-        foreach (var round in rounds.Skip(PrivateRegression.Rounds))
+        foreach (var round in rounds.Skip(madeUp.Method.Schedule.Rounds))
             await BookRoundAsync(round, entry: 200 + round);
         Assert.Equal(2, GetSpentShare(), 1e-6);
     }
@@ -130,7 +130,7 @@ public sealed class PrivacyBudgetTests : FolderTests
     private static StudyState Study(string name, double epsilon = 5) =>
         SampleStudy.StateOf(new MadeUpPrivateStudy("binary", seed: 1, epsilon: epsilon).Protocol with { Study = name });
 
-    private static int CountRounds(StudyState study) => PrivateRegression.Rounds + study.Plan.Methods[0].Tally!.Rounds;
+    private static int CountRounds(StudyState study) => study.Protocol.Training.Rounds + study.Plan.Methods[0].Tally!.Rounds;
 
     private async Task BookAllAsync(StudyState study, params string[] patients)
     {

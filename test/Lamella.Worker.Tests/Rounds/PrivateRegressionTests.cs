@@ -76,7 +76,8 @@ public sealed class PrivateRegressionTests
     public void The_released_model_is_the_tested_one_and_the_report_finds_its_figure(string task, double unit, double least)
     {
         var study = new MadeUpPrivateStudy(task, seed: 2) { Unit = unit };
-        var state = new PrivateFit(study.Method).Try(study.Draw(600), seed: 2);
+        var training = study.Draw(600);
+        var state = new PrivateFit(study.Method).Try(training, seed: 2);
         var unseen = study.Draw(2000, isHeldOut: true);
 
         var truth = PrivateTrial.Test(study.Method, state, unseen)!.Value;
@@ -84,7 +85,7 @@ public sealed class PrivateRegressionTests
 
         Assert.InRange(truth, least, 1);
         Assert.Equal(truth, reported.Overall!.Value, 0.015);
-        Assert.InRange(reported.Clinical!.Value, 0.05, truth - 0.05);
+        Assert.InRange(study.Report(state, training).Clinical!.Value, 0.05, truth - 0.05);
         var row = Vectors.Widen(unseen[0].Row.Span);
         var released = Vectors.Dot(row, Vectors.Widen(state)) + state[row.Length * study.Protocol.Task.Outputs];
         Assert.Equal(study.Method.Schedule.Model.OpenOutputs(Vectors.Widen(state))(unseen[0])[0], released, 1e-4);

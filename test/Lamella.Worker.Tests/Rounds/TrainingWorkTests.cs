@@ -8,7 +8,7 @@ public sealed class TrainingWorkTests
     [InlineData("steps-stopped", nameof(LocalStepsWork))]
     [InlineData("exact", nameof(ExactGradientWork))]
     [InlineData("perturbed", nameof(PerturbedGradientWork))]
-    [InlineData("private-alone", nameof(PrivateRegressionWork))]
+    [InlineData("private-alone", nameof(PrivateWork))]
     [InlineData("drafted", nameof(FoldStepsWork))]
     public void Each_method_has_its_work(string way, string work) =>
         Assert.Equal(work, Choose(TrainingWays.Of(way).Plan.Methods[^1]).GetType().Name);

@@ -8,7 +8,7 @@ namespace Lamella.Cli;
 /// <summary>Serves the reports of a study, of its cohorts and of its replaced results, and its model.</summary>
 internal sealed class PilotDocuments(ServedProject served)
 {
-    public const string Model = "model.zip";
+    public const string Model = "model.zip", Given = "give-away.zip";
 
     public static string ReportOfEarlier(string results) => $"earlier/{NameEarlier(results)}/{ReportWriter.FileName}";
 
@@ -19,7 +19,12 @@ internal sealed class PilotDocuments(ServedProject served)
         MapReports(pages, call => served.FindStudy(call).Folder.Results);
         MapReports(pages.MapGroup("/earlier/{number}"), FindEarlier);
         MapReports(pages.MapGroup("/cohorts/{cohort}"), FindCohort);
-        pages.MapGet($"/{Model}", (HttpContext call) => Zip(ResultsPassport.Find(served.FindStudy(call).Folder.Results)));
+        pages.MapGet($"/{Model}", (HttpContext call) => Zip(ResultsPassport.Find(served.FindStudy(call).Folder.Results), Model));
+        pages.MapGet($"/{Given}", (HttpContext call) =>
+        {
+            var giving = new GiveAway(served.FindStudy(call));
+            return giving.Find() is null ? throw Problems.CreateNotFound() : Zip(giving.Folder, Given);
+        });
     }
 
     private static string NameEarlier(string results) => Path.GetFileName(Path.GetDirectoryName(results))!;
@@ -40,12 +45,12 @@ internal sealed class PilotDocuments(ServedProject served)
     private static DocumentResult Show(HttpContext call, string results) =>
         DocumentResult.Read(Path.Combine(results, ReportWriter.FileName), call.GetHome());
 
-    private static IResult Zip(string passport)
+    private static IResult Zip(string passport, string name)
     {
         var archive = new MemoryStream();
         ZipFile.CreateFromDirectory(passport, archive, CompressionLevel.Fastest, includeBaseDirectory: true);
         archive.Position = 0;
-        return Results.File(archive, "application/zip", Model);
+        return Results.File(archive, "application/zip", name);
     }
 
     private string FindEarlier(HttpContext call) =>

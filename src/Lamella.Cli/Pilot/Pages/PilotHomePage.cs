@@ -22,6 +22,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
         BuildCohorts(),
         BuildStudies(),
         El("section", Class("card"), El("h2", "Files"), El("ul", Class("items tasks"), ListFiles())),
+        BuildGiveAway(),
         BuildInvitation(),
         PageForms.Includes));
 
@@ -186,7 +187,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
     private IEnumerable<XElement> ListFiles()
     {
         var risk = ModelRiskTexts.WarnResearcher(pilot.Protocol);
-        yield return Step($"The model with its passport and ONNX file. {risk}", Link("Download the model", PilotDocuments.Model));
+        yield return Step($"The exact model, with its passport and ONNX file. {risk}", Link("Download the model", PilotDocuments.Model));
         if (pilot.HasHeatmaps || cohorts.Exists(cohort => cohort.HasHeatmaps))
             yield return Step("The heatmaps of all patients, or of chosen ones.", Link(QuPathDownloads.Title, QuPathDownloads.Page));
         if (!pilot.HasHeatmaps)
@@ -194,6 +195,27 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
 
         var figures = El("p", "Heatmaps and decisive tiles as PDF and SVG files, for a paper. This command writes them:");
         yield return El("li", El("div", figures, Command($"{pilot.Folder.Command} --open false")));
+    }
+
+    private XElement BuildGiveAway()
+    {
+        var giving = new GiveAway(pilot);
+        var card = El("section", Class("card"), At("id", "give-away"), El("h2", "A model to give away"));
+        if (giving.Find() is { } model)
+        {
+            card.Add(giving.Describe(model).Select(sentence => El("p", sentence)));
+            card.Add(El("p", Link("Download the model to give away", PilotDocuments.Given)));
+            return card;
+        }
+
+        card.Add(
+            El("p", "For people outside your project, Lamella trains a model with differential privacy on your patients. It measures what "
+                + $"the noise costs, and shows that here. All such models share epsilon {GivenRecord.Budget} for each patient. This "
+                + $"one takes {PrivacySpec.UsualEpsilon}, or what is left."),
+            PageForms.Form("give-away", "Training, which can take some minutes", El("button", "Train a model to give away")),
+            El("p", Class("soft"), "This command does the same, and takes a smaller ", El("code", "--epsilon"), ":"),
+            Command(giving.Command));
+        return card;
     }
 
     private XElement BuildInvitation() => El(

@@ -62,6 +62,7 @@ internal static class PilotServer
             return new PilotHomePage(study, folder => ServedProject.AddressOf(call, folder), notices).Build();
         });
         pages.MapPost("/cohorts/{cohort}/adjustment", (HttpContext call, AdjustmentForm form) => AdjustAsync(served, call, form));
+        pages.MapPost("/give-away", (HttpContext call, EmptyForm _) => GiveAsync(served, call));
         new PilotDocuments(served).Map(pages);
         new QuPathDownloads(served).Map(pages);
         predictions.Map(pages);
@@ -77,6 +78,15 @@ internal static class PilotServer
             cohort.Adjust();
         else
             cohort.RemoveAdjustment();
+        return Results.Json(call.GetHome());
+    }
+
+    /// <inheritdoc cref="AdjustAsync"/>
+    private static async Task<IResult> GiveAsync(ServedProject served, HttpContext call)
+    {
+        using var reservation = await served.ReserveAsync();
+        var giving = new GiveAway(served.FindStudy(call));
+        await Task.Run(() => giving.Train(epsilon: null, served.Stop));
         return Results.Json(call.GetHome());
     }
 
@@ -96,4 +106,6 @@ internal static class PilotServer
     }
 
     private sealed record AdjustmentForm(string Adjusts);
+
+    private sealed record EmptyForm;
 }

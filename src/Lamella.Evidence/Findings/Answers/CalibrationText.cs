@@ -41,6 +41,10 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
     public static string Format(TaskSpec task, double? value) =>
         task is RegressionTask ? $"{FirstTable.Short(value!.Value)}".Replace('-', '\u2212') : $"{100 * value:0} %";
 
+    /// <summary>Says in which time a survival study's events are counted.</summary>
+    public static string DescribePeriod(StudyProtocol protocol, ObservedExpected compared) =>
+        compared.Time is { } time ? $"within {TimeUnit.Of(protocol).Describe(time)}" : "during follow-up";
+
     /// <summary>Gives the comparisons and the slope as sentences.</summary>
     public IEnumerable<string> Describe()
     {
@@ -120,8 +124,8 @@ internal sealed class CalibrationText(StudyProtocol protocol, PredictionCurves c
             return $"The mean prediction is {expected}, and the observed mean is {observed}.";
 
         var outcome = ReportFormat.Quote(compared.Name);
-        if (compared.Time is { } time)
-            outcome = $"the event within {TimeUnit.Of(protocol).Describe(time)}";
+        if (protocol.Task is SurvivalTask)
+            outcome = $"the event {DescribePeriod(protocol, compared)}";
         return $"The model expected {expected} of the patients to have {outcome}, and {observed} were observed.";
     }
 

@@ -1,6 +1,8 @@
+using MathNet.Numerics.Distributions;
+
 namespace Lamella.Evidence;
 
-/// <summary>Gives the figure of the clinical data alone in a study whose guarantee pays for no paired test.</summary>
+/// <summary>Answers whether the slides add under differential privacy. Only held-out patients have the budget for a test.</summary>
 internal static class PrivateSlidesAnswer
 {
     /// <returns>Null unless the model reads both slides and clinical data.</returns>
@@ -8,6 +10,38 @@ internal static class PrivateSlidesAnswer
     {
         if (!view.Protocol.Inputs.HasSlidesAndClinical)
             return null;
+
+        // The largest group answers, whatever another one shows.
+        if (view.Findings.Groups.Where(group => group.SlideTest is not null).MaxBy(group => group.SlideTest!.Patients) is { } tested)
+            return Judge(view, tested);
+
+        List<string> sentences = [.. DescribeClinical(view)];
+        sentences.Add(PrivateTally.HasFullReport(view.Protocol)
+            ? $"There is no test of the difference: {PrivateCurves.DescribeNeed(view.Protocol.Task)}"
+            : "The privacy budget pays for no test of the difference.");
+        return new ReportAnswer(SlidesAnswer.Question, "This study does not test whether the slides add.", sentences, VerdictKind.Unknown);
+    }
+
+    private static ReportAnswer Judge(ReportView view, GroupFindings group)
+    {
+        var test = group.SlideTest!;
+        var place = GroupWords.Of(group).Place;
+        var p = ReportFormat.P(2 * Normal.CDF(0, 1, -Math.Abs(test.Z)));
+        var evidence = $"Among roughly {ReportFormat.Count(test.Patients, "held-out patient")}, the score test of the slides beside the "
+            + $"clinical data gave z = {test.Z:0.00} ({p}), with the noise of differential privacy.".Replace('-', '\u2212');
+        if (test.Z > Interval.Z95)
+        {
+            return new ReportAnswer(SlidesAnswer.Question, $"Yes: {place}, the slides tell more than the clinical data ({p}).",
+                [evidence, $"The test does not measure how much the {view.MetricName} gains."], VerdictKind.Better);
+        }
+
+        var headline = $"This study does not show that the slides add. It could have found a gain of about {test.Detectable:0.00} in "
+            + $"{view.MetricName}.";
+        return new ReportAnswer(SlidesAnswer.Question, headline, [evidence, "A smaller gain may well exist."], VerdictKind.NotShown);
+    }
+
+    private static IEnumerable<string> DescribeClinical(ReportView view)
+    {
         var figures = new List<string>();
         foreach (var group in view.Findings.Groups)
         {
@@ -15,11 +49,7 @@ internal static class PrivateSlidesAnswer
                 figures.Add($"{ReportFormat.ValueWithInterval(figure)} on the {GroupWords.Of(group).Name}");
         }
 
-        var alone = figures.Count == 0
-            ? "The clinical data alone have no figure, because its totals have not arrived."
-            : $"The clinical data alone reached {view.MetricName} {ReportFormat.List(figures)}.";
-        const string Reason = "Intervals include the noise. The privacy budget pays for no test of the difference.";
-        return new ReportAnswer(SlidesAnswer.Question, "This study does not test whether the slides add.", [alone, Reason],
-            VerdictKind.Unknown);
+        if (figures.Count > 0)
+            yield return $"The clinical data alone reached {view.MetricName} {ReportFormat.List(figures)}. Intervals include the noise.";
     }
 }

@@ -7,8 +7,12 @@ internal sealed class TotalsLimits(ReportView view)
     private readonly ImmutableArray<GroupFindings> groups = view.Findings.Groups;
 
     /// <summary>Gets whether a model may tell the outcomes apart no better than chance, in training and held-out patients.</summary>
-    public static bool IsAtChance(ModelFigures figures, string? model) =>
-        IsTrainingAtChance(figures, model) && IsHeldOutAtChance(figures, model) is not false;
+    public static bool IsAtChance(ModelFigures figures, string? model)
+    {
+        var isHeldOutAtChance = IsHeldOutAtChance(figures, model);
+        var testsTraining = figures.Find(ArmId.Federated(model), PatientScope.Overall) is not null || isHeldOutAtChance is null;
+        return (IsTrainingAtChance(figures, model) || !testsTraining) && isHeldOutAtChance is not false;
+    }
 
     public IEnumerable<string> List()
     {
@@ -16,15 +20,10 @@ internal sealed class TotalsLimits(ReportView view)
         var hasTriedTiles = view.Findings.Figures.Find(FigureKind.TileCount) is not null || ShortcutWarning.HasTriedTiles(view.Figures);
         if (protocol.Inputs.Bags is { Kind: BagKind.Tiles } && !hasTriedTiles)
             yield return "Whether the number of tiles alone predicts the outcome was not tried. The model may see how large the tissue is.";
-        if (IsHeldOutAtChance(view.Figures, view.Findings.Model) is true && !IsTrainingAtChance(view.Figures, view.Findings.Model))
+        if (IsHeldOutAtChance(view.Figures, view.Findings.Model) is true && !IsAtChance(view.Figures, view.Findings.Model))
             yield return "The held-out test does not confirm the model: it may tell those patients apart no better than chance.";
         if (protocol.Task is SurvivalTask)
-        {
-            yield return view.Findings.Effects.Any(effects => effects.Calibration is not null)
-                ? "The predicted survival assumes a constant hazard. Its calibration was measured at one time, and only for whole risk "
-                    + "groups."
-                : "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
-        }
+            yield return DescribeSurvivalCalibration();
 
         foreach (var limit in ListSmallGroups().Concat(view.IsLocal ? [] : ListOfSums()).Concat(CalibrationText.ListLimits(view)))
             yield return limit;
@@ -43,6 +42,17 @@ internal sealed class TotalsLimits(ReportView view)
         var lead = GroupWords.HeldOut.Select(group => figures.Find(ArmId.Federated(model), group.Scope))
             .OfType<ArmFigure>().FirstOrDefault();
         return lead is null ? null : lead.Low <= ReportFormat.Chance(figures.Metric);
+    }
+
+    private string DescribeSurvivalCalibration()
+    {
+        const string Assumption = "The predicted survival assumes a constant hazard.";
+        if (view.Findings.Effects.Any(effects => effects.Calibration is not null))
+            return $"{Assumption} Its calibration was measured at one time, and only for whole risk groups.";
+
+        return groups.Any(group => !group.Curves.ObservedExpected.IsEmpty)
+            ? $"{Assumption} Only the number of events that it expects was checked."
+            : "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
     }
 
     private IEnumerable<string> ListSmallGroups()

@@ -28,8 +28,11 @@ internal sealed class FigureList(ReportModel report)
 
     private IEnumerable<ReportedFigure> ReadGroups()
     {
-        yield return ReadMetric(PatientScope.Overall, TalliedSites);
-        if (protocol.MainSites.Length > 1)
+        var testsMain = protocol.Plan.Methods[0].TestsTrainingPatients;
+        if (testsMain)
+            yield return ReadMetric(PatientScope.Overall, TalliedSites);
+
+        if (testsMain && protocol.MainSites.Length > 1)
             yield return ReadMetric(PatientScope.WithinHospitals, TalliedSites);
         foreach (var group in protocol.Plan.Groups.Further)
         {

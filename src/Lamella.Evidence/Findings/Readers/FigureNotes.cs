@@ -61,6 +61,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
             FigureKind.External when hospitals == 1 && !protocol.IsPrivate =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
+            FigureKind.TestSet when !protocol.Split.ReadsMarks => $"{Metric} of the patients whom secret lots held out, {Pooling}.",
             FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {Pooling}.",
             FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {Pooling}.",
             FigureKind.SlidesAlone => $"{Metric} of a ridge regression on the slides alone, {Pooling}.",

@@ -24,6 +24,9 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             return group with { Figures = [Describe(FigureKind.ClinicalModel, part)!] };
         }
 
+        if (totals is PrivateFigures held)
+            return group with { SlideTest = PrivateEffects.ReadSlideTest(protocol, held) };
+
         if (!totals.HasCharacteristics)
             return group;
 

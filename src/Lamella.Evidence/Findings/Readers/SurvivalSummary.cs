@@ -9,7 +9,7 @@ internal static class SurvivalSummary
     /// <summary>Adds it to a group's findings. A group without survival curves stays as it is.</summary>
     public static GroupFindings Add(GroupFindings group, TalliedFigures totals, ImmutableArray<EffectFindings> all, StudyProtocol protocol)
     {
-        if (all.FirstOrDefault(one => one.Group == group.Group) is not { Curves.IsEmpty: false } effects)
+        if (protocol.IsPrivate || all.FirstOrDefault(one => one.Group == group.Group) is not { Curves.IsEmpty: false } effects)
             return group;
 
         var patients = totals.Totals.Patients?.Scored;

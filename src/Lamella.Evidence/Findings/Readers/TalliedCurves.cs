@@ -21,8 +21,11 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     public PredictionCurves Read(StudyProtocol model)
     {
         var empty = Empty;
+        if (figures is PrivateFigures { Details: { } details } held)
+            return new PrivateCurves(model, held, details).Read();
+
         if (model.IsPrivate)
-            return empty with { Absence = "There are no curves: under differential privacy, they would be mostly noise." };
+            return empty with { Absence = "There are no curves: under differential privacy, only held-out patients get them." };
         if (totals.Hidden is not null && figures.Patients < HiddenOutcomes.MinForCurves)
             return empty with { Absence = $"Withheld: curves need {HiddenOutcomes.MinForCurves} held-out patients." };
         if (!figures.HasEnoughForCurves())

@@ -30,6 +30,9 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
         var isAlone = figures.IsHeldOut && figures.Hospitals == 1;
         var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
+        if (figures is PrivateFigures held)
+            return PrivateEffects.AddRiskGroups(effects, held);
+
         if (figures.Totals.Hidden is not null)
             effects = effects with { Calibration = group.ReadCalibration(effects.Curves) };
         if (figures.Totals.IsExact)

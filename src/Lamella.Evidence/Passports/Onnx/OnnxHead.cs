@@ -41,6 +41,10 @@ internal sealed class OnnxHead(OnnxGraph graph, ModelShape shape, IReadOnlyDicti
                 if (b.Gated)
                     hidden *= Linear($"{name}.u", x).Apply("Sigmoid");
                 return Linear($"{name}.w", hidden).Transpose().Softmax().MatMul(x);
+            case LinearAttentionBlock:
+                var lengths = graph.Apply("ReduceL2", [x], ("axes", new long[] { 1 }));
+                var unit = x / lengths.Apply("Max", x.Constant(LinearAttentionBlock.MinLength));
+                return unit.Linear(parameters[$"{name}.weight"]).Transpose().Softmax().MatMul(unit);
             case TopBottomBlock b:
                 var highest = Select(x, Enumerable.Range(0, b.Top), largest: true);
                 return b.Bottom == 0 ? highest : highest.Above(Select(x, Enumerable.Range(0, b.Bottom).Reverse(), largest: false));

@@ -41,6 +41,15 @@ internal sealed class DesignText(ReportView view)
     private string DescribePrivateTest()
     {
         var marks = protocol.Split.ReadsMarks ? $"{Tables} say who is in the test set, which took no part in training. " : "";
+        if (protocol.Split is CrossValidation { TestShare: { } share })
+        {
+            marks = $"A secret lot put each patient into the test set with a chance of {100 * share:0.#} %, without strata. That set took "
+                + "no part in training. ";
+        }
+
+        if (!protocol.Plan.Methods[0].TestsTrainingPatients)
+            return $"{marks}The training patients were not tested.";
+
         return $"{marks}{GuaranteeTexts.Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
     }
 

@@ -41,6 +41,7 @@ internal static class ModelText
             "deepmil" => "attention-based multiple-instance learning (Ilse et al. 2018)",
             "transmil" => "TransMIL (Shao et al. 2021)",
             "transformer" => "a transformer with a class token (sizes of Wagner et al. 2023)",
+            HeadPresets.LinearAttention => "an attention network",
             "meanpool" => "a linear model of the mean tile",
             "mlp" => "a multilayer perceptron",
             _ => "a network",

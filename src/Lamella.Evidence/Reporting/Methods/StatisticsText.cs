@@ -150,7 +150,14 @@ internal sealed class StatisticsText(ReportView view)
         var variance = protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
         if (protocol.Task is MulticlassTask)
             variance += " times K / (K \u2212 1) for K classes";
-        return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
-            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added.";
+        var doubled = protocol.Plan.Methods[0].TestsTrainingPatients ? ", doubled for training patients" : "";
+        var text = "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences "
+            + $"on it. Its variance over patients is {variance}{doubled}, and the variance of the noise was added.";
+        if (view.Findings.Groups.All(group => group.SlideTest is null))
+            return text;
+
+        return $"{text} Whether the slides add was tested by the generalised covariance measure (Shah and Peters 2020). It relates the "
+            + "bounded residuals of a clinical model to the part of the slides\u2019 score that neither the clinical variables nor the "
+            + "hospital predict.";
     }
 }

@@ -21,10 +21,18 @@ internal static class TrainingText
 
     private static string DescribePrivate(StudyProtocol protocol)
     {
-        var blocks = InputBlock.List(protocol).Count > 1 ? "Slides and clinical data each got a score: their" : "The";
-        return $"The model was fitted from sums with noise, in {PrivateRegression.Rounds} rounds. {blocks} inputs were centred, "
-            + "whitened with a ridge penalty, and weighted by their covariance with the outcome. Gradient descent on the loss then gave "
-            + "the intercept and the weight of each score.";
+        var method = (PrivateTraining)protocol.Plan.Methods[0];
+        var rounds = $"The model was fitted from sums with noise, in {method.Schedule.Rounds} rounds.";
+        const string Table = "inputs were centred, whitened with a ridge penalty, and weighted by their covariance with the outcome.";
+        const string Weights = "Gradient descent on the loss then gave the intercept and the weight of each score.";
+        var hasBoth = method.Schedule.Clinical is not null;
+        if (!method.IsNetwork)
+            return $"{rounds} {(hasBoth ? "Slides and clinical data each got a score: their" : "The")} {Table} {Weights}";
+
+        var clinical = hasBoth ? $" The clinical data got a score of their own: their {Table}" : "";
+        return $"{rounds} The tiles were centred, and the directions in which patients differ most were shortened. The attention started "
+            + $"towards unusual tiles. The network then took {AttentionSteps.Steps} steps of gradient descent with momentum over all "
+            + $"training patients, each with a clipped gradient, and is the mean of the second half of them.{clinical} {Weights}";
     }
 
     /// <summary>Describes what all strategies share, then each strategy.</summary>

@@ -14,7 +14,7 @@ internal sealed class ActuarialPlot(ReportView view, EffectFindings effects)
     private static readonly string[][] Kinds =
         [["federated", "local"], ["federated", "pooled", "local"], ["federated", "ensemble", "pooled", "local"]];
 
-    private readonly RiskGroups plan = view.TallyPlan.Effects.RiskGroups!;
+    private readonly (int Count, ImmutableArray<double> Times) plan = view.TallyPlan.RiskLayout;
 
     public TimeUnit Unit { get; } = TimeUnit.Of(view.Protocol);
 

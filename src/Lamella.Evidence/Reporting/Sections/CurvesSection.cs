@@ -42,7 +42,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             BinaryTask => [introduction, DrawTwoClasses(), .. expected, BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
             MulticlassTask task => [introduction, .. BuildClasses(task), .. expected, BuildCalibration()],
             SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build(), .. expected],
-            _ => [introduction, PredictionPlots.DrawNumbers($"{idPrefix}scatter", view.Protocol, curves, Subject), .. expected],
+            _ => [introduction, DrawNumbers(), .. expected],
         };
     }
 
@@ -79,7 +79,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         return El("td", El("b", $"{share.Mean:0.00}"), El("span", Class("sub"), $"{share.Low:0.00} to {share.High:0.00}"));
     }
 
-    private XElement DrawTwoClasses()
+    public XElement DrawTwoClasses()
     {
         var positive = curves.Classes[0];
         return El("div", Class("pair"), DrawRoc(positive), DrawCalibration("calibration", positive, Subject), DrawDecisionCurve());
@@ -192,12 +192,18 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         yield return Table("Each class against the others; a patient is given the class with the highest probability. With 95 % intervals.",
             ["Class", .. RateHeads], curves.Rates.Select(BuildRow));
         yield return BuildCounts("Class");
+        yield return DrawClasses();
+    }
 
+    public XElement? DrawNumbers() => PredictionPlots.DrawNumbers($"{idPrefix}scatter", view.Protocol, curves, Subject);
+
+    public XElement DrawClasses()
+    {
         var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], NameCurve(one), one.Roc));
         var calibrations = curves.Classes.Select((one, i) =>
             DrawCalibration($"calibration-{i + 1}", one, $"the probability of {one.Name}"));
         var mean = group.IsExact ? " The model\u2019s AUC is the mean over the classes." : "";
         var roc = PredictionPlots.DrawRoc($"{idPrefix}roc", [.. rocs], $" of each class against the others.{mean}");
-        yield return El("div", Class("pair"), roc, calibrations);
+        return El("div", Class("pair"), roc, calibrations);
     }
 }

@@ -7,6 +7,9 @@ internal static class HeldOutSection
     {
         var words = GroupWords.Of(group);
         var heading = $"The released model on the {words.Name}";
+        if (view.Protocol.IsPrivate)
+            return Section(words.Key, heading, new PrivateCurvesSection(view, group).ListContent());
+
         if (group.Flow is not { } flow)
             return Section(words.Key, heading, El("p", Class("withheld"), view.Findings.Figures.FindAbsence(words.Kind)));
 

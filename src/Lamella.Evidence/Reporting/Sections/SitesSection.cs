@@ -33,7 +33,7 @@ internal static class SitesSection
                 + "patients, so compare models within a hospital.";
         if (view.Protocol.Split is CrossValidation && !ScopeScores.JoinsFolds(view.Protocol))
             legend += " A training hospital\u2019s figure is its mean over the folds, and can differ from that of all its predictions.";
-        if (view.Protocol.Split is CrossValidation { TestSet: true })
+        if (view.Protocol.Split is CrossValidation { TestSet: true } && view.Protocol.Plan.Methods[0].TestsTrainingPatients)
             legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (hospitals.Exists(hospital => hospital.Rows.Any(row => row.Estimate is null)))
             legend += $" Withheld: an outcome group has fewer than {view.Protocol.Reporting.MinimumCell} test patients.";

@@ -8,8 +8,9 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : MinNoisyAtRisk;
 
-    private int MinNoisyAtRisk =>
-        HiddenOutcomes.Find(view.Protocol, effects.Group) is null ? Tally.MinGroup : RiskGroups.MinHeldOutAtRisk;
+    private int MinNoisyAtRisk => HiddenOutcomes.Find(view.Protocol, effects.Group) is null && !view.Protocol.IsPrivate
+        ? Tally.MinGroup
+        : RiskGroups.MinHeldOutAtRisk;
 
     public IEnumerable<XElement> Build()
     {
@@ -20,6 +21,17 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
         var reason = $"There are no survival curves: each risk group has fewer than {MinAtRisk} patients at risk.";
         return [El("p", Class("withheld"), reason)];
+    }
+
+    /// <summary>Shows the curves and their values, where the totals pay for no ratio or test.</summary>
+    public IEnumerable<XElement?> BuildWithoutTests()
+    {
+        if (effects.Curves.All(curve => curve.Points.Count < 2))
+            return Build();
+
+        var rows = effects.Curves.SelectMany(curve => curve.Points.Skip(1), (curve, point) =>
+            new object?[] { curve.Name, unit.State(point.Time), $"{point.Survival:0.00} ({point.Low:0.00} to {point.High:0.00})" });
+        return [DrawCurves(), Table("The share without the event, with 95 % intervals.", ["Group", "Time", "Survival"], rows)];
     }
 
     private XElement DrawCurves()

@@ -69,7 +69,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
         };
 
         // Curves can lie apart by chance, or because the hospitals differ.
-        var test = DescribeTest(effects!);
+        var test = view.Protocol.IsPrivate ? ["Coarse curves,", "with noise"] : DescribeTest(effects!);
         var top = Top + 8 + ((curves.Count + 1) * LegendRow);
         var lines = test.Select((line, i) => Svg.Text(LegendLeft, top + (i * TestRow), line, "small"));
         var panel = Draw(frame, [.. DrawCurves(frame, curves), .. lines]);

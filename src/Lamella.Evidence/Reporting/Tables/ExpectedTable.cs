@@ -46,8 +46,8 @@ internal static class ExpectedTable
         string Format(double? value) => CalibrationText.Format(protocol.Task, value);
 
         var name = protocol.Task is RegressionTask ? new StudyWords(protocol).Outcome : compared.Name;
-        if (compared.Time is { } time)
-            name = $"Event within {TimeUnit.Of(protocol).Describe(time)}";
+        if (protocol.Task is SurvivalTask)
+            name = $"Event {CalibrationText.DescribePeriod(protocol, compared)}";
         return [name, Format(compared.Expected), BuildCell(compared.Observed, Format), BuildCell(compared.Ratio, ratio => $"{ratio:0.00}")];
     }
 

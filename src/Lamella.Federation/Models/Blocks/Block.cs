@@ -9,6 +9,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(DropoutBlock), "dropout")]
 [JsonDerivedType(typeof(LayerNormBlock), "layerNorm")]
 [JsonDerivedType(typeof(GatedAttentionBlock), "gatedAttention")]
+[JsonDerivedType(typeof(LinearAttentionBlock), "linearAttention")]
 [JsonDerivedType(typeof(TopBottomBlock), "topBottom")]
 [JsonDerivedType(typeof(PoolBlock), "pool")]
 [JsonDerivedType(typeof(SelfAttentionBlock), "selfAttention")]

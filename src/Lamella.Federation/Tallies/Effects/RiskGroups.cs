@@ -53,11 +53,11 @@ internal sealed class RiskGroups
     private int Intervals => Times.Length + 1;
 
     /// <summary>Gets equal, round steps through the usual follow-up.</summary>
-    public static ImmutableArray<double> GetUsualTimes(Variable time)
+    public static ImmutableArray<double> GetUsualTimes(Variable time, int count = UsualTimes)
     {
-        var exactStep = (time.Typical!.Value + time.Spread!.Value) / UsualTimes;
+        var exactStep = (time.Typical!.Value + time.Spread!.Value) / count;
         var step = ListRoundSteps(time, exactStep).MinBy(candidate => Math.Abs(Math.Log(candidate / exactStep)));
-        return [.. Enumerable.Range(1, UsualTimes).Select(i => Math.Round(i * step, 9))];
+        return [.. Enumerable.Range(1, count).Select(i => Math.Round(i * step, 9))];
     }
 
     /// <summary>With a constant hazard, <c>S(t) = exp(-exp(score) t / typical time)</c>.</summary>

@@ -1,8 +1,9 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The report of a <see cref="PrivateRegression"/>: for each group of patients its size, the model's figure, and that of the clinical
-/// model. A held-out patient is in no other sum, so her group's report may cost the whole guarantee.
+/// The report of a <see cref="PrivateTraining"/>: for each group of patients its size and the model's figure. A held-out patient is in no
+/// other sum, so her group's report may cost the whole guarantee, and has the <see cref="HeldOutDetails"/> too. Other groups get the
+/// figure of the clinical model instead.
 /// </summary>
 /// <remarks>
 /// The first round counts outcomes and centres the scores. The second gives a rough figure, which the third corrects by each
@@ -11,32 +12,47 @@ namespace Lamella.Federation;
 internal sealed class PrivateTally
 {
     private const double OutcomesShare = 0.08, ClinicalPart = 0.28, TiesShare = 0.07;
+
+    /// <summary>What the outcomes and the model's figure cost together, beside details.</summary>
+    private const double HeadlineShare = 0.52;
+
+    /// <summary>The cost of the cut-off, relative to the other sums of the training patients.</summary>
+    private const double CutBesideFigure = 0.05, CutBesideCount = 1.5;
+
     private const string OutcomesName = "outcomes";
 
-    private readonly PrivateRegression method;
+    private readonly PrivateTraining method;
     private readonly PrivateFigure ofModel;
     private readonly PrivateFigure? ofClinical;
+    private readonly ImmutableArray<ReportSum> ofTraining;
+    private readonly ImmutableArray<ReportSum> ofHeldOut;
 
-    public PrivateTally(PrivateRegression method)
+    public PrivateTally(PrivateTraining method)
     {
         this.method = method;
         var model = method.Model;
         ofModel = PrivateFigure.Create(model, isClinical: false);
         ofClinical = method.Schedule.Clinical is null ? null : PrivateFigure.Create(model, isClinical: true);
+        ofHeldOut = DeclareFigures(ofClinical);
+        ofTraining = method.IsNetwork ? [DeclareOutcomes(share: 1)] : ofHeldOut;
+        if (!HasFullReport(model))
+            return;
 
-        var classes = model.Task is RegressionTask ? 1 : Math.Max(2, model.Task.Outputs);
-        var outcomes = new ReportSum(OutcomesName, Round: 0, classes, OutcomesShare, "the number of tested patients and their outcomes")
-        {
-            Open = _ => patient => classes == 1 ? [1] : Vectors.Indicate(classes, patient.Outcome),
-        };
-        var ties = TiedTimes.Of(model) is { } times ? DeclareTies(times) : [];
-        var rest = 1 - OutcomesShare - ties.Sum(sum => sum.Share);
-        var clinicalShare = ofClinical is null ? 0 : ClinicalPart * rest;
-        Sums = [outcomes, .. ties, .. ofModel.Declare(rest - clinicalShare), .. ofClinical?.Declare(clinicalShare) ?? []];
+        Details = new HeldOutDetails(model, testsSlides: method.Schedule.Mirror is not null);
+        var headline = DeclareFigures(clinical: null).Select(sum => sum with { Share = HeadlineShare * sum.Share });
+        ofHeldOut = Normalise([.. headline, .. Details.Declare()]);
+        if (Details.Survival is not null)
+            ofTraining = Normalise([.. ofTraining, PrivateSurvival.DeclareCut(method.IsNetwork ? CutBesideCount : CutBesideFigure)]);
     }
 
-    /// <summary>Gets the sums of one group. Their shares add up to 1.</summary>
-    public ImmutableArray<ReportSum> Sums { get; }
+    /// <summary>Gets what held-out groups report beside the model's figure; null unless <see cref="HasFullReport"/>.</summary>
+    public HeldOutDetails? Details { get; }
+
+    /// <summary>Gets whether a study has held-out patients, and totals of a version that gives them details.</summary>
+    public static bool HasFullReport(StudyProtocol model) => model.Analyses!.HasPrivateDetails && !model.Plan.Groups.HeldOut.IsEmpty;
+
+    /// <summary>Lists the sums of a group. Their shares add up to 1.</summary>
+    public ImmutableArray<ReportSum> List(PatientGroup group) => group == PatientGroup.Development ? ofTraining : ofHeldOut;
 
     /// <summary>Reads the patients of each class, or without and with the event; one cell for a number. Each is at least 1.</summary>
     public static double[] ReadOutcomes(TallyTotals totals) => [.. totals[OutcomesName].Select(count => Math.Max(1, count))];
@@ -46,7 +62,7 @@ internal sealed class PrivateTally
 
     public IEnumerable<Tally> Declare(PatientGroup group)
     {
-        foreach (var sum in Sums)
+        foreach (var sum in List(group))
         {
             double[] Add(TalliedPatients patients, TallyTotals earlier) =>
                 BoundedSum.Add(sum.Cells, patients.Standardised.Select(sum.Open(Select(earlier, group))));
@@ -56,13 +72,23 @@ internal sealed class PrivateTally
         }
     }
 
-    public Estimate ReadModel(TallyTotals totals, PatientGroup group) => Read(ofModel, totals, group);
+    /// <summary>Reads the model's figure; null if the group is not tested.</summary>
+    public Estimate? ReadModel(TallyTotals totals, PatientGroup group) => Read(ofModel, totals, group);
 
-    /// <summary>Reads the clinical model's figure; null if there is no such model.</summary>
+    /// <summary>Reads the clinical model's figure; null if the group has none.</summary>
     public Estimate? ReadClinical(TallyTotals totals, PatientGroup group) => ofClinical is null ? null : Read(ofClinical, totals, group);
 
     /// <inheritdoc cref="PrivateFigure.HasOutliers"/>
-    public bool HasOutliers(TallyTotals totals, PatientGroup group) => ofModel.HasOutliers(totals, name => GetNoise(name, totals, group));
+    public bool HasOutliers(TallyTotals totals, PatientGroup group) =>
+        totals.Contains(ofModel.InfluenceName) && ofModel.HasOutliers(totals, name => GetNoise(name, totals, group));
+
+    /// <summary>Gets the standard deviation of the noise on each cell of a total.</summary>
+    public double GetNoise(string name, TallyTotals totals, PatientGroup group) =>
+        totals.NoiseFactor * GetNoise(List(group).First(sum => sum.Name == name), group);
+
+    /// <summary>Counts the events, or the patients of the rarest class.</summary>
+    /// <param name="outcomes">As <see cref="ReadOutcomes"/> has them.</param>
+    public double CountRarest(double[] outcomes) => method.Model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
 
     /// <summary>Gets the standard deviation of the noise on each of <see cref="ReadOutcomes"/>.</summary>
     public double GetCountNoise(TallyTotals totals, PatientGroup group) => GetNoise(OutcomesName, totals, group);
@@ -79,6 +105,12 @@ internal sealed class PrivateTally
     public int CountNeeded(PatientGroup group) => (int)Math.Ceiling(GetNoiseInPatients(group) / OverallConcordance.MaxNoise);
 
     private static string PrefixOf(PatientGroup group) => $"{ScopeNames.Of(group)}:";
+
+    private static ImmutableArray<ReportSum> Normalise(List<ReportSum> sums)
+    {
+        var shares = sums.Sum(sum => sum.Share);
+        return [.. sums.Select(sum => sum with { Share = sum.Share / shares })];
+    }
 
     private static ReportSum[] DeclareTies(TiedTimes times)
     {
@@ -105,45 +137,36 @@ internal sealed class PrivateTally
     {
         var sites = method.Plan.Groups.ListSites(group).Length;
         var factor = Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
-        return ofModel.UsualInfluence * factor * GetNoise(Sums.First(sum => sum.Name == ofModel.InfluenceName), group);
+        return ofModel.UsualInfluence * factor * GetNoise(List(group).First(sum => sum.Name == ofModel.InfluenceName), group);
     }
 
-    private double CountRarest(double[] outcomes) => method.Model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
-
-    private Estimate Read(PrivateFigure figure, TallyTotals totals, PatientGroup group)
+    private ImmutableArray<ReportSum> DeclareFigures(PrivateFigure? clinical)
     {
+        var ties = TiedTimes.Of(method.Model) is { } times ? DeclareTies(times) : [];
+        var rest = 1 - OutcomesShare - ties.Sum(sum => sum.Share);
+        var clinicalShare = clinical is null ? 0 : ClinicalPart * rest;
+        var clinicalSums = clinical?.Declare(clinicalShare) ?? [];
+        return [DeclareOutcomes(OutcomesShare), .. ties, .. ofModel.Declare(rest - clinicalShare), .. clinicalSums];
+    }
+
+    private ReportSum DeclareOutcomes(double share)
+    {
+        var classes = method.Model.Task is RegressionTask ? 1 : Math.Max(2, method.Model.Task.Outputs);
+        return new ReportSum(OutcomesName, Round: 0, classes, share, "the number of patients and their outcomes")
+        {
+            Open = _ => patient => classes == 1 ? [1] : Vectors.Indicate(classes, patient.Outcome),
+        };
+    }
+
+    private Estimate? Read(PrivateFigure figure, TallyTotals totals, PatientGroup group)
+    {
+        if (!totals.Contains(figure.InfluenceName))
+            return null;
+
         var relativeCountNoise = GetCountNoise(totals, group) / CountRarest(ReadOutcomes(totals));
         return figure.Read(totals, name => GetNoise(name, totals, group), relativeCountNoise);
     }
 
-    private double GetNoise(string name, TallyTotals totals, PatientGroup group) =>
-        totals.NoiseFactor * GetNoise(Sums.First(sum => sum.Name == name), group);
-
     private double GetNoise(ReportSum sum, PatientGroup group) =>
         BoundedSum.GetNoise(group == PatientGroup.Development ? method.ReportShare * sum.Share : sum.Share, method.Cost);
-}
-
-/// <summary>One <see cref="BoundedSum"/> of a private report.</summary>
-/// <param name="Round">Its round of the tally, from 0.</param>
-/// <param name="Share">Its share of the report's cost.</param>
-/// <param name="Words">What it is for, for the dossier.</param>
-internal sealed record ReportSum(string Name, int Round, int Cells, double Share, string Words)
-{
-    /// <summary>Gets the function that reads the earlier totals, and then gives each patient's vector from her values alone.</summary>
-    public required Func<TallyTotals, Func<ReportPatient, double[]>> Open { get; init; }
-}
-
-/// <summary>A tested patient with her scores from <see cref="ScoreCombination.OpenStandardised"/>.</summary>
-/// <param name="Clinical">Her scores by the clinical model; empty without one.</param>
-internal sealed record ReportPatient(double Outcome, double Time, double[] Model, double[] Clinical)
-{
-    /// <param name="published">The last state of the fit.</param>
-    public static List<ReportPatient> Score(PrivateSchedule schedule, float[] published, IEnumerable<FitPatient> patients)
-    {
-        var state = Vectors.Widen(published);
-        var model = schedule.Model.OpenStandardised(state);
-        var clinical = schedule.Clinical?.OpenStandardised(state);
-        return [.. patients.Select(patient =>
-            new ReportPatient(patient.Outcome, patient.Time, model(patient), clinical?.Invoke(patient) ?? []))];
-    }
 }

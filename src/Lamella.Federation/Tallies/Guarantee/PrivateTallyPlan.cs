@@ -8,11 +8,13 @@ internal sealed class PrivateTallyPlan : TallyPlan
     public PrivateTallyPlan(StudyProtocol model)
         : base(model, new ScoreBins(model))
     {
-        report = ((PrivateRegression)model.Plan.Methods[0]).Report;
+        report = ((PrivateTraining)model.Plan.Methods[0]).Report;
         Effects = new EffectPlan(model, Stratified) { RiskGroups = null };
     }
 
     public override int MinHeldOutPatients => 0;
+
+    public override (int Count, ImmutableArray<double> Times) RiskLayout => (PrivateSurvival.Groups, report.Details!.Survival!.Times);
 
     protected override Protection Protection => Protection.DifferentialPrivacy;
 

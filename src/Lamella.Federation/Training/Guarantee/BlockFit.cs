@@ -6,14 +6,14 @@ namespace Lamella.Federation;
 /// <c>z b - |z| r</c>. That needs only her record and published values, so it costs no privacy.
 /// </summary>
 /// <param name="part">Its part of the cost of all blocks.</param>
-internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome outcome, StateLayout layout)
+internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome outcome, StateLayout layout) : IScoreBlock
 {
     public const int MomentsRound = 3, DirectionRound = 4, ScaleRound = 5;
 
     private const double DistanceShare = 0.01, CentreShare = 0.022, MomentsShare = 0.37, DirectionShare = 0.48, ScaleShare = 0.01;
 
     /// <summary>The standard deviation of a normal variable, over the geometric mean of its size.</summary>
-    private const double DeviationPerGeometricMean = 1.89;
+    public const double DeviationPerGeometricMean = 1.89;
 
     /// <summary>The logarithms of the relative scores are clipped to the range from -2 times this to 0.</summary>
     private const double LogUnit = 3;
@@ -25,6 +25,8 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
     private readonly int scale = layout.ReserveOne();
 
     public double Part => part;
+
+    public int Width => input.Width;
 
     public IEnumerable<FitSum> Declare()
     {
@@ -41,7 +43,8 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
         yield return DeclareScale();
     }
 
-    /// <summary>Gets the function that gives a patient's score for each output, with a standard deviation of about 1.</summary>
+    public double GetFirstWeight(double[] state, double parts) => outcome.FirstWeight * part / parts;
+
     public Func<FitPatient, double[]> OpenScores(double[] state)
     {
         var whiten = OpenWhitening(state);
@@ -56,10 +59,6 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
         };
     }
 
-    /// <summary>
-    /// Gets the function that gives, for each output, the length of the direction that scores a patient. It is relative to the length of
-    /// all released directions, and so about proportional to the standard deviation of that direction's scores.
-    /// </summary>
     public Func<FitPatient, double[]> OpenLengths(double[] state)
     {
         var whiten = OpenWhitening(state);
@@ -78,7 +77,6 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
         };
     }
 
-    /// <summary>Adds a multiple of an output's score to a linear model, and returns what that adds to its bias.</summary>
     public double AddCoefficients(double[] state, int output, double weight, double[] ofInputs)
     {
         var b = state[direction].Chunk(input.Width).ElementAt(output);

@@ -12,6 +12,8 @@ internal sealed class ClassOutcome(int outputs, StateLayout layout) : PrivateOut
     public override double[] Standardise(double[] linear, double[] centre, double deviation) =>
         [.. ToLogOdds(linear).Zip(ToLogOdds(centre), (own, average) => (own - average) / deviation)];
 
+    public override double[] ToPrediction(double[] linear) => ToLogOdds(linear);
+
     protected override double[] Count(FitPatient patient) => Vectors.Indicate(Math.Max(2, Outputs), patient.Outcome);
 
     protected override ModelWithoutInputs FitWithoutInputs(double[] counts)

@@ -17,13 +17,16 @@ internal sealed record FitSum(int Round, int Cells, double Share, string Words)
 internal sealed record NoisyTotal(double[] Cells, double Noise);
 
 /// <summary>A patient as a private fit reads her.</summary>
-/// <param name="Row">The model's inputs: the mean of her tiles, and then her clinical columns.</param>
+/// <param name="Row">The model's inputs: the mean of her tiles unless a network reads them, and then her clinical columns.</param>
 /// <param name="Outcome">Her class, her number, or 1 for an event.</param>
 /// <param name="Time">Her follow-up; 0 unless the task is survival.</param>
 internal sealed record FitPatient(ReadOnlyMemory<float> Row, double Outcome, double Time)
 {
     /// <summary>Gets whether she is in no sum of the fit, so that her score has no term of her own to lose.</summary>
     public bool IsHeldOut { get; init; }
+
+    /// <summary>Gets what a network reads of her slides; null in a regression.</summary>
+    public UnitTiles? Tiles { get; init; }
 }
 
 /// <summary>Gives the parts of a private fit their places in the state, which is one vector.</summary>

@@ -1,6 +1,6 @@
 namespace Lamella.Federation;
 
-/// <summary>Lists what a <see cref="PrivateRegression"/> needs of a protocol. Each site checks it, whoever wrote the protocol.</summary>
+/// <summary>Lists what a <see cref="PrivateTraining"/> needs of a protocol. Each site checks it, whoever wrote the protocol.</summary>
 internal static class GuaranteeRequirements
 {
     public static IEnumerable<(bool Applies, MaskConflict Conflict)> Of(StudyProtocol study, int models)
@@ -9,8 +9,8 @@ internal static class GuaranteeRequirements
         yield return (privacy.Epsilon is not (> 0 and <= 1000), new("privacy", "Its epsilon is invalid.", "privacy: {epsilon: 8}"));
         yield return (study.Reporting.PermuteOutcome, new("reporting.permuteOutcome",
             "A shuffle lets one patient change the outcomes of others, which differential privacy does not cover.", "without it"));
-        yield return (models > 1 || !IsOneRegression(study) || !ReleasesNothingElse(study),
-            new("privacy", "Differential privacy covers one regression and its report.", "the settings that a protocol's file gets"));
+        yield return (models > 1 || !IsOneModel(study) || !ReleasesNothingElse(study),
+            new("privacy", "Differential privacy covers one model and its report.", "the settings that a protocol's file gets"));
 
         var scaled = CovariateLayout.Numbers(study);
         var undeclared = study.Dictionary.Where(v => scaled.Contains(v.Name) && v is not { Typical: not null, Spread: > 0 }).ToList();
@@ -21,16 +21,24 @@ internal static class GuaranteeRequirements
             "each with 'typical' and 'spread', from general knowledge"));
     }
 
-    private static bool IsOneRegression(StudyProtocol study)
-    {
-        var readsMeans = study.Inputs.Bags is null or { Kind: BagKind.Slide, Pool: null } or { Pool: [TileStatistic.Mean] };
-        return readsMeans
-            && study.Model is { Blocks.IsEmpty: true, Members: null }
-            && study.Strategies is [LbfgsSpec { ChooseRidge: null, Rounds: null }]
-            && study.Training is { Rounds: PrivateRegression.Rounds, EarlyStopping: null }
-            && study.Split is CrossValidation { Folds: 1, ValidationShare: null }
-            && study.Seeds.Length == 1;
-    }
+    private static bool IsOneModel(StudyProtocol study) =>
+        (IsRegression(study) || IsNetwork(study))
+        && study.Model is { Members: null, AverageWith: null }
+        && study.Training.Rounds == PrivateSchedule.CountRounds(study.Model)
+        && study.Training.EarlyStopping is null
+        && study.Split is CrossValidation { Folds: 1, ValidationShare: null }
+        && study.Seeds.Length == 1;
+
+    private static bool IsRegression(StudyProtocol study) =>
+        study.Inputs.Bags is null or { Kind: BagKind.Slide, Pool: null } or { Pool: [TileStatistic.Mean] }
+        && study.Model.Blocks.IsEmpty
+        && study.Strategies is [LbfgsSpec { ChooseRidge: null, Rounds: null }];
+
+    private static bool IsNetwork(StudyProtocol study) =>
+        PrivateSchedule.IsNetwork(study.Model)
+        && study.Inputs is { Bags.Pool: null, Fusion: not Fusion.Late }
+        && study.Strategies is [FedAvgSpec { Rounds: null }]
+        && study.Analyses!.HasPrivateDetails;
 
     /// <summary>Any other scale would be an exact sum, or let one patient change the rows of others.</summary>
     private static bool ReleasesNothingElse(StudyProtocol study) =>

@@ -40,7 +40,7 @@ internal sealed class InputBlock
 
     public double[] Read(FitPatient patient)
     {
-        var row = patient.Row.Span[firstInput..];
+        var row = IsTable ? patient.Row.Span[^inputs.Length..] : patient.Row.Span;
         var columns = new double[Width];
         for (var input = 0; input < inputs.Length; input++)
             columns[inputs[input].Column] += inputs[input].Factor * row[input];

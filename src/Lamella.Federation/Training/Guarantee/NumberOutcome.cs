@@ -13,12 +13,18 @@ internal sealed class NumberOutcome(Variable outcome, StateLayout layout) : Priv
 
     public override double FirstWeight => 0.25;
 
+    public override double UnitsPerLogit => 0.25;
+
     protected override double Origin => outcome.Typical!.Value;
 
     public override double[] GetResiduals(FitPatient patient, double[] linear) => [Scale(patient) - linear[0]];
 
     /// <summary>Gets the prediction in spreads from the typical value, because R² needs more than ranks.</summary>
-    public override double[] Standardise(double[] linear, double[] centre, double deviation) => [SpreadsPerUnit * linear[0]];
+    public override double[] Standardise(double[] linear, double[] centre, double deviation) => ToPrediction(linear);
+
+    public override double[] ToPrediction(double[] linear) => [SpreadsPerUnit * linear[0]];
+
+    protected override double GetBalance(double[] state) => 1;
 
     /// <summary>Divides the patient between two cells. Their sum counts her, and their difference is her outcome.</summary>
     protected override double[] Count(FitPatient patient)

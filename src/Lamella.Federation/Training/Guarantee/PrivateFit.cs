@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>Runs a <see cref="PrivateSchedule"/> in rounds. A round's file has its sums one after the other, and then zeros.</summary>
-internal sealed class PrivateFit(PrivateRegression method)
+internal sealed class PrivateFit(PrivateTraining method)
     : FitPlan(method.Shape, fits: 1, outcome: null, extra: method.Schedule.StateSize - method.Shape.Manifest.TotalCount, vectors: 1)
 {
     /// <summary>Gets the file of some patients for a round.</summary>
@@ -23,16 +23,22 @@ internal sealed class PrivateFit(PrivateRegression method)
     }
 
     /// <summary>Takes all rounds in one place, with the noise of all hospitals from a public seed. It serves trials.</summary>
-    /// <param name="observe">Receives each round's number and its noisy sums.</param>
+    /// <inheritdoc cref="RunAlone"/>
+    public float[] Try(IReadOnlyList<FitPatient> patients, ulong seed, Action<int, float[], double[]>? observe = null) =>
+        RunAlone(patients, round => new RandomStream(seed, method.Name, Purposes.Audit, (ulong)round), observe);
+
+    /// <summary>Takes all rounds in one place, with the noise of all hospitals.</summary>
+    /// <param name="openNoise">Opens the draws of a round.</param>
+    /// <param name="observe">Receives each round's number, the state that was published for it, and its noisy sums.</param>
     /// <returns>The last state, which begins with the model.</returns>
-    public float[] Try(IReadOnlyList<FitPatient> patients, ulong seed, Action<int, double[]>? observe = null)
+    public float[] RunAlone(IReadOnlyList<FitPatient> patients, Func<int, RandomStream> openNoise,
+        Action<int, float[], double[]>? observe = null)
     {
-        var state = Start(seed);
-        for (var round = 1; round <= PrivateRegression.Rounds; round++)
+        var state = Start(seed: 0);
+        for (var round = 1; round <= method.Schedule.Rounds; round++)
         {
-            var noise = new RandomStream(seed, method.Name, Purposes.Audit, (ulong)round);
-            var sums = Sum(round, state.Weights, patients, method.GetTotalNoise, noise);
-            observe?.Invoke(round, sums);
+            var sums = Sum(round, state.Weights, patients, method.GetTotalNoise, openNoise(round));
+            observe?.Invoke(round, state.Weights, sums);
             Step(state, sums, round, patients: 0, dropped: []);
         }
 
@@ -51,7 +57,7 @@ internal sealed class PrivateFit(PrivateRegression method)
             next += sum.Cells;
         }
 
-        if (gradient.Round == PrivateRegression.Rounds)
+        if (gradient.Round == method.Schedule.Rounds)
             method.Schedule.WriteModel(state);
         for (var i = 0; i < state.Length; i++)
             current[i] = (float)state[i];

@@ -23,6 +23,9 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
     /// <summary>Gets the weight of a standardised score in a typical model.</summary>
     public virtual double FirstWeight => 1;
 
+    /// <summary>Gets the change of the linear predictor that is as large for this task as one logit is for two equal classes.</summary>
+    public virtual double UnitsPerLogit => 1;
+
     /// <summary>Gets the model's output where the fit's linear predictor is 0.</summary>
     protected virtual double Origin => 0;
 
@@ -57,7 +60,23 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
 
     /// <summary>Gets a patient's residuals under the model without inputs, with a length of at most 1.</summary>
     public double[] GetFirstResiduals(double[] state, FitPatient patient) =>
-        Vectors.Clip(Vectors.Multiply(GetResiduals(patient, ReadIntercepts(state)), 1 / state[maxResidualLength]));
+        Vectors.Clip(GetRelativeResiduals(state, patient, ReadIntercepts(state)));
+
+    /// <summary>Gets a patient's residuals as large as those of two equal classes, so that one rate serves every outcome.</summary>
+    /// <param name="logits">What the inputs add to the model without inputs.</param>
+    public double[] GetBalancedResiduals(double[] state, FitPatient patient, double[] logits)
+    {
+        var linear = ReadIntercepts(state);
+        Vectors.AddMultiple(UnitsPerLogit, logits, linear);
+        return Vectors.Multiply(GetResiduals(patient, linear), GetBalance(state));
+    }
+
+    /// <summary>Gets residuals relative to the longest that the model without inputs has.</summary>
+    public double[] GetRelativeResiduals(double[] state, FitPatient patient, double[] linear) =>
+        Vectors.Multiply(GetResiduals(patient, linear), 1 / state[maxResidualLength]);
+
+    /// <summary>Converts linear predictors to log odds, a log hazard in one typical time, or spreads from the typical value.</summary>
+    public abstract double[] ToPrediction(double[] linear);
 
     /// <summary>Gets the observed minus the expected outcome, for each output.</summary>
     public abstract double[] GetResiduals(FitPatient patient, double[] linear);
@@ -65,6 +84,9 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
     /// <summary>Converts linear predictors to scores that rank patients as the model does, and are about standard normal.</summary>
     /// <param name="centre">The linear predictors of an average patient.</param>
     public virtual double[] Standardise(double[] linear, double[] centre, double deviation) => [(linear[0] - centre[0]) / deviation];
+
+    /// <summary>Two equal classes have the variance 1/4.</summary>
+    protected virtual double GetBalance(double[] state) => state[patients] / (4 * state[information]);
 
     protected abstract double[] Count(FitPatient patient);
 

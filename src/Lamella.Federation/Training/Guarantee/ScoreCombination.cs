@@ -1,9 +1,9 @@
 namespace Lamella.Federation;
 
 /// <summary>Weighs and calibrates the scores of some blocks, by noisy gradient descent on the intercepts and one weight a block.</summary>
-internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateOutcome outcome, StateLayout layout)
+internal sealed class ScoreCombination(ImmutableArray<IScoreBlock> blocks, PrivateOutcome outcome, StateLayout layout)
 {
-    private const int FirstRound = BlockFit.ScaleRound + 1, Steps = PrivateRegression.Rounds - BlockFit.ScaleRound;
+    public const int Steps = 11;
 
     /// <summary>The result is the mean of the last steps.</summary>
     private const int AveragedSteps = 8;
@@ -17,11 +17,11 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
     private readonly Range moved = layout.Reserve(outcome.Outputs + blocks.Length);
     private readonly Range averaged = layout.Reserve(outcome.Outputs + blocks.Length);
 
-    public IEnumerable<FitSum> Declare(double share) => Enumerable.Range(FirstRound, Steps).Select(round =>
-        new FitSum(round, outcome.Outputs + blocks.Length, share / Steps, "the calibration of the model")
+    public IEnumerable<FitSum> Declare(int firstRound, double share) => Enumerable.Range(0, Steps).Select(step =>
+        new FitSum(firstRound + step, outcome.Outputs + blocks.Length, share / Steps, "the calibration of the model")
         {
             Open = OpenGradient,
-            Apply = (state, total) => Step(state, total, round),
+            Apply = (state, total) => Step(state, total, stepsLeft: Steps - 1 - step),
         });
 
     /// <summary>Gets the function that gives the raw outputs by which a patient is tested.</summary>
@@ -58,7 +58,7 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
     /// longer or shorter, depending on her outcome. That would rank patients with similar inputs against their outcomes, so it is scaled
     /// back to the released model's length.
     /// </summary>
-    private Func<FitPatient, double[]> OpenTest(double[] state)
+    public Func<FitPatient, double[]> OpenTest(double[] state)
     {
         var score = OpenScores(state);
         var measure = OpenLengths(state);
@@ -116,7 +116,7 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
         };
     }
 
-    private void Step(double[] state, NoisyTotal gradient, int round)
+    private void Step(double[] state, NoisyTotal gradient, int stepsLeft)
     {
         // This is about Newton's step, and shorter where the noise is large.
         var rate = 2 / (outcome.GetInformation(state) + gradient.Noise);
@@ -126,16 +126,16 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
         for (var weight = outcome.Outputs; weight < parameters.Length; weight++)
             movement[weight] += Math.Max(0, MinWeight - parameters[weight]);
 
-        if (round > PrivateRegression.Rounds - AveragedSteps)
+        if (stepsLeft < AveragedSteps)
             Vectors.AddMultiple(1.0 / AveragedSteps, movement, state.AsSpan(averaged));
-        if (round == PrivateRegression.Rounds)
+        if (stepsLeft == 0)
             state.AsSpan(averaged).CopyTo(movement);
     }
 
     private double[] ReadParameters(double[] state)
     {
         var parts = blocks.Sum(block => block.Part);
-        double[] parameters = [.. outcome.ReadIntercepts(state), .. blocks.Select(block => outcome.FirstWeight * block.Part / parts)];
+        double[] parameters = [.. outcome.ReadIntercepts(state), .. blocks.Select(block => block.GetFirstWeight(state, parts))];
         Vectors.AddMultiple(1, state.AsSpan(moved), parameters);
         return parameters;
     }

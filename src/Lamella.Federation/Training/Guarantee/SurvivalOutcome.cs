@@ -15,6 +15,8 @@ internal sealed class SurvivalOutcome(Variable time, StateLayout layout) : Priva
     public override double[] GetResiduals(FitPatient patient, double[] linear) =>
         [CountEvent(patient) - (Math.Exp(linear[0]) * GetExposure(patient))];
 
+    public override double[] ToPrediction(double[] linear) => [ToOutput(linear[0])];
+
     protected override double[] Count(FitPatient patient) =>
         Vectors.Multiply([1, CountEvent(patient), GetExposure(patient)], 1 / Math.Sqrt(3));
 

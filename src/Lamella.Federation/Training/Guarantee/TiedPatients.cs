@@ -10,7 +10,7 @@ internal static class TiedPatients
     private const double OptimismPerColumn = 1.5;
 
     /// <summary>Has each large group of equal patients scored like held-out ones: by the released model.</summary>
-    public static IEnumerable<FitPatient> Mark(PrivateRegression method, double[] state, IReadOnlyList<FitPatient> patients)
+    public static IEnumerable<FitPatient> Mark(PrivateTraining method, double[] state, IReadOnlyList<FitPatient> patients)
     {
         // No two patients have the same slides.
         if (method.Model.Inputs.Bags is not null)

@@ -27,10 +27,13 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     public bool ChoosesRidge => RidgeChoice is not null;
 
     /// <summary>Gets whether the model is the mean of the models of a cross-validation's folds.</summary>
-    public bool AveragesFolds => plan.Study.Split is CrossValidation && (ChoosesRidge || !IsRegression);
+    public virtual bool AveragesFolds => plan.Study.Split is CrossValidation && (ChoosesRidge || !IsRegression);
 
     /// <summary>Gets whether a cross-validation's model is a fit on all patients, so that its file lacks the folds' models.</summary>
     public bool HasFinalFit => plan.Study.Split is CrossValidation && !AveragesFolds;
+
+    /// <summary>Gets whether a cross-validation tests the patients who train. If not, their scores must give no figure.</summary>
+    public virtual bool TestsTrainingPatients => true;
 
     /// <summary>Gets the totals that follow the training of the first seed; null for none.</summary>
     public TallyPlan? Tally => field ??= plan.Recipe.CreateTally(Model);

@@ -43,7 +43,8 @@ internal sealed record OwnResult(string Model, int Runs, int Patients, ScoredMet
         var withheld = runs.Select(r => r.State.ScoreOf(site, ArmNames.Federated)?.Withheld).FirstOrDefault(why => why?.Length > 0);
         return new OwnResult(model, runs.Count, patients, Average(f => f.Federated)!, Average(f => f.Alone), withheld)
         {
-            OmitsTestSet = protocol.Split is CrossValidation { TestSet: true } && protocol.MainSites.Contains(site),
+            OmitsTestSet = protocol.Split is CrossValidation { TestSet: true } && protocol.MainSites.Contains(site)
+                && protocol.Plan[model].TestsTrainingPatients,
         };
 
         ScoredMetric? Average(Func<OwnFigures, ScoredMetric?> select) =>

@@ -58,10 +58,11 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
         {
             var isTestSet = group == PatientGroup.TestSet && statistics.Data.Site.Role == SiteRole.Train;
             var patients = isTestSet ? round.Patients.HeldOut : round.Patients.Test;
-            if (statistics.Method is PrivateRegression method)
+            if (statistics.Method is PrivateTraining method)
             {
                 // Nothing else about these patients is in reach of the sums.
-                var standardised = ReportPatient.Score(method.Schedule, weights, PrivateRegressionWork.ReadRows(patients, round.Trainer));
+                var hospital = model.Sites.Select(site => site.Id).ToList().IndexOf(statistics.Data.Site.Id);
+                var standardised = ReportPatient.Score(method.Schedule, weights, FitPatients.Read(method, patients), hospital);
                 groups[group] = new TalliedPatients(new ScoredPatients([], [])) { Standardised = standardised };
                 continue;
             }

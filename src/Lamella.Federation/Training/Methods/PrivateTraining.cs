@@ -1,26 +1,36 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Fits a regression from bounded sums with Gaussian noise, and tests every patient without her own term. One guarantee covers the fit, the
-/// report and the hospitals' numbers of patients (docs/explanations/guarantee.md).
+/// Fits a regression or an attention network from bounded sums with Gaussian noise. One guarantee covers the fit, the report and the
+/// hospitals' numbers of patients (docs/explanations/guarantee.md).
 /// </summary>
 /// <remarks>
-/// Private gradient steps would divide epsilon among many rounds, folds and models, and leave little signal in a few hundred
-/// patients. Here most of it goes to one covariance and one association with the outcome.
+/// Folds would divide epsilon among several models. So the regression tests every patient without her own term, and the network is
+/// tested only on held-out patients.
 /// </remarks>
-internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : TrainingMethod(plan, spec)
+internal sealed class PrivateTraining(TrainingPlan plan, StrategySpec spec) : TrainingMethod(plan, spec)
 {
-    public const int Rounds = 16;
-
     public override Protection Protection => Protection.DifferentialPrivacy;
 
     public override bool TakesSteps => false;
 
+    public override bool AveragesFolds => false;
+
+    public override bool TestsTrainingPatients => !IsNetwork;
+
+    public bool IsNetwork => PrivateSchedule.IsNetwork(Model.Model);
+
     /// <summary>Gets the cost of the whole study, the square of its mu.</summary>
     public double Cost { get; } = plan.Guarantee!.GetCost();
 
-    /// <summary>Gets the share of the cost that the report takes of a training patient. A table alone needs less for its fit.</summary>
-    public double ReportShare => Model.Inputs.Bags is null ? 0.35 : 0.18;
+    /// <summary>Gets the share of the cost that the report takes of a training patient.</summary>
+    public double ReportShare => Model switch
+    {
+        // A network's training patients are only counted, and a table alone needs less for its fit.
+        _ when IsNetwork => 0.015,
+        { Inputs.Bags: null } => 0.35,
+        _ => 0.18,
+    };
 
     public double FitShare => 1 - TrainingPlan.CountShare - ReportShare;
 
@@ -42,8 +52,10 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
     {
         if (KindOf(round) == RoundKind.Tally)
         {
-            var ofReport = Report.Sums.Where(sum => sum.Round == Layout.TallyRoundOf(round)).Sum(sum => sum.Share);
-            return new RoundShares(ReportShare * ofReport, HeldOut: ofReport);
+            double Add(PatientGroup group) =>
+                Report.List(group).Where(sum => sum.Round == Layout.TallyRoundOf(round)).Sum(sum => sum.Share);
+
+            return new RoundShares(ReportShare * Add(PatientGroup.Development), HeldOut: Add(PatientGroup.External));
         }
 
         var ofFit = FitShare * Schedule.Sums.Where(sum => sum.Round == round).Sum(sum => sum.Share);
@@ -51,8 +63,8 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
     }
 
     /// <summary>Gets the same method under another guarantee, for trials.</summary>
-    public PrivateRegression WithEpsilon(double epsilon) =>
-        (PrivateRegression)(Model with { Privacy = new PrivacySpec { Epsilon = epsilon } }).Plan.Methods[0];
+    public PrivateTraining WithEpsilon(double epsilon) =>
+        (PrivateTraining)(Model with { Privacy = new PrivacySpec { Epsilon = epsilon } }).Plan.Methods[0];
 
     public override FitPlan CreateFits() => new PrivateFit(this);
 }

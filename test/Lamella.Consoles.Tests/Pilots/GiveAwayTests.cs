@@ -1,0 +1,89 @@
+using System.Text.RegularExpressions;
+using Lamella.Simulation;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>A pilot's model for outsiders depends on its patients only through bounded sums, and has a budget.</summary>
+[Trait("Tier", "long")]
+public sealed class GiveAwayTests : ProjectTests
+{
+    private static readonly List<int> All = [.. Enumerable.Range(0, Patients)];
+
+    private string Given => Path.Combine(Pilot, "give-away");
+
+    [Fact]
+    public async Task With_the_same_noise_a_changed_patient_changes_only_the_weights()
+    {
+        var first = await GiveWithFixedNoiseAsync("first", "K-000,61,yes,rare");
+
+        // Her id and her rare code are in no sum.
+        var unseen = await GiveWithFixedNoiseAsync("unseen", "A-999,61,yes,unique");
+        var changed = await GiveWithFixedNoiseAsync("changed", "K-000,97,no,unique");
+
+        Assert.Equal(first, unseen);
+        Assert.NotEqual(first["model.safetensors"], changed["model.safetensors"]);
+        Assert.Equal(first["protocol.json"], changed["protocol.json"]);
+        Assert.All([PassportFolder.Facts, "card.html"], file => Assert.Equal(RemoveHashes(first[file]), RemoveHashes(changed[file])));
+        Assert.DoesNotContain(first.Values, text => text.Contains("rare"));
+
+        static string RemoveHashes(string text) => Regex.Replace(text, "[0-9a-f]{64}", "");
+    }
+
+    [Fact]
+    public async Task Its_noise_is_secret_and_the_studies_of_a_project_share_a_budget()
+    {
+        WriteTable(Table, "patient,age,response,relapse", All, patient => $"{DescribePatient(patient)},{Answer(patient % 3 == 0)}");
+        WriteBags("features", All);
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
+        await RunPilotAsync("features", "--outcome", "relapse", "--predictors", "age");
+        var relapse = Path.Combine(Pilot, "studies", "relapse");
+        var weights = Path.Combine(Given, "model.safetensors");
+
+        Assert.Equal(0, (await GiveAsync(Pilot)).Exit);
+        var first = File.ReadAllBytes(weights);
+        Directory.Delete(Given, recursive: true);
+        await GiveAsync(Pilot);
+        Assert.Equal(first, File.ReadAllBytes(weights));
+
+        // Epsilon 8 and 4.9 together are 10.
+        var refusal = await GiveAsync(relapse, "--epsilon", "8");
+        Assert.Contains("--epsilon 4.9", refusal.Errors);
+        Assert.Equal(0, (await GiveAsync(relapse, "--epsilon", "4.9")).Exit);
+        Assert.Contains(ErrorCodes.BudgetSpent, (await GiveAsync(Pilot, "--epsilon", "3")).Errors);
+        Assert.Equal(first, File.ReadAllBytes(weights));
+
+        File.Delete(Path.Combine(Pilot, "give-away.json"));
+        await GiveAsync(Pilot);
+        Assert.NotEqual(first, File.ReadAllBytes(weights));
+
+        var output = await RunAsync(typed: null, "predict", Given, PathOf("features"), "--table", Table, "--out", PathOf("predicted"));
+        Assert.True(File.Exists(PathOf("predicted", "predictions.csv")), output);
+        Assert.Equal(Patients, ReadRows(PathOf("predicted", "predictions.csv")).Count);
+    }
+
+    private static async Task<(int Exit, string Errors)> GiveAsync(params string[] words)
+    {
+        using var output = new StringWriter();
+        System.CommandLine.RootCommand verbs = [GiveVerb.Create()];
+        var exit = await CommandRunner.RunAsync(verbs, ["give", .. words], output, output, CancellationToken.None);
+        return (exit, output.ToString());
+    }
+
+    /// <returns>The text of each file.</returns>
+    private async Task<Dictionary<string, string>> GiveWithFixedNoiseAsync(string name, string firstRow)
+    {
+        var table = PathOf($"{name}.csv");
+        string Describe(int patient) => patient == 0 ? firstRow : $"{DescribePatient(patient)},{(patient % 3 == 0 ? "left" : "right")}";
+        WriteTable(table, "patient,age,response,side", All, Describe);
+        WriteBags(name, All, name: patient => patient == 0 ? firstRow.Split(',')[0] : IdOf(patient));
+        var pilot = PathOf($"{name}-pilot");
+        await RunAsync(typed: null, "pilot", PathOf(name), table, "--out", pilot, "--outcome", "response", "--predictors", "age,side");
+
+        var folder = PilotProject.FindStudyAround(pilot)!;
+        var study = Study.LoadResults(folder.Results, folder.FindData()).WithSlidesOf(folder.Results);
+        var model = new GivenModel(study, epsilon: 8, new byte[DrawSource.SecretBytes]);
+        var given = PathOf($"{name}-given");
+        GivenPassport.Write(given, model.Protocol, model.Train(CancellationToken.None), model.Features);
+        return Directory.GetFiles(given).ToDictionary(file => Path.GetFileName(file), file => File.ReadAllText(file, Encoding.Latin1));
+    }
+}
