@@ -83,7 +83,7 @@ internal sealed class PrivateAttackBenchmark : IBenchmark
         var byClass = shares.Select((_, outcome) => known.GetVectors(Assume(outcome))).ToList();
         var changes = cat([.. byClass.Skip(1).Select(vectors => vectors.sub(byClass[0]))], 0);
         double[] chances = [.. shares.Skip(1).SelectMany(share => Enumerable.Repeat(share, Members))];
-        var ratios = SumsOfCandidates.Weigh(changes, known.GetTotals().sub(byClass[0].sum(0)), chances);
+        var ratios = SumsOfCandidates.Weigh(changes, known.GetTotals().sub(byClass[0].sum(dim: 0)), chances);
         int Guess(int place) =>
             Enumerable.Range(0, shares.Length).MaxBy(outcome => outcome == 0 ? 0 : ratios[((outcome - 1) * Members) + place]);
 

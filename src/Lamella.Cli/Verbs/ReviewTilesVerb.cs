@@ -55,6 +55,8 @@ internal static class ReviewTilesVerb
             text.WriteLine($"Give readers the folder {Path.GetDirectoryName(page)} only: key.json beside it tells which tile is which.");
             text.WriteLine($"Add the files that the page saves: ./lamella review-tiles import {ShellWord.Quote(place)} FILE");
             text.WriteLine($"Only after that, show readers the galleries of decisive tiles: {new TileReviewFolder(place).GalleriesPage}");
+            if (source.SiteFolder is not null && ResultsProtocol.Read(source.Results).IsPrivate)
+                text.WriteLine($"{GuaranteeTexts.TissueCounts} To see them here: ./lamella review-tiles stats {ShellWord.Quote(place)}");
 
             string? FullPath(Option<string?> option) => parsed.GetValue(option) is { } path ? Path.GetFullPath(path) : null;
         }, cancellation));

@@ -16,6 +16,9 @@ internal static class SharingNote
         if (view.Findings.Clearance is null)
             return $"This report is for members of the consortium, because it can describe small groups. Publish {ReportWriter.FileName}.";
 
+        if (view.Protocol.IsPrivate && !view.IsSimulated && !HasExactCohorts(view))
+            return "This report may be published. Differential privacy covers its figures and counts.";
+
         var cell = view.Protocol.Reporting.MinimumCell;
         var withheld = $"withholds what would count fewer than {cell} patients of a hospital, an outcome or a characteristic.";
         if (!HasExactCohorts(view))
@@ -83,7 +86,9 @@ internal static class SharingNote
     {
         const string Protected = "Differential privacy protects the model. The consortium decides who gets its passport.";
         yield return view.IsLocal ? "## For members of your project" : "## For members of the consortium";
-        yield return "Counts of a few patients can be read or calculated from these files. Do not publish them.";
+        yield return view.Protocol.IsPrivate && !view.IsSimulated
+            ? "These files describe single hospitals, or hold the model. The consortium decides whether to publish them."
+            : "Counts of a few patients can be read or calculated from these files. Do not publish them.";
         if (!view.Setting.IsTest)
             yield return MarkdownText.Escape(FileAudiences.WarnOfModel(view.Protocol, view.IsSimulated) ?? Protected);
     }

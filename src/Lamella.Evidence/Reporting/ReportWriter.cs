@@ -58,7 +58,7 @@ internal static class ReportWriter
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
         if (!view.IsLocal)
             yield return ("By hospital", SitesSection.Build(view));
-        if (!view.IsLocal && !view.Setting.IsTest)
+        if (!view.IsLocal && !view.Setting.IsTest && view.Protocol.Plan.Methods[0].TestsTrainingPatients)
             yield return ("Disease or hospital?", ShortcutSection.Build(view));
         yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));
     }

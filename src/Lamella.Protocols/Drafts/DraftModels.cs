@@ -85,7 +85,7 @@ internal sealed class DraftModels
     {
         if (options.Head.Length == 0 || IsRegressionOnly)
             return;
-        if (HasNetwork && options.Epsilon is not null)
+        if (HasNetwork && options.Epsilon is not null && options.Head != NetworkRecipe.Heads[0])
         {
             throw new LamellaException(ErrorCodes.UsageWrong, $"The head '{options.Head}' cannot be trained with differential privacy.",
                 "Remove --head for the private attention network, or write --head linear for the regression.");

@@ -88,7 +88,7 @@ internal sealed class GivenModel
         var protocol = new StudyProtocol
         {
             Study = DraftSites.IdOf(outcomes[0].Name),
-            Title = $"Predicting {outcomes[0].Name} from slides",
+            Title = $"Predicting {outcomes[0].Name}",
             Seeds = [0],
             Sites = [new SiteSpec(Site, SiteRole.Train)],
             Dictionary = [.. predictors, .. outcomes],
@@ -97,7 +97,7 @@ internal sealed class GivenModel
             Inputs = new InputSpec { Clinical = [.. predictors.Select(predictor => predictor.Name)], Bags = pilot.Inputs.Bags },
             Split = new CrossValidation(),
             Model = HeadPresets.Create(pilot.Plan.HasNetwork ? HeadPresets.LinearAttention : "linear"),
-            Training = new TrainingSpec { Rounds = 1, Batch = 1, Optimiser = new OptimiserSpec { LearningRate = 1 } },
+            Training = new TrainingSpec { Rounds = 1, Batch = DraftModels.Batch, Optimiser = new OptimiserSpec { LearningRate = 1 } },
             Strategies = [],
             Baselines = new BaselineSpec(),
             Privacy = new PrivacySpec { Epsilon = epsilon },

@@ -14,7 +14,7 @@ internal static class CasePage
     public static List<string> Write(ExplainJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
         List<string> changes, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        var test = ListTestPatients(patients);
+        var test = ListTestPatients(protocol, patients);
         if (job.Choices.Patients.Except(test.Select(p => p.PatientId)).FirstOrDefault() is { } missing)
             throw new LamellaException(ErrorCodes.UsageWrong, patients.All.Any(p => p.PatientId == missing)
                     ? $"Patient '{missing}' was used for training. Only test patients are shown."
@@ -24,9 +24,12 @@ internal static class CasePage
         var count = Math.Clamp(job.Cases, job.Choices.Patients.Distinct().Count(), test.Length);
         var cautions = new List<string>();
         var others = job.Choices.Passports.Select(folder => OpenOther(folder, job, protocol, cautions)).ToList();
+        var haveTrained = !protocol.Plan.Methods[0].TestsTrainingPatients && test[0].Fold is not null;
+        var kind = haveTrained ? "training" : "test";
         var whose = job.Study?.Site is not { } id ? MaybeTrained
-            : $"These are {count} of the {test.Length} test patients of {NameOf(protocol, id)}"
+            : $"These are {count} of the {test.Length} {kind} patients of {NameOf(protocol, id)}"
                 + (count < test.Length && job.Choices.Patients.IsEmpty && job.Regions is null ? ", drawn at random." : ".")
+                + (haveTrained ? " The model's results for them may be too good." : "")
                 + string.Concat(others.Select(m => $" '{m.Name}' may have been trained on them."));
         using var store = job.Store is { } place ? SlideStore.OpenForReading(place) : null;
         using var locator = new SlideLocator(job.Scratch);
@@ -53,11 +56,17 @@ internal static class CasePage
         return cautions;
     }
 
-    /// <summary>Lists the test patients by name.</summary>
+    /// <summary>Lists the test patients by name. Where a private network has none, its training patients stand in.</summary>
     /// <exception cref="LamellaException">The hospital has no test patients.</exception>
-    public static Example[] ListTestPatients(SiteExamples patients) => patients.Predicted.Count > 0
-        ? [.. patients.Predicted.OrderBy(p => p.PatientId, StringComparer.Ordinal)]
-        : throw new LamellaException(ErrorCodes.CohortEmpty, "This hospital has no test patients.", "Choose a hospital that has some.");
+    public static Example[] ListTestPatients(StudyProtocol protocol, SiteExamples patients)
+    {
+        var hasOwnTestSet = !protocol.Plan.Methods[0].TestsTrainingPatients && patients.HeldOut.Count > 0;
+        var tested = hasOwnTestSet ? patients.HeldOut : patients.Predicted;
+        if (tested.Count == 0)
+            throw new LamellaException(ErrorCodes.CohortEmpty, "This hospital has no test patients.", "Choose a hospital that has some.");
+
+        return [.. tested.OrderBy(patient => patient.PatientId, StringComparer.Ordinal)];
+    }
 
     /// <summary>Opens a model of another study. It gets the same tiles as the main one, and prepares them in its own way.</summary>
     private static ExplainedModel OpenOther(string folder, ExplainJob job, StudyProtocol main, List<string> cautions)

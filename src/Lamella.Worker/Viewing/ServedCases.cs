@@ -44,7 +44,7 @@ internal sealed class ServedCases : IDisposable
     /// <exception cref="LamellaException">The hospital has no test patients.</exception>
     public CaseIndex List(Action<JobProgress> progress, CancellationToken cancellation)
     {
-        Example[] tested = [.. CasePage.ListTestPatients(patients)];
+        Example[] tested = [.. CasePage.ListTestPatients(protocol, patients)];
         new RandomStream(1, "cases", "", 0).Shuffle(tested.AsSpan());
         tested = tested[..Math.Min(MaxTested, tested.Length)];
         var trained = patients.Train.Concat(patients.Validation).Where(p => !ExplainedPatients.IsHeldOut(protocol, p))

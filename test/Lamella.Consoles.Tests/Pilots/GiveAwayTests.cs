@@ -56,9 +56,35 @@ public sealed class GiveAwayTests : ProjectTests
         await GiveAsync(Pilot);
         Assert.NotEqual(first, File.ReadAllBytes(weights));
 
-        var output = await RunAsync(typed: null, "predict", Given, PathOf("features"), "--table", Table, "--out", PathOf("predicted"));
+        string[] data = ["--slides", PathOf("features"), "--table", Table];
+        var output = await RunAsync(typed: null, ["predict", Given, .. data, "--out", PathOf("predicted")]);
         Assert.True(File.Exists(PathOf("predicted", "predictions.csv")), output);
         Assert.Equal(Patients, ReadRows(PathOf("predicted", "predictions.csv")).Count);
+    }
+
+    [Fact]
+    public async Task An_outsider_validates_a_survival_model_and_cannot_use_another_coding()
+    {
+        const string Header = "patient,smoker,months,death";
+        var own = Enumerable.Range(0, 200).ToList();
+        var others = Enumerable.Range(200, 60).ToList();
+        static string Describe(int patient, int firstCode) =>
+            $"{IdOf(patient)},{firstCode + (patient / 2 % 2)},{5 + (patient * 7 % 31) + (20 * (patient % 2))},{Math.Sign(patient % 5)}";
+        WriteTable(Table, Header, own, patient => Describe(patient, firstCode: 0));
+        WriteBags("features", own);
+        await RunPilotAsync("features", "--time", "months", "--event", "death");
+        await GiveAsync(Pilot);
+        WriteBags("others", others);
+        Task<string> ValidateAsync(int firstCode)
+        {
+            WriteTable(PathOf("others.csv"), Header, others, patient => Describe(patient, firstCode));
+            string[] data = ["--slides", PathOf("others"), "--table", PathOf("others.csv")];
+            return RunAsync(typed: null, ["validate", Given, .. data, "--out", PathOf($"tested-{firstCode}")]);
+        }
+
+        Assert.Equal<string>(["0", "1"], PassportFolder.Open(Given).ReadProtocol().Dictionary[0].Codes);
+        Assert.Contains("C-index 0.", await ValidateAsync(firstCode: 0));
+        Assert.DoesNotContain("C-index 0.", await ValidateAsync(firstCode: 1));
     }
 
     private static async Task<(int Exit, string Errors)> GiveAsync(params string[] words)

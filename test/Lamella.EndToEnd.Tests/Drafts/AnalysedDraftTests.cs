@@ -124,7 +124,7 @@ public sealed class AnalysedDraftTests : DraftTests
         Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
         Assert.Contains("that did not train, the released model on clinical data reached", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(
-            ["outcomes", "fine-times", "centre", "follow-up", "risk-cut", "excess", "tied-times", "rough", "influence", "survival"],
+            ["outcomes", "fine-times", "centre", "follow-up", "risk-cut", "excess", "tied-times", "rough", "life-table", "influence"],
             Read(outcome, "totals.csv").Select(row => row["tally"].Split(':')[^1]).Distinct());
     }
 

@@ -58,7 +58,9 @@ public sealed class PrivateNetworkDraftTests : DraftTests
     [Fact]
     public async Task Only_the_secret_quarter_is_tested_and_gets_curves()
     {
-        var outcome = await SimulateAsync(Draft(WithSlides(4, 200, 200), Private));
+        var study = Draft(WithSlides(4, 200, 200), Private);
+
+        var outcome = await SimulateAsync(study);
 
         var figure = outcome.Findings.Headline!;
         Assert.Equal(FigureKind.TestSet, figure.Kind);
@@ -66,6 +68,13 @@ public sealed class PrivateNetworkDraftTests : DraftTests
         Assert.InRange(figure.Low!.Value, 0.5, figure.Value!.Value);
         Assert.True(File.Exists(Path.Combine(outcome.Folder, "figures", "test-set-roc.svg")));
         Assert.True(File.Exists(Path.Combine(outcome.Folder, "figures", "test-set-calibration.svg")));
+        Assert.DoesNotContain("does not plot", File.ReadAllText(Path.Combine(outcome.Folder, "tripod-ai.md")));
+
+        var loaded = Study.Load(study.File, study.Data);
+        var site = loaded.Protocol.Sites[0];
+        var patients = new SiteDataLoader(loaded.Protocol, site, loaded.Sites[site.Id]).Load(loaded.Protocol.Seeds[0]).WithTotals(null);
+        var shown = CasePage.ListTestPatients(loaded.Protocol, patients).Select(patient => patient.PatientId);
+        Assert.Equal(ReadPredictions(outcome).Where(row => row.Site == site.Id).Select(row => row.Id), shown);
     }
 
     private static List<PredictionRow> ReadPredictions(StudyOutcome outcome)

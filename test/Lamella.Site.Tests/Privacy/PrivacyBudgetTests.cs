@@ -120,6 +120,20 @@ public sealed class PrivacyBudgetTests : FolderTests
     }
 
     [Fact]
+    public async Task Without_held_out_patients_a_repeated_report_costs_only_its_share()
+    {
+        var protocol = new MadeUpPrivateStudy("binary", seed: 1).Protocol;
+        var study = SampleStudy.StateOf(protocol with { Sites = protocol.Sites.RemoveAll(site => site.Role == SiteRole.External) });
+        var method = (PrivateTraining)study.Plan.Methods[0];
+        await BookAllAsync(study, "ann");
+
+        for (var round = method.Schedule.Rounds + 1; round <= CountRounds(study); round++)
+            await BookAsync(study, round, entry: 200 + round, "ann");
+
+        Assert.Equal(1.18, PrivacyAccountant.GetCost(Budget.GetSpent(), PrivacySpec.Delta) / method.Cost, 1e-6);
+    }
+
+    [Fact]
     public void The_guarantee_allows_no_shuffle_of_outcomes()
     {
         var protocol = new MadeUpPrivateStudy("binary", seed: 1).Protocol;

@@ -67,7 +67,7 @@ public sealed class PrivateNetworkTests
 
         Assert.InRange(truth, least, 1);
         Assert.Equal(truth, reported.Overall!.Value, 0.02);
-        Assert.InRange(PrivateSlideTest.Read(reported.Totals, reported.GetNoise, reported.Hospitals).Z, 4, 100);
+        Assert.InRange(reported.Details!.SlideTest!.Read(reported.Totals, reported.GetNoise, reported.Hospitals).Z, 4, 100);
     }
 
     [Theory]
@@ -81,7 +81,7 @@ public sealed class PrivateNetworkTests
             var training = study.Draw(300);
             var state = new PrivateFit(study.Method).Try(training, (ulong)seed);
             var reported = study.Report(state, training, study.Draw(300, isHeldOut: true));
-            return PrivateSlideTest.Read(reported.Totals, reported.GetNoise, reported.Hospitals).Z;
+            return reported.Details!.SlideTest!.Read(reported.Totals, reported.GetNoise, reported.Hospitals).Z;
         });
 
         // The mean of six standard normal values is within 1 of 0 in 99 % of all cases.

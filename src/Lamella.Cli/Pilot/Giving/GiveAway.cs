@@ -4,7 +4,7 @@ namespace Lamella.Cli;
 internal sealed class GiveAway(PilotStudy pilot)
 {
     /// <summary>With less, the noise leaves a model of a few hundred patients near chance.</summary>
-    private const double MinEpsilon = 2;
+    public const double MinEpsilon = 2;
 
     public string Folder => pilot.Folder.PathOf("give-away");
 
@@ -71,8 +71,15 @@ internal sealed class GiveAway(PilotStudy pilot)
         yield return GivenPassport.Scope;
         var left = GivenRecord.Read(Project).FindLeft(model.Patients);
         yield return $"All such models of this project share epsilon {GivenRecord.Budget} for each patient. "
-            + (left < MinEpsilon ? "These patients have none left for another." : $"A further model of them can have {left:0.#}.");
+            + DescribeLeft(left);
     }
+
+    /// <summary>Gets whether the folder has a model of results that were replaced since.</summary>
+    public bool HasOutdatedModel() => HashPassport() is not null && Find() is null;
+
+    private static string DescribeLeft(double left) => left < MinEpsilon
+        ? "These patients have too little left for a further one."
+        : $"A further one can have epsilon {left:0.#}, since several epsilons count less than their sum.";
 
     /// <summary>Books the model before any of it exists. One that was booked before keeps its noise, and costs nothing more.</summary>
     private GivenEntry Book(Study study, double? asked)
@@ -85,13 +92,13 @@ internal sealed class GiveAway(PilotStudy pilot)
         var patients = GivenModel.ListPatients(study);
         var left = record.FindLeft(patients);
         var epsilon = asked ?? Math.Min(left, PrivacySpec.UsualEpsilon);
-        if (epsilon > left || (asked is null && epsilon < MinEpsilon))
+        if (epsilon > left || left < MinEpsilon)
         {
             var remedy = left < MinEpsilon
                 ? "Give away a model that the project has already, or train one on other patients."
                 : $"Use what is left: {Command} --epsilon {left:0.#}";
             var cause = $"The models that this project gives away share epsilon {GivenRecord.Budget} for each patient. "
-                + $"A further model of these patients can have at most {left:0.#}.";
+                + DescribeLeft(left);
             throw new LamellaException(ErrorCodes.BudgetSpent, cause, remedy);
         }
 

@@ -9,7 +9,7 @@ internal static class GiveVerb
         var epsilon = new Option<double?>("--epsilon")
         {
             Description = $"The guarantee; smaller is safer, and leaves more of the project's budget of {GivenRecord.Budget}. "
-                + $"Default: {PrivacySpec.UsualEpsilon}, or what is left.",
+                + $"Default: that of the study's last such model, or else {PrivacySpec.UsualEpsilon} as far as that is left.",
         };
         var give = new Command("give", "Train a pilot's model again with differential privacy, so that outsiders may have it.")
         {
@@ -21,10 +21,10 @@ internal static class GiveVerb
 
     private static async Task RunAsync(string path, double? epsilon, CancellationToken cancellation)
     {
-        if (epsilon is not (null or (> 0 and <= GivenRecord.Budget)))
+        if (epsilon is not (null or (>= GiveAway.MinEpsilon and <= GivenRecord.Budget)))
         {
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid epsilon: {epsilon}.",
-                $"Choose a number above 0 and up to {GivenRecord.Budget}, such as {PrivacySpec.UsualEpsilon}.");
+                $"Choose a number from {GiveAway.MinEpsilon} to {GivenRecord.Budget}, such as {PrivacySpec.UsualEpsilon}.");
         }
 
         var folder = PilotProject.FindStudyAround(path) ?? throw new LamellaException(ErrorCodes.FileMissing,

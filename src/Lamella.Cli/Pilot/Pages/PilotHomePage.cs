@@ -208,6 +208,9 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
             return card;
         }
 
+        if (giving.HasOutdatedModel())
+            card.Add(El("p", Class("notice"), "The folder give-away has a model of earlier results, with the patients of that time."));
+
         card.Add(
             El("p", "For people outside your project, Lamella trains a model with differential privacy on your patients. It measures what "
                 + $"the noise costs, and shows that here. All such models share epsilon {GivenRecord.Budget} for each patient. This "

@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Evidence;
 
 /// <summary>What a written report really has, so that a checklist cites nothing that was only planned.</summary>
-internal sealed class ReportContents(ReportView view, XElement page)
+internal sealed partial class ReportContents(ReportView view, XElement page)
 {
     private const string Noisy = "exact counts, since those of the report carry noise";
 
@@ -16,7 +18,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
     public bool IsOnlyCrossValidated => view.Protocol.Split is CrossValidation { TestSet: not true } && view.Course.Cohorts.IsEmpty
         && view.Hospitals.All(site => site.Role == SiteRole.Train);
 
-    public bool HasCalibration => HasFigure("calibration") || HasFigure("calibration-1") || HasFigure("scatter");
+    public bool HasCalibration => page.Descendants().Attributes("id").Any(id => CalibrationFigure().IsMatch(id.Value));
 
     public bool HasSubgroups => HasFigure("subgroups") || HasFigure("subgroup-effects");
 
@@ -61,4 +63,8 @@ internal sealed class ReportContents(ReportView view, XElement page)
         var lacksHospitals = view.Findings.Warnings.Any(warning => warning.Kind == WarningKind.MissingHospitals);
         return lacksHospitals || Groups.Any(group => group.Flow is null) ? "exact counts of the patients whom the totals lack" : "";
     }
+
+    /// <summary>The figures of a held-out group begin with its name.</summary>
+    [GeneratedRegex("(calibration(-1)?|scatter)-t$")]
+    private static partial Regex CalibrationFigure();
 }

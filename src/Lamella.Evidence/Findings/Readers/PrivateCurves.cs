@@ -99,8 +99,17 @@ internal sealed class PrivateCurves(StudyProtocol model, PrivateFigures figures,
             }
 
             var observed = outcomes[model.Task is MulticlassTask ? output : 1] / Patients;
-            yield return ObservedExpected.OfEvents(name, Widen(observed, Patients, noise), Math.Clamp(observed - excess, 0, 1));
+
+            // Events less their expected number vary as a Poisson count, and so more than a share does.
+            var interval = model.Task is SurvivalTask ? WidenCount(observed, noise) : Widen(observed, Patients, noise);
+            yield return ObservedExpected.OfEvents(name, interval, Math.Clamp(observed - excess, 0, 1));
         }
+    }
+
+    private MeanInterval WidenCount(double share, double noise)
+    {
+        var margin = Interval.Z95 * Math.Sqrt((share / Patients) + (noise * noise));
+        return new MeanInterval(share, Math.Max(0, share - margin), Math.Min(1, share + margin));
     }
 
     private ObservedExpected CompareNumbers(double excess, double noise)

@@ -34,12 +34,12 @@ internal static class PrivateEffects
     /// <returns>Null if the group has no such test, or too few patients for it.</returns>
     public static SlideTest? ReadSlideTest(StudyProtocol model, PrivateFigures figures)
     {
-        if (figures.Details?.SlideTest is null || !figures.HasEnoughForCurves())
+        if (figures.Details?.SlideTest is not { } test || !figures.HasEnoughForCurves())
             return null;
 
         // A partial correlation of 2.8 standard errors is found in four studies of five.
         const double ErrorsForPower = 2.8;
-        var result = PrivateSlideTest.Read(figures.Totals, figures.GetNoise, figures.Hospitals);
+        var result = test.Read(figures.Totals, figures.GetNoise, figures.Hospitals);
         var gain = EstimateGain(model.Task, figures, ErrorsForPower * result.CorrelationError);
         return new SlideTest(figures.Patients, Math.Round(result.Z, 2), Math.Ceiling(100 * gain) / 100);
     }

@@ -14,6 +14,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
         SurvivalTask => "Survival by predicted risk",
         RegressionTask when group.Curves.Patients is not null => "One point for each patient",
         RegressionTask => "Means of groups, which scatter less than patients",
+        _ when view.Protocol.IsPrivate => "Coarse ROC curve, with more noise than the AUC",
         _ => "ROC curve",
     };
 

@@ -76,7 +76,7 @@ internal static class HospitalTable
         var caption = protocol.Split switch
         {
             _ when protocol.IsPrivate =>
-                "Hospitals and their patients. Under differential privacy, no hospital says how many it has tested.",
+                "Hospitals and their patients. Under differential privacy, no hospital signs how many it has tested.",
             CrossValidation { TestSet: true } =>
                 $"{Signed} Hospitals that train count only their cross-validated patients here; the test set is counted as a whole below.",
             CrossValidation => $"{Signed} In a cross-validation every patient trains and is tested.",

@@ -22,8 +22,8 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
     /// <summary>Scores count for a mean up to this size.</summary>
     private const double MaxCentred = 2;
 
-    /// <summary>The usual standard deviations of the hospitals' mean scores, and of their bounded mean residuals.</summary>
-    private const double ScoreBetweenHospitals = 0.8, ResidualBetweenHospitals = 0.2;
+    /// <summary>The usual standard deviation of the hospitals' mean scores.</summary>
+    private const double ScoreBetweenHospitals = 0.8;
 
     /// <summary>A product t is sent as <c>(t, t² / 2)</c> over this length.</summary>
     private static readonly double PairLength = Math.Sqrt(1.25);
@@ -32,6 +32,9 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
     private static readonly double Half = Math.Sqrt(0.5);
 
     private readonly int outputs = model.Task.Outputs;
+
+    /// <summary>The usual standard deviation of the hospitals' bounded mean residuals. A number's residuals are larger.</summary>
+    private readonly double residualBetweenHospitals = model.Task is RegressionTask ? 0.3 : 0.2;
 
     public IEnumerable<ReportSum> Declare(double share)
     {
@@ -66,7 +69,7 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
     }
 
     /// <param name="getNoise">Gets the standard deviation of the noise on a total, by its name.</param>
-    public static SlideTestResult Read(TallyTotals totals, Func<string, double> getNoise, int hospitals)
+    public SlideTestResult Read(TallyTotals totals, Func<string, double> getNoise, int hospitals)
     {
         var noise = PairLength * getNoise(ProductsName);
         var patients = PrivateTally.ReadOutcomes(totals).Sum();
@@ -76,7 +79,7 @@ internal sealed class PrivateSlideTest(StudyProtocol model)
         var squares = Math.Max(MinSquare * patients, (2 * PairLength * totals[ProductsName][1]) + noise);
 
         // The noise on a hospital's summed scores meets the mean residual there.
-        var ofCentring = ResidualBetweenHospitals * getNoise(HospitalsName) * MaxCentred / (Half * MaxScore);
+        var ofCentring = residualBetweenHospitals * getNoise(HospitalsName) * MaxCentred / (Half * MaxScore);
         var largeHospitals = Math.Min(hospitals, Math.Ceiling(patients / Tally.MinGroup));
         var error = Math.Sqrt(squares + (noise * noise) + (largeHospitals * ofCentring * ofCentring));
         return new SlideTestResult(PairLength * totals[ProductsName][0] / error, error / Math.Sqrt(patients * squares));

@@ -55,7 +55,8 @@ internal sealed class PrivateTraining(TrainingPlan plan, StrategySpec spec) : Tr
             double Add(PatientGroup group) =>
                 Report.List(group).Where(sum => sum.Round == Layout.TallyRoundOf(round)).Sum(sum => sum.Share);
 
-            return new RoundShares(ReportShare * Add(PatientGroup.Development), HeldOut: Add(PatientGroup.External));
+            var ofHeldOut = Plan.Groups.HeldOut.IsEmpty ? 0 : Add(PatientGroup.External);
+            return new RoundShares(ReportShare * Add(PatientGroup.Development), ofHeldOut);
         }
 
         var ofFit = FitShare * Schedule.Sums.Where(sum => sum.Round == round).Sum(sum => sum.Share);

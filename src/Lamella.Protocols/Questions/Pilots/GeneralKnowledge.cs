@@ -12,12 +12,9 @@ internal static class GeneralKnowledge
         "Non-responder,Responder", "CR,PR,SD,PD", "Wildtype,Mutant", "Wild type,Mutated", "MSS,MSI", "MSS,MSI-L,MSI-H",
     ];
 
-    /// <summary>Lists the usual lists of codes that are no part of a longer one, and the usual pairs of answers.</summary>
-    public static List<string[]> ListLongest()
-    {
-        var lists = CodeLists.Concat(["No,Yes", "N,Y", "False,True", "Negative,Positive"]).Select(list => list.Split(',')).ToList();
-        return lists.FindAll(codes => !lists.Exists(other => other.Length > codes.Length && !codes.Except(other).Any()));
-    }
+    /// <summary>Lists the usual lists of codes, and the usual pairs of answers.</summary>
+    public static List<string[]> ListCodes() =>
+        [.. CodeLists.Concat(["0,1", "No,Yes", "N,Y", "False,True", "Negative,Positive"]).Select(list => list.Split(','))];
 
     /// <summary>Finds the whole usual list to which some codes belong, in their upper or lower case; empty for none.</summary>
     public static ImmutableArray<string> FindCodes(ImmutableArray<string> seen)

@@ -15,10 +15,13 @@ internal sealed class PublicDictionary(StudyProtocol pilot, double cost, RandomS
     /// <summary>Noise alone seldom lets any list of codes count more patients than so many of its standard deviations.</summary>
     private const double MinSignal = 3.5;
 
+    /// <summary>A longer list needs so many standard deviations of further patients for each further code.</summary>
+    private const double DeviationsPerCode = 2;
+
     /// <summary>Each step finds the mean of a number within a part of the last one's error.</summary>
     private const int MeanSteps = 3;
 
-    private static readonly List<string[]> Lists = GeneralKnowledge.ListLongest();
+    private static readonly List<string[]> Lists = GeneralKnowledge.ListCodes();
     private static readonly List<string> Keys = [.. Lists.SelectMany(codes => codes).Select(CodeNormaliser.KeyOf).Distinct()];
 
     private readonly List<Variable> predictors = [.. pilot.Inputs.Clinical.Select(name => pilot.Dictionary.First(v => v.Name == name))];
@@ -56,7 +59,8 @@ internal sealed class PublicDictionary(StudyProtocol pilot, double cost, RandomS
         {
             double Count(string[] codes) => codes.Sum(code => own[Keys.IndexOf(CodeNormaliser.KeyOf(code))]);
 
-            var best = Lists.MaxBy(Count)!;
+            // A further code must show through the noise. With codes that nobody has, the model would accept another coding.
+            var best = Lists.MaxBy(codes => Count(codes) - (DeviationsPerCode * deviation * codes.Length))!;
             if (predictor.Type == VariableType.Code && IsEnough(Count(best), best.Length))
                 chosen.Add(Strip(predictor) with { Codes = [.. best] });
 

@@ -14,6 +14,10 @@ internal sealed record TileReviewRequest(string Study, string? Model, string Mod
     [JsonInclude]
     internal bool IsDrawn { get; init; }
 
+    /// <summary>Gets whether the tiles are drawn even if their counts cannot leave, for the hospital's own use.</summary>
+    [JsonInclude]
+    internal bool MayStay { get; init; }
+
     /// <summary>Reads the request from a study's results, which the site's service may be unable to see.</summary>
     /// <param name="results">The output folder of <c>study fetch</c>.</param>
     /// <param name="study">Its protocol.</param>
@@ -24,6 +28,11 @@ internal sealed record TileReviewRequest(string Study, string? Model, string Mod
         var model = StudyFiles.ModelOf(results, study);
         var protocol = model is null ? study : study.ForModel(model);
         var file = ResultsModels.FileOf(Path.GetFullPath(results), ArmNames.Federated, protocol.Strategies[0].Name, protocol.Seeds[0]);
+
+        // A private study has no folds, so its passport has the trained weights themselves.
+        if (study.IsPrivate && !File.Exists(file))
+            file = Path.Combine(Path.GetFullPath(results), ResultsPassport.FolderName, StartSpec.ModelName);
+
         if (!File.Exists(file))
             throw new LamellaException(ErrorCodes.FileMissing, $"The model '{file}' is missing.", remedy);
         var totals = ResultsModels.ReadTotals(results, protocol);
@@ -32,6 +41,7 @@ internal sealed record TileReviewRequest(string Study, string? Model, string Mod
             : new TileReviewRequest(ProtocolEncoding.Hash(study), model, file, totals, Path.GetFullPath(output))
             {
                 IsDrawn = new TileReviewFolder(output).IsDrawn,
+                MayStay = study.IsPrivate,
             };
     }
 }

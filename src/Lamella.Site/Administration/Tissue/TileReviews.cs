@@ -34,7 +34,7 @@ internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService 
             Output = request.Output,
             Question = TissueQuestion.Of(study),
         };
-        if (!request.IsDrawn && releases.TilesOf(study.Study) is null)
+        if (!request.IsDrawn && releases.TilesOf(study.Study) is null && !StaysHere(agent, study, request))
         {
             RequireAskedModel(new TileReleases(folder, site).RequireSendable(agent, study), request);
             job = job with { Counted = new ReviewPatients(folder, site).ListCounted(agent.View, study) };
@@ -43,6 +43,23 @@ internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService 
         job.RequireReviewable();
         pages.Add(study.Study, new TissuePage(request.Output, TissuePageKind.TileReview));
         return job;
+    }
+
+    /// <summary>Under differential privacy, the counts usually cannot leave. The hospital may still learn which tissue matters.</summary>
+    private bool StaysHere(SiteAgent agent, StudyState study, TileReviewRequest request)
+    {
+        if (!request.MayStay)
+            return false;
+
+        try
+        {
+            new TileReleases(folder, site).RequireSendable(agent, study);
+            return false;
+        }
+        catch (LamellaException)
+        {
+            return true;
+        }
     }
 
     private static void RequireAskedModel(RunState run, TileReviewRequest request)
