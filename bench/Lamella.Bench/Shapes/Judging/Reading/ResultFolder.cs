@@ -23,6 +23,14 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
     /// <summary>Gets whether the table's test patients are held out beside a cross-validation.</summary>
     public bool HasTestSet => Protocol.Contains("testSet: true");
 
+    /// <summary>Gets whether the model is the private network, which tests only held-out patients.</summary>
+    public bool TestsOnlyHeldOut => Protocol.Contains("head: linear-attention") && Protocol.Contains("privacy:");
+
+    /// <summary>Gets the share of the training hospitals' patients that secret lots hold out; null if there are no such lots.</summary>
+    public double? SecretShare => TestsOnlyHeldOut && Regex.Match(Protocol, @"testShare: ([\d.]+)") is { Success: true } stated
+        ? double.Parse(stated.Groups[1].Value)
+        : null;
+
     public bool IsCrossValidated => Protocol.Contains("kind: cross-validation");
 
     /// <summary>Gets the range of a numeric outcome in the totals; null if the report states none.</summary>

@@ -19,7 +19,18 @@ internal sealed class SplitRule : IShapeRule
                 if (Judge(patient, tested.GetValueOrDefault(patient.Id), results) is { } breach)
                     yield return breach;
             }
+
+            if (results.SecretShare is { } share && !IsDrawnShare(share, trail, results))
+                yield return "The secret test set is far from its share of the patients.";
         }
+    }
+
+    /// <summary>Fair lots leave four standard deviations in fewer than one of 10,000 studies.</summary>
+    private static bool IsDrawnShare(double share, StudyTrail trail, ResultFolder results)
+    {
+        var eligible = trail.Patients.Count(patient => patient.IsEligible && results.Trains.GetValueOrDefault(patient.Hospital));
+        var drawn = results.SelectLowestSeed().Count(row => results.Trains[row.Hospital]);
+        return Math.Abs(drawn - (share * eligible)) <= 4 * Math.Sqrt(eligible * share * (1 - share));
     }
 
     /// <param name="row">The patient's prediction; null without one.</param>
@@ -27,6 +38,12 @@ internal sealed class SplitRule : IShapeRule
     {
         if (!patient.IsEligible)
             return row is null ? null : "A patient who is not eligible is tested.";
+        if (results.TestsOnlyHeldOut && results.Trains[patient.Hospital] && patient.Mark != "test")
+        {
+            var isDrawn = results.SecretShare is not null && row is { IsOutOfFold: false };
+            return row is null || isDrawn ? null : "A private network is tested on a patient who trained it.";
+        }
+
         if (row is null)
         {
             var isMeant = patient.Mark == "test" || results.Trains[patient.Hospital] || patient.Mark.Length == 0;
