@@ -68,6 +68,7 @@ public static class Simulation
 
         if (EarlierReports.Keep(folder.FullName) is { } earlier)
             options.Progress.WriteNote($"The folder gets a new report. The earlier one is kept in {earlier}.");
+        new KeptModels(study, widest.Cohorts).Take(options.EarlierResults, folder, options.Progress);
         SimulatedRosters.Write(study, seeds, folder);
         inventory.Write(folder.PathOf(Inventory.FileName));
         using var bags = new BagCache(options.BagCacheMegabytes);

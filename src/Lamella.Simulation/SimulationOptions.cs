@@ -42,6 +42,9 @@ public sealed record SimulationOptions
     /// <inheritdoc cref="StudyCourse.Seen"/>
     internal SeenResults? Seen { get; init; }
 
+    /// <summary>Gets the folders of a pilot's replaced results. Their models are taken if only the analyses have changed.</summary>
+    internal ImmutableArray<string> EarlierResults { get; init; } = [];
+
     /// <summary>Gets further doubts about the data, which the report repeats.</summary>
     internal ImmutableArray<string> Doubts { get; init; } = [];
 

@@ -32,7 +32,7 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
         var interview = new PilotInterview(new PatientSheets(given), entry, terminal);
         var choices = await interview.CompleteAsync(given, request.External, hasFeatures ? SlideStoreFolder.BagsIn(source) : source);
 
-        var study = await LinkAndDraftAsync(choices, cancellation);
+        var study = await LinkAndDraftAsync(choices with { Rival = request.Rival }, cancellation);
         while (await doubts.AskAsync(study.Request, study.Patients.Inventory) is { } answered)
             study = await LinkAndDraftAsync(study.Choices with { Request = answered }, cancellation);
 

@@ -10,6 +10,9 @@ internal sealed record PilotRequest(
     /// <summary>Gets the words of <c>--external</c>; null if it is not given.</summary>
     public string[]? External { get; init; }
 
+    /// <summary>Gets the word of <c>--rival</c>; null if it is not given.</summary>
+    public string? Rival { get; init; }
+
     /// <summary>Gets the budget of <c>--budget</c>; null if it is not given.</summary>
     public TileBudget? Budget { get; init; }
 

@@ -33,6 +33,7 @@ internal sealed class PilotRun
 
         terminal.Say("\n3/4  Training and testing the models");
         var trained = await TrainAsync(encoded, cancellation);
+        WriteRival(encoded, trained);
         await new ProjectCohorts(folder, terminal, request.IsUnconfined).TestAsync(cancellation);
         if (trained.UpdateReport() is { } lack)
             terminal.Say(lack);
@@ -52,7 +53,8 @@ internal sealed class PilotRun
             var drafted = await check.RunAsync(cancellation);
             var settled = drafted.Files.Extraction is null ? drafted : await SettleAsync(drafted, cancellation);
             var confirmed = await check.ConfirmAsync(settled);
-            Store(confirmed);
+            var rival = ChooseRival(confirmed);
+            Store(confirmed, rival);
             return confirmed;
         }
         catch (Exception fault) when (before is not null && fault is LamellaException or OperationCanceledException)
@@ -75,7 +77,33 @@ internal sealed class PilotRun
         return await check.DraftAsync(study.Choices with { Request = settled }, files);
     }
 
-    private void Store(PilotDraft study)
+    /// <summary>Takes the rival that was named now or before, and reads it, so that its faults stop the run early.</summary>
+    private RivalChoice? ChooseRival(PilotDraft study)
+    {
+        var stored = folder.Read().Rival;
+        var column = request.Rival ?? stored?.Column;
+        if (column is null or PilotInterview.None)
+            return null;
+
+        var protocol = ProtocolReader.ReadOrThrow(folder.Protocol);
+        var hasResult = SeenResults.Find(protocol, folder.Project.ListRun().Select(other => other.Protocol)).Count > 0;
+        var isSame = column.Equals(stored?.Column, StringComparison.OrdinalIgnoreCase);
+        var choice = isSame ? stored! : new RivalChoice(column, hasResult);
+        new RivalReader(study.Request, protocol.Task).Read(choice);
+        return choice;
+    }
+
+    /// <summary>Gives the results the rival's present values, or takes them away.</summary>
+    private void WriteRival(PilotDraft study, PilotStudy trained)
+    {
+        var file = RivalColumn.FileOf(folder.Results);
+        if (folder.Read().Rival is { } choice)
+            JsonFile.Replace(file, new RivalReader(study.Request, trained.Protocol.Task).Read(choice));
+        else
+            DurableFile.Delete(file);
+    }
+
+    private void Store(PilotDraft study, RivalChoice? rival)
     {
         var job = study.Files.Extraction;
         var features = job is null ? study.Request.Bags : [];
@@ -85,6 +113,7 @@ internal sealed class PilotRun
         {
             Request = chosen,
             IsInherited = false,
+            Rival = rival,
             ArePredictorsGuessed = study.Request.Predictors is null,
             OutcomeSha256 = StoredRequest.HashOutcome(new PatientSheets(study.Request).Table, chosen),
             Slides = job is null ? null : SlideReading.Of(job),
@@ -149,6 +178,7 @@ internal sealed class PilotRun
             Parallel = Environment.ProcessorCount,
             HasShownInventory = true,
             Seen = seen,
+            EarlierResults = [.. earlier.List().Reverse()],
             TriedStudies = ProjectStudy.CountTried([.. finished, new(folder, folder.Results, study.Protocol)]),
             Command = RerunCommand.Of(["simulate", Relative(folder.Protocol), "--data", Relative(data), "--out", "RESULTS"]),
         };

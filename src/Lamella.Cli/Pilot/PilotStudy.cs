@@ -84,7 +84,7 @@ internal sealed class PilotStudy
         catch (LamellaException fault)
         {
             var cause = fault.Code == ErrorCodes.OutputNotEmpty ? "Its table or slides are not as they were in its training." : fault.Fault;
-            return $"The study's report lacks the newest cohort or tissue review, which is saved. {cause}";
+            return $"The study's report lacks the newest cohort, rival or tissue review, which is saved. {cause}";
         }
     }
 

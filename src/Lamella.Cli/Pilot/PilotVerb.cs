@@ -49,6 +49,12 @@ internal sealed class PilotVerb
         AllowMultipleArgumentsPerToken = true,
     };
 
+    private readonly Option<string?> rival = new("--rival")
+    {
+        Description = "Column to compare the model with, such as a pathologist's score or another program's predictions, or "
+            + $"'{PilotInterview.None}'. Nothing is trained again.",
+    };
+
     private readonly Option<string?> ofFeatures = new("--slides")
     {
         Description = "With features of TRIDENT, STAMP or CLAM: the folder of their slides, for heatmaps. Nothing is encoded.",
@@ -61,7 +67,7 @@ internal sealed class PilotVerb
     private PilotVerb(TextReader? person)
     {
         this.person = person;
-        foreach (var option in new Option[] { output, yes, open, port, predictors, external, encoder, licence, budget, ofFeatures })
+        foreach (var option in new Option[] { output, yes, open, port, predictors, external, rival, encoder, licence, budget, ofFeatures })
             command.Add(option);
         columns = new TableOptions(command);
         slides.Folder.Description = "Folder with the slides, or with their features. Read only.";
@@ -154,6 +160,7 @@ internal sealed class PilotVerb
             parsed.GetValue(licence), parsed.GetValue(slides.Unconfined))
         {
             External = parsed.GetResult(external) is null ? null : parsed.GetValue(external),
+            Rival = parsed.GetValue(rival),
             Budget = budget.Read(parsed),
             HasGpu = slides.HasGpu(parsed),
             SlidesOfFeatures = TilePlacer.RequireFolder(parsed.GetValue(ofFeatures)),

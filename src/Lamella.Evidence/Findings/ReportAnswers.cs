@@ -8,9 +8,11 @@ internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadO
 
     public static ReportAnswers Of(ReportFindings findings)
     {
-        var together = findings.ShownTogether;
         ReportAnswer?[] answers =
-            [findings.Update?.Answer, findings.Accuracy, together, findings.Slides, findings.Tissue?.Answer, findings.SampleSize?.Answer];
+        [
+            findings.Update?.Answer, findings.Accuracy, findings.ShownTogether, findings.Elsewhere, findings.Slides, findings.Rival,
+            findings.Tissue?.Answer, findings.SampleSize?.Answer,
+        ];
         return new ReportAnswers([.. answers.OfType<ReportAnswer>()], [.. findings.Warnings.Select(warning => warning.ToString())]);
     }
 }

@@ -45,8 +45,16 @@ public sealed record ReportFindings
     /// <summary>Gets whether training together helps; in the test of a finished model, how well that works.</summary>
     public required ReportAnswer Together { get; init; }
 
+    /// <summary>Gets whether training together helps at hospitals that trained no model; null if the study does not ask.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ReportAnswer? Elsewhere { get; init; }
+
     /// <summary>Gets whether the slides add to the clinical data; null if the study does not ask.</summary>
     public required ReportAnswer? Slides { get; init; }
+
+    /// <summary>Gets how the model compares with a column of a pilot's table; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ReportAnswer? Rival { get; init; }
 
     /// <summary>Gets which tissue the model relies on; null if the study cannot ask that.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -37,4 +37,7 @@ public enum WarningKind
 
     /// <summary>Choices that were made with a result in sight.</summary>
     Change,
+
+    /// <summary>An own model, or the ensemble, that does clearly better than the federated model.</summary>
+    Rival,
 }

@@ -24,6 +24,10 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         {
             Arms = [.. ListArms()],
             Differences = [.. record.AllFigures.Differences.Select(Hide)],
+            BetterRivals = record.AllFigures.BetterRivals?.RemoveAll(difference => IsWithheldOwnModel(difference.Rival)),
+
+            // By subtraction, the number would count those who lack a value.
+            Rival = record.AllFigures.Rival is { } rival ? rival with { Patients = 0 } : null,
             Shortcuts = record.AllFigures.Shortcuts?.Select(HideShortcut).ToImmutableArray(),
             Models = [.. record.AllFigures.Models.Select(model => model.OverOwn is { } own ? model with { OverOwn = Hide(own) } : model)],
         };

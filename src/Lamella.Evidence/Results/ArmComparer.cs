@@ -13,6 +13,9 @@ internal sealed class ArmComparer
     /// <summary>The sites in means.</summary>
     private readonly ImmutableArray<SiteId> counted;
 
+    /// <summary>Null in a study without own models.</summary>
+    private readonly OwnModelComparer? own;
+
     /// <param name="predictions">One table per arm and seed.</param>
     public ArmComparer(StudyProtocol protocol, IReadOnlyCollection<PredictionTable> predictions)
     {
@@ -20,6 +23,8 @@ internal sealed class ArmComparer
         metric = MetricSet.For(protocol.Task).Primary;
         arms = [.. predictions.GroupBy(p => (p.Arm, p.Strategy)).Select(g => g.OrderBy(p => p.Seed).ToArray())];
         counted = RunScorer.CountedSites(protocol, predictions);
+        var hasOwnModels = predictions.Any(table => table.ArmId.Kind == ArmKind.OwnModel) && OwnModelComparer.Applies(protocol);
+        own = hasOwnModels ? new OwnModelComparer(protocol, predictions) : null;
     }
 
     /// <summary>Measures each arm, and compares the federated ones with the ensemble and the pooled model.</summary>
@@ -32,6 +37,8 @@ internal sealed class ArmComparer
         {
             Arms = [.. figures],
             Differences = [.. federatedArms.SelectMany(arm => AgainstBaselines(arm, unfinished))],
+            Elsewhere = own?.CompareElsewhere(),
+            BetterRivals = own?.ListBetterRivals(),
         };
     }
 
@@ -46,10 +53,13 @@ internal sealed class ArmComparer
         return SeedBootstrap.Mean(protocol.Task, metric, seeds, protocol.Seeds[0], Math.Max(1, protocol.Reporting.Bootstrap));
     }
 
-    /// <summary>Lists the scopes of an arm, without the one that the totals give.</summary>
+    /// <summary>Lists the scopes of an arm, without that of the totals. The largest own models are tested elsewhere too.</summary>
     private IEnumerable<PatientScope> ListScopes(PredictionTable arm)
     {
         var scopes = RunScorer.Scopes(protocol, arm.Arm).Select(RowNames.ReadScope);
+        if (arm.ArmId.Site is { } home && own is not null && own.Hospitals.Contains(home))
+            return own.Hospitals.Select(PatientScope.At);
+
         var isTallied = arm.ArmId.Kind == ArmKind.Federated && arm.Strategy == protocol.Strategies[0].Name;
         return isTallied ? scopes.Except([PatientScope.Overall]) : scopes;
     }

@@ -44,6 +44,9 @@ internal static class ResultText
                 terminal.WriteParagraph($"{slides.Headline} {new SlidesAnswer(view).Summarise()}".TrimEnd());
         }
 
+        if (findings.Rival is { } rival)
+            terminal.WriteParagraph(string.Join(' ', [rival.Question, rival.Headline, .. rival.Sentences]));
+
         if (findings.Tissue is { Effects.IsEmpty: false } tissue)
             terminal.WriteParagraph(string.Join(' ', tissue.Answer.Sentences.Prepend(tissue.Answer.Headline)));
         if (findings.SampleSize is { } size)
@@ -65,6 +68,9 @@ internal static class ResultText
         }
 
         terminal.WriteParagraph(text);
+        if (view.Findings.Elsewhere is { Verdict: not VerdictKind.Unknown } elsewhere)
+            terminal.WriteParagraph($"{elsewhere.Sentences[0]} {elsewhere.Headline}");
+
         if (TalliedComparer.GetBlockingReason(view.Protocol) is { } reason)
             terminal.WriteParagraph(reason);
     }

@@ -4,9 +4,6 @@ namespace Lamella.Evidence;
 /// <param name="study">The study with all its models.</param>
 internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, TalliedFigures figures)
 {
-    /// <summary>The quantile of the normal distribution for a power of 80 %.</summary>
-    private const double PowerQuantile = 0.8416;
-
     private readonly StudyProtocol protocol = model.Protocol;
 
     /// <summary>Where these figures chose a stored study's primary model, verdicts have Bonferroni's correction for two.</summary>
@@ -150,7 +147,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ReportModel model, Ta
             Verdict = VerdictRule.Decide(interval, margin),
 
             // The minimum detectable effect of a two-sided z-test.
-            Detectable = (Z + PowerQuantile) * difference.Figure.StandardError,
+            Detectable = (Z + VerdictRule.PowerQuantile) * difference.Figure.StandardError,
             Patients = difference.Patients,
             PerSeed = [new SeedDifference(protocol.Seeds.Min(), difference.Figure.Value)],
         };

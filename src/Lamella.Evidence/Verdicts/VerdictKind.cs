@@ -17,4 +17,7 @@ public enum VerdictKind
 
     /// <summary>The difference is unknown: a model is missing, or its results are undefined or withheld.</summary>
     Unknown,
+
+    /// <summary>The interval lies within the margin of the protocol, on both sides. Only a rival column gets this verdict.</summary>
+    Equivalent,
 }

@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>The rule that turns the interval of a difference into a verdict (docs/explanations/verdicts.md).</summary>
 internal static class VerdictRule
 {
+    /// <summary>The quantile of the normal distribution for a power of 80 %.</summary>
+    public const double PowerQuantile = 0.8416;
+
     /// <param name="margin">The margin of non-inferiority; null if the protocol has none.</param>
     public static VerdictKind Decide(Interval difference, double? margin)
     {

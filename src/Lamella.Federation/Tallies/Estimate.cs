@@ -21,6 +21,9 @@ internal sealed record Estimate(double Value, double SamplingVariance, double No
     /// <summary>Gets the standard deviation of the noise on <see cref="SamplingVariance"/>, which comes from a total too.</summary>
     public double VarianceNoise { get; init; }
 
+    /// <summary>Gets the degrees of freedom of the variance over patients; infinite where they are not known.</summary>
+    public double Freedom { get; init; } = double.PositiveInfinity;
+
     public double StandardError => Math.Sqrt((VarianceFactor * SamplingVariance) + NoiseVariance);
 
     /// <summary>Gets Wald's interval, or for an AUC or a C-index the score interval of <see cref="AucInterval"/>.</summary>
@@ -52,5 +55,14 @@ internal sealed record Estimate(double Value, double SamplingVariance, double No
         var low = share - Math.Sqrt((below * below) + squaredNoiseMargin);
         var high = share + Math.Sqrt((above * above) + squaredNoiseMargin);
         return new Interval(Math.Max(0, low), Math.Min(1, high));
+    }
+
+    /// <summary>Gets it with the 95 % interval of Student's t, whose quantile follows from the series of Cornish and Fisher.</summary>
+    public Estimate WidenForFewPatients()
+    {
+        const double Square = Interval.Z95 * Interval.Z95;
+        var first = (Square + 1) / (4 * Freedom);
+        var second = ((5 * Square * Square) + (16 * Square) + 3) / (96 * Freedom * Freedom);
+        return this with { VarianceFactor = VarianceFactor * Math.Pow(1 + first + second, 2) };
     }
 }

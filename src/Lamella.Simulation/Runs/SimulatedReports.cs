@@ -46,7 +46,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         JsonFile.Replace(Path.Combine(options.Output, OriginFile), origin);
     }
 
-    /// <summary>Gets whether a report has the cohorts and the tissue answers that its folder has now.</summary>
+    /// <summary>Gets whether a report has the cohorts, the tissue answers and the rival that its folder has now.</summary>
     public static bool HasAdditions(string results)
     {
         var file = Path.Combine(results, AdditionsFile);
@@ -77,7 +77,7 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         {
             var described = model.CreateWriter(Enter(model.Protocol)).Describe(dataSha256, FindClinical(model.Protocol));
             var slidesAlone = new SlidesAlone(folder).Measure(model.Protocol, model.First.Key);
-            return described with { Figures = described.Figures with { SlidesAlone = slidesAlone } };
+            return described with { Figures = described.Figures with { SlidesAlone = slidesAlone, Rival = CompareWithRival(model) } };
         }
 
         var cohorts = new AddedCohorts(folder.FullName, protocol);
@@ -85,11 +85,21 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
         return SimulatedTissue.AddAnswers(folder, ModelComparer.Compare(cohorts.Extend(protocol), reports));
     }
 
+    /// <returns>Null if the results have no rival column.</returns>
+    private RivalFindings? CompareWithRival(SimulatedModel model)
+    {
+        if (RivalColumn.Read(folder.FullName) is not { } column)
+            return null;
+
+        var predictions = Enter(model.Protocol).ReadPredictions(new ArmKey(ArmNames.Federated, model.Name, model.First.Key));
+        return new RivalComparer(folder.IsLocal ? model.Protocol.WithoutWithholding() : model.Protocol, predictions, column).Compare();
+    }
+
     /// <returns>Empty if nothing was added.</returns>
     private static string HashAdditions(string results)
     {
         var cohorts = CohortPredictions.List(results).SelectMany(name => Directory.GetFiles(CohortPredictions.FolderOf(results, name)));
-        var files = cohorts.Append(Path.Combine(results, SimulatedTissue.CountsFile)).Where(File.Exists);
+        var files = cohorts.Concat([Path.Combine(results, SimulatedTissue.CountsFile), RivalColumn.FileOf(results)]).Where(File.Exists);
         var shown = files.Where(file => Path.GetFileName(file) != TestedSlides.FileName).Order(StringComparer.Ordinal);
         return string.Concat(shown.Select(file => $"{FileDigest.Sha256(file)} {DraftTables.Relative(results, file)}\n"));
     }

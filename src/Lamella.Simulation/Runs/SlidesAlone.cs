@@ -7,7 +7,7 @@ namespace Lamella.Simulation;
 /// <param name="folder">The study's results.</param>
 internal sealed class SlidesAlone(OutputFolder folder)
 {
-    private const string Name = "slides-alone";
+    public const string Name = "slides-alone";
 
     /// <summary>Gets a regression on the mean of a network's tiles, with its other inputs.</summary>
     private static StudyProtocol ToRegression(StudyProtocol network) => network with

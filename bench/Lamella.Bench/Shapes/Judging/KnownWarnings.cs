@@ -26,6 +26,7 @@ internal static class KnownWarnings
         ("Rare codes may be scored wrongly", null),
         ("The training has not converged", null),
         ("The model overfits", null),
+        ("did clearly better", null),
     ];
 
     public static bool IsKnown(string warning) => Regex.IsMatch(warning, OfCalibration) || Others.Any(one => warning.Contains(one.Words));

@@ -40,8 +40,12 @@ internal sealed record NullAnswer(StudyShape Shape, string Claim, bool IsYes)
         if (report.FindAnswer("together") is { } together)
             yield return new(shape, "training together helps", together.StartsWith("Yes", StringComparison.Ordinal));
 
+        var differByHospital = shape.HasAny(Trait.HospitalSignal, Trait.OneOutcome);
+        if (!differByHospital && report.FindAnswer("other hospitals") is { } elsewhere && elsewhere != "Not tested.")
+            yield return new(shape, "training together helps elsewhere", elsewhere.StartsWith("Yes", StringComparison.Ordinal));
+
         // Where hospitals differ in outcome, recognising them does predict over all patients.
-        var scope = shape.HasAny(Trait.HospitalSignal, Trait.OneOutcome) ? StatedFigure.Within : StatedFigure.Overall;
+        var scope = differByHospital ? StatedFigure.Within : StatedFigure.Overall;
         var chance = shape.Has(Trait.Number) ? 0 : 0.5;
         if (report.Figures.Find(figure => figure.Scope == scope && figure.Group == StatedFigure.Overall) is { Low: { } low })
             yield return new(shape, "the model beats chance", low > chance);

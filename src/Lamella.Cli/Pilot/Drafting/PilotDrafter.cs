@@ -45,10 +45,12 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     private static ProtocolDraft Draft(StudyChoices choices, Action<string> onNote)
     {
         var draft = StudyDrafter.Draft(choices.Request, onNote).Draft;
-        if (choices.Candidates is not { } candidates || !draft.OpenCodes.IsEmpty)
+        var excludesRival = choices is { Rival: not null, Request.Predictors: null };
+        if ((choices.Candidates is null && !excludesRival) || !draft.OpenCodes.IsEmpty)
             return draft;
 
         var guessed = ListPredictors(draft);
+        var candidates = choices.Candidates ?? guessed.Except([choices.Rival!], StringComparer.OrdinalIgnoreCase);
         var known = guessed.Intersect(candidates, StringComparer.OrdinalIgnoreCase).ToList();
         return known.Count == guessed.Length ? draft : StudyDrafter.Draft(choices.Request with { Predictors = known }, onNote).Draft;
     }

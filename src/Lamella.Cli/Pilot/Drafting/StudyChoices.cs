@@ -6,6 +6,9 @@ internal sealed record StudyChoices(StudyDraftRequest Request)
     /// <summary>Gets the columns among which predictors are guessed; null for all, or if the request names them.</summary>
     public IReadOnlyList<string>? Candidates { get; init; }
 
+    /// <summary>Gets the column that the model is compared with. A first guess of the predictors leaves it out.</summary>
+    public string? Rival { get; init; }
+
     /// <summary>Gets the predictors of their draft; empty before it.</summary>
     public ImmutableArray<string> DraftedPredictors { get; init; } = [];
 

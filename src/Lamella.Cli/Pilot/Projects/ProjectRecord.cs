@@ -50,6 +50,10 @@ internal sealed record StudyEntry
     /// <summary>Gets whether it reads only the tiles of a first look.</summary>
     public bool IsFirstLook { get; init; }
 
+    /// <summary>Gets the column with which its model is compared; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RivalChoice? Rival { get; init; }
+
     /// <summary>Gets the cohorts that test its model, each with whether the risks are adjusted to it.</summary>
     public ImmutableArray<ValidationRequest> Cohorts { get; init; } = [];
 

@@ -6,7 +6,7 @@ internal static class StudyWarnings
     private const string LacksHospitals = "The totals lack at least one hospital.";
 
     public static IEnumerable<ReportWarning> List(ReportView view) =>
-        [.. ListOrigin(view), .. ListData(view), .. ListModel(view), .. CalibrationText.ListWarnings(view)];
+        [.. ListOrigin(view), .. ListData(view), .. ListRivals(view), .. ListModel(view), .. CalibrationText.ListWarnings(view)];
 
     private static IEnumerable<ReportWarning> ListOrigin(ReportView view)
     {
@@ -29,6 +29,8 @@ internal static class StudyWarnings
         if (view.Course.TriedStudies > 1)
             yield return new(WarningKind.Origin, tried, "One of several.");
     }
+
+    private static ReportWarning[] ListRivals(ReportView view) => ElsewhereAnswer.WarnOfRivals(view) is { } warning ? [warning] : [];
 
     private static IEnumerable<ReportWarning> ListData(ReportView view)
     {

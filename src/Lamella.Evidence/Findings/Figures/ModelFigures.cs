@@ -16,6 +16,18 @@ internal sealed record ModelFigures(string Study, string ProtocolSha256, string 
     [JsonRequired]
     public ImmutableArray<ArmDifference> Differences { get; init; } = [];
 
+    /// <summary>Gets the federated figure minus the own models' mean at the external hospitals; null if it was not tested.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ArmDifference? Elsewhere { get; init; }
+
+    /// <summary>Gets where an own model or the ensemble does clearly better, by Holm's method; null if that was not tested.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ArmDifference>? BetterRivals { get; init; }
+
+    /// <summary>Gets the comparison with a column of a pilot's table; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RivalFindings? Rival { get; init; }
+
     /// <summary>Gets what predicts the outcome without reading the tissue; null between real hospitals.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ArmFigure>? Shortcuts { get; init; }

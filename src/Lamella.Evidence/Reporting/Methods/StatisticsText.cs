@@ -40,7 +40,7 @@ internal sealed class StatisticsText(ReportView view)
         if (protocol.IsPrivate)
             return [$"{MainResult}.", DescribePrivateFigures()];
         if (!view.IsLocal)
-            return [DescribeComparisons(), DescribeMaskedFigures()];
+            return [DescribeComparisons(), DescribeMaskedFigures(), .. DescribeRivals()];
 
         var interval = protocol.Task is RegressionTask ? Jackknife : ScoreInterval;
         if (protocol.Split is not CrossValidation)
@@ -49,6 +49,15 @@ internal sealed class StatisticsText(ReportView view)
     }
 
     private bool HidesOutcomes => view.Findings.Groups.Any(group => group.Totals.HidesOutcomes);
+
+    private IEnumerable<string> DescribeRivals()
+    {
+        if (view.Figures.Elsewhere?.Value is not null)
+            yield return ElsewhereAnswer.Method;
+
+        if (view.Figures.BetterRivals is not null)
+            yield return ElsewhereAnswer.RivalMethod;
+    }
 
     private string SummariseIntervals()
     {

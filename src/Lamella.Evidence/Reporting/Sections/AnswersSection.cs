@@ -10,7 +10,9 @@ internal static class AnswersSection
         ModelsSection.BuildPlot(view),
         BuildVerdict(view.Findings.Update?.Answer),
         BuildVerdict(view.Findings.ShownTogether),
+        BuildVerdict(view.Findings.Elsewhere),
         BuildVerdict(view.Findings.Slides),
+        BuildVerdict(view.Findings.Rival),
         BuildAnswer(view.Findings.Tissue?.Answer, "overall"),
         TissueSection.Build(view),
         BuildAnswer(view.Findings.SampleSize?.Answer, "overall"));

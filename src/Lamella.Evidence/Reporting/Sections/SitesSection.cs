@@ -7,7 +7,12 @@ internal static class SitesSection
     {
         var hospitals = view.Protocol.Sites.OrderBy(site => site.Id).Select(site => Describe(view, site)).Where(one => one.Rows.Count > 0);
         var byResult = hospitals.ToLookup(hospital => hospital.Rows[0].Estimate is not null);
-        return Section("sites", "Results at each hospital", BuildFigure(view, [.. byResult[true]]), NameSmall(view, [.. byResult[false]]));
+        return Section(
+            "sites",
+            "Results at each hospital",
+            BuildFigure(view, [.. byResult[true]]),
+            NameSmall(view, [.. byResult[false]]),
+            new ModelsByHospital(view).Build());
     }
 
     private static ForestGroup Describe(ReportView view, SiteSpec site)

@@ -57,6 +57,16 @@ internal sealed class SummaryPictures(ReportView view)
         return Compose(caption, DrawDifference(difference));
     }
 
+    public XElement? DrawElsewhere()
+    {
+        if (ElsewhereAnswer.Judge(view) is not { Value: { } value } difference)
+            return null;
+
+        var shown = $"{ReportFormat.Difference(value)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
+        var row = new ForestRow("External hospitals", new MeanInterval(value, difference.Low, difference.High), shown);
+        return Compose($"Federated minus own models; 95 % interval.{ExplainVerdict(difference)}", DrawDifference(row));
+    }
+
     public XElement? DrawSlides()
     {
         var heldOut = DrawHeldOutGain();
@@ -77,6 +87,15 @@ internal sealed class SummaryPictures(ReportView view)
         var words = GroupWords.Of(group);
         ForestRow[] rows = [ToRow("With slides", figures.Find(words.Kind)), ToRow("Clinical data alone", clinical) with { Kind = "local" }];
         return Compose($"{ReportFormat.Capital(words.Name)}; 95 % intervals.", DrawMetric(rows));
+    }
+
+    public XElement? DrawRival()
+    {
+        if (view.Figures.Rival?.Difference is not { } difference)
+            return null;
+
+        var shown = $"{ReportFormat.Difference(difference.Mean)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
+        return Compose("Model minus column; 95 % interval.", DrawDifference(new ForestRow("Patients with a value", difference, shown)));
     }
 
     public XElement? DrawTissue()

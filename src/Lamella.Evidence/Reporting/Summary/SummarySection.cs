@@ -21,7 +21,9 @@ internal static class SummarySection
             BuildAnswer(findings.Accuracy, pictures.DrawAccuracy),
             BuildAnswer(findings.Update?.Answer, pictures.DrawUpdate),
             BuildAnswer(findings.ShownTogether, view.Setting.IsTest ? pictures.DrawHospitals : pictures.DrawOwnModels),
+            BuildAnswer(findings.Elsewhere, pictures.DrawElsewhere),
             BuildAnswer(findings.Slides, pictures.DrawSlides),
+            BuildAnswer(findings.Rival, pictures.DrawRival),
             BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue),
             BuildAnswer(findings.SampleSize?.Answer, draw: () => null));
         var outcome = El("p", OutcomeText.Describe(view.Protocol, group: null));
@@ -66,7 +68,8 @@ internal static class SummarySection
         foreach (var warning in warnings.DistinctBy(warning => warning.Brief))
         {
             var sentence = El("span", $" {warning.Brief}");
-            var limit = warning.Kind is WarningKind.Leak or WarningKind.Data ? Math.Max(room, 0) + WordsForData : room;
+            var decidesAnswers = warning.Kind is WarningKind.Leak or WarningKind.Data or WarningKind.Rival;
+            var limit = decidesAnswers ? Math.Max(room, 0) + WordsForData : room;
             if (CountWords(notice) + CountWords(sentence) > limit)
                 break;
             notice.Add(sentence);

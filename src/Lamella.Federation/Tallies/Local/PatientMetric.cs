@@ -13,11 +13,21 @@ internal static class PatientMetric
         return parts.Count == 0 ? null : Average(parts) with { ClassSizes = ListClassSizes(task, patients, parts[0]) };
     }
 
-    /// <summary>Measures the paired difference from other scores of the same patients; null if it is undefined.</summary>
-    public static Estimate? Compare(TaskSpec task, ScoredPatients patients, float[] otherScores)
+    /// <summary>Measures the paired difference from the mean figure of other scores. A patient counts once, however many she has.</summary>
+    /// <returns>Null if a figure is undefined.</returns>
+    public static Estimate? Compare(TaskSpec task, ScoredPatients patients, params IReadOnlyList<float[]> rivals)
     {
-        var other = new ScoredPatients(patients.Outcome, otherScores, patients.Outputs, patients.Time);
-        var differences = ListParts(task, patients).Zip(ListParts(task, other), (first, second) => first.Subtract(second)).ToList();
+        var own = ListParts(task, patients);
+        var differences = new List<HospitalPart>();
+        foreach (var scores in rivals)
+        {
+            var other = ListParts(task, new ScoredPatients(patients.Outcome, scores, patients.Outputs, patients.Time));
+            if (other.Count == 0)
+                return null;
+
+            differences.AddRange(own.Zip(other, (first, second) => first.Subtract(second)));
+        }
+
         return differences.Count == 0 ? null : Average(differences);
     }
 
@@ -37,9 +47,14 @@ internal static class PatientMetric
 
     private static Estimate Average(List<HospitalPart> parts)
     {
-        var influences = parts[0].Influences.Select((_, row) => parts.Average(part => part.Influences[row] / part.Weight));
+        var squares = parts[0].Influences.Select((_, row) => parts.Average(part => part.Influences[row] / part.Weight))
+            .Select(influence => influence * influence).ToList();
         var value = parts.Average(part => part.Numerator / part.Weight);
-        return new Estimate(value, influences.Sum(influence => influence * influence), NoiseVariance: 0);
+        var variance = squares.Sum();
+
+        // Satterthwaite's rule: a variance that rests on a few patients has few degrees of freedom.
+        var spread = squares.Sum(square => square * square);
+        return new Estimate(value, variance, NoiseVariance: 0) { Freedom = spread > 0 ? variance * variance / spread : squares.Count };
     }
 
     private static (double With, double Without)[] ListClassSizes(TaskSpec task, ScoredPatients patients, HospitalPart first)

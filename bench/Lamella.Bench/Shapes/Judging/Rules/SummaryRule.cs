@@ -21,7 +21,7 @@ internal sealed class SummaryRule : IShapeRule
 
         // These claim nothing.
         "[Tt]his study (has no|cannot say|does not show|does not test)", "[Tt]he comparison says little", "^No hospital has a result",
-        "^Not known yet", "patients (are enough|would narrow the interval)",
+        "^Not known yet", "^Not tested", "patients (are enough|would narrow the interval)",
     ];
 
     public IEnumerable<string> Judge(StudyTrail trail) => trail.ReadAllResults().SelectMany(results => Judge(results, trail.Shape));

@@ -1,0 +1,32 @@
+namespace Lamella.Evidence;
+
+/// <summary>A column of a pilot's table with which its model is compared. It stays with the results, because it names patients.</summary>
+/// <param name="IsLater">Whether it was named after a result on this outcome had been seen.</param>
+/// <param name="Values">Each patient's number, or the place of her code on its scale. Of several classes, it is the predicted one.</param>
+internal sealed record RivalColumn(string Name, bool IsLater, ImmutableSortedDictionary<string, double> Values)
+{
+    public static string FileOf(string results) => Path.Combine(results, "state", "rival.json");
+
+    /// <returns>Null if the results have none.</returns>
+    public static RivalColumn? Read(string results) => JsonFile.Read<RivalColumn>(FileOf(results));
+}
+
+/// <summary>How a study's model compares with a rival column, on the tested training patients who have a value in it.</summary>
+/// <param name="IsLater">Whether the column was named after a result on this outcome had been seen.</param>
+internal sealed record RivalFindings(string Column, bool IsLater)
+{
+    /// <summary>Gets the compared patients; 0 if their number is withheld.</summary>
+    public int Patients { get; init; }
+
+    /// <summary>Gets whether lower values of the column go with the positive class, the event, or a higher number.</summary>
+    public bool IsReversed { get; init; }
+
+    /// <summary>Gets the model's figure on these patients; null if they are too few.</summary>
+    public double? OfModel { get; init; }
+
+    /// <summary>Gets the model's figure minus that of the column; null if the patients are too few.</summary>
+    public MeanInterval? Difference { get; init; }
+
+    /// <summary>Gets the coefficient of one standard deviation of the slide score beside the column; null if it was not fitted.</summary>
+    public MeanInterval? SlideCoefficient { get; init; }
+}
