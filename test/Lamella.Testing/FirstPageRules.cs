@@ -21,7 +21,7 @@ internal static class FirstPageRules
 
         // Only an answer without a figure may lack its picture.
         var bare = answers.Where(answer => answer.Element("figure") is null);
-        const string WithoutFigure = "cannot say|has no|does not test|too early|No hospital|Not known|would be enough";
+        const string WithoutFigure = "cannot say|has no|does not test|too early|No hospital|Not known|Not tested|Too few|would be enough";
         Assert.All(bare, answer => Assert.Matches(WithoutFigure, answer.Value));
     }
 }

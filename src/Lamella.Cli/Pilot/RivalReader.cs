@@ -66,10 +66,10 @@ internal sealed class RivalReader(StudyDraftRequest request, TaskSpec task)
     private static int FindClass(MulticlassTask task, DraftColumn column, string cell)
     {
         var place = task.Classes.Select(CodeNormaliser.KeyOf).ToList().IndexOf(CodeNormaliser.KeyOf(cell));
-        if (place < 0)
-            throw Refuse(column, $"has '{cell}', which is no class", $"It must name the predicted class: {string.Join(", ", task.Classes)}.");
+        if (place >= 0)
+            return place;
 
-        return place;
+        throw Refuse(column, $"has '{cell}', which is no class", $"It must name the predicted class: {string.Join(", ", task.Classes)}.");
     }
 }
 

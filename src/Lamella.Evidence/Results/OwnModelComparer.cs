@@ -22,7 +22,8 @@ internal sealed class OwnModelComparer
         var tables = predictions.Where(table => table.Seed == seed).ToList();
         federated = tables.First(table => table.ArmId == ArmId.Federated(protocol.Strategies[0].Name));
         ensemble = tables.Find(table => table.ArmId.Kind == ArmKind.Ensemble);
-        external = protocol.Plan.Groups.HeldOut.Contains(PatientGroup.External) ? protocol.Plan.Groups.ListSites(PatientGroup.External) : [];
+        var groups = protocol.Plan.Groups;
+        external = groups.HeldOut.Contains(PatientGroup.External) ? groups.ListSites(PatientGroup.External) : [];
 
         var largest = ChooseLargest(protocol.MainSites);
         ownModels = tables.FindAll(table => table.ArmId.Site is { } site && largest.Contains(site));
@@ -33,7 +34,8 @@ internal sealed class OwnModelComparer
     public ImmutableArray<SiteId> Hospitals { get; }
 
     /// <summary>Gets whether a study has own models that differ from its federated one.</summary>
-    public static bool Applies(StudyProtocol protocol) => protocol.Baselines.Local && !protocol.IsEvaluation && protocol.MainSites.Length > 1;
+    public static bool Applies(StudyProtocol protocol) =>
+        protocol.Baselines.Local && !protocol.IsEvaluation && protocol.MainSites.Length > 1;
 
     /// <summary>Gets the federated figure minus the mean of the own models' figures at the external hospitals; null without any.</summary>
     public ArmDifference? CompareElsewhere()

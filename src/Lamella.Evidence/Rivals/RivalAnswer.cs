@@ -35,8 +35,10 @@ internal sealed class RivalAnswer(ReportView view, RivalFindings rival)
             RegressionTask => "was scaled to the outcome by least squares on these patients",
             _ => $"was taken as a score, with {(rival.IsReversed ? "lower" : "higher")} values for a higher risk, as these patients showed",
         };
-        var slides = rival.SlideCoefficient is null ? "" : " Whether the slides add was tested by regressing the outcome on the slide score "
-            + $"and the column{view.Setting.Stratified}. The column had a term for each of up to five values, or else a quadratic curve.";
+        var slides = rival.SlideCoefficient is null
+            ? ""
+            : $" Whether the slides add was tested by regressing the outcome on the slide score and the column{view.Setting.Stratified}. "
+                + "The column had a term for each of up to five values, or else a quadratic curve.";
         var equivalence = margin is null ? "" : $" Equivalence required its 95 % interval to lie within \u00B1{margin:0.###}.";
         return $"The column {name} {use}. The paired difference in {view.MetricName} had the variance of the infinitesimal jackknife, "
             + $"doubled in a cross-validation, and Student\u2019s t.{equivalence}{slides}";

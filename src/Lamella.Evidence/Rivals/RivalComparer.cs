@@ -61,7 +61,7 @@ internal sealed class RivalComparer
         return new MeanInterval(estimate.Value, interval.Low, interval.High);
     }
 
-    /// <summary>The column's direction, and for a numeric outcome its scale, follow from these patients. That favours it slightly.</summary>
+    /// <summary>The column's direction, and for a numeric outcome its scale, follow from these patients, which favours it.</summary>
     private (float[] Scores, bool IsReversed) ToScores()
     {
         if (protocol.Task is MulticlassTask)
@@ -101,7 +101,7 @@ internal sealed class RivalComparer
         return LocalFit.Run(terms.Count, at => strata.Select(own => Derive(new Stratum(own, at))).Aggregate(Vectors.Add))[0];
     }
 
-    /// <summary>Least squares on values that are centred at each hospital.</summary>
+    /// <summary>Fits a linear regression on values that are centred at each hospital.</summary>
     private Estimate? FitLinear(List<List<FitRow>> strata, List<double[]> outcomes)
     {
         var width = strata[0][0].Terms.Length;

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence.Tests;
 
-/// <summary>Made-up predictions of two own models, their ensemble and a federated model, at two training and two external hospitals.</summary>
+/// <summary>Made-up predictions of own models, ensemble and federated model, at two training and two external hospitals.</summary>
 public sealed class OwnModelComparerTests(ITestOutputHelper output)
 {
     private const int Draws = 2000;

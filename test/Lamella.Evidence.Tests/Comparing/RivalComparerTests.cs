@@ -89,7 +89,8 @@ public sealed class RivalComparerTests(ITestOutputHelper output)
     private static PredictionRow ToRow(StudyProtocol protocol, string id, float outcome, float score) =>
         new(id, protocol.MainSites[0], PredictionTable.Test, outcome, null, [score]);
 
-    private static RivalFindings Compare(StudyProtocol protocol, IEnumerable<PredictionRow> rows, IEnumerable<(string Id, double Value)> rival)
+    private static RivalFindings Compare(StudyProtocol protocol, IEnumerable<PredictionRow> rows,
+        IEnumerable<(string Id, double Value)> rival)
     {
         var column = new RivalColumn("score", IsLater: false, rival.ToImmutableSortedDictionary(one => one.Id, one => one.Value));
         return new RivalComparer(protocol, new PredictionTable(ArmNames.Federated, "fedavg", Seed: 1, [.. rows]), column).Compare();

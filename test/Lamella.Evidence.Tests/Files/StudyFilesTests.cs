@@ -13,7 +13,7 @@ public sealed partial class StudyFilesTests : FolderTests
     {
         StudyFiles.Write(Folder, [ExampleReports.Model(Survival, testPerSite: 120)]);
 
-        string[] names = ["flow", "forest", "learning-loss", "learning-validation", "models", "survival"];
+        string[] names = ["flow", "forest", "learning-loss", "learning-validation", "models-by-hospital", "models", "survival"];
         Assert.Equal(names.SelectMany(n => new[] { n + ".pdf", n + ".svg" }),
             Directory.GetFiles(PathOf("figures")).Select(Path.GetFileName).Order(StringComparer.Ordinal));
         foreach (var name in names)
@@ -53,7 +53,8 @@ public sealed partial class StudyFilesTests : FolderTests
         // Each of three own models has its hospital. Ensemble, pooled and two strategies have all patients, the mean over hospitals, and
         // each hospital. The first strategy's figure over all patients would come from the totals, which have too few.
         var rows = 3 + (4 * 5) - 1;
-        Assert.Equal(1 + (rows * MetricSet.For(protocol.Task).Metrics.Length), summary.Length);
+        const int OwnModelsElsewhere = 3 * 2;
+        Assert.Equal(1 + (rows * MetricSet.For(protocol.Task).Metrics.Length) + OwnModelsElsewhere, summary.Length);
         Assert.All(summary.Skip(1), line => Assert.Contains(",,,,,0,", line));
         Assert.DoesNotMatch(@"\d \(\d", File.ReadAllText(PathOf("patients.csv")));
     }

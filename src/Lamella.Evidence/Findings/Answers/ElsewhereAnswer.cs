@@ -3,9 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Answers whether training together helps at hospitals that trained neither the federated model nor an own one.</summary>
 internal static class ElsewhereAnswer
 {
-    public const string Method = "At the external hospitals, the federated model\u2019s figure was compared with the mean of the figures of "
-        + "the largest hospitals\u2019 own models. The variance of this paired difference follows from each patient\u2019s influence on all "
-        + "figures (DeLong et al. 1988), so she counts once. Its interval uses Student\u2019s t, with Satterthwaite\u2019s rule.";
+    public const string Method = "At the external hospitals, the federated model\u2019s figure was compared with the mean figure of the "
+        + "largest hospitals\u2019 own models. The variance of this paired difference follows from each patient\u2019s influence on "
+        + "all figures, so she counts once. Its interval uses Student\u2019s t, with Satterthwaite\u2019s degrees of freedom.";
 
     public const string RivalMethod = "Each of the largest hospitals\u2019 own models, and the ensemble, was tested for being better than "
         + "the federated model, at home and at any external hospitals. Together these one-sided tests have the level 2.5 % (Holm 1979).";
@@ -44,8 +44,8 @@ internal static class ElsewhereAnswer
         if (view.Figures.BetterRivals is not { IsEmpty: false } rivals)
             return null;
 
-        var each = rivals.Select(rival => $"{Name(rival)} did clearly better than the federated model {DescribePlace(rival)}: the federated "
-            + $"{view.MetricName} minus its own is {ReportFormat.DifferenceWithInterval(rival)}.");
+        var each = rivals.Select(rival => $"{Name(rival)} did clearly better than the federated model {DescribePlace(rival)}: the "
+            + $"federated {view.MetricName} minus its own is {ReportFormat.DifferenceWithInterval(rival)}.");
         var who = rivals.All(rival => rival.Rival.Kind == ArmKind.Ensemble) ? "The ensemble of own models" : "A hospital\u2019s own model";
         var text = $"{string.Join(' ', each)} This holds after Holm\u2019s correction for all such comparisons.";
         return new ReportWarning(WarningKind.Rival, text) { Brief = $"{who} did clearly better." };

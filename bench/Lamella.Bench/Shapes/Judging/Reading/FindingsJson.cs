@@ -5,7 +5,7 @@ namespace Lamella.Bench;
 /// <summary>findings.json, as a script in R or Python reads it.</summary>
 internal sealed class FindingsJson(string file)
 {
-    private static readonly string[] Questions = ["accuracy", "together", "slides"];
+    private static readonly string[] Questions = ["accuracy", "together", "elsewhere", "slides"];
 
     private readonly JsonNode root = JsonNode.Parse(File.ReadAllText(file))!;
 
