@@ -133,7 +133,8 @@ internal sealed class PilotRun
     {
         var data = DataPlaces.Of(drafted.Request).Folder;
         var study = Study.Load(folder.Protocol, data);
-        DurableFile.ReplaceText(folder.PathOf(PilotQuestion.FileName), PilotQuestion.Write(PilotQuestion.Of(study.Protocol)));
+        var question = PilotQuestion.Of(study.Protocol, folder.Protocol);
+        DurableFile.ReplaceText(folder.PathOf(PilotQuestion.FileName), PilotQuestion.Write(question));
         var earlier = new EarlierResults(folder);
         earlier.Prepare(study, terminal);
 

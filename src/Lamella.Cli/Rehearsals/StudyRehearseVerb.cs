@@ -50,7 +50,9 @@ internal static class StudyRehearseVerb
         var data = Path.Combine(own, "data");
         foreach (var site in protocol.Sites)
             new MadeUpPatients(protocol, site.Id).Write(Path.Combine(data, site.Id.Value), count);
-        string[] anyContract = protocol.Inputs.Bags is null ? [] : ["inputs.bags.contractSha256=~", "inputs.bags.extraction=~"];
+        string[] anyContract = protocol.Inputs.Bags is null
+            ? []
+            : ["inputs.bags.contractSha256=~", "inputs.bags.extraction=~", "inputs.bags.declaredContract=~"];
         var options = new SimulationOptions
         {
             Output = Path.Combine(own, "results"),

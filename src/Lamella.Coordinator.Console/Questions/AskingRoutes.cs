@@ -18,7 +18,7 @@ internal static class AskingRoutes
             act => act.Call.RequestServices.GetRequiredService<AskForms>().ContinueAsync(act));
         researchers.MapAct<AskPage>("/ask", "Ask question {title}", async act =>
         {
-            var question = QuestionForm.Read(act, await SlidesChoice.ReadAsync(act), act.GetAll("sites"));
+            var question = await QuestionForm.ReadWholeAsync(act, act.GetAll("sites"));
             var asked = await act.Client.AskAsync(new QuestionRequest(question, act["purpose"], act.By), CancellationToken.None);
             act.Call.RequestServices.GetRequiredService<AskForms>().Forget(act);
             if (!asked.Answers.IsEmpty)

@@ -49,8 +49,16 @@ internal static partial class QuestionForm
         return name;
     }
 
+    /// <summary>Reads the whole form. It has no fields for analyses, so those are the copied question's.</summary>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    public static async Task<string> ReadWholeAsync(Act act, IEnumerable<string> sites)
+    {
+        var copied = act.Find(SlidesChoice.CopyField) is { } name ? await QuestionStarts.FindAsync(act.Call, name) : null;
+        return Read(act, await SlidesChoice.ReadAsync(act), sites, copied?.Analyses);
+    }
+
     /// <exception cref="LamellaException">Something is missing or invalid; the message names the variable.</exception>
-    public static string Read(Act act, SlidesChoice slides, IEnumerable<string> sites)
+    public static string Read(Act act, SlidesChoice slides, IEnumerable<string> sites, AnalysesSpec? analyses = null)
     {
         var outcome = VariableForm.Read(act, Outcome, isNumber: act["task"] is "survival" or "regression", isLater: true);
         var task = ReadTask(act, outcome.Variable);
@@ -70,9 +78,11 @@ internal static partial class QuestionForm
             Task = task,
             Encoder = slides.Encoder,
             Extraction = slides.Extraction,
+            DeclaredContract = slides.DeclaredContract,
+            Analyses = analyses,
             Stain = slides.Encoder is null ? null : act.Find("stain") ?? Stains.Routine,
         };
-        var (text, faults) = (QuestionFile.Write(question), new FaultList());
+        var (text, faults) = (QuestionFile.Write(QuestionAnalyses.Adapt(question)), new FaultList());
         return question.Sites.IsEmpty ? throw Refuse("No hospital is chosen.")
             : variables.CountBy(v => v.Variable.Name).FirstOrDefault(name => name.Value > 1).Key is { } twice
                 ? throw Refuse($"Two variables are called '{twice}'.")

@@ -34,6 +34,9 @@ internal sealed class QuestionStarts
         act.Call.RequestServices.GetRequiredService<QuestionStarts>().pilots[act.Call.GetAccount()] = question;
 
         var message = "The form has the pilot's outcome, variables and encoder.";
+        if (question.Analyses is not null)
+            message += " The question also gets its analyses, without the values that come from your table.";
+
         var undeclared = PilotQuestion.ListUndeclared(question).ConvertAll(variable => variable.Name);
         if (undeclared.Count > 0)
             message += $" Your table's values stay with you, so complete these from general knowledge: {string.Join(", ", undeclared)}.";

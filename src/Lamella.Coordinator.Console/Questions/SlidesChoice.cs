@@ -2,7 +2,7 @@ namespace Lamella.Coordinator.Console;
 
 /// <summary>What the form for a question says about slides.</summary>
 /// <param name="Encoder">The encoder in words; null for a study without slides.</param>
-internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction)
+internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction, DeclaredFeatures? DeclaredContract = null)
 {
     /// <summary>The choice that keeps the slides of the copied question or study. No encoder has a space in its name.</summary>
     public const string Copied = "as copied";
@@ -34,7 +34,7 @@ internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction
         if (name == Copied)
         {
             var earlier = await QuestionStarts.FindAsync(act.Call, act[CopyField]);
-            return new(earlier.Encoder, earlier.Extraction);
+            return new(earlier.Encoder, earlier.Extraction, earlier.DeclaredContract);
         }
 
         // Without a budget, the encoder is named only in words, as in a question's file.

@@ -4,9 +4,9 @@ namespace Lamella.Coordinator;
 internal static class PilotDeclarations
 {
     /// <param name="declarations">Each is <c>NAME=TYPICAL,SPREAD</c> or <c>NAME=CODE,CODE</c>.</param>
-    /// <param name="onNote">Is told of each predictor that is left out, because it stays undeclared.</param>
+    /// <param name="onUndeclared">Gets the names of the variables that stay undeclared and are left out, and how to keep them.</param>
     /// <exception cref="LamellaException">A declaration is invalid, or that of the outcome or of a criterion is missing.</exception>
-    public static StudyQuestion Apply(StudyQuestion question, IEnumerable<string> declarations, Action<string> onNote)
+    public static StudyQuestion Apply(StudyQuestion question, IEnumerable<string> declarations, Action<string, string> onUndeclared)
     {
         question = declarations.Aggregate(question, Declare);
         var undeclared = PilotQuestion.ListUndeclared(question);
@@ -20,8 +20,10 @@ internal static class PilotDeclarations
         }
 
         if (undeclared.Count > 0)
-            onNote($"Left out, because the pilot's values come from your table: {ListNames(undeclared)}. {Advise(undeclared)}");
-        return PilotQuestion.WithDeclaredClasses(question with { Dictionary = question.Dictionary.RemoveRange(undeclared) });
+            onUndeclared(ListNames(undeclared), Advise(undeclared));
+
+        var declared = question with { Dictionary = question.Dictionary.RemoveRange(undeclared) };
+        return QuestionAnalyses.Adapt(PilotQuestion.WithDeclaredClasses(declared));
     }
 
     private static StudyQuestion Declare(StudyQuestion question, string declaration)

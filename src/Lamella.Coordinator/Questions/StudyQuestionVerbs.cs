@@ -28,7 +28,10 @@ internal static class StudyQuestionVerbs
             using var client = parsed.GetValue(at) is { } place ? StudyVerbOptions.CreateClient(place) : null;
             if (Path.HasExtension(name))
             {
-                parsed.InvocationConfiguration.Output.Write(await ReadAsync(name, parsed, declare, client, cancellation));
+                void LeaveOut(string names, string advice) => parsed.InvocationConfiguration.Error.WriteLine(
+                    $"Left out, because the pilot's values come from your table: {names}. {advice}");
+
+                parsed.InvocationConfiguration.Output.Write(await ReadAsync(name, parsed, declare, client, LeaveOut, cancellation));
                 return;
             }
 
@@ -52,7 +55,15 @@ internal static class StudyQuestionVerbs
         {
             var place = parsed.GetRequiredValue(at);
             using var client = StudyVerbOptions.CreateClient(place);
-            var text = await ReadAsync(parsed.GetRequiredValue(file), parsed, declare, client, cancellation);
+            var source = parsed.GetRequiredValue(file);
+
+            // Answers spend the hospitals' budgets, so a predictor that is missing from the question is expensive to add.
+            void Refuse(string names, string advice) => throw new LamellaException(ErrorCodes.UsageWrong,
+                $"The pilot's values of {names} come from your table, and must stay here. Nothing was sent.",
+                $"{advice}\nOr write a question without them, and ask that: "
+                + $"./lamella study question {ShellWord.Quote(source)} --at {ShellWord.Quote(place)} > question.yaml");
+
+            var text = await ReadAsync(source, parsed, declare, client, Refuse, cancellation);
             var asked = await client.AskAsync(new QuestionRequest(text,
                 parsed.GetRequiredValue(purpose), StudyVerbOptions.RequireName(parsed.GetValue(by), place)), cancellation);
             WriteAnswers(asked, place, parsed.InvocationConfiguration.Output);
@@ -62,7 +73,7 @@ internal static class StudyQuestionVerbs
                     + "To give them to the hospitals, share them and ask again: ./lamella encoder share --help");
             }
 
-            if (asked.Question is { Encoder: not null, Extraction: null })
+            if (asked.Question is { Encoder: not null, Contract: null })
             {
                 parsed.InvocationConfiguration.Output.WriteLine("Note: the question has no budget, so hospitals must extract their slides "
                     + $"on their own. To give them weights and settings, add 'budget: {TileBudget.Default.Name}' and ask again.");
@@ -97,18 +108,18 @@ internal static class StudyQuestionVerbs
     /// <summary>Reads a question's text. A pilot's protocol becomes a question to all members here, and is never sent itself.</summary>
     /// <param name="client">Null for the hospitals of the examples.</param>
     private static async Task<string> ReadAsync(string file, ParseResult parsed, Option<string[]> declare, LocalClient? client,
-        CancellationToken cancellation)
+        Action<string, string> onUndeclared, CancellationToken cancellation)
     {
         var text = SourceFile.ReadText(file, "question");
         var declarations = parsed.GetValue(declare) ?? [];
-        if (PilotQuestion.Find(text, file) is not { } started)
+        if (PilotQuestion.Find(text, file, parsed.InvocationConfiguration.Error.WriteLine) is not { } started)
         {
             if (declarations.Length > 0)
                 throw new LamellaException(ErrorCodes.UsageWrong, "--declare needs a pilot's protocol.", $"Write the values into {file}.");
             return text;
         }
 
-        var question = PilotDeclarations.Apply(started, declarations, parsed.InvocationConfiguration.Error.WriteLine);
+        var question = PilotDeclarations.Apply(started, declarations, onUndeclared);
         if (client is null)
             return QuestionFile.Write(question with { Sites = QuestionFile.Examples[0].Sites });
 

@@ -136,7 +136,7 @@ internal sealed record ModelPassport
             Privacy = [$"In training, {Disclosure.Describe(protocol)}.", .. protocol.Texts.ListPassportTerms(view)],
             Limits = findings.Limits,
             Written = view.Course.Written,
-            Features = protocol.Inputs.Bags is null ? null : view.Course.Features,
+            Features = protocol.Inputs.Bags is { } bags ? view.Course.Features ?? bags.DeclaredContract?.ToFeatureContract() : null,
             RiskCuts = developed?.RiskCuts is [_, ..] cuts ? cuts : null,
         };
         passport = AddOrigin(passport, view);

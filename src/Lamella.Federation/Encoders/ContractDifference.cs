@@ -19,6 +19,9 @@ internal static class ContractDifference
         return lacking.Length == 0 ? $"They also have {extra}." : $"They have {extra} instead of {lacking}.";
     }
 
+    /// <summary>Lists the settings of a contract besides its encoder.</summary>
+    public static string DescribeSettings(FeatureContract contract) => string.Join(", ", ListSettings(contract));
+
     private static string NameEncoder(FeatureContract contract)
     {
         if (contract.EncoderSha256 == StudyExtraction.BuiltInId)
@@ -29,8 +32,8 @@ internal static class ContractDifference
 
     private static List<string> ListSettings(FeatureContract contract) =>
     [
-        $"{contract.MicronsPerPixel} um/px",
-        $"tiles of {contract.TileSize} px",
+        contract.MicronsPerPixel > 0 ? $"{contract.MicronsPerPixel} um/px" : "an unknown resolution",
+        contract.TileSize > 0 ? $"tiles of {contract.TileSize} px" : "tiles of unknown size",
         $"{contract.Dimension} features",
         .. contract.Preprocessing.Split(", ").SelectMany(Translate),
     ];
@@ -46,6 +49,7 @@ internal static class ContractDifference
         ["inside", "outlines", .. var classes] => [$"a limit to outlines of {string.Join(' ', classes)}"],
         ["outside", "outlines", .. var classes] => [$"the exclusion of outlines of {string.Join(' ', classes)}"],
         ["macenko", ..] => [$"stains normalised to the target {Readable.Hash(ProtocolEncoding.HashText(part))}"],
+        ["unknown"] => ["an unknown preprocessing"],
         [var word] when ContractWords.Precisions.Contains(word) => [$"the precision {word}"],
         _ => [$"the setting '{part}'"],
     };

@@ -13,7 +13,7 @@ internal static class AskedEncoder
     /// <param name="used">The bags' <see cref="FeatureContract.EncoderSha256"/>.</param>
     public static string? WarnSteward(StudyQuestion question, string? used)
     {
-        if (question is not { Extraction: null, Updates: null, Encoder: { } words } || used is null)
+        if (question is not { Contract: null, Updates: null, Encoder: { } words } || used is null)
             return null;
         if (used.Equals(words, StringComparison.OrdinalIgnoreCase) || (IsBuiltIn(used) && IsBuiltIn(words)))
             return null;
@@ -28,10 +28,21 @@ internal static class AskedEncoder
             + "Check that this is the same one.";
     }
 
+    /// <summary>Warns a data steward if no hospital that has answered has her contract; else null.</summary>
+    public static string? CompareWithOthers(QuestionState asked, SiteId site, ExtractedSlides own)
+    {
+        var answers = asked.Question.Sites.Where(other => other.Id != site).Select(other => asked.AnswerOf(other.Id));
+        var others = answers.Select(answer => answer?.Counts?.Slides).OfType<ExtractedSlides>().ToList();
+        if (others.Count == 0 || others.Exists(other => other.Contract == own.Contract))
+            return null;
+        return $"These slides have another contract than those of the hospitals that have answered. {own.DescribeDifference(others[0])} "
+            + "A study takes only one contract, so ask the researcher before you answer.";
+    }
+
     /// <summary>Warns a researcher, who learns only the number of features; null if that does not contradict the words.</summary>
     public static string? WarnResearcher(StudyQuestion question, ExtractedSlides? slides)
     {
-        if (question is not { Extraction: null, Updates: null, Encoder: { } words } || slides is null)
+        if (question is not { Contract: null, Updates: null, Encoder: { } words } || slides is null)
             return null;
         var looksBuiltIn = slides.Dimension == StudyExtraction.BuiltInDimension;
         if (IsBuiltIn(words) && !looksBuiltIn)

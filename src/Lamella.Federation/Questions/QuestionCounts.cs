@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>
@@ -50,10 +52,32 @@ internal sealed record QuestionCounts(
         return Has(Excluded, question.Reasons.Length) && Has(Outcomes, question.Outcomes.Length)
             && !Values.IsDefault && Values.Length == question.Predictors.Length
             && Values.Zip(question.Predictors).All(value => Has(value.First, 1 + value.Second.Codes.Length))
-            && (Slides is null || (question.Encoder is not null && EventValidator.IsHash(Slides.Contract) && Slides.Dimension > 0));
+            && (Slides is null || (question.Encoder is not null && Slides.IsValid));
     }
 }
 
 /// <param name="Contract">The hash of the bags' feature contract.</param>
 /// <param name="HasTiles">Whether bags have several tiles, and not one embedding for each slide.</param>
-internal sealed record ExtractedSlides(string Contract, int Dimension, bool HasTiles);
+internal sealed record ExtractedSlides(string Contract, int Dimension, bool HasTiles)
+{
+    /// <summary>Gets what the hospital's map declares of another program's features; null if the question sets the contract.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DeclaredFeatures? Declared { get; init; }
+
+    internal bool IsValid => EventValidator.IsHash(Contract) && Dimension > 0 && (Declared is null || MatchesHash(Declared));
+
+    /// <summary>Says how these slides differ from others, as far as both tell it.</summary>
+    public string DescribeDifference(ExtractedSlides others)
+    {
+        if (Declared is not null && others.Declared is not null)
+            return ContractDifference.Describe(Declared.ToFeatureContract(), others.Declared.ToFeatureContract());
+        if (Dimension != others.Dimension)
+            return $"They have {Dimension} features instead of {others.Dimension}.";
+        return $"They have {NameContract()} instead of {others.NameContract()}.";
+    }
+
+    private string NameContract() => Declared is null ? $"the contract {Readable.Hash(Contract)}" : $"the encoder {Declared.Describe()}";
+
+    private bool MatchesHash(DeclaredFeatures declared) =>
+        declared.IsValid && declared.ContractSha256 == Contract && declared.Dimension == Dimension;
+}

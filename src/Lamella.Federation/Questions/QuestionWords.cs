@@ -13,7 +13,8 @@ internal static class QuestionWords
         ("Outcome", DescribeOutcome(question)),
         ("Patients", DescribePatients(question)),
         ("Variables", string.Join(", ", question.Inputs.DefaultIfEmpty("None"))),
-        ("Slides", question.Encoder is { } encoder ? $"Yes. Encoder: {question.Extraction?.Describe() ?? encoder}" : "None"),
+        ("Slides", question.Encoder is { } encoder ? $"Yes. Encoder: {DescribeContract(question) ?? encoder}" : "None"),
+        .. question.Analyses is { } analyses ? [("Analyses", DescribeAnalyses(analyses))] : Array.Empty<(string, string)>(),
         ("Hospitals", string.Join(", ", question.Sites.Select(site => site.Id))),
     ];
 
@@ -39,13 +40,37 @@ internal static class QuestionWords
         .. question.Encoder is null ? Array.Empty<(string, string)>() : [("Slides", DescribeSlides(counts))],
     ];
 
-    public static string DescribeSlides(QuestionCounts counts) => counts.Slides is { } slides
-        ? $"{slides.Dimension} features, contract {Readable.Hash(slides.Contract)}" : "Not extracted yet, and so not counted";
+    public static string DescribeSlides(QuestionCounts counts) => counts.Slides switch
+    {
+        null => "Not extracted yet, and so not counted",
+        { Declared: { } declared } => $"Declared encoder: {declared.Describe()}",
+        var slides => $"{slides.Dimension} features, contract {Readable.Hash(slides.Contract)}",
+    };
+
+    /// <returns>Null if the question has no slides, or names its encoder only in words.</returns>
+    public static string? DescribeContract(StudyQuestion question) =>
+        question.Extraction?.Describe() ?? question.DeclaredContract?.Describe();
 
     public static string Show(long count) => $"{Math.Max(0, count):N0}";
 
     public static string List(IEnumerable<string> names, IEnumerable<long> cells) =>
         string.Join(", ", names.Zip(cells, (name, cell) => $"{name}: {Show(cell)}"));
+
+    private static string DescribeAnalyses(AnalysesSpec analyses)
+    {
+        var parts = new List<string>();
+        if (analyses.AdjustFor is [_, ..] terms)
+            parts.Add($"ratios adjusted for {string.Join(", ", terms)}");
+        if (analyses.Subgroups is { } groups)
+            parts.Add($"subgroups by {string.Join(", ", groups.Select(group => group.Variable))}");
+        if (analyses.Thresholds is { } thresholds)
+            parts.Add($"thresholds of {string.Join(" and ", thresholds)}");
+        if (analyses.RiskGroups is { } count)
+            parts.Add($"{count} risk groups");
+        if (analyses.Times is { } times)
+            parts.Add($"survival at the times {string.Join(", ", times)}");
+        return $"Only in a study under the agreement: {string.Join("; ", parts.DefaultIfEmpty("the usual ones"))}";
+    }
 
     private static string DescribeSlide(StudyQuestion question)
     {

@@ -38,6 +38,14 @@ internal sealed record StudyQuestion
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StudyExtraction? Extraction { get; init; }
 
+    /// <summary>Gets how another program must have made the hospitals' features; null if the question does not say.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DeclaredFeatures? DeclaredContract { get; init; }
+
+    /// <summary>Gets the analyses of a draft under the agreement; null leaves all to the draft. They change no count.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AnalysesSpec? Analyses { get; init; }
+
     /// <summary>Gets the study whose patients were not counted. Only stored questions have one, and they get no new counts.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Updates { get; init; }
@@ -49,6 +57,9 @@ internal sealed record StudyQuestion
     /// <summary>Gets the variables to choose predictors from: those known at diagnosis, unless a criterion leaves only one code.</summary>
     internal ImmutableArray<Variable> Predictors => Clinical is not null ? [] : Dictionary.RemoveAll(v => v.KnownAt != KnownAt.Diagnosis
         || v.Type == VariableType.Text || Task.OutcomeVariables.Contains(v.Name) || ListIncludedCodes(v).Count == 1);
+
+    /// <summary>Gets the contract that all bags must have; null without slides, or if the encoder is only named in words.</summary>
+    internal FeatureContract? Contract => Extraction?.ToFeatureContract() ?? DeclaredContract?.ToFeatureContract();
 
     /// <summary>Gets the clinical variables that a table must have.</summary>
     internal ImmutableArray<string> Inputs => Clinical ?? [.. Predictors.Select(variable => variable.Name)];
@@ -76,10 +87,11 @@ internal sealed record StudyQuestion
         Dictionary = [.. study.Dictionary.IntersectBy(
             [.. study.Inputs.Clinical, .. study.Task.OutcomeVariables, .. (study.Include ?? []).Select(c => c.Variable)], v => v.Name)],
         Include = study.Include,
-        Stain = study.Stain,
+        Stain = study.Inputs.Bags is null ? null : study.Stain,
         Task = study.Task is SurvivalTask task ? new SurvivalTask(task.Time, task.Event) : study.Task,
-        Encoder = study.Inputs.Bags is { } bags ? bags.Extraction?.Encoder ?? $"as in the study {study.Study}" : null,
+        Encoder = study.Inputs.Bags is { } bags ? NameEncoder(bags) ?? $"as in the study {study.Study}" : null,
         Extraction = study.Inputs.Bags?.Extraction,
+        DeclaredContract = study.Inputs.Bags?.DeclaredContract,
     };
 
     /// <summary>Reads a question from its canonical text; null if this version cannot answer it.</summary>
@@ -117,13 +129,17 @@ internal sealed record StudyQuestion
         Baselines = new BaselineSpec(),
     };
 
-    private string DescribeCounted() =>
-        ProtocolEncoding.EncodeText(new { Task, Include, Stain, Encoder, Extraction?.ContractSha256, Dictionary, Updates, Clinical });
+    private static string? NameEncoder(BagInput bags) => bags.Extraction?.Encoder ?? bags.DeclaredContract?.EncoderSha256;
+
+    private string DescribeCounted() => ProtocolEncoding.EncodeText(
+        new { Task, Include, Stain, Encoder, Extraction?.ContractSha256, DeclaredContract, Dictionary, Updates, Clinical });
 
     /// <summary>A site does not rely on the checks of the coordinator.</summary>
     private bool IsComplete() =>
         this is { Title: not null, Question: not null, Task: not (null or MulticlassTask { Classes.IsEmpty: true }) }
         && (Extraction is null || Encoder is not null) && SiteId.IsValid(Study) && Sites.All(site => site is not null)
+        && (DeclaredContract is null || (DeclaredContract.IsValid && Encoder is not null))
+        && (Analyses?.Subgroups ?? []).All(group => group is not null)
         && Dictionary.All(v => v is { Name: not null }) && HasShortAnswer()
         && Dictionary.DistinctBy(v => v.Name).Count() == Dictionary.Length
         && !Task.OutcomeVariables.Concat((Include ?? []).Select(c => c?.Variable)).Concat(Clinical ?? [])

@@ -89,6 +89,11 @@ public sealed record BagInput
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal StudyExtraction? Extraction { get; init; }
 
+    /// <summary>Gets how another program makes bags with that contract; null if the study does not say.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal DeclaredFeatures? DeclaredContract { get; init; }
+
     /// <summary>Gets the maximum number of tiles of a patient, chosen at random; 0: all.</summary>
     public int MaxTiles { get; init; }
 
@@ -165,6 +170,8 @@ public sealed record BagInput
             return $"{fault} {difference} The study reads slides with the encoder {Extraction.Describe()}.";
         }
 
+        if (DeclaredContract is not null)
+            return $"{fault} {ContractDifference.Describe(contract, DeclaredContract.ToFeatureContract())}";
         if (!contract.Declared)
             return fault;
         return $"{fault} Their declared encoder ({contract.EncoderSha256}), resolution, tile size or preprocessing is not the study's. "

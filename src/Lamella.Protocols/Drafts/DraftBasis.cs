@@ -45,6 +45,9 @@ internal sealed record DraftBasis
 
     public required TermChooser ChooseTerms { get; init; }
 
+    /// <summary>Gets what puts the author's own analyses in place of the drafted ones, given the hospitals that train.</summary>
+    public Func<AnalysesSpec, IReadOnlySet<SiteId>, AnalysesSpec> AmendAnalyses { get; init; } = (drafted, _) => drafted;
+
     public Variable GetVariable(string name) => Dictionary.First(variable => variable.Name == name);
 }
 

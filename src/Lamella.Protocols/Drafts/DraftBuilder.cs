@@ -34,7 +34,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Training = models[0].Training,
             Strategies = [.. models.Select(choice.ChooseStrategy)],
             Baselines = new BaselineSpec(),
-            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags),
+            Analyses = basis.AmendAnalyses(DraftAnalyses.Build(basis, training, choice.HasBags), training),
         };
 
         if (options.Epsilon is { } epsilon)
@@ -97,6 +97,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Standardise = Standardisation.Noisy,
             ContractSha256 = options.BagContract ?? "",
             Extraction = options.Extraction,
+            DeclaredContract = options.DeclaredContract,
         };
     }
 }

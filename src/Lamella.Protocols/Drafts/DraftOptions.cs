@@ -65,6 +65,9 @@ internal sealed record DraftOptions
     /// <summary>Gets how bags with that contract are extracted; null if it is unknown.</summary>
     internal StudyExtraction? Extraction { get; init; }
 
+    /// <summary>Gets how another program makes bags with that contract; null if it is unknown.</summary>
+    internal DeclaredFeatures? DeclaredContract { get; init; }
+
     /// <summary>Gets the columns that predict; null: all that seem to be known at diagnosis.</summary>
     internal IReadOnlyList<string>? Predictors { get; init; }
 

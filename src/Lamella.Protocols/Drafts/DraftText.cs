@@ -81,7 +81,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         var clinical = inputs.Clinical.IsEmpty ? "" : $"clinical: {predictors}";
         var remark = inputs.Clinical.IsEmpty ? "" : "   # clinical: all, or a list of names";
         var scale = inputs.Clinical.IsEmpty ? "" : $"standardise: {Of(inputs.Standardise)}";
-        if (inputs.Bags?.Extraction is null)
+        if (inputs.Bags is null or { Extraction: null, DeclaredContract: null })
         {
             var bags = inputs.Bags is null ? "" : $"bags: {MapOf(Bags(inputs.Bags))}";
             return [$"inputs: {MapOf(clinical, scale, bags, Fuse(inputs.Fusion))}{remark}"];
@@ -95,6 +95,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     [
         $"dimension: {bags.Dimension}", bags.Standardise is { } scale ? $"standardise: {Of(scale)}" : "", Pool(bags.Pool),
         bags.ContractSha256.Length > 0 ? $"contractSha256: \"{bags.ContractSha256}\"" : "",
+        bags.DeclaredContract is { } declared ? MapWriter.Declare(declared.ToFeatureContract()) : "",
     ];
 
     private string Split()
@@ -125,24 +126,13 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 
     private static IEnumerable<string> Analyses(AnalysesSpec analyses)
     {
-        static string List<T>(IEnumerable<T> items) => $"[{string.Join(", ", items)}]";
         string?[] lines =
         [
             $"  version: {analyses.Version}",
             analyses.Exact is true ? "  exact: true   # counts have no noise if all hospitals allow it" : null,
             DescribeOutliers(analyses),
             DescribeCorrections(analyses),
-            analyses.Thresholds is not { } cuts ? null
-                : $"  thresholds: {List(cuts)}   # from which a doctor would act; one is near the share of positives",
-            analyses.AdjustFor is not { } terms ? null
-                : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
-            analyses.MergeCodes is not { } mergers ? null
-                : $"  mergeCodes: {List(mergers.Select(m => $"{{variable: {Of(m.Variable)}, codes: {ListOf(m.Codes)}}}"))}"
-                    + "   # one level in ratios and subgroups",
-            analyses.Subgroups is not { } groups ? null : "  subgroups: "
-                + List(groups.Select(g => $"{{variable: {Of(g.Variable)}{(g.Cuts is { } at ? $", cuts: {List(at)}" : "")}}}")),
-            analyses.RiskGroups is not { } count ? null : $"  riskGroups: {count}",
-            analyses.Times is not { } times ? null : $"  times: {List(times)}   # at which survival is estimated",
+            .. AnalysesLines.Write(analyses),
         ];
         return ["analyses:   # figures and curves over all hospitals, from masked totals", .. lines.OfType<string>()];
     }

@@ -68,7 +68,7 @@ internal static class MapSchema
         new("slide", Text, "Column with the slide's name.", true),
         new("patient", Text, "Column with the patient's id.", true));
 
-    private static GroupSchema ContractSchema() => new(
+    public static GroupSchema ContractSchema() => new(
         new("encoderSha256", Text, "SHA-256 of the encoder file, or builtin:name:version.", true),
         new("micronsPerPixel", new NumberSchema(0, 100), "Micrometres per pixel of the encoded tiles; 0: not known.", true),
         new("tileSize", CountOrZero(100_000), "Side of a tile in pixels; 0: not known.", true),

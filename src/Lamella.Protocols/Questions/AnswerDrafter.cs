@@ -17,7 +17,9 @@ internal static class AnswerDrafter
     {
         var (question, found) = (asked.Question, new Feasibility(asked, choices.Without ?? []));
         RequireKnown(choices.Without, question.Sites.Select(site => site.Id.Value), "hospital");
-        RequireKnown([.. choices.Predictors ?? [], .. choices.AdjustFor ?? []], question.Predictors.Select(v => v.Name), "predictor");
+        var predictors = question.Predictors.Select(v => v.Name).ToList();
+        RequireKnown(choices.Predictors, predictors, "predictor");
+        RequireKnown(choices.AdjustFor, predictors.Union(question.Analyses?.ListVariables() ?? []), "predictor");
         var basis = ReadBasis(asked, found, choices);
         RequireEnough(found, basis, choices);
         var sizes = new DraftSizes(basis, new DraftOptions
@@ -29,13 +31,14 @@ internal static class AnswerDrafter
             BagDimension = found.Slides?.Dimension ?? 0,
             BagContract = found.Slides?.Contract,
             Extraction = question.Extraction ?? RecogniseBuiltIn(found.Slides),
+            DeclaredContract = found.Slides?.Declared,
             HasTiles = found.Slides?.HasTiles ?? false,
         });
         var text = new DraftText(basis, sizes).Write();
         var protocol = Read(text);
         return new AnsweredDraft(text,
             [.. ListLeftOut(asked, found, basis, choices), .. WarnOfOpenCodes(question), .. WarnOfEncoder(question, found),
-                .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
+                .. DescribeAnalyses(question, protocol, choices), .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
     }
 
     /// <exception cref="LamellaException">The researcher's choices have made the draft invalid.</exception>
@@ -82,10 +85,32 @@ internal static class AnswerDrafter
             OutcomeCodes = question.ListIncludedCodes(question.Find(question.Task.OutcomeVariables[0])).Count,
             Hospitals = found.Usable.ConvertAll(h =>
                 new DraftHospital(h.Site.Id, h.Site.Name, CountAtLeast(h.Counts), MayBeEmpty: Feasibility.MayBeEmpty(h.Counts))),
-            ChooseTerms = (training, hasScore) =>
-                choices.AdjustFor?.Distinct().Select(name => new CodeLevels(question.Find(name), [])).ToList()
-                ?? AnswerTerms.Choose(SelectAnswers(asked, training), hasScore),
+            ChooseTerms = (training, hasScore) => ChooseTerms(SelectAnswers(asked, training), choices, hasScore),
+            AmendAnalyses = (drafted, training) => question.Analyses is { } own
+                ? new AskedAnalyses(SelectAnswers(asked, training), own).Amend(drafted)
+                : drafted,
         };
+    }
+
+    private static List<CodeLevels> ChooseTerms(Feasibility found, DraftChoices choices, bool hasScore)
+    {
+        var question = found.Question;
+        if (question.Analyses is { } own && (choices.AdjustFor ?? own.AdjustFor?.ToList()) is { } names)
+            return new AskedAnalyses(found, own).FitTerms(names);
+        if (choices.AdjustFor is { } chosen)
+            return [.. chosen.Distinct().Select(name => new CodeLevels(question.Find(name), []))];
+        return AnswerTerms.Choose(found, hasScore);
+    }
+
+    private static IEnumerable<string> DescribeAnalyses(StudyQuestion question, StudyProtocol draft, DraftChoices choices)
+    {
+        if (question.Analyses is not { } own)
+            return [];
+        if (!choices.Agreement)
+            return ["A study with differential privacy has none of the question's analyses. A draft under the agreement has them."];
+
+        var wanted = own with { AdjustFor = choices.AdjustFor?.ToImmutableArray() ?? own.AdjustFor };
+        return AskedAnalyses.ListLeftOut(wanted, draft.Analyses!);
     }
 
     private static Feasibility SelectAnswers(QuestionState asked, IReadOnlySet<SiteId> hospitals)
@@ -131,7 +156,9 @@ internal static class AnswerDrafter
     {
         if (AskedEncoder.WarnResearcher(question, found.Slides) is { } warning)
             yield return $"Warning: {warning} The draft uses these features.";
-        else if (question is { Extraction: null, Encoder: { } words } && !AskedEncoder.IsBuiltIn(words))
+        else if (question is { Contract: null, Encoder: { } named } && found.Slides?.Declared is { } declared)
+            yield return $"The question asks for '{named}', and the hospitals declare the encoder {declared.Describe()}.";
+        else if (question is { Contract: null, Encoder: { } words } && !AskedEncoder.IsBuiltIn(words))
             yield return $"The question names its encoder only in words. Ask the hospitals whether they used '{words}'.";
     }
 

@@ -19,9 +19,8 @@ internal static class AnswerTerms
             if (lacking > 0 && incomplete + lacking > (1 - DraftAnalyses.GetMinComplete(variable)) * found.Eligible)
                 continue;
 
-            // The variances of the codes' noise add up.
-            double Count(IEnumerable<int> codes) => codes.Sum(code => found.CountValue(predictor, code + 1).Patients);
-            bool IsLarge(List<int> codes) => Count(codes) - (margin * Math.Sqrt(codes.Count)) >= Tally.MinGroup;
+            double Count(List<int> codes) => found.CountCodes(predictor, codes);
+            bool IsLarge(List<int> codes) => found.IsLarge(predictor, codes);
             var share = DraftAnalyses.ShareTerms(room, ranked.Skip(place + 1).Select(later => later.Item));
             var levels = DraftAnalyses.IsEstablished(variable)
                 ? new LevelMerger(variable, Count, IsLarge).Merge(share)

@@ -66,6 +66,7 @@ internal static class DraftWords
     {
         null => "None",
         { Extraction: { } extraction } => $"Encoder: {extraction.Describe()}.",
+        { DeclaredContract: { } declared } => $"Encoder, as the hospitals declare it: {declared.Describe()}.",
         _ => $"{bags.Dimension} features, as the hospitals have extracted them.",
     };
 

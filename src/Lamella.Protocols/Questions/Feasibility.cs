@@ -43,6 +43,17 @@ internal sealed class Feasibility
     public (long Patients, double Margin) CountValue(int predictor, int cell) => (Usable.Sum(h => h.Counts.Values[predictor][cell]),
         Certain * Math.Sqrt(Usable.Sum(h => h.Counts.ValueNoise * h.Counts.ValueNoise)));
 
+    /// <summary>Counts the patients of all usable hospitals who have one of a predictor's codes, given by their indices.</summary>
+    public double CountCodes(int predictor, IEnumerable<int> codes) => codes.Sum(code => CountValue(predictor, code + 1).Patients);
+
+    /// <summary>Gets whether they are enough for a ratio, whatever noise has added.</summary>
+    public bool IsLarge(int predictor, List<int> codes)
+    {
+        // The variances of the codes' noise add up.
+        var margin = CountValue(predictor, 0).Margin * Math.Sqrt(codes.Count);
+        return CountCodes(predictor, codes) - margin >= Tally.MinGroup;
+    }
+
     /// <summary>Gets whether most patients of the usable hospitals lack a predictor.</summary>
     public bool IsMostlyMissing(int predictor) => CountValue(predictor, 0) is var (missing, margin) && IsMost(missing, Eligible, margin);
 
@@ -55,9 +66,10 @@ internal sealed class Feasibility
             yield return "The outcome is missing for all or nearly all patients, so a draft leaves this hospital out.";
         else if (MayBeEmpty(counts))
             yield return ExplainFewPatients(counts);
-        var standard = Question.Extraction is null ? "most" : "the question sets";
+        var standard = Question.Contract is null ? "most" : "the question sets";
         if (HasOtherContract(counts))
-            yield return $"Its slides were extracted with another encoder or other settings than {standard}, so a draft leaves it out.";
+            yield return $"Its slides were extracted with another encoder or other settings than {standard}, so a draft leaves it out. "
+                + counts.Slides!.DescribeDifference(Slides!);
         if (AskedEncoder.WarnResearcher(Question, counts.Slides) is { } warning)
             yield return warning;
         if (Question.Encoder is not null && counts.Slides is null)
@@ -96,9 +108,17 @@ internal sealed class Feasibility
     {
         if (Question.Extraction is { } set)
             return new ExtractedSlides(set.ContractSha256, set.Dimension, HasTiles: set.MaxTiles != 1);
-        var common = answers.Where(counts => counts.Slides is not null).GroupBy(counts => counts.Slides!.Contract)
-            .MaxBy(same => same.Sum(counts => counts.Eligible));
-        return common?.Select(counts => counts.Slides!).MaxBy(slides => slides.HasTiles);
+
+        var extracted = answers.Where(counts => counts.Slides is not null).ToList();
+        if (Question.DeclaredContract is { } declared)
+        {
+            // Only the hospitals know whether their bags have tiles.
+            var fitting = extracted.Select(counts => counts.Slides!).Where(slides => slides.Contract == declared.ContractSha256);
+            return fitting.MaxBy(slides => slides.HasTiles) is { } found ? found with { Declared = declared } : null;
+        }
+
+        var common = extracted.GroupBy(counts => counts.Slides!.Contract).MaxBy(same => same.Sum(counts => counts.Eligible));
+        return common?.Select(counts => counts.Slides!).MaxBy(slides => (slides.HasTiles, slides.Declared is not null));
     }
 
     private bool HasOtherContract(QuestionCounts counts) => counts.Slides is { } own && Slides is { } most && own.Contract != most.Contract;

@@ -12,6 +12,8 @@ internal static class QuestionFile
             "How many tiles are read. With it, the coordinator adds the extraction of the encoder, which it must have."),
         .. ExtractionSchema.AreaKeys,
         ExtractionSchema.Key,
+        DeclaredFeaturesSchema.Key,
+        QuestionAnalyses.Key,
     ]);
 
     /// <summary>Gets the questions to start from.</summary>
@@ -39,6 +41,7 @@ internal static class QuestionFile
         Root.Check(root, "", faults);
         StudyChecks.CheckPatients(root, new DictionaryView(root, faults), faults);
         var extraction = ReadExtraction(root, shared, faults);
+        var declared = ReadDeclared(root, faults);
         if (faults.Count > 0)
             return null;
         var question = new StudyQuestion
@@ -51,13 +54,17 @@ internal static class QuestionFile
             Include = Root.Json(root, "include") is { } criteria ? ProtocolEncoding.Decode<ImmutableArray<Criterion>>(criteria) : null,
             Stain = root["stain"]?.Text,
             Task = StudyBuilder.Task(root),
-            Encoder = extraction?.Encoder ?? root["encoder"]?.Text,
+            Encoder = extraction?.Encoder ?? declared?.EncoderSha256 ?? root["encoder"]?.Text,
             Extraction = extraction,
+            DeclaredContract = declared,
+            Analyses = Root.Json(root, "analyses") is { } analyses ? ProtocolEncoding.Decode<AnalysesSpec>(analyses) : null,
         };
         if (question.Task is MulticlassTask several && question.ListIncludedCodes(question.Find(several.Outcome)) is var included)
             question = question with { Task = several with { Classes = [.. several.Classes.Intersect(included)] } };
         foreach (var (key, wrong, allowed) in FindObstacles(question))
             faults.Add(root[key]!, key, wrong, $"Allowed: {allowed}.");
+        foreach (var (wrong, allowed) in QuestionAnalyses.FindObstacles(question))
+            faults.Add(root["analyses"]!, "analyses", wrong, $"Allowed: {allowed}.");
         return faults.Count > 0 ? null : question;
     }
 
@@ -71,12 +78,24 @@ internal static class QuestionFile
         "sites:", .. question.Sites.Select(PatientLines.Site),
         .. PatientLines.Dictionary(question.Dictionary), .. PatientLines.Include(question.Include), .. PatientLines.Stain(question.Stain),
         PatientLines.Task(question.Task),
-        .. WriteSlides(question), "",
+        .. WriteSlides(question), .. QuestionAnalyses.Write(question.Analyses), "",
     ]);
 
-    private static IEnumerable<string> WriteSlides(StudyQuestion question) => question is { Extraction: null, Encoder: { } words }
-        ? [$"encoder: {YamlText.Of(words)}", "# budget: overnight   # or thorough; with it, the question sets how hospitals extract"]
-        : ExtractionLines.Write(question.Extraction);
+    private static IEnumerable<string> WriteSlides(StudyQuestion question) => question switch
+    {
+        { DeclaredContract: { } declared } => [$"{MapWriter.Declare(declared.ToFeatureContract())}   # every hospital's map needs this"],
+        { Extraction: null, Encoder: { } words } =>
+            [$"encoder: {YamlText.Of(words)}", "# budget: overnight   # or thorough; with it, the question sets how hospitals extract"],
+        _ => ExtractionLines.Write(question.Extraction),
+    };
+
+    private static DeclaredFeatures? ReadDeclared(DocumentNode root, FaultList faults)
+    {
+        const string Key = "declaredContract";
+        if (root[Key] is { } node && (root["encoder"] ?? root["extraction"]) is not null)
+            faults.Add(node, Key, "The slides are described twice.", $"Allowed: one of encoder, extraction and {Key}.");
+        return DeclaredFeaturesSchema.Read(root[Key], Key, faults);
+    }
 
     /// <summary>Reads the extraction that a question spells out, or that its encoder and budget stand for; null for neither.</summary>
     private static StudyExtraction? ReadExtraction(DocumentNode root, IReadOnlyList<StudyExtraction> shared, FaultList faults)
@@ -129,6 +148,9 @@ internal static class QuestionFile
             || question.Dictionary.Any(v => v.Codes.Length > StudyQuestion.MaxCodes))
             yield return ("dictionary", "The question is too long.",
                 $"{StudyQuestion.MaxVariables} variables with {StudyQuestion.MaxCodes} codes each");
+        if (question is { Stain: not null, Encoder: null })
+            yield return ("stain", "The question has a stain but no encoder, so its study would have no slides.",
+                $"with 'encoder: {StudyExtraction.BuiltInName}' or another encoder; or without 'stain', for a study without slides");
         if (question.Predictors.IsEmpty && question.Encoder is null)
             yield return ("dictionary", "There is nothing to predict from.", "slides, or a variable that is known at diagnosis");
         if (question.Task is MulticlassTask { Classes.Length: < 2 }

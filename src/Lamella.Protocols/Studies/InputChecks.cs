@@ -47,6 +47,7 @@ internal static class InputChecks
         }
 
         CheckExtraction(inputs["bags"], faults);
+        CheckDeclared(inputs["bags"], faults);
         if (inputs["bags"]?["standardise"]?.Text == "noisy" && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
             faults.Add(summed, "inputs.bags.pool", "Noisy sums give no scale for 'max'.",
                 "Allowed: without max, or inputs.bags.standardise: site.");
@@ -69,6 +70,21 @@ internal static class InputChecks
         if (bags["contractSha256"] is { Text: { } hash } contract && hash != extraction.ContractSha256)
             faults.Add(contract, "inputs.bags.contractSha256", "The extraction gives bags with another contract.",
                 $"Allowed: {extraction.ContractSha256}, or bags without 'extraction'.");
+    }
+
+    private static void CheckDeclared(DocumentNode? bags, FaultList faults)
+    {
+        const string Path = "inputs.bags.declaredContract";
+        if (bags?["declaredContract"] is not { } node || DeclaredFeaturesSchema.Read(node, Path, faults) is not { } declared)
+            return;
+        if (bags["extraction"] is not null)
+            faults.Add(node, Path, "The features are described twice.", "Allowed: extraction, or declaredContract.");
+        if (bags["dimension"] is { Integer: { } features } dimension && features != declared.Dimension)
+            faults.Add(dimension, "inputs.bags.dimension", "The declared contract has another number of features.",
+                $"Allowed: {declared.Dimension}, or bags without 'declaredContract'.");
+        if (bags["contractSha256"] is { Text: { } hash } contract && hash != declared.ContractSha256)
+            faults.Add(contract, "inputs.bags.contractSha256", "The declared contract has another hash.",
+                $"Allowed: {declared.ContractSha256}, or bags without 'declaredContract'.");
     }
 
     private static void Predictors(DocumentNode? clinical, DictionaryView dictionary, List<string> outcomes, FaultList faults)

@@ -76,8 +76,12 @@ internal static class StudyBuilder
     public static InputSpec Inputs(DocumentNode root)
     {
         var inputs = Decode<InputSpec>(StudySchema.Root.Json(root, "inputs")!);
-        if (inputs.Bags is { ContractSha256: "", Extraction: { } extraction } bags)
-            inputs = inputs with { Bags = bags with { ContractSha256 = extraction.ContractSha256 } };
+        if (inputs.Bags is { ContractSha256: "" } bags)
+        {
+            var contract = bags.Extraction?.ContractSha256 ?? bags.DeclaredContract?.ContractSha256 ?? "";
+            inputs = inputs with { Bags = bags with { ContractSha256 = contract } };
+        }
+
         return root["inputs"]!["clinical"]?.Text == "all"
             ? inputs with { Clinical = [.. new DictionaryView(root, new FaultList()).Predictors(TaskChecks.Outcomes(root))] }
             : inputs;

@@ -40,14 +40,14 @@ internal static class StudySchema
         new("secureAggregation", RoundSchemas.SecureAggregation, "Settings of the masks, with which only the sum of updates can be read."),
         new("privacy", RoundSchemas.Privacy,
             "Differential privacy, whatever other keys say: one private regression replaces all models and analyses. Default: none."),
-        new("analyses", AnalysesSchema(), "Federated evaluation: figures over all hospitals."),
+        new("analyses", Analyses, "Federated evaluation: figures over all hospitals."),
         new("reporting", ReportingSchema(), "What is reported and what is withheld."),
         RetiredSchema.Key("tune", stored: null, RetiredKeys.Tune.Remedy),
         RetiredSchema.Key("aggregation", stored: null, RetiredKeys.Aggregation.Remedy),
         RetiredSchema.Key("late", stored: null, RetiredKeys.Late.Remedy),
         RetiredSchema.Key("normFactor", stored: null, RetiredKeys.NormFactor.Remedy));
 
-    private static GroupSchema AnalysesSchema() => new(
+    internal static GroupSchema Analyses => new(
         new("version", new IntegerSchema(AnalysesSpec.OldestVersion, AnalysesSpec.NewestVersion),
             "The version of the totals. Every new study gets 3, and a study that has begun with 2 keeps it."),
         new("exact", new FlagSchema(),
@@ -172,8 +172,10 @@ internal static class StudySchema
         new("kind", ChoiceSchema.Of<BagKind>(), "Whether a row of a bag describes a tile (the default) or a whole slide."),
         new("dimension", Count(65_536), "Features per row.", true),
         new("contractSha256", Sha256,
-            "The hash of the extraction contract that all bags must have. Default: that of 'extraction', or else of the first site."),
+            "The hash of the extraction contract that all bags must have. Default: that of 'extraction' or 'declaredContract', or "
+            + "else of the first site."),
         ExtractionSchema.Key,
+        DeclaredFeaturesSchema.Key,
         new("maxTiles", CountOrZero(1_000_000), "At most this many tiles of a patient, by a seeded draw; 0: all."),
         new("standardise", ScaleSchema("site", "federated", "noisy"),
             "How features are scaled. With noisy, each hospital releases one set of sums with noise for each extraction contract, which "

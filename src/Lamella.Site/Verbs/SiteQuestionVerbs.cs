@@ -110,6 +110,21 @@ internal static class SiteQuestionVerbs
             throw new LamellaException(fault.Code, fault.Fault, $"{fault.Remedy} For a variable that the hospital has not recorded, write "
                 + $"'absent: [VARIABLE]'. Do this in a copy of {cohort.MapFile}, and add that as a new cohort.", fault);
         }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.ContractMismatch && asked.Question.DeclaredContract is not null)
+        {
+            throw new LamellaException(fault.Code, $"{fault.Fault} Nothing was sent.",
+                $"{fault.Remedy}\nAfter a change, add the cohort again: {DescribeAdding(cohort, folder)}", fault);
+        }
+    }
+
+    private static string DescribeAdding(SiteCohort cohort, string folder)
+    {
+        List<string> words = [folder, cohort.Name, "--map", cohort.MapFile, "--data", cohort.Folder];
+        if (cohort.Table is { } table)
+            words.AddRange("--table", table);
+        if (cohort.Store is { } store)
+            words.AddRange("--store", store);
+        return $"./lamella site cohort add {string.Join(' ', words.Select(ShellWord.Quote))}";
     }
 
     private static IEnumerable<string> Describe(SiteQuestion asked, string folder)
@@ -122,6 +137,8 @@ internal static class SiteQuestionVerbs
         yield return PlainFacts(QuestionWords.Describe(asked.Question));
         foreach (var line in PatientLines.Dictionary(asked.Question.Dictionary))
             yield return Plain($"  {line}");
+        if (asked.Question.DeclaredContract is { } declared)
+            yield return Plain($"  If your features were made so, your map needs: {MapWriter.Declare(declared.ToFeatureContract())}");
         yield return asked.Against is { } against ? Plain($"  This hospital's policy forbids an answer: {against}")
             : $"  Answer it: ./lamella site answer {ShellWord.Quote(folder)} {hash} --cohort NAME --by NAME";
     }

@@ -9,8 +9,11 @@ internal static class PatientCounter
         var question = StudyQuestion.Decode(job.Question)!;
         var hasSlides = question.Encoder is not null && job.Map.Bags.Length > 0;
         var protocol = question.ToProtocol() with { RequireSlides = hasSlides };
+        if (hasSlides && question.DeclaredContract is { } declared)
+            DeclaredBags.Require(job.Map.Bags, job.Map, declared, "the question");
+
         var cohort = CohortReader.ReadEligible(protocol, job.Site, job.Map, "/", isolatesPatients: true);
-        var (slides, encoder) = hasSlides ? DescribeSlides(job.Map, question.Extraction) : default;
+        var (slides, encoder) = hasSlides ? DescribeSlides(job.Map, question.Contract) : default;
 
         // The answer itself tells how many patients lack a variable.
         var doubts = cohort.Doubts.RemoveAll(doubt => doubt.Key == DataDoubt.Absent);
@@ -24,11 +27,11 @@ internal static class PatientCounter
     }
 
     /// <summary>This leaves without noise, so it is read from the whole folder and does not depend on who is eligible.</summary>
-    private static (ExtractedSlides? Slides, string? Encoder) DescribeSlides(SiteMap map, StudyExtraction? asked)
+    private static (ExtractedSlides? Slides, string? Encoder) DescribeSlides(SiteMap map, FeatureContract? wanted)
     {
         var store = BagStore.Open(map.Bags, new BagStoreOptions { Reading = BagReadOptions.Of(map) });
         var contract = store.RequireOneContract([.. store.Patients.Take(1)]);
-        if (asked?.ToFeatureContract() is { } wanted && wanted.Hash() != contract.Hash())
+        if (wanted is not null && wanted.Hash() != contract.Hash())
             throw new LamellaException(ErrorCodes.ContractMismatch,
                 $"These slides have another contract than the question. {ContractDifference.Describe(contract, wanted)}",
                 "Extract them as the question sets it, or answer without slides.");

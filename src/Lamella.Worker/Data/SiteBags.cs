@@ -32,7 +32,8 @@ internal sealed class SiteBags
             throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Check 'where' in the site's map, and the slides' rows.");
         }
 
-        var store = BagStore.Open(Path.Combine(source.Folder, source.Map.Bags), new BagStoreOptions
+        var folder = Path.Combine(source.Folder, source.Map.Bags);
+        var store = BagStore.Open(folder, new BagStoreOptions
         {
             Bags = used.ConvertAll(slide => new BagOfPatient(slide.BagFile, slide.Patient)),
             MaxTiles = input.MaxTiles,
@@ -42,6 +43,9 @@ internal sealed class SiteBags
         });
         try
         {
+            if (input.DeclaredContract is { } declared)
+                DeclaredBags.Require(folder, source.Map, declared, "the study");
+
             // A hospital may have nobody in the test set. Its bags must match the others' all the same.
             return new SiteBags(store, input, store.RequireOneContract(patients.Count > 0 ? patients : store.Patients));
         }

@@ -118,7 +118,7 @@ internal static class PredictorText
             yield return $"Slides were represented by tiles with {bags.Dimension:#,0} features each{limit}.";
         if (bags.Extraction is { } extraction)
             yield return $"Encoder: {DescribeExtraction(p, extraction)}. Its hash is {extraction.EncoderSha256}.";
-        else if (view.Course.Features is { } features)
+        else if ((view.Course.Features ?? bags.DeclaredContract?.ToFeatureContract()) is { } features)
             yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";

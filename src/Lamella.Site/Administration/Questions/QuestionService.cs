@@ -47,8 +47,14 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
                 "Decline it. The researcher can propose the retraining without it.");
         }
 
-        var (counts, doubts, warning) =
-            await cohorts.CountAsync(asked.Question, identity.Site, new CohortStore(folder).Require(cohort), cancellation);
+        var own = new CohortStore(folder).Require(cohort);
+        var (counts, doubts, warning) = await cohorts.CountAsync(asked.Question, identity.Site, own, cancellation);
+        if (counts.Slides is { } slides)
+        {
+            counts = counts with { Slides = slides with { Declared = FindDeclared(asked.Question, own, slides) } };
+            warning = AskedEncoder.CompareWithOthers(asked, identity.Site, counts.Slides) ?? warning;
+        }
+
         var found = counted[asked.Hash] = new CountedCohort(cohort, counts, doubts, warning);
         return doubts.IsEmpty ? found : throw DataDoubt.ToException(doubts);
     }
@@ -83,6 +89,13 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
             });
             counted.TryRemove(asked.Hash, out _);
         }));
+    }
+
+    /// <summary>These texts leave the hospital, so they come from its map and never from the worker.</summary>
+    private static DeclaredFeatures? FindDeclared(StudyQuestion question, SiteCohort cohort, ExtractedSlides slides)
+    {
+        var declared = DeclaredFeatures.Of(cohort.ToMap().DeclaredContract);
+        return question.Contract is null && declared?.ContractSha256 == slides.Contract ? declared : null;
     }
 
     private static Release Repeat(StoredAnswer? stored)
