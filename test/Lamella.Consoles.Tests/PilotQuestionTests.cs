@@ -6,7 +6,9 @@ namespace Lamella.Consoles.Tests;
 /// <summary>A pilot's table has planted values, which must reach neither the coordinator nor its console.</summary>
 public sealed class PilotQuestionTests : ConsoleTests
 {
-    private const string Planted = @"\b7[0-9]{3}\b|Quokka|Numbat|n/a|weightDecay|clinicalPenalty|folds|cuts|site-1|rows";
+    private const string Planted = @"\b7[0-9]{3}\b|Quokka|Numbat|n/a|weightDecay|clinicalPenalty|folds|site-1|rows";
+
+    private static readonly string[] Declared = ["--declare", "marker=5000,2000", "--declare", "subtype=Quokka,Numbat,Bilby"];
 
     private string Pilot => PathOf("data", "pilot");
 
@@ -25,7 +27,13 @@ public sealed class PilotQuestionTests : ConsoleTests
         Assert.Matches(@"(?s)typical: 7[0-9]{3}\b.*Quokka", await File.ReadAllTextAsync(PilotProtocol));
 
         Assert.DoesNotMatch(Planted, first);
-        Assert.Equal(first, await DraftAsync(task, patients: 150, level: 300, subtype: "Wombat", stage: "IV"));
+
+        // A larger pilot can adjust for more variables, and the question has their names.
+        var second = await DraftAsync(task, patients: 150, level: 300, subtype: "Wombat", stage: "IV");
+        Assert.Equal(WithoutAnalyses(first), WithoutAnalyses(second));
+        Assert.DoesNotMatch("thresholds|times|mergeCodes", first + second);
+
+        static string WithoutAnalyses(string text) => (PilotQuestion.Read(text) with { Analyses = null }).Encode();
     }
 
     [Fact]
@@ -36,14 +44,59 @@ public sealed class PilotQuestionTests : ConsoleTests
         Assert.DoesNotMatch(Planted, printed);
         Assert.Contains("Left out, because the pilot's values come from your table: marker, subtype.", printed);
 
-        await AskAsync("--declare", "marker=5000,2000");
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => AskAsync("--declare", "marker=5000,2000"));
+        Assert.Matches("(?s)subtype come from your table.*Nothing was sent.*study question .* > question.yaml", refusal.Message);
+
+        var shorter = await Terminal.DoAsync(
+            "study", "question", PilotProtocol, "--at", CoordinatorFolder, "--declare", "marker=5000,2000");
+        await PutQuestionAsync(shorter[shorter.IndexOf("study: ", StringComparison.Ordinal)..]);
         Assert.DoesNotMatch(Planted, Asked.Encode());
         Assert.Equal(["age", "marker", "stage"], Asked.Inputs);
         Assert.Equal(["I", "II", "III", "IV"], Asked.Find("stage").Codes);
 
-        await WaitForQuestionAsync();
         var answered = await Terminal.DoAsync("site", "answer", Site.FullName, "response", "--pilot", Pilot, "--by", "Steward", "--yes");
         Assert.Matches(@"(?si)eligible\D*90\b.*signed and sent", answered);
+    }
+
+    [Fact]
+    public async Task A_hospital_learns_which_value_differs_from_the_pilots_features_before_it_answers()
+    {
+        await DraftWithFeaturesAsync();
+        await AskAsync(Declared);
+        await WaitForQuestionAsync();
+        Assert.Equal("uni2", Asked.Encoder);
+
+        const string Map = "tables: [{file: cases.csv, patient: patient}]\nmissing: [n/a, haemolysed]\nbags: features\n";
+        var own = MapWriter.Declare(Asked.Contract! with { TileSize = 256 });
+        var other = await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync(Map + own));
+        var silent = await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync(Map));
+        WriteFeatures("wide", dimension: 6);
+        var wide = await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync(Map.Replace("features", "wide")));
+        Assert.Contains("They have tiles of 256 px instead of tiles of unknown size.", other.Message);
+        Assert.Contains("another dimension: 6 instead of 4", wide.Message);
+        Assert.DoesNotContain("declaredContract", wide.Message);
+        Assert.Empty(Assert.Single(Coordinator.State.Questions.Values).Answers);
+
+        var remedy = silent.Message.Split('\n').Single(line => line.StartsWith("declaredContract:", StringComparison.Ordinal));
+        Assert.Contains("signed and sent", await AnswerAsync(Map + remedy));
+        await Eventually.HoldsAsync(() => Coordinator.State.Questions.Values.Single().CountAnswered() == 1);
+        await Terminal.DoAsync("study", "new", "--answers", "response", "--at", CoordinatorFolder, "--out", PathOf("draft.yaml"));
+        Assert.Equal(Asked.DeclaredContract, ProtocolReader.ReadOrThrow(PathOf("draft.yaml")).Inputs.Bags!.DeclaredContract);
+    }
+
+    [Fact]
+    public async Task An_answer_to_a_question_in_words_tells_what_its_map_declares()
+    {
+        await DraftWithFeaturesAsync();
+        var printed = await Terminal.DoAsync(["study", "question", PilotProtocol, "--at", CoordinatorFolder, .. Declared]);
+        var question = QuestionFile.Parse(printed[printed.IndexOf("study: ", StringComparison.Ordinal)..], "the question");
+        await PutQuestionAsync(QuestionFile.Write(question with { DeclaredContract = null }));
+
+        var answered = await Terminal.DoAsync("site", "answer", Site.FullName, "response", "--pilot", Pilot, "--by", "Steward", "--yes");
+
+        Assert.Contains("Declared encoder: uni2", answered);
+        await Eventually.HoldsAsync(() => Coordinator.State.Questions.Values.Single().CountAnswered() == 1);
+        Assert.Equal(question.DeclaredContract, Coordinator.State.Questions.Values.Single().Answers[0].Counts!.Slides!.Declared);
     }
 
     [Theory]
@@ -79,11 +132,12 @@ public sealed class PilotQuestionTests : ConsoleTests
         await researcher.InspectAsync("ask-pilot");
         await ChooseAsync(researcher, file);
         await researcher.SeeAsync("complete these from general knowledge: marker, subtype.");
+        await researcher.SeeAsync("The question also gets its analyses");
         Assert.Single(sent, body => body.Contains("os_days"));
         Assert.DoesNotContain(sent, body => body.Contains("Quokka"));
         Assert.Empty(await researcher.LeaveAsync());
 
-        await AskAsync();
+        await AskAsync(Declared);
         await WaitForQuestionAsync();
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
         const string Page = "/questions/os_days";
@@ -105,6 +159,33 @@ public sealed class PilotQuestionTests : ConsoleTests
     private Task<TimeSpan> WaitForQuestionAsync() =>
         Eventually.HoldsAsync(async () => (await Terminal.DoAsync("site", "questions", Site.FullName)).Contains("needs an answer"));
 
+    private async Task<string> AnswerAsync(string map)
+    {
+        await File.WriteAllTextAsync(PathOf("data", "map.yaml"), map);
+        await Terminal.DoAsync("site", "cohort", "add", Site.FullName, "all", "--map", PathOf("data", "map.yaml"));
+        return await Terminal.DoAsync("site", "answer", Site.FullName, "response", "--cohort", "all", "--by", "Steward", "--yes");
+    }
+
+    private Task<string> DraftWithFeaturesAsync() =>
+        DraftAsync($"--outcome response --bags {WriteFeatures("features", dimension: 4)} --encoder uni2");
+
+    /// <summary>Writes a NumPy file with one row for each patient. Such files name no encoder.</summary>
+    private string WriteFeatures(string name, int dimension)
+    {
+        var folder = Directory.CreateDirectory(PathOf("data", name)).FullName;
+        var header = $"{{'descr': '<f4', 'fortran_order': False, 'shape': (1, {dimension}), }}".PadRight(117) + "\n";
+        for (var i = 0; i < 90; i++)
+        {
+            using var file = new BinaryWriter(File.Create(Path.Combine(folder, $"P{i:000}.npy")));
+            file.Write([0x93, .. "NUMPY"u8, 1, 0, (byte)header.Length, 0]);
+            file.Write(header.ToCharArray());
+            for (var feature = 0; feature < dimension; feature++)
+                file.Write(MathF.Sin((i + 1) * (feature + 1.5f)));
+        }
+
+        return folder;
+    }
+
     /// <returns>The text of the pilot's question.</returns>
     private async Task<string> DraftAsync(string task, int patients = 90, int level = 7300, string subtype = "Quokka", string stage = "III")
     {
@@ -122,6 +203,6 @@ public sealed class PilotQuestionTests : ConsoleTests
         var table = PathOf("data", "cases.csv");
         await File.WriteAllLinesAsync(table, rows);
         await Terminal.DoAsync(["study", "new", "--table", table, "--out", PilotProtocol, "--force", .. task.Split(' ')]);
-        return PilotQuestion.Write(PilotQuestion.Find(await File.ReadAllTextAsync(PilotProtocol), "the pilot")!);
+        return PilotQuestion.Write(PilotQuestion.Find(await File.ReadAllTextAsync(PilotProtocol), PilotProtocol, _ => { })!);
     }
 }

@@ -154,7 +154,9 @@ internal static class AnswerDrafter
 
     private static IEnumerable<string> WarnOfEncoder(StudyQuestion question, Feasibility found)
     {
-        if (AskedEncoder.WarnResearcher(question, found.Slides) is { } warning)
+        if (question is { Stain: not null, Encoder: null })
+            yield return "Warning: the question has a stain but no encoder, so the study has no slides.";
+        else if (AskedEncoder.WarnResearcher(question, found.Slides) is { } warning)
             yield return $"Warning: {warning} The draft uses these features.";
         else if (question is { Contract: null, Encoder: { } named } && found.Slides?.Declared is { } declared)
             yield return $"The question asks for '{named}', and the hospitals declare the encoder {declared.Describe()}.";

@@ -28,7 +28,7 @@ internal static class DeclaredBags
             ? $"The map declares other features than {asker}. {ContractDifference.Describe(own, wanted)}"
             : $"The map does not declare how the features were made, and {asker} needs the encoder {asked.Describe()}.";
         throw new LamellaException(ErrorCodes.ContractMismatch, fault,
-            $"If they were made in that way, make this the map's only 'declaredContract' line:\n{MapWriter.Declare(wanted)}");
+            $"If this line is true of the features, make it the map's only 'declaredContract':\n{MapWriter.Declare(wanted)}");
     }
 
     private static string? FindContradiction(BagHeader bag, FeatureContract wanted)

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
 namespace Lamella.EndToEnd.Tests;
@@ -47,6 +48,32 @@ public sealed class DoubtfulPredictionTests : TableDraftTests
         var bare = model.Read(new SiteMap { Tables = [], Bags = PathOf("bags"), Confirmed = [DataChecks.UnlikeSlides] }, "");
         Assert.Equal(Rows, bare.Examples.Count);
         Assert.Contains("study's encoder (first)", Assert.Single(bare.Cautions));
+    }
+
+    [Theory]
+    [InlineData("first", false)]
+    [InlineData("unnamed", true)]
+    public async Task A_passport_with_only_a_hash_takes_the_files_that_state_its_contract(string encoder, bool isAccepted)
+    {
+        WriteBags();
+        var table = Write(("age", _ => ""), ("outcome", Outcome));
+        DraftFrom(table, $"--bags {PathOf("bags")} --encoder {encoder} --head linear");
+        var results = await SimulateAsync(Drafted, NoBaselines);
+
+        // Between hospitals, no run records the features.
+        var file = Path.Combine(ResultsPassport.Find(results.Folder), "passport.json");
+        var passport = JsonNode.Parse(File.ReadAllText(file))!.AsObject();
+        Assert.True(passport.Remove("features"));
+        File.WriteAllText(file, passport.ToJsonString());
+        File.WriteAllLines(PathOf("new.csv"), Enumerable.Range(0, Rows).Select(i => $"p{i},60").Prepend("patient,age"));
+
+        var mapper = new NewPatientMapper(Path.GetDirectoryName(file)!, PathOf("new"), ConfinedWorker.CreateJobs(true), _ => { });
+        var mapping = mapper.MapAsync(new NewPatientFiles(PathOf("bags"), PathOf("new.csv")), CancellationToken.None);
+
+        if (isAccepted)
+            Assert.Equal(encoder, (await mapping).DeclaredContract!.EncoderSha256);
+        else
+            Assert.Contains("--map", (await Assert.ThrowsAsync<LamellaException>(() => mapping)).Remedy);
     }
 
     /// <summary>Every fourth breast patient and every eighth kidney patient had no part in choosing the method or its limits.</summary>
