@@ -85,6 +85,25 @@ public sealed class PilotQuestionTests : ConsoleTests
     }
 
     [Fact]
+    public async Task The_form_keeps_the_features_and_analyses_of_the_question_that_it_copies()
+    {
+        await DraftWithFeaturesAsync();
+        await AskAsync(Declared);
+        var first = Asked;
+        var form = QuestionForm.Fill(first with { Study = "second" });
+        form["encoder"] = SlidesChoice.Copied;
+        form[SlidesChoice.CopyField] = first.Study;
+
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+        await researcher.SendAsync("/ask", "/ask", [.. form.Select(f => (f.Key, f.Value)), ("purpose", "a test"), ("sites", "north")]);
+
+        var second = Coordinator.State.Questions.Values.Single(asked => asked.Question.Study == "second").Question;
+        Assert.Equal(first.DeclaredContract, second.DeclaredContract);
+        Assert.NotEmpty(first.Analyses!.ListVariables());
+        Assert.Equal(ProtocolEncoding.EncodeText(first.Analyses), ProtocolEncoding.EncodeText(second.Analyses));
+    }
+
+    [Fact]
     public async Task An_answer_to_a_question_in_words_tells_what_its_map_declares()
     {
         await DraftWithFeaturesAsync();
@@ -137,7 +156,7 @@ public sealed class PilotQuestionTests : ConsoleTests
         Assert.DoesNotContain(sent, body => body.Contains("Quokka"));
         Assert.Empty(await researcher.LeaveAsync());
 
-        await AskAsync(Declared);
+        await AskAsync("--declare", "marker=700,50", "--declare", "subtype=Quokka,Numbat,Bilby");
         await WaitForQuestionAsync();
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
         const string Page = "/questions/os_days";

@@ -61,27 +61,11 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         if (sheets is null)
             return map;
 
-        map = map with { DeclaredContract = map.DeclaredContract ?? DeclareAsStated(map.Bags, protocol.Inputs.Bags) };
+        map = map with { DeclaredContract = map.DeclaredContract ?? ForeignFeatures.DeclareAsStated(map.Bags, protocol.Inputs.Bags) };
         var linked = new LinkedBags(map.Bags, sheets.ToMaps(patient), files.SlideColumn, files.Owners);
         linked.Links.RequireKnownOwners(new FolderOfBags(map.Bags).Bags);
         linked.RequireAny();
         return map with { Slides = linked.Slides, Owners = linked.Owners };
-    }
-
-    /// <summary>Declares what another program's files state, for a passport that has only the hash of its contract.</summary>
-    /// <returns>Null for Lamella's own bags.</returns>
-    /// <exception cref="LamellaException">That does not give the hash.</exception>
-    private static FeatureContract? DeclareAsStated(string bags, BagInput wanted)
-    {
-        var stated = ForeignFeatures.Propose(bags, encoder: "");
-        var isHashOnly = wanted is { Extraction: null, ContractSha256.Length: > 0 };
-        if (stated is null || !isHashOnly || stated.Hash() == wanted.ContractSha256)
-            return stated;
-
-        throw new LamellaException(ErrorCodes.ContractMismatch,
-            "The passport has only the hash of its features' contract, and these files do not state that contract.",
-            "Ask those who trained the model for the line 'declaredContract' of their maps, and write it into a map of your own "
-            + "(docs/reference/tables.md). Then give 'predict' that map with --map, or test the model with 'study evaluate'.");
     }
 
     /// <summary>A mistake in the table should not wait for the extraction.</summary>

@@ -17,4 +17,20 @@ internal static class ForeignFeatures
             return stated;
         return stated with { EncoderSha256 = encoder.Length > 0 ? encoder : FeatureContract.UnnamedEncoder };
     }
+
+    /// <summary>Declares what another program's files state, for a passport that has only the hash of its contract.</summary>
+    /// <returns>Null for Lamella's own bags.</returns>
+    /// <exception cref="LamellaException">That does not give the hash.</exception>
+    public static FeatureContract? DeclareAsStated(string bags, BagInput wanted)
+    {
+        var stated = Propose(bags, encoder: "");
+        var isHashOnly = wanted is { Extraction: null, ContractSha256.Length: > 0 };
+        if (stated is null || !isHashOnly || stated.Hash() == wanted.ContractSha256)
+            return stated;
+
+        throw new LamellaException(ErrorCodes.ContractMismatch,
+            "The passport has only the hash of its features' contract, and these files do not state that contract.",
+            "Ask those who trained the model for the line 'declaredContract' of their maps, and write it into a map of your own "
+            + "(docs/reference/tables.md). Then give 'predict' that map with --map, or test the model with 'study evaluate'.");
+    }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
 namespace Lamella.EndToEnd.Tests;
@@ -50,30 +49,17 @@ public sealed class DoubtfulPredictionTests : TableDraftTests
         Assert.Contains("study's encoder (first)", Assert.Single(bare.Cautions));
     }
 
-    [Theory]
-    [InlineData("first", false)]
-    [InlineData("unnamed", true)]
-    public async Task A_passport_with_only_a_hash_takes_the_files_that_state_its_contract(string encoder, bool isAccepted)
+    [Fact]
+    public void A_passport_with_only_a_hash_takes_the_files_that_state_its_contract()
     {
         WriteBags();
-        var table = Write(("age", _ => ""), ("outcome", Outcome));
-        DraftFrom(table, $"--bags {PathOf("bags")} --encoder {encoder} --head linear");
-        var results = await SimulateAsync(Drafted, NoBaselines);
+        var stated = ForeignFeatures.Propose(PathOf("bags"), encoder: "")!;
+        var same = new BagInput { Dimension = stated.Dimension, ContractSha256 = stated.Hash() };
+        var named = same with { ContractSha256 = (stated with { EncoderSha256 = "first" }).Hash() };
 
-        // Between hospitals, no run records the features.
-        var file = Path.Combine(ResultsPassport.Find(results.Folder), "passport.json");
-        var passport = JsonNode.Parse(File.ReadAllText(file))!.AsObject();
-        Assert.True(passport.Remove("features"));
-        File.WriteAllText(file, passport.ToJsonString());
-        File.WriteAllLines(PathOf("new.csv"), Enumerable.Range(0, Rows).Select(i => $"p{i},60").Prepend("patient,age"));
-
-        var mapper = new NewPatientMapper(Path.GetDirectoryName(file)!, PathOf("new"), ConfinedWorker.CreateJobs(true), _ => { });
-        var mapping = mapper.MapAsync(new NewPatientFiles(PathOf("bags"), PathOf("new.csv")), CancellationToken.None);
-
-        if (isAccepted)
-            Assert.Equal(encoder, (await mapping).DeclaredContract!.EncoderSha256);
-        else
-            Assert.Contains("--map", (await Assert.ThrowsAsync<LamellaException>(() => mapping)).Remedy);
+        Assert.Equal(stated, ForeignFeatures.DeclareAsStated(PathOf("bags"), same));
+        var refusal = Assert.ThrowsCode(ErrorCodes.ContractMismatch, () => ForeignFeatures.DeclareAsStated(PathOf("bags"), named));
+        Assert.Contains("give 'predict' that map with --map", refusal.Remedy);
     }
 
     /// <summary>Every fourth breast patient and every eighth kidney patient had no part in choosing the method or its limits.</summary>
