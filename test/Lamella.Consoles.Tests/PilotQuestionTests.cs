@@ -92,10 +92,9 @@ public sealed class PilotQuestionTests : ConsoleTests
         var first = Asked;
         var form = QuestionForm.Fill(first with { Study = "second" });
         form["encoder"] = SlidesChoice.Copied;
-        form[SlidesChoice.CopyField] = first.Study;
 
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
-        await researcher.SendAsync("/ask", "/ask", [.. form.Select(f => (f.Key, f.Value)), ("purpose", "a test"), ("sites", "north")]);
+        await researcher.AskAsync($"/ask?{SlidesChoice.CopyField}={first.Study}", form);
 
         var second = Coordinator.State.Questions.Values.Single(asked => asked.Question.Study == "second").Question;
         Assert.Equal(first.DeclaredContract, second.DeclaredContract);
