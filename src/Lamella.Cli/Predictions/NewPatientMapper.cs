@@ -61,6 +61,7 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         if (sheets is null)
             return map;
 
+        map = map with { DeclaredContract = map.DeclaredContract ?? ForeignFeatures.DeclareAsStated(map.Bags, protocol.Inputs.Bags) };
         var linked = new LinkedBags(map.Bags, sheets.ToMaps(patient), files.SlideColumn, files.Owners);
         linked.Links.RequireKnownOwners(new FolderOfBags(map.Bags).Bags);
         linked.RequireAny();

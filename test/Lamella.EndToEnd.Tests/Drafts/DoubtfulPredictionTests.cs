@@ -49,6 +49,19 @@ public sealed class DoubtfulPredictionTests : TableDraftTests
         Assert.Contains("study's encoder (first)", Assert.Single(bare.Cautions));
     }
 
+    [Fact]
+    public void A_passport_with_only_a_hash_takes_the_files_that_state_its_contract()
+    {
+        WriteBags();
+        var stated = ForeignFeatures.Propose(PathOf("bags"), encoder: "")!;
+        var same = new BagInput { Dimension = stated.Dimension, ContractSha256 = stated.Hash() };
+        var named = same with { ContractSha256 = (stated with { EncoderSha256 = "first" }).Hash() };
+
+        Assert.Equal(stated, ForeignFeatures.DeclareAsStated(PathOf("bags"), same));
+        var refusal = Assert.ThrowsCode(ErrorCodes.ContractMismatch, () => ForeignFeatures.DeclareAsStated(PathOf("bags"), named));
+        Assert.Contains("give 'predict' that map with --map", refusal.Remedy);
+    }
+
     /// <summary>Every fourth breast patient and every eighth kidney patient had no part in choosing the method or its limits.</summary>
     [Fact]
     [Trait("Tier", "long")]
