@@ -5,21 +5,24 @@ internal sealed class AggregationFiles : IDisposable
 {
     private readonly IBlobStore blobs;
     private readonly ParameterManifest manifest;
+    private readonly ParameterManifest stored;
     private readonly List<BlobSlices> all = [];
     private readonly VectorFile model;
     private readonly List<VectorFile> state;
     private readonly CancellationTokenSource stop = new();
     private readonly Task verification;
 
-    public AggregationFiles(IBlobStore blobs, ParameterManifest manifest, string model, ImmutableArray<string> serverState)
+    /// <param name="stored">The parameters of the model's file, which begin with those of the manifest.</param>
+    public AggregationFiles(IBlobStore blobs, ParameterManifest manifest, ParameterManifest stored, string model,
+        ImmutableArray<string> serverState)
     {
         this.blobs = blobs;
         this.manifest = manifest;
-        var modelFormat = new VectorFormat(manifest, [""]);
+        this.stored = stored;
         try
         {
-            this.model = Open(model, modelFormat);
-            state = [.. serverState.Select(s => Open(s, modelFormat))];
+            this.model = Open(model, new VectorFormat(stored, [""]));
+            state = [.. serverState.Select(s => Open(s, new VectorFormat(manifest, [""])))];
         }
         catch
         {
@@ -43,13 +46,18 @@ internal sealed class AggregationFiles : IDisposable
             file.Read(vector.Span, from);
     }
 
-    /// <summary>Creates a blob with the manifest's layout.</summary>
-    public BlobWriter Create()
+    /// <summary>Reads the weights of the model's file that no round changes.</summary>
+    public float[] ReadUntrained()
     {
-        var writer = blobs.Create();
-        writer.Write(SafetensorsHeader.Encode(manifest.Parameters.Select(p => (p.Name, p.Shape))));
-        return writer;
+        var weights = new float[stored.TotalCount - manifest.TotalCount];
+        if (weights.Length > 0)
+            model.Read(weights, manifest.TotalCount);
+        return weights;
     }
+
+    public BlobWriter CreateModel() => Create(stored);
+
+    public BlobWriter CreateState() => Create(manifest);
 
     /// <summary>Waits until all inputs are checked; throws if one does not match its hash.</summary>
     public void RequireVerified() => verification.GetAwaiter().GetResult();
@@ -61,6 +69,13 @@ internal sealed class AggregationFiles : IDisposable
         verification.ContinueWith(static task => task.Exception, TaskScheduler.Default).GetAwaiter().GetResult();
         stop.Dispose();
         all.ForEach(f => f.Dispose());
+    }
+
+    private BlobWriter Create(ParameterManifest layout)
+    {
+        var writer = blobs.Create();
+        writer.Write(SafetensorsHeader.Encode(layout.Parameters.Select(p => (p.Name, p.Shape))));
+        return writer;
     }
 
     private VectorFile Open(string blob, VectorFormat format)

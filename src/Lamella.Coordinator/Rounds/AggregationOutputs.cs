@@ -14,9 +14,9 @@ internal sealed class AggregationOutputs : IDisposable
     public AggregationOutputs(AggregationFiles files, int vectors, int length)
     {
         slices = [new Slice(length, vectors), new Slice(length, vectors)];
-        model = files.Create();
+        model = files.CreateModel();
         for (var vector = 0; vector < vectors; vector++)
-            state.Add(files.Create());
+            state.Add(files.CreateState());
     }
 
     /// <summary>Gets the next slice to fill.</summary>
@@ -34,7 +34,12 @@ internal sealed class AggregationOutputs : IDisposable
         });
     }
 
-    public void Flush() => writing.GetAwaiter().GetResult();
+    /// <summary>Writes the last slice, and then the weights that no round changes.</summary>
+    public void Finish(ReadOnlySpan<float> untrained)
+    {
+        Flush();
+        model.Write(MemoryMarshal.AsBytes(untrained));
+    }
 
     /// <summary>Stores model and state durably.</summary>
     public (string Model, ImmutableArray<string> ServerState) Commit() => (model.Commit(), [.. state.Select(w => w.Commit())]);
@@ -45,6 +50,8 @@ internal sealed class AggregationOutputs : IDisposable
         model.Dispose();
         state.ForEach(w => w.Dispose());
     }
+
+    private void Flush() => writing.GetAwaiter().GetResult();
 
     /// <summary>Contains the results of a slice.</summary>
     internal sealed class Slice(int length, int vectors)

@@ -11,6 +11,13 @@ internal sealed class AveragedFiles(IBlobStore blobs, RunPlan plan)
     public byte[] Begin(byte[] heads, StartSpec? regression) =>
         shape.Regression is null ? heads : Join(heads, plan.Regression ?? Read(regression));
 
+    /// <summary>Writes the first model of a run without folds.</summary>
+    public void Begin(Stream file, float[] head, StartSpec? regression)
+    {
+        var weights = shape.Regression is null ? head : [.. head, .. plan.Regression ?? Read(regression)];
+        Safetensors.Write(file, shape.Finished, weights);
+    }
+
     /// <summary>Completes the file of a round's new heads. Other models stay as they are.</summary>
     /// <param name="previous">The blob of the model before the round.</param>
     public byte[] Continue(byte[] heads, string previous)

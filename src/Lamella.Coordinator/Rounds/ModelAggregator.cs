@@ -14,6 +14,9 @@ internal sealed class ModelAggregator(IFederatedStrategy strategy, ParameterMani
 
     private readonly int length = Math.Min(SliceLength, manifest.TotalCount);
 
+    /// <summary>Gets the parameters of the model's file: those that train, and then any of an <see cref="AveragedRegression"/>.</summary>
+    public ParameterManifest Stored { get => field ?? manifest; init; }
+
     /// <summary>Creates the initial server state, as blobs.</summary>
     public ImmutableArray<string> InitialServerState()
     {
@@ -43,7 +46,7 @@ internal sealed class ModelAggregator(IFederatedStrategy strategy, ParameterMani
         IEnumerable<long> patients)
     {
         var mean = new MaskedMean(sum, strategy, manifest.TotalCount, patients);
-        using var files = new AggregationFiles(blobs, manifest, model, serverState);
+        using var files = new AggregationFiles(blobs, manifest, Stored, model, serverState);
         using var outputs = new AggregationOutputs(files, strategy.ServerStateVectors, length);
         var baseModel = new float[length];
         for (long from = 0; from < manifest.TotalCount; from += length)
@@ -58,7 +61,7 @@ internal sealed class ModelAggregator(IFederatedStrategy strategy, ParameterMani
             outputs.Write(output, count);
         }
 
-        outputs.Flush();
+        outputs.Finish(files.ReadUntrained());
         files.RequireVerified();
         return outputs.Commit();
     }

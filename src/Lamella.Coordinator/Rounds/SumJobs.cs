@@ -4,8 +4,11 @@ namespace Lamella.Coordinator;
 internal sealed class SumJobs(IBlobStore blobs, RunPlan plan)
 {
     private readonly MaskedLayout layout = plan.Protocol.Plan[plan.Run.Strategy].Layout;
-    private readonly ModelAggregator aggregator = new(plan.Strategy, plan.Manifest, blobs);
     private readonly AveragedFiles averaged = new(blobs, plan);
+    private readonly ModelAggregator aggregator = new(plan.Strategy, plan.Manifest, blobs)
+    {
+        Stored = plan.Protocol.Plan[plan.Run.Strategy].Shape.Finished,
+    };
 
     /// <summary>Creates the first model and server state.</summary>
     public ModelCreated Prepare(PrepareRun job)
@@ -17,8 +20,8 @@ internal sealed class SumJobs(IBlobStore blobs, RunPlan plan)
         }
 
         StartModel.Require(plan.Protocol, blobs);
-        var model = plan.Protocol.Start?.Model ?? Save(file =>
-            Safetensors.Write(file, plan.Manifest, plan.Model.InitialWeights(plan.Run.Seed).AsMemory(0, plan.Manifest.TotalCount)));
+        var model = plan.Protocol.Start?.Model
+            ?? Save(file => averaged.Begin(file, plan.Model.InitialWeights(plan.Run.Seed), job.Regression));
         return new ModelCreated(model, aggregator.InitialServerState());
     }
 

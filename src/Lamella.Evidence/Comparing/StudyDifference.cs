@@ -7,14 +7,17 @@ namespace Lamella.Evidence;
 internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, Interval? Range)
 {
     public const string Method = "The intervals of all differences together have a level of 95 %. A difference is paired where both "
-        + "studies have predictions for the same patients. Otherwise the studies count as independent, which is cautious. A difference "
-        + "within chance does not show that two models are equally good.";
+        + "studies have predictions for the same patients, by the first seed of each. Otherwise the studies count as independent, which is "
+        + "cautious. A difference within chance does not show that two models are equally good.";
 
     /// <summary>By how many patients two counts with noise can differ, if they are about the same patients.</summary>
     private const int CountTolerance = 8;
 
     /// <summary>Gets the number of patients on whom it is paired; null if the studies count as independent.</summary>
     public int? PairedPatients { get; init; }
+
+    /// <summary>Gets whether the figures also have other patients, so that it is not their difference.</summary>
+    public bool IsOfPart { get; init; }
 
     public bool ExceedsChance => Range?.Low > 0 || Range?.High < 0;
 
@@ -53,6 +56,8 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
         size += $" ({ReportFormat.Range(range.Low, range.High, signed: true)})";
         if (PairedPatients is { } patients)
             size += $", paired on {ReportFormat.Count(patients, "patient")}";
+        if (IsOfPart)
+            size += " whom both have tested";
         if (!ExceedsChance)
             return $"The difference from {first} is within chance: {size}.";
         return $"It is {(Value > 0 ? "higher" : "lower")} than {first} by more than chance: {size}.";
@@ -64,13 +69,23 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
         if (PairedPredictions.Find(first, second) is not { } pairs)
             return null;
 
-        var group = first.Figure.Kind == FigureKind.Overall ? PatientGroup.Development : PatientGroup.External;
-        var factor = new[] { first, second }.Max(compared => TalliedFigures.GetVarianceFactor(compared.Study.Protocol, group));
+        var factor = Math.Max(GetVarianceFactor(first), GetVarianceFactor(second));
         if (pairs.Subtract(first.Study.Protocol.Task, factor) is not { } difference)
             return null;
 
         var range = difference.GetInterval(GetCorrectedQuantile(count));
-        return new StudyDifference(DifferenceMeaning.Comparable, difference.Value, range) { PairedPatients = pairs.First.Count };
+        return new StudyDifference(DifferenceMeaning.Comparable, difference.Value, range)
+        {
+            PairedPatients = pairs.First.Count,
+            IsOfPart = pairs.IsPart,
+        };
+    }
+
+    /// <summary>The patients of a stand-in may have been cross-validated in its own study.</summary>
+    private static double GetVarianceFactor(ComparedFigure compared)
+    {
+        var isDevelopment = compared.IsStandIn || compared.Figure.Kind == FigureKind.Overall;
+        return TalliedFigures.GetVarianceFactor(compared.Study.Protocol, isDevelopment ? PatientGroup.Development : PatientGroup.External);
     }
 
     /// <summary>Applies Bonferroni's correction, because one of many differences would stand out by chance.</summary>

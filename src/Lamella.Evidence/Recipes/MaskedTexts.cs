@@ -399,7 +399,9 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
         RoundKind.Preparation => "sums that scale the inputs",
         RoundKind.Counting => "counts of codes",
         RoundKind.Tally => "totals for the report's figures and tables",
-        _ => method.UsesAllPatients ? "gradients over all training patients" : "changes of the weights",
+        _ when method.UsesAllPatients => "gradients over all training patients",
+        _ when method.Strategy.HasControl => "changes of the weights, and control variates: the mean gradients of a round",
+        _ => "changes of the weights",
     };
 
     public override UpdateMessage DescribeUpdate()

@@ -18,8 +18,8 @@ internal interface IFederatedStrategy
     double InitialServerState(int index) => 0;
 
     /// <summary>
-    /// Gets whether there is a control variate: sites store one vector [P], receive the server's first one with the model, and send the
-    /// change.
+    /// Gets whether there is a control variate: sites store their last round's mean gradient [P], receive the server's first vector with
+    /// the model, and send the change.
     /// </summary>
     bool HasControl => false;
 
@@ -32,19 +32,6 @@ internal interface IFederatedStrategy
     /// <param name="siteControl">The site's control [P]; empty without control.</param>
     LocalCorrection Correct(ReadOnlyMemory<float> model, ReadOnlySpan<float> serverControl, ReadOnlySpan<float> siteControl) =>
         LocalCorrection.None;
-
-    /// <summary>
-    /// Updates the site's control [P] and computes the change to send; runs at the site after training, only if <see cref="HasControl"/>.
-    /// </summary>
-    /// <param name="delta">y - x [P].</param>
-    /// <param name="serverControl">The server's control [P].</param>
-    /// <param name="siteControl">The site's control [P]; becomes the next one.</param>
-    /// <param name="change">Receives next minus old [P].</param>
-    /// <param name="steps">Local steps K, at least 1.</param>
-    /// <param name="learningRate">Local learning rate.</param>
-    void UpdateControl(ReadOnlySpan<float> delta, ReadOnlySpan<float> serverControl, Span<float> siteControl, Span<float> change,
-        long steps, double learningRate) =>
-        throw new NotSupportedException($"{Spec.Name} has no control variate.");
 
     /// <summary>Gets the weight of a site in the means. The site multiplies its update by it, since masks hide single updates.</summary>
     /// <param name="patients">Its training patients.</param>

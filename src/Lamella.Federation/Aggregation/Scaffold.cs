@@ -1,10 +1,11 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Karimireddy et al. 2020, "SCAFFOLD: Stochastic controlled averaging for federated learning", Algorithm 1 with option II. At the site the
-/// gradient becomes g + c - c_k; after K steps of rate eta, c_k+ = c_k - c + (x - y)/(K eta). The server computes x + eta_g sum of w_k (y_k
-/// - x) and c + sum of w_k (c_k+ - c_k), because every site of an attempt takes part in every round.
-/// Server state 0 is c.
+/// Karimireddy et al. 2020, "SCAFFOLD: Stochastic controlled averaging for federated learning", Algorithm 1. At the site the gradient
+/// becomes g + c - c_k, and c_k+ is the mean of the round's gradients g. Under plain descent that equals the paper's option II,
+/// c_k - c + (x - y)/(K eta). Unlike that formula, it also holds under Adam, and for weights with steps of their own size.
+/// The server computes x + eta_g sum of w_k (y_k - x) and c + sum of w_k (c_k+ - c_k), because every site of an attempt takes part in
+/// every round. Server state 0 is c.
 /// </summary>
 internal sealed class Scaffold(ScaffoldSpec spec) : IFederatedStrategy
 {
@@ -22,23 +23,6 @@ internal sealed class Scaffold(ScaffoldSpec spec) : IFederatedStrategy
         for (var i = 0; i < correction.Length; i++)
             correction[i] = serverControl[i] - siteControl[i];
         return new(0, default, correction);
-    }
-
-    public void UpdateControl(ReadOnlySpan<float> delta, ReadOnlySpan<float> serverControl, Span<float> siteControl, Span<float> change,
-        long steps, double learningRate)
-    {
-        if (spec.HoldControlsAtZero)
-        {
-            change.Clear();
-            return;
-        }
-
-        var scale = 1.0 / (steps * learningRate);
-        for (var i = 0; i < change.Length; i++)
-        {
-            change[i] = (float)(-serverControl[i] - (scale * delta[i]));
-            siteControl[i] += change[i];
-        }
     }
 
     public double Weigh(long patients) => spec.Weighting == ScaffoldWeighting.Uniform ? 1 : patients;

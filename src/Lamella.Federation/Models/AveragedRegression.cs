@@ -23,7 +23,9 @@ internal static class AveragedRegression
             Fusion = network.Inputs.Clinical.IsEmpty ? Fusion.None : Fusion.Early,
         },
         Model = HeadPresets.Create("linear") with { Members = network.Model.Members },
-        Strategies = [new LbfgsSpec { Name = network.Model.AverageWith!, ChooseRidge = true, BlendRidge = true }],
+        Strategies = network.Split is CrossValidation
+            ? [new LbfgsSpec { Name = network.Model.AverageWith!, ChooseRidge = true, BlendRidge = true }]
+            : [new LbfgsSpec { Name = network.Model.AverageWith! }],
     };
 
     /// <summary>Finds the run of the regression that a network's run needs first; null for none.</summary>
@@ -80,9 +82,14 @@ internal static class AveragedRegression
 
             var regression = study.Models!.Value.FirstOrDefault(model => model.Name == network.Model.AverageWith);
             var fits = regression is { Pool: { } pool } && pool.SequenceEqual(Pool) && regression.Reads == network.Reads
-                && regression.Fusion != Fusion.Late && study.Plan[regression.Name].ChoosesRidge;
+                && regression.Fusion != Fusion.Late && HasUsualPenalty(study, study.Plan[regression.Name]);
             yield return (!fits, new(Key, $"The network cannot be averaged with '{network.Model.AverageWith}'.",
-                $"a regression on the same inputs, with pool: [mean, spread, quartiles] and chooseRidge: true; or {withoutKey}"));
+                $"a regression on the same inputs, with pool: [mean, spread, quartiles] and chooseRidge: true, or under a fixed split "
+                    + $"the default ridge; or {withoutKey}"));
+
+            // Hospitals measure the validation loss of the network alone.
+            yield return (study.Primary == StudyModels.ByValidation, new(Key, "Validation patients cannot choose a mean of two models.",
+                $"a named primary model; or {withoutKey}"));
 
             // The copy has one set of weights for all hospitals, and a passport changes a scale that comes from exact sums.
             var hasOneScale = own.Inputs.Bags?.Standardise != Standardisation.Site && own.Inputs.Standardise != Standardisation.Federated;
@@ -90,4 +97,8 @@ internal static class AveragedRegression
                 $"inputs.standardise: declared, and inputs.bags.standardise: noisy; or {withoutKey}"));
         }
     }
+
+    /// <summary>Gets whether a regression is fitted as <see cref="Describe"/> says, which a hospital's own model follows.</summary>
+    private static bool HasUsualPenalty(StudyProtocol study, TrainingMethod method) =>
+        study.Split is CrossValidation ? method.ChoosesRidge : method.Regression is { Ridge: null };
 }

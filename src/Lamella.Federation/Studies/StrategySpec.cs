@@ -39,8 +39,11 @@ public sealed record FedAvgSpec : StrategySpec;
 /// <summary>FedProx, Li et al. 2020: FedAvg with mu/2 |w - x|^2 added to every site's loss.</summary>
 public sealed record FedProxSpec : StrategySpec
 {
+    /// <summary>The weight for which a draft's learning rate leaves room.</summary>
+    internal const double UsualMu = 0.01;
+
     /// <summary>Gets the weight of the proximal term, at least 0.</summary>
-    public required double Mu { get; init; }
+    public double Mu { get; init; } = UsualMu;
 
     internal override string Describe() => $"as FedAvg, with a proximal term of weight {Mu} (Li et al. 2020)";
 }
@@ -55,20 +58,21 @@ public enum ScaffoldWeighting
     Samples,
 }
 
-/// <summary>SCAFFOLD, Karimireddy et al. 2020, option II for the control variates.</summary>
+/// <summary>SCAFFOLD, Karimireddy et al. 2020. A site's control variate is the mean gradient of its last round.</summary>
 public sealed record ScaffoldSpec : StrategySpec
 {
     /// <summary>Gets the server step on the averaged delta.</summary>
     public double ServerLearningRate { get; init; } = 1.0;
 
     /// <summary>Gets the weights of the sites.</summary>
-    public ScaffoldWeighting Weighting { get; init; } = ScaffoldWeighting.Uniform;
+    public ScaffoldWeighting Weighting { get; init; } = ScaffoldWeighting.Samples;
 
     /// <summary>Gets whether controls stay zero, which makes it FedAvg; only for tests.</summary>
     public bool HoldControlsAtZero { get; init; }
 
-    internal override string Describe() => $"control variates (Karimireddy et al. 2020), server learning rate {ServerLearningRate}, "
-        + "hospitals weighted " + (Weighting == ScaffoldWeighting.Uniform ? "equally" : "by patients");
+    internal override string Describe() => "SCAFFOLD (Karimireddy et al. 2020), with each hospital\u2019s mean gradient of the last round "
+        + $"as its control variate, server learning rate {ServerLearningRate}, hospitals weighted "
+        + (Weighting == ScaffoldWeighting.Uniform ? "equally" : "by patients");
 }
 
 /// <summary>Adaptive server optimisers of Reddi et al. 2021 (Algorithm 2), without bias correction.</summary>

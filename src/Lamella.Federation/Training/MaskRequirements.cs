@@ -62,9 +62,9 @@ internal static class MaskRequirements
             $"cross-validation with secureAggregation.perturbation=on; or {SingleSplit(p)}")),
         (folds.ValidationShare is not null || (p.Plan.HasRegression && p.Training.EarlyStopping is not null), new("split",
             "A cross-validation sets no patients aside.", "without validationShare, and regressions without earlyStopping")),
-        (p.Plan.Methods.Any(m => m.Spec is not (LbfgsSpec or FedAvgSpec or FedProxSpec))
+        (p.Plan.Methods.Any(m => m.Spec is not (LbfgsSpec or FedAvgSpec or FedProxSpec or ScaffoldSpec))
             || p.Start is not null || p.Plan.Methods.DistinctBy(m => (m.IsRegression, m.RidgeChoice?.FitCount)).Count() > 1, new("split",
-            "This kind of split needs a model that trains with lbfgs alone, or with fedavg or fedprox, and without start.",
+            "This kind of split needs a model that trains with lbfgs alone, or with fedavg, fedprox or scaffold, and without start.",
             $"{SingleSplit(p)}, without chooseRidge")),
         (p.Plan.Methods.Any(m => m.ChoosesRidge) && folds.Folds is < RidgeChoice.MinFolds or > MaxChoosingFolds, new("split.folds",
             "Each fold chooses its penalties on the others, with several fits.", $"{RidgeChoice.MinFolds} to {MaxChoosingFolds} folds")),

@@ -62,6 +62,7 @@ internal sealed class LocalTrainer : IDisposable
         using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead, tiles);
         using var gradient = CreateGradient(inputs, masks, plan.LargestBatch);
         var lossSum = 0.0;
+        var meanGradient = new float[job.Correction.AdditiveGradient.Length];
         for (var done = 0; done < job.Steps; done++)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -76,6 +77,8 @@ internal sealed class LocalTrainer : IDisposable
                 throw Diverged(step, $"the loss is {batchLoss}");
             parameters.CollectGradients();
             GradientRules.Clip(parameters.Gradients, training.ClipGradient);
+            for (var i = 0; i < meanGradient.Length; i++)
+                meanGradient[i] += parameters.Gradients[i] / job.Steps;
             GradientRules.Correct(parameters.Gradients, parameters.Weights, job.Correction);
             optimiser.Step(parameters.Weights, parameters.Gradients, RateAt(step, total), optimiserSpec.GetDecay(step, total));
             parameters.UpdateLeaves();
@@ -86,7 +89,7 @@ internal sealed class LocalTrainer : IDisposable
         var weights = parameters.Weights.ToArray();
         if (!Array.TrueForAll(weights, float.IsFinite))
             throw Diverged(job.FirstStep + job.Steps - 1, "weights are not finite");
-        return new TrainingResult(weights, optimiser.State(), job.Steps == 0 ? 0 : lossSum / job.Steps, job.Steps);
+        return new TrainingResult(weights, optimiser.State(), job.Steps == 0 ? 0 : lossSum / job.Steps, job.Steps, meanGradient);
     }
 
     /// <summary>Predicts raw outputs without dropout: logits, log-risks or numbers [patients x outputs], row-major.</summary>

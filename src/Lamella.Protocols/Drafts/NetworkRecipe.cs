@@ -43,9 +43,6 @@ internal static class NetworkRecipe
     /// <summary>Up to this many features need larger weights, and so a higher learning rate.</summary>
     private const int FewFeatures = 122;
 
-    /// <summary>The weight of FedProx that an author can add without lowering the learning rate.</summary>
-    private const double UsualProximalWeight = 0.01;
-
     private static readonly (string Head, HeadOptions Options, double Rate, double RateForFew)[] Recipes =
     [
         ("attention", new() { Leaky = true }, 0.01, 0.015),
@@ -115,7 +112,7 @@ internal static class NetworkRecipe
         };
 
         // At a higher rate, a round would forget its first steps, so that a hospital's policy would count only the last batch.
-        var forgotten = wanted.MaxDecayedShare + (rate * UsualProximalWeight);
+        var forgotten = wanted.MaxDecayedShare + (rate * FedProxSpec.UsualMu);
         var maxRate = rate * PolicyObjections.MaxForgottenShare / forgotten;
         return wanted with { LearningRate = Math.Min(rate, Math.Round(maxRate, 4, MidpointRounding.ToZero)) };
     }

@@ -33,12 +33,13 @@ internal static class StrategySchemas
 
     public static readonly KindSchema Strategy = new(
         ("fedavg", "Federated averaging, McMahan et al. 2017.", Shared),
-        ("fedprox", "FedProx, Li et al. 2020.", [.. Shared, new("mu", new NumberSchema(0, 1e6), "Weight of the proximal term.", true)]),
-        ("scaffold", "SCAFFOLD, Karimireddy et al. 2020, option II.",
+        ("fedprox", "FedProx, Li et al. 2020.",
+            [.. Shared, new("mu", new NumberSchema(0, 1e6), "Weight of the proximal term (default 0.01).")]),
+        ("scaffold", "SCAFFOLD, Karimireddy et al. 2020, with a round's mean gradient as the control variate.",
         [
             .. Shared,
             new("serverLearningRate", Rate, "Server step (default 1)."),
-            new("weighting", ChoiceSchema.Of<ScaffoldWeighting>(), "uniform (default, as in the paper) or samples."),
+            new("weighting", ChoiceSchema.Of<ScaffoldWeighting>(), "samples (default), or uniform as in the paper."),
             new("holdControlsAtZero", Flag, "Test only: makes it FedAvg."),
         ]),
         ("fedadagrad", "FedAdagrad, Reddi et al. 2021.", [.. Shared, .. FedOpt]),

@@ -103,7 +103,8 @@ internal static class UpdateAttack
     private static (UpdateLeak Leak, IReadOnlySet<string> Patients) Find(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
     {
         var shape = UpdateLayout.ShapeOf(protocol);
-        var strategies = protocol.Plan.Methods.DistinctBy(m => (m.Spec.Optimiser, m.ProximalWeight, m.IsRegression)).ToList();
+        var strategies = protocol.Plan.Methods.DistinctBy(m => (m.Spec.Optimiser, m.ProximalWeight, m.Strategy.HasControl, m.IsRegression))
+            .ToList();
         var most = Math.Max(1, (shape.Input.Stage == Stage.Matrix ? MaxBagSteps : MaxTableSteps) / (strategies.Count * seeds.Count));
         var findings = new AttackFindings();
         foreach (var (index, data) in seeds.Index())
@@ -171,7 +172,14 @@ internal static class UpdateAttack
             var kept = KnownDecay.GetKeptShare(spec, job);
             var before = Array.ConvertAll(weights, w => (float)(w * kept));
             foreach (var layer in PatientLayer.Of(shape))
+            {
                 findings.Match(shape, layer, Candidates(shape.Manifest, layer, before, result.Weights));
+
+                // A control variate is sent too. It is a plain gradient, which no optimiser has distorted.
+                if (result.MeanGradient.Length > 0)
+                    findings.Match(shape, layer, Candidates(shape.Manifest, layer, control, result.MeanGradient));
+            }
+
             (weights, state) = (result.Weights, result.State);
         }
     }

@@ -33,7 +33,11 @@ internal sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, 
 
         List<Example> all = [.. hospitals.SelectMany(h => h.Train)];
         if (!FoldFits.AveragesFolds(protocol))
-            return Train(new(all, [.. hospitals.SelectMany(h => h.Validation)]), draws, checkpointFile, watch, cancellation);
+        {
+            var single = Train(new(all, [.. hospitals.SelectMany(h => h.Validation)]), draws, checkpointFile, watch, cancellation);
+            return single with { Weights = [.. single.Weights, .. GetAveraged(cancellation)] };
+        }
+
         var folds = new List<(float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve)>();
         var (units, length) = Plan(new BatchSchedule(seed, draws, all.Count, Batch));
         for (var (fold, count) = (0, FoldFits.FoldsOf(protocol)); fold < count; fold++)
@@ -44,7 +48,7 @@ internal sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, 
             watch.OnUnitFinished(fold + 1, count);
         }
 
-        var averaged = shape.Regression is null ? [] : Regression ?? RegressionFit.FitAveraged(protocol, hospitals, cancellation);
+        var averaged = GetAveraged(cancellation);
         return ([.. folds.SelectMany(fold => fold.Weights), .. averaged], folds.Max(fold => fold.Units), folds[0].Curve);
     }
 
@@ -66,6 +70,10 @@ internal sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, 
         });
         return (models, steps!.Value);
     }
+
+    /// <summary>Gets the weights of the regression with which the network is averaged; empty for none.</summary>
+    private float[] GetAveraged(CancellationToken cancellation) =>
+        shape.Regression is null ? [] : Regression ?? RegressionFit.FitAveraged(protocol, hospitals, cancellation);
 
     /// <param name="checkpointFile">Null for a training that starts again after an interruption.</param>
     private (float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve) Train(SiteExamples patients, DrawSource source,

@@ -50,7 +50,9 @@ internal static class RegressionFit
         var totals = new ColumnSums([.. Enumerable.Repeat((long)rows.Count, width)], [.. sums], [.. squares]);
         var scale = Standardiser.FromSums([totals]);
         var scaled = hospitals.Select(h => h.Train.Select(p => p with { Bag = new PatientBag(GetStatistics(p), scale) }).ToList());
-        return AveragedRegression.Unscale(method.Shape, Choose(method, scaled, cancellation).Weights, scale);
+        var weights = method.ChoosesRidge ? Choose(method, scaled, cancellation).Weights
+            : Run(method.Model, method.Regression!, method.Shape, scaled, seed: 0, cancellation).Weights;
+        return AveragedRegression.Unscale(method.Shape, weights, scale);
 
         static PooledBag GetStatistics(Example patient) => ((PatientBag)patient.Bag!).Statistics;
     }

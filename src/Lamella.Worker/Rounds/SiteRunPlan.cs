@@ -13,6 +13,9 @@ internal sealed record SiteRunPlan
     /// <summary>Gets the manifest of the whole model: shared parameters first, then those kept at the site.</summary>
     public required ParameterManifest Manifest { get; init; }
 
+    /// <summary>Gets the parameters of the published model, in which an averaged regression follows those that train.</summary>
+    public ParameterManifest Published { get => field ?? Manifest; init; }
+
     /// <summary>Gets the training settings.</summary>
     public required TrainingSpec Training { get; init; }
 
@@ -68,6 +71,7 @@ internal sealed record SiteRunPlan
             Run = run,
             Strategy = method.Strategy,
             Manifest = shape.Manifest,
+            Published = shape.Finished,
             Training = protocol.Training,
             Optimiser = method.Optimiser,
             Patients = data.WithTotals,

@@ -27,6 +27,22 @@ public sealed class AveragedModelTests : DraftTests
         Assert.All(mean.Keys, id => AssertClose((network[id] + regression[id]) / 2, mean[id]));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task A_fixed_split_tests_the_mean_too(int hospitals)
+    {
+        var study = Draft(WithSlides(4, [.. Enumerable.Repeat(160 / hospitals, hospitals)]));
+        string[] settings = ["training.rounds=4", "split={kind: seeded, testShare: 0.3}", "models.regression.strategy.chooseRidge=false"];
+
+        var mean = ReadOutputs(await SimulateAsync(study, settings), "network");
+        var alone = await SimulateAsync(study, [.. settings, Alone]);
+
+        var (network, regression) = (ReadOutputs(alone, "network"), ReadOutputs(alone, "regression"));
+        Assert.Contains(mean.Keys, id => Math.Abs(network[id] - regression[id]) > 0.1);
+        Assert.All(mean.Keys, id => AssertClose((network[id] + regression[id]) / 2, mean[id]));
+    }
+
     [Fact]
     public async Task Its_passport_predicts_and_explains_by_the_mean_and_so_does_its_ONNX_file()
     {

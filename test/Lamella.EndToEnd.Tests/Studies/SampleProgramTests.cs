@@ -54,7 +54,7 @@ public sealed class SampleProgramTests : FolderTests
             Strategies =
             [
                 new CustomStrategySpec { Name = "own", Description = "equal weights", Code = new Mean(_ => weight) },
-                new ScaffoldSpec { Name = "equal", HoldControlsAtZero = true },
+                new ScaffoldSpec { Name = "equal", Weighting = ScaffoldWeighting.Uniform, HoldControlsAtZero = true },
                 new FedAvgSpec { Name = "patients" },
             ],
         };

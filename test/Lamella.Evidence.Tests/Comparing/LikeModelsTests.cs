@@ -22,6 +22,20 @@ public sealed class LikeModelsTests
     }
 
     [Fact]
+    public void Heads_with_other_names_meet_and_so_do_studies_without_like_models()
+    {
+        var two = Study(Model("network", 0.6) with { Name = "chowder" }, Model("network", 0.7) with { Name = "weldon" });
+
+        var heads = Assert.Single(LikeModels.Compare([two, Study(Model("network", 0.9))]));
+        var unlike = Assert.Single(LikeModels.Compare([Study(Model("regression", 0.6)), Study(Model("network", 0.9))]));
+
+        Assert.Equal(["chowder", "weldon", "network"], heads.Rows.Select(row => row.Label));
+        Assert.Contains("higher than study chowder", heads.Describe(heads.Rows[2]));
+        Assert.Equal("Primary models, over all patients", unlike.Heading);
+        Assert.Equal(0.3, unlike.Rows[1].Difference!.Value, 1e-9);
+    }
+
+    [Fact]
     public void The_interval_of_a_difference_joins_opposite_margins()
     {
         var range = Subtract(Study(Model("m", 0.8, new(0.68, 0.83))), Study(Model("m", 0.9, new(0.86, 0.95)))).Range!.Value;

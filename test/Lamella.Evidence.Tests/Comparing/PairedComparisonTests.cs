@@ -61,7 +61,8 @@ public sealed class PairedComparisonTests : FolderTests
         var (first, second) = Draw(patients: 50, 1, 1, draw: 1);
 
         Assert.Equal(45, Subtract(first, second[5..]).PairedPatients);
-        Assert.Null(Subtract(first, second[15..]).PairedPatients);
+        Assert.EndsWith("paired on 20 patients whom both have tested.", Subtract(first, second[30..]).Describe("it"));
+        Assert.Null(Subtract(first, second[31..]).PairedPatients);
         Assert.Null(Subtract(first, second.ConvertAll(row => row with { Outcome = 1 - row.Outcome })).PairedPatients);
     }
 

@@ -32,36 +32,29 @@ public class StrategyTests
     }
 
     [Fact]
-    public void Scaffold_follows_algorithm_1_option_II_over_two_rounds()
+    public void Scaffold_follows_algorithm_1_over_two_rounds()
     {
-        // Karimireddy et al. 2020. One parameter, sites a and b, K = 2, eta = .5, so 1/(K eta) = 1; eta_g = 1; all controls 0 at the start.
-        var strategy = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold" });
-        float[] server = [0], controlA = [0], controlB = [0], changeA = [0], changeB = [0];
+        // Karimireddy et al. 2020. One parameter, sites a and b, eta_g = 1; all controls are 0 at the start.
+        var strategy = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold", Weighting = ScaffoldWeighting.Uniform });
+        float[] server = [0];
 
-        // Round 1: deltas -2 and -4. c_a+ = 0 - 0 + 2 = 2, c_b+ = 4. x: 10 + mean(-2, -4) = 7. c+ = (2 + 4)/2 = 3.
-        strategy.UpdateControl([-2], server, controlA, changeA, steps: 2, learningRate: 0.5);
-        strategy.UpdateControl([-4], server, controlB, changeB, steps: 2, learningRate: 0.5);
-        Assert.Equal((2f, 4f), (controlA[0], controlB[0]));
-        var next = Aggregate(strategy, 10, [-2, -4], [changeA[0], changeB[0]], server);
+        // Round 1: deltas -2 and -4, and the controls become 2 and 4. x: 10 + mean(-2, -4) = 7. c+ = (2 + 4)/2 = 3.
+        var next = Aggregate(strategy, 10, [-2, -4], [2, 4], server);
         Assert.Equal((7f, 3f), (next, server[0]));
 
-        // Round 2: corrections c - c_k are 1 and -1. Deltas -1 and -3: c_a+ = 2 - 3 + 1 = 0, c_b+ = 4 - 3 + 3 = 4; c+ = 3 + ((0-2) +
-        // (4-4))/2 = 2.
-        Assert.Equal([1f], strategy.Correct(new float[] { 7 }, server, controlA).AdditiveGradient.ToArray());
-        Assert.Equal([-1f], strategy.Correct(new float[] { 7 }, server, controlB).AdditiveGradient.ToArray());
-        strategy.UpdateControl([-1], server, controlA, changeA, 2, 0.5);
-        strategy.UpdateControl([-3], server, controlB, changeB, 2, 0.5);
-        Assert.Equal((0f, 4f), (controlA[0], controlB[0]));
-        next = Aggregate(strategy, 7, [-1, -3], [changeA[0], changeB[0]], server);
+        // Round 2: corrections c - c_k are 1 and -1. Deltas -1 and -3, and the controls become 0 and 4; c+ = 3 + ((0-2) + (4-4))/2 = 2.
+        Assert.Equal([1f], strategy.Correct(new float[] { 7 }, server, [2]).AdditiveGradient.ToArray());
+        Assert.Equal([-1f], strategy.Correct(new float[] { 7 }, server, [4]).AdditiveGradient.ToArray());
+        next = Aggregate(strategy, 7, [-1, -3], [-2, 0], server);
         Assert.Equal((5f, 2f), (next, server[0]));
     }
 
     [Fact]
-    public void Scaffold_weighs_sites_equally_unless_it_is_told_to_weigh_by_samples()
+    public void Scaffold_weighs_sites_by_samples_unless_it_is_told_to_weigh_them_equally()
     {
-        var uniform = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold" });
+        var uniform = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold", Weighting = ScaffoldWeighting.Uniform });
         Assert.Equal([1.0, 1.0], OneToThree.Select(uniform.Weigh));
-        var samples = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold", Weighting = ScaffoldWeighting.Samples });
+        var samples = FederatedStrategies.Create(new ScaffoldSpec { Name = "Scaffold" });
         Assert.Equal([1.0, 3.0], OneToThree.Select(samples.Weigh));
     }
 
@@ -70,9 +63,6 @@ public class StrategyTests
     {
         var held = FederatedStrategies.Create(
             new ScaffoldSpec { Name = "S", Weighting = ScaffoldWeighting.Samples, HoldControlsAtZero = true });
-        float[] control = [0], change = [5];
-        held.UpdateControl([0.1f], [0], control, change, 3, 0.1);
-        Assert.Equal((0f, 0f), (control[0], change[0]));
         Assert.Same(LocalCorrection.None, held.Correct(new float[] { 1 }, [0], [0]));
         var next = Aggregate(held, 0.3f, [0.1f, 0.7f], [0, 0], [0], OneToThree);
         Assert.Equal(Step(new FedAvgSpec { Name = "F" }, 0.3f, [0.1f, 0.7f]).Next, next);

@@ -3,14 +3,15 @@ namespace Lamella.Federation;
 /// <summary>
 /// Averages the hospitals' local steps for the networks of all folds at once. Each fold stops by validation patients among its own
 /// training patients, and its best network becomes a member of the model. Adam's second moments are averaged too: scaled by each
-/// hospital's own, the steps of unequal hospitals do not add up to a step for all (Chen, Li and Li 2020).
+/// hospital's own, the steps of unequal hospitals do not add up to a step for all (Chen, Li and Li 2020). So are SCAFFOLD's control variates,
+/// of which each fold has its own, since a shared one would carry its test patients into its training.
 /// </summary>
 internal sealed class FoldNetworks(TrainingMethod method)
-    : FitPlan(method, Counts + (SharesMoments(method) ? method.Shape.Manifest.TotalCount : 0), 1)
+    : FitPlan(method, Counts + CountMoments(method) + CountControls(method), 1)
 {
     /// <summary>
-    /// After a fold's change of weights come its training patients, its validation loss and its validation patients, and then the roots
-    /// of the second moments. Changes and roots are multiplied by the training patients.
+    /// After a fold's change of weights come the hospital's weight in the mean, its validation loss and its validation patients. The roots
+    /// of the second moments and the control variate follow. Changes, roots and controls are multiplied by the hospital's weight.
     /// </summary>
     private const int Counts = 3, Trained = 0, Loss = 1, Validated = 2;
 
@@ -19,28 +20,49 @@ internal sealed class FoldNetworks(TrainingMethod method)
 
     private readonly ParameterManifest manifest = method.Shape.Manifest;
     private readonly EarlyStopping? stopping = method.Model.Training.EarlyStopping;
-    private readonly bool sharesMoments = SharesMoments(method);
+    private readonly IFederatedStrategy strategy = method.Strategy;
+    private readonly double serverRate = method.ServerLearningRate;
+    private readonly int moments = CountMoments(method);
+    private readonly int controls = CountControls(method);
 
-    /// <summary>Losses are summed in this unit, since the squared errors of a large number would not fit into a masked sum.</summary>
+    /// <summary>The unit of summed losses and controls, since squared errors of a large number would not fit into a masked sum.</summary>
     private readonly double lossUnit = Math.Pow(method.Model.Model.OutcomeScale?.Spread ?? 1, 2);
 
     /// <summary>Gets a hospital's part of the sums of one fold.</summary>
     /// <param name="loss">The mean loss of the round's first weights on the validation patients.</param>
-    /// <param name="moments">The second moments after the steps; empty without steps.</param>
-    public float[] Encode(ReadOnlySpan<float> before, ReadOnlySpan<float> after, ReadOnlySpan<float> moments, int trained, double loss,
-        int validated)
+    public float[] Encode(ReadOnlySpan<float> before, LocalResult after, double loss, int validated)
     {
-        float[] sums = [.. after, trained, (float)(loss / lossUnit * validated), validated, .. new float[Size - after.Length - Counts]];
+        var weight = after.Patients == 0 ? 0 : (float)strategy.Weigh(after.Patients);
+        var sums = new float[Size];
         for (var i = 0; i < before.Length; i++)
-            sums[i] = trained * (after[i] - before[i]);
-        for (var i = 0; i < moments.Length && sharesMoments; i++)
-            sums[after.Length + Counts + i] = trained * MathF.Sqrt(moments[i]);
+            sums[i] = weight * (after.Weights[i] - before[i]);
+
+        var counts = sums.AsSpan(before.Length);
+        counts[Trained] = weight;
+        counts[Loss] = (float)(loss / lossUnit * validated);
+        counts[Validated] = validated;
+        for (var i = 0; i < Math.Min(moments, after.Moments.Length); i++)
+            counts[Counts + i] = weight * MathF.Sqrt(after.Moments[i]);
+        for (var i = 0; i < controls; i++)
+            counts[Counts + moments + i] = (float)(weight * after.Control[i] / lossUnit);
         return sums;
     }
 
     /// <summary>Gets the second moments with which all hospitals continue a fold; null if each keeps its own.</summary>
-    public float[]? GetMoments(FitState state, int fold) => !sharesMoments ? null
-        : Array.ConvertAll(state.Weights[((fold * Size) + manifest.TotalCount + Counts)..((fold + 1) * Size)], root => root * root);
+    public float[]? GetMoments(FitState state, int fold)
+    {
+        if (moments == 0)
+            return null;
+        var start = (fold * Size) + manifest.TotalCount + Counts;
+        return Array.ConvertAll(state.Weights[start..(start + moments)], root => root * root);
+    }
+
+    /// <summary>Gets the mean of the hospitals' control variates of a fold; empty if the strategy has none.</summary>
+    public float[] GetControl(FitState state, int fold)
+    {
+        var end = (fold + 1) * Size;
+        return Array.ConvertAll(state.Weights[(end - controls)..end], control => (float)(control * lossUnit));
+    }
 
     private protected override float[] GetFirstWeights(ulong seed) =>
         [.. manifest.InitialWeights(seed), .. new float[Size - manifest.TotalCount]];
@@ -60,7 +82,7 @@ internal sealed class FoldNetworks(TrainingMethod method)
         if (judged[BestRound] > 0 && stopping!.StopsAfter(round, (int)judged[BestRound]))
             return false;
         for (var i = 0; i < size && counts[Trained] > 0; i++)
-            current[i] += (float)(gradient.Sums[i] / counts[Trained]);
+            current[i] += (float)(serverRate * gradient.Sums[i] / counts[Trained]);
         for (var i = size + Counts; i < Size && counts[Trained] > 0; i++)
             current[i] = (float)(gradient.Sums[i] / counts[Trained]);
         return true;
@@ -75,5 +97,13 @@ internal sealed class FoldNetworks(TrainingMethod method)
         return members;
     }
 
-    private static bool SharesMoments(TrainingMethod method) => method.Optimiser is { Kind: not OptimiserKind.Sgd, KeepState: true };
+    private static int CountMoments(TrainingMethod method) =>
+        method.Optimiser is { Kind: not OptimiserKind.Sgd, KeepState: true } ? method.Shape.Manifest.TotalCount : 0;
+
+    private static int CountControls(TrainingMethod method) => method.Strategy.HasControl ? method.Shape.Manifest.TotalCount : 0;
+
+    /// <summary>One fold at a hospital, after the steps of a round.</summary>
+    /// <param name="Moments">The second moments; empty without steps.</param>
+    /// <param name="Patients">The patients who have trained it; 0 without steps.</param>
+    internal sealed record LocalResult(float[] Weights, float[] Moments, float[] Control, int Patients);
 }

@@ -44,6 +44,9 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     /// <summary>Gets the weight with which local steps are pulled towards the round's model.</summary>
     public double ProximalWeight => (spec as FedProxSpec)?.Mu ?? 0;
 
+    /// <summary>Gets the factor on the hospitals' mean change of a fold's weights.</summary>
+    public double ServerLearningRate => (spec as ScaffoldSpec)?.ServerLearningRate ?? 1;
+
     /// <summary>Gets whether it is FedAvg, which adds nothing to the hospitals' own steps but their mean.</summary>
     public bool IsPlainAverage => spec is FedAvgSpec;
 

@@ -12,23 +12,27 @@ internal sealed class FoldStepsWork(FoldNetworks folds) : IRoundWork
         var sums = new float[folds.Count * folds.Size];
         var results = new List<TrainingResult?>();
         var losses = new List<ValidationLoss>();
+        var controls = new List<float>();
         for (var fold = 0; fold < folds.Count; fold++)
         {
             var weights = fits.Weights.AsSpan(fold * folds.Size, round.Plan.Manifest.TotalCount).ToArray();
             var patients = FoldModels.Divide(round.Patients.Train, fold);
             var loss = Validate(round, weights, patients.Validation);
-            var result = Train(round, fits, fold, weights, patients.Train, steps);
+            var control = SelectControl(round, fold);
+            var result = Train(round, fits, fold, weights, control, patients.Train, steps);
+            control = result?.GetNextControl(control) ?? control;
 
             // A fold that has not trained sends no change, and counts no patients.
             var trained = result is null ? 0 : patients.Train.Count;
-            var ofFold = folds.Encode(weights, result?.Weights ?? weights, result?.State.Second, trained, loss.Mean, loss.Patients);
-            ofFold.CopyTo(sums, fold * folds.Size);
+            var local = new FoldNetworks.LocalResult(result?.Weights ?? weights, result?.State.Second ?? [], control, trained);
+            folds.Encode(weights, local, loss.Mean, loss.Patients).CopyTo(sums, fold * folds.Size);
+            controls.AddRange(control);
             results.Add(result);
             losses.Add(loss);
         }
 
         var optimiser = round.Plan.Optimiser.KeepState ? JoinOptimisers(results) : null;
-        var state = round.Before with { Step = round.Before.Step + steps, Optimiser = optimiser };
+        var state = round.Before with { Step = round.Before.Step + steps, Control = [.. controls], Optimiser = optimiser };
         return new CreatedUpdate(stream => folds.Format.Write(stream, sums), Report(round, steps, results, losses), state);
     }
 
@@ -49,6 +53,14 @@ internal sealed class FoldStepsWork(FoldNetworks folds) : IRoundWork
 
         var meanLoss = losses.Sum(loss => loss.Mean * loss.Patients) / validated;
         return report with { HoldoutLoss = meanLoss, HoldoutSamples = validated };
+    }
+
+    /// <summary>Gets the site's control variate of a fold; empty if the strategy has none.</summary>
+    private static float[] SelectControl(SiteRound round, int fold)
+    {
+        var size = round.Plan.Strategy.HasControl ? round.Plan.Manifest.TotalCount : 0;
+        var isFirstRound = round.Before.Step == 0;
+        return isFirstRound ? new float[size] : round.Before.Control[(fold * size)..((fold + 1) * size)];
     }
 
     /// <param name="sharedMoments">The second moments of all hospitals, which replace the site's own; null for none.</param>
@@ -74,7 +86,8 @@ internal sealed class FoldStepsWork(FoldNetworks folds) : IRoundWork
     }
 
     /// <summary>Trains the network of one fold; null if it takes no step in this round.</summary>
-    private TrainingResult? Train(SiteRound round, FitState fits, int fold, float[] weights, IReadOnlyList<Example> patients, int steps)
+    private TrainingResult? Train(SiteRound round, FitState fits, int fold, float[] weights, float[] control,
+        IReadOnlyList<Example> patients, int steps)
     {
         // The round after the last one only judges.
         var hasEnded = fits.Stopped[fold] != 0 || round.Order.Round > round.Order.VisitsPerSite;
@@ -82,7 +95,7 @@ internal sealed class FoldStepsWork(FoldNetworks folds) : IRoundWork
             return null;
 
         var optimiser = SelectOptimiser(round.Before.Optimiser, fold, weights.Length, folds.GetMoments(fits, fold));
-        var correction = round.Plan.Strategy.Correct(weights, [], []);
+        var correction = round.Plan.Strategy.Correct(weights, folds.GetControl(fits, fold), control);
         return LocalStepsWork.Train(round, patients, weights, optimiser, correction, fold, ReportOverAllFolds);
 
         void ReportOverAllFolds(StepProgress step) =>

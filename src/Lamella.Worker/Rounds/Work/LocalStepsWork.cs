@@ -18,13 +18,8 @@ internal sealed class LocalStepsWork : IRoundWork
         var update = new float[published.Length];
         for (var i = 0; i < update.Length; i++)
             update[i] = result.Weights[i] - published[i];
-        var control = (float[])before.Control.Clone();
-        if (plan.Strategy.HasControl)
-        {
-            var controlChange = new float[control.Length];
-            plan.Strategy.UpdateControl(update, serverControl, control, controlChange, result.Steps, plan.Optimiser.LearningRate);
-            update = [.. update, .. controlChange];
-        }
+        var control = result.GetNextControl(before.Control);
+        update = [.. update, .. control.Zip(before.Control, (next, last) => next - last)];
 
         // 3. Keep what the next round needs.
         var optimiser = plan.Optimiser.KeepState ? result.State : null;

@@ -27,8 +27,8 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
     /// <summary>Gets whether this is the last planned round of training.</summary>
     public bool IsLast => order.Round == order.VisitsPerSite;
 
-    /// <summary>Reads the weights that the coordinator has published.</summary>
-    public float[] ReadModel() => Safetensors.Read(inputs.Model, plan.Manifest, "The published model");
+    /// <summary>Reads the published weights that the hospitals train.</summary>
+    public float[] ReadModel() => Safetensors.Read(inputs.Model, plan.Published, "The published model")[..plan.Manifest.TotalCount];
 
     /// <summary>Reads the coordinator's control variate; empty if the strategy has none.</summary>
     public float[] ReadServerControl() =>
