@@ -59,7 +59,8 @@ internal static class TrainingWays
         ["drafted-private"] = [.. Written, Private],
         ["drafted-two"] = Written,
         ["steps"] = [],
-        ["steps-kinds"] = ["strategies=[{kind: fedprox, mu: 0.9}, {kind: scaffold}, {kind: fedadam, serverLearningRate: 0.1}, "
+        ["steps-kinds"] = ["strategies=[{kind: fedprox, mu: 0.9}, {kind: scaffold, weighting: uniform}, "
+            + "{kind: fedadam, serverLearningRate: 0.1}, "
             + "{kind: fedadagrad, serverLearningRate: 0.1}, {kind: fedyogi, serverLearningRate: 0.2}, {kind: fedavgm, rounds: 2}]"],
         ["steps-stopped"] = ["training.earlyStopping={share: 0.2, patience: 2}"],
         ["exact"] = [Regression, Exact, Sums],

@@ -3,8 +3,8 @@ namespace Lamella.Federation;
 /// <summary>
 /// Averages the hospitals' local steps for the networks of all folds at once. Each fold stops by validation patients among its own
 /// training patients, and its best network becomes a member of the model. Adam's second moments are averaged too: scaled by each
-/// hospital's own, the steps of unequal hospitals do not add up to a step for all (Chen, Li and Li 2020). So are SCAFFOLD's control variates,
-/// of which each fold has its own, since a shared one would carry its test patients into its training.
+/// hospital's own, the steps of unequal hospitals do not add up to a step for all (Chen, Li and Li 2020).
+/// Each fold has its own control variates for SCAFFOLD, since shared ones would carry its test patients into its training.
 /// </summary>
 internal sealed class FoldNetworks(TrainingMethod method)
     : FitPlan(method, Counts + CountMoments(method) + CountControls(method), 1)
