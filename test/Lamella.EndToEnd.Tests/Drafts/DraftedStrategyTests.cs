@@ -30,7 +30,7 @@ public sealed class DraftedStrategyTests : DraftTests
     [Fact]
     public async Task Scaffold_without_its_controls_is_the_draft()
     {
-        var study = Draft(WithSlides(4, 70, 50));
+        var study = Draft(WithSlides(4, 90, 60));
 
         var draft = await SimulateAsync(study, Short);
         var held = await SimulateAsync(study, [.. Short, "models.network.strategy={kind: scaffold, holdControlsAtZero: true}"]);
