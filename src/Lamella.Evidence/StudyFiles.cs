@@ -76,8 +76,9 @@ internal static class StudyFiles
     {
         var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
         var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
-        var members = FindingsReader.Read(model with { Figures = model.Figures with { LeakWarning = warning } });
-        var shown = PublicRecord.Of(members, model.ToWithhold);
+        var warned = model with { Figures = model.Figures with { LeakWarning = warning } };
+        var members = FindingsReader.Read(warned);
+        var shown = PublicRecord.Of(warned, members);
         if (keepsEarlier)
             EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, shown, members));
         else

@@ -7,21 +7,27 @@ internal sealed record StudySetting(bool IsJoint, bool IsTest)
 {
     public static StudySetting Consortium { get; } = new(IsJoint: true, IsTest: false);
 
-    public string Federated => IfSeveral("federated ");
+    /// <summary>Gets whether the hospitals' patients train in one place.</summary>
+    public bool IsPooled { get; init; }
+
+    /// <summary>Gets how a model of all hospitals is trained.</summary>
+    public string Manner => IsPooled ? "pooled" : "federated";
+
+    public string Federated => IfSeveral($"{Manner} ");
 
     public string Stratified => IfSeveral(", stratified by hospital");
 
     public string Within => IfSeveral(" within hospitals");
 
     /// <summary>Gets the model's name in a legend.</summary>
-    public string Label => IsJoint ? "Federated" : "Model";
+    public string Label => IsJoint ? ReportFormat.Capital(Manner) : "Model";
 
     /// <summary>Gets its name in the row of a table.</summary>
     public string ModelName => IsTest ? "Finished model" : Label;
 
     /// <summary>Gets what a simulated model's passport does not prove.</summary>
     public string Unsigned =>
-        IsJoint ? ModelPassport.SimulationNotice : "This model was trained on one computer, and nobody else vouches for it.";
+        IsJoint && !IsPooled ? ModelPassport.SimulationNotice : "This model was trained on one computer, and nobody else vouches for it.";
 
     /// <summary>Gets words that apply only where hospitals work together.</summary>
     public string IfSeveral(string words) => IsJoint ? words : "";

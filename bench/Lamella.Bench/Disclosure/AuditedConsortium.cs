@@ -10,10 +10,12 @@ internal sealed class AuditedConsortium
 
     private RandomStream random;
 
-    public AuditedConsortium(int seed)
+    /// <param name="isPooled">Whether its data are on one computer. It is then not retrained.</param>
+    public AuditedConsortium(int seed, bool isPooled = false)
     {
         random = new RandomStream((ulong)seed, "audited-consortium", Purposes.Synthetic, 0);
-        IsRetrained = seed % 2 == 1;
+        IsPooled = isPooled;
+        IsRetrained = seed % 2 == 1 && !isPooled;
         IsSurvival = seed % 5 == 3;
         Outcomes = IsSurvival ? ["censored", "event"] : ["no", "yes"];
         if (seed % 5 == 4)
@@ -33,6 +35,8 @@ internal sealed class AuditedConsortium
         if (IsRetrained)
             AddNewPatients(rates);
     }
+
+    public bool IsPooled { get; }
 
     public bool IsRetrained { get; }
 

@@ -5,6 +5,9 @@ namespace Lamella.Bench;
 /// <summary>Drafts and runs a consortium's study as its users would, and audits what they may publish.</summary>
 internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
 {
+    /// <summary>Gets whether the report is public. That of a pooled study is not if a whole group is small.</summary>
+    public bool IsCleared => File.ReadAllText(Path.Combine(Results, "SHARING.md")).Split("## ")[1].Contains("- `report.html`");
+
     public string Results => Path.Combine(folder, "results");
 
     public string Retrained => Path.Combine(folder, "retrained");
@@ -60,6 +63,8 @@ internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
         var text = Regex.Replace(await File.ReadAllTextAsync(Protocol), "(?m)^(title|question):.*", "$1: An audited study");
         foreach (var hospital in consortium.External)
             text = text.Replace($"id: {hospital}, role: train", $"id: {hospital}, role: external");
+        if (consortium.IsPooled)
+            text += "oneComputer: true\n";
         await File.WriteAllTextAsync(Protocol, Regex.Replace(text, "(?m)^quorum:.*", ""));
     }
 }

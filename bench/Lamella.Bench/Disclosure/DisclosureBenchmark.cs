@@ -12,11 +12,14 @@ internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
         var audits = Enumerable.Range(0, consortia).Select(seed => Audit(seed, Path.Combine(scratch, $"{seed}"))).ToList();
+        var pooled = Enumerable.Range(0, consortia).Select(seed => AuditPooled(seed, Path.Combine(scratch, $"pooled-{seed}"))).ToList();
         var retrainings = audits.FindAll(audit => audit.RetrainingHasOutcomes is not null);
         var shownShare = 100.0 * audits.Sum(audit => audit.PublicFigures) / audits.Sum(audit => audit.MembersFigures);
         return
         [
             BenchmarkRow.AtMost($"{Name}/consortia with a fault", audits.Count(audit => audit.HasFault), $"of {consortia}", 0),
+            BenchmarkRow.AtMost($"{Name}/pooled studies with a fault", pooled.Count(hasFault => hasFault is true), $"of {consortia}", 0),
+            BenchmarkRow.Plain($"{Name}/pooled studies without a public report", pooled.Count(one => one is null), $"of {consortia}"),
             BenchmarkRow.Plain($"{Name}/hospitals' figures that are public", shownShare, "%"),
             BenchmarkRow.Plain($"{Name}/retrainings with public outcomes", retrainings.Count(audit => audit.RetrainingHasOutcomes is true),
                 $"of {retrainings.Count}"),
@@ -38,6 +41,20 @@ internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
             return result;
         var outcomes = Read(study.Retrained, "findings.json")["groups"]![0]!["outcomes"]!.AsArray();
         return result with { RetrainingHasOutcomes = outcomes.Count > 0 };
+    }
+
+    /// <returns>Whether its public files have a fault; null if it has none.</returns>
+    private static bool? AuditPooled(int seed, string folder)
+    {
+        var study = new AuditedStudy(new AuditedConsortium(seed, isPooled: true), folder);
+        study.RunAsync().GetAwaiter().GetResult();
+        if (!study.IsCleared)
+            return null;
+
+        var faults = study.FindFaults(study.ReadPublicFiles());
+        if (faults.Count > 0)
+            Console.Error.WriteLine($"Seed {seed}, pooled: {string.Join(' ', faults.Take(3))}");
+        return faults.Count > 0;
     }
 
     private static JsonNode Read(string folder, string file) => JsonNode.Parse(File.ReadAllText(Path.Combine(folder, file)))!;

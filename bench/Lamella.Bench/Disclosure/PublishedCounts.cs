@@ -58,6 +58,8 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
                 AddHospitalCell(Select([label]), head, cell);
             else if (label == "Total" && head == "Patients")
                 Add(Select(consortium.Hospitals), cell);
+            else if (head.Replace(" (external)", "") is var hospital && consortium.Hospitals.Contains(hospital))
+                AddColumnCell(Select([hospital]), label, cell);
             else if (head is "All hospitals" or "Training patients" or "External hospitals")
                 AddTableRow(SelectGroup(head), label, cell);
         }
@@ -91,7 +93,7 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
     {
         var isExternal = name.StartsWith("external", StringComparison.OrdinalIgnoreCase);
         var hospitals = consortium.ListGroup(isExternal);
-        if (!isExternal || hospitals.Length != 2)
+        if (!isExternal || hospitals.Length != 2 || consortium.IsPooled)
             return Select(hospitals);
 
         // The report says that the totals of two external hospitals leave out a tiny one.
@@ -122,6 +124,14 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
             Add(hospital with { Outcome = AuditedPatient.Excluded }, cell);
         else if (head.EndsWith("patients", StringComparison.OrdinalIgnoreCase) && cell != "0")
             Add(hospital, cell);
+    }
+
+    private void AddColumnCell(PatientCell hospital, string label, string cell)
+    {
+        if (label == "Patients")
+            Add(hospital, cell);
+        else
+            AddTableRow(hospital, label, cell);
     }
 
     private void AddTableRow(PatientCell all, string label, object? count)

@@ -35,9 +35,12 @@ internal sealed class PilotStudy
     /// <summary>Gets whether tiles can be reviewed, which needs a model with one result.</summary>
     public bool HasReview => HasHeatmaps && Protocol.Task is not MulticlassTask;
 
+    /// <summary>Gets the name of the report that has all its figures.</summary>
+    public string ReportName => FileAudiences.NameOwnReport(Folder.Results, Protocol);
+
     public string ReviewOf(SiteId site) => Hospitals.Count == 1 ? Folder.Tissue : Path.Combine(Folder.Tissue, site.Value);
 
-    public ReportFindings ReadFindings() => ReportFindings.Read(Folder.Results, Protocol);
+    public ReportFindings ReadFindings() => ReportFindings.ReadOwn(Folder.Results, Protocol);
 
     /// <summary>Lists the validations that its report has.</summary>
     public List<ValidationFolder> ListCohorts()

@@ -76,11 +76,13 @@ internal static class StudyFindingsWriter
         var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         var federated = $"{trainings:N0} {protocol.Setting.Federated}".TrimEnd();
         output.WriteLine($"  trainings   {federated}{DescribeFolds(protocol)}{seeds}");
-        if (isLocal)
+        if (protocol.IsPooled)
+            output.WriteLine("  figures     exact on this computer; before you propose it, remove the line 'oneComputer'");
+        else if (isLocal)
             output.WriteLine($"  figures     exact on this computer; before you propose it, check with --policy {DefaultPolicy.Name}");
         else if (!protocol.IsEvaluation)
             output.WriteLine($"  protection  {Disclosure.Describe(protocol)}{DescribeNoise(protocol)}");
-        foreach (var group in protocol.Plan.Groups.HeldOut)
+        foreach (var group in protocol.IsPooled ? [] : protocol.Plan.Groups.HeldOut)
             output.WriteLine($"  held out    {Disclosure.DescribeHeldOut(protocol, group)}");
 
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");

@@ -20,8 +20,9 @@ internal static partial class ProtocolYaml
 
     /// <summary>Keys that come first, in this order; the others follow by name.</summary>
     private static readonly string[] Order = [
-        "kind", "id", "name", "names", "head", "study", "title", "question", "caution", "seeds", "sites", "dictionary", "variable",
-        "include", "stain", "task", "inputs", "split", "model", "start", "training", "strategies", "models", "primary", "baselines"];
+        "kind", "id", "name", "names", "head", "study", "title", "question", "caution", "seeds", "sites", "oneComputer", "dictionary",
+        "variable", "include", "stain", "task", "inputs", "split", "model", "start", "training", "strategies", "models", "primary",
+        "baselines"];
 
     /// <summary>Gets the text of the file.</summary>
     /// <param name="seeds">The seeds that were run. They may differ from the protocol's.</param>

@@ -24,7 +24,7 @@ internal static class ReportFiles
         FigureFiles.Write(figures, page);
 
         // Scripts expect a forest plot, which elsewhere is that of the hospitals.
-        if (shown.IsLocal)
+        if (shown.IsOneCohort)
             FigureFiles.WriteAs(figures, "forest", ModelsSection.BuildPlot(shown));
 
         if (members is null)

@@ -44,6 +44,10 @@ internal sealed record GroupFindings(PatientGroup Group)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<OutcomeColumn>? CharacteristicsByOutcome { get; init; }
 
+    /// <summary>Gets these rows for each hospital; null unless several are pooled on one computer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<HospitalRows>? CharacteristicsByHospital { get; init; }
+
     /// <summary>Gets whether the group's counts have no noise.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsExact => Flow is { CountNoise: 0 };

@@ -28,7 +28,7 @@ public sealed record ReportFindings
     /// <summary>Gets the metric of the figures: <c>auc</c>, <c>cindex</c> or <c>r2</c>.</summary>
     public string Metric => AllFigures.Metric;
 
-    /// <summary>Gets whether one hospital's patients were analysed on their own computer, without noise or withholding.</summary>
+    /// <summary>Gets whether the patients were analysed on one computer, without masks or noise.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLocal { get; init; }
 
@@ -109,8 +109,8 @@ public sealed record ReportFindings
     [JsonPropertyName("comparisons")]
     internal ModelFigures AllFigures { get; init; } = new(Study: "", ProtocolSha256: "", Metric: "");
 
-    /// <summary>Gets <see cref="Together"/> where pages show it; null in a local study.</summary>
-    internal ReportAnswer? ShownTogether => IsLocal ? null : Together;
+    /// <summary>Gets <see cref="Together"/> where pages show it; null in the study of one cohort.</summary>
+    internal ReportAnswer? ShownTogether => IsLocal && Figures.All(figure => figure.Kind != FigureKind.MinusOwnModels) ? null : Together;
 
     /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
     internal static ReportFindings Read(string folder, StudyProtocol protocol)
@@ -119,6 +119,13 @@ public sealed record ReportFindings
         if (!File.Exists(path) && File.Exists(Path.Combine(folder, ComparisonsImport.FileName)))
             return ComparisonsImport.ReadFindings(folder, protocol);
         return ResultsFile.Read<ReportFindings>(path);
+    }
+
+    /// <summary>Reads the findings for whoever has the data: of a pooled study, those of the members.</summary>
+    internal static ReportFindings ReadOwn(string folder, StudyProtocol protocol)
+    {
+        var path = Path.Combine(folder, FileAudiences.MembersFindings);
+        return protocol.IsPooled && File.Exists(path) ? ResultsFile.Read<ReportFindings>(path) : Read(folder, protocol);
     }
 
     internal EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);

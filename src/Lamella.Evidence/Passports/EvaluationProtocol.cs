@@ -53,6 +53,7 @@ internal static class EvaluationProtocol
                 new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
             Split = ((trained.Split as FoldSplit)?.Folds ?? (trained.Split as CrossValidation)?.Folds) is { } folds
                 ? new SeededSplit(1.0 / Math.Max(2, folds)) : trained.Split,
+            OneComputer = null,
             Privacy = null,
             Model = trained.Model with { Members = FoldFits.CountMembers(trained) is > 1 and var members ? members : null },
             Training = trained.Training with { Rounds = 0, EarlyStopping = null },

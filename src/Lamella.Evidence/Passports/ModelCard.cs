@@ -89,7 +89,7 @@ internal static class ModelCard
     private static IEnumerable<string> Byline(ModelPassport passport, StudyProtocol protocol) => new[]
     {
         protocol.Setting.IfSeveral(ReportFormat.Count(passport.Hospitals.Length, "hospital")),
-        passport.IsSimulated ? protocol.Setting.IfSeveral("simulated") : $"federation {passport.Federation}",
+        passport.IsSimulated ? protocol.Setting.IfSeveral(protocol.IsPooled ? "pooled" : "simulated") : $"federation {passport.Federation}",
         passport.Written,
     }.Where(p => p.Length > 0);
 

@@ -108,7 +108,7 @@ internal sealed record ModelPassport
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
         var protocol = model.Protocol;
-        var view = PublicRecord.Of(FindingsReader.Read(model), model.ToWithhold);
+        var view = PublicRecord.Of(model, FindingsReader.Read(model));
         var findings = view.Findings;
         var withheld = model.ToWithhold;
         if (view.HasResults)
@@ -181,13 +181,16 @@ internal sealed record ModelPassport
             return passport with { IsSimulated = true, Privacy = privacy, Limits = passport.Limits.Insert(0, SimulationNotice) };
         }
 
+        // The figure of a single hospital repeats the main one.
+        bool IsRepeated(MetricResult result) =>
+            view.IsOneCohort && result is { Value: not null, IsOfHospital: true } && result.Name == view.Metric;
+        PassportHospital Describe(SiteSpec site) =>
+            new(site.Id.Value, site.Name, site.Role == SiteRole.Train ? "trained and tested" : "tested only");
         return passport with
         {
             IsSimulated = true,
-            Hospitals = [passport.Hospitals[0] with { Role = "trained and tested" }],
-
-            // The hospital's figure repeats the main one.
-            Results = passport.Results.RemoveAll(result => result is { Value: not null, IsOfHospital: true } && result.Name == view.Metric),
+            Hospitals = [.. view.Hospitals.Select(Describe)],
+            Results = passport.Results.RemoveAll(IsRepeated),
             Privacy = ["The model was fitted directly to the patients, with all their rare values.", MaskedTexts.NoGuarantee],
             Limits = passport.Limits.Insert(0, view.Setting.Unsigned),
         };

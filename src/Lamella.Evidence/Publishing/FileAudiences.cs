@@ -34,7 +34,7 @@ internal static class FileAudiences
     {
         // A researcher clears the report of her own study herself.
         if (OfReport.Contains(name))
-            return view.IsLocal || IsCleared(view) ? Audience.Public : Audience.Members;
+            return view.IsOneCohort || IsCleared(view) ? Audience.Public : Audience.Members;
 
         // A simulation also has each hospital's own model, which never leaves a real one.
         if (name == ResultsModels.FolderName)
@@ -49,7 +49,7 @@ internal static class FileAudiences
     public static string? FindObstacle(ReportView view)
     {
         var protocol = view.Protocol;
-        if (protocol.Reporting.MinimumCell <= 1)
+        if ((protocol.IsPooled ? view.Study : protocol).Reporting.MinimumCell <= 1)
             return "its protocol sets no smallest cell";
         if (!view.HasResults)
             return "it has no masked totals over all hospitals";
@@ -57,8 +57,14 @@ internal static class FileAudiences
             return "it counts the training and test patients of each hospital apart";
         if (view.IsSimulated && protocol.RetrainedStudy is not null)
             return "a simulation cannot compare it with the study that it retrains";
+        if (protocol.IsPooled && view.Findings.Groups.Any(group => !group.IsOfAddedCohorts && IsSmall(view, group)))
+            return "one of its groups has only a few patients in all, with an outcome or in a risk group";
         return null;
     }
+
+    /// <summary>Says which report is for whoever has the data: of a pooled study, that of the members.</summary>
+    public static string NameOwnReport(string folder, StudyProtocol study) =>
+        study.IsPooled && File.Exists(Path.Combine(folder, MembersReport)) ? MembersReport : ReportWriter.FileName;
 
     /// <summary>Says who may have a model; null if differential privacy protects it. Anybody can repeat a simulation's noise.</summary>
     public static string? WarnOfModel(StudyProtocol model, bool isSimulated)
@@ -66,5 +72,16 @@ internal static class FileAudiences
         if (model.IsRetired)
             return $"{RetiredResults.Protection} {ModelRiskTexts.Recipients}";
         return isSimulated ? ModelRiskTexts.Warn(model) : model.Texts.WarnOfModel();
+    }
+
+    /// <summary>Nearly every figure of such a group would tell its counts.</summary>
+    private static bool IsSmall(ReportView view, GroupFindings group)
+    {
+        var cell = view.Study.Reporting.MinimumCell;
+        if (group.Flow is null || group.Flow.Tested < Tally.MinGroup)
+            return true;
+        if (view.Findings.EffectsOf(group.Group).Curves.Any(curve => curve.Size.Patients < cell))
+            return true;
+        return view.Protocol.Task is not RegressionTask && (group.Outcomes.IsEmpty || group.Outcomes.Min() < cell);
     }
 }

@@ -20,6 +20,8 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
             CountedCharacteristics = findings.CountedCharacteristics?.Select(Hide).ToImmutableArray(),
             Flow = findings.Flow is { } flow && Hides(CountKind.Flow) ? Blank(flow) : findings.Flow,
         };
+        if (protocol.IsPooled)
+            result = HideHospitals(result);
         if (protocol.Task is RegressionTask && Hides(CountKind.Numbers))
             result = result with { Curves = findings.Curves with { ObservedExpected = [] }, CalibrationByHospital = null };
         if (effects.Exists(one => one.Group == Group && one.CurvesAbsence is not null))
@@ -67,6 +69,17 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
                 return term with { Size = null };
             return term with { Size = HideEvents(term.Size) };
         }
+    }
+
+    /// <summary>A pooled study has exact figures of each hospital, and a withheld one would follow from the others.</summary>
+    private GroupFindings HideHospitals(GroupFindings group)
+    {
+        var hospitals = group.CharacteristicsByHospital?.Select(hospital => hospital.Site).ToList() ?? [];
+        return group with
+        {
+            CharacteristicsByHospital = withheld.Wholes.Overlaps(hospitals) ? null : group.CharacteristicsByHospital,
+            CalibrationByHospital = withheld.Outcomes.Overlaps(hospitals) ? null : group.CalibrationByHospital,
+        };
     }
 
     private PredictionCurves Blank(PredictionCurves curves) => new(curves.CountNoise)

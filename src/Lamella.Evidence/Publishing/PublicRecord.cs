@@ -6,11 +6,19 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
     /// <summary>One more figure about fewer withheld hospitals than this could be solved for the outcomes of each.</summary>
     private const int MinCover = 4;
 
-    private readonly StudyProtocol protocol = members.Protocol;
+    private readonly StudyProtocol protocol = members.Protocol with { Reporting = members.Study.Reporting };
 
     /// <summary>Gets the record that <c>report.html</c> shows. One that cannot be cleared stays whole.</summary>
-    public static ReportView Of(ReportView members, Withholding withheld) =>
-        FileAudiences.IsCleared(members) ? Conclusions.Draw(members.Study, new PublicRecord(members, withheld).Create()) : members;
+    /// <param name="members">The record of the model.</param>
+    public static ReportView Of(ReportModel model, ReportView members)
+    {
+        if (!FileAudiences.IsCleared(members))
+            return members;
+
+        // Totals between hospitals never had the steps of single patients. A pooled study must first be read without them.
+        var source = model.Protocol.IsPooled ? FindingsReader.Read(model.WithSmallestCell()) : members;
+        return Conclusions.Draw(members.Study, new PublicRecord(source, model.ToWithhold).Create());
+    }
 
     private static bool IsIn(ImmutableHashSet<SiteId> sites, PatientScope scope) => scope.Site is { } site && sites.Contains(site);
 
@@ -35,7 +43,7 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         var effects = groups.Join(record.Effects, group => group.Group, one => one.Group, (group, one) => group.Hide(one)).ToList();
         return record with
         {
-            Clearance = new Clearance(HasMembersReport: !withheld.IsEmpty, HidesCounts: !withheld.Counts.IsEmpty),
+            Clearance = new Clearance(HasMembersReport: !withheld.IsEmpty || protocol.IsPooled, HidesCounts: !withheld.Counts.IsEmpty),
             AllFigures = all,
             Figures = [.. record.Figures.Select(figure => Hide(figure, all))],
             Groups = [.. groups.Select(group => group.Hide(effects))],

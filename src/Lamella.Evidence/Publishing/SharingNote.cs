@@ -9,12 +9,13 @@ internal static class SharingNote
     public static string DescribeReport(ReportView view)
     {
         const string Exact = "This report has your exact figures, and some of them describe single patients.";
-        if (view.IsLocal)
+        if (view.IsOneCohort)
             return string.Join(' ', SinglePatients.List(view).Prepend(Exact));
+        var members = NameMembers(view);
         if (FileAudiences.FindObstacle(view) is { } obstacle)
-            return $"This report is for members of the consortium. Lamella has not cleared it of small groups, because {obstacle}.";
+            return $"This report is for {members}. Lamella has not cleared it of small groups, because {obstacle}.";
         if (view.Findings.Clearance is null)
-            return $"This report is for members of the consortium, because it can describe small groups. Publish {ReportWriter.FileName}.";
+            return $"This report is for {members}, because it can describe small groups. Publish {ReportWriter.FileName}.";
 
         if (view.Protocol.IsPrivate && !view.IsSimulated && !HasExactCohorts(view))
             return "This report may be published. Differential privacy covers its figures and counts.";
@@ -61,6 +62,8 @@ internal static class SharingNote
         DurableFile.ReplaceText(Path.Combine(folder, FileName), string.Join("\n\n", paragraphs) + "\n");
     }
 
+    private static string NameMembers(ReportView view) => view.IsLocal ? "members of your project" : "members of the consortium";
+
     private static bool HasExactCohorts(ReportView view) => view.Findings.Groups.Any(group => group.IsOfAddedCohorts);
 
     private static IEnumerable<string> Introduce(Audience audience, ReportView view) => audience switch
@@ -76,7 +79,7 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return view.IsLocal || HasExactCohorts(view) ? "## For the public, after your own check" : "## For the public";
+        yield return view.IsOneCohort || HasExactCohorts(view) ? "## For the public, after your own check" : "## For the public";
         yield return MarkdownText.Escape(DescribeReport(view));
         if (FileAudiences.IsCleared(view))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";
@@ -85,7 +88,7 @@ internal static class SharingNote
     private static IEnumerable<string> IntroduceMembers(ReportView view)
     {
         const string Protected = "Differential privacy protects the model. The consortium decides who gets its passport.";
-        yield return view.IsLocal ? "## For members of your project" : "## For members of the consortium";
+        yield return $"## For {NameMembers(view)}";
         yield return view.Protocol.IsPrivate && !view.IsSimulated
             ? "These files describe single hospitals, or hold the model. The consortium decides whether to publish them."
             : "Counts of a few patients can be read or calculated from these files. Do not publish them.";

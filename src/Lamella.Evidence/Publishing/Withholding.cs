@@ -61,7 +61,7 @@ internal sealed record Withholding
         var groups = Counts.Where(count => count.Key.Kind == CountKind.Outcomes).Select(count => count.Group);
         var shares = groups.ToImmutableDictionary(group => group, group => EarlierShares.GetValueOrDefault(group, []));
         var training = report.Sites.Where(site => report.Protocol.MainSites.Contains(site.Site)).ToList();
-        var hasSmallTestSet = training.Exists(site => ShownCount.IsSmall(site.HeldOutPatients, report.Protocol.Reporting.MinimumCell));
+        var hasSmallTestSet = training.Exists(site => ShownCount.IsSmall(site.HeldOutPatients, report.Study.Reporting.MinimumCell));
         var withholding = this with
         {
             Wholes = hasSmallTestSet ? Sizes.Union(training.Select(site => site.Site)) : Sizes,

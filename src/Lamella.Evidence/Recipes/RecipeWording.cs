@@ -6,7 +6,10 @@ internal static class RecipeWording
     extension(StudyProtocol protocol)
     {
         public StudySetting Setting =>
-            new(IsJoint: protocol.IsEvaluation ? !protocol.IsOwnValidation : protocol.Sites.Length > 1, IsTest: protocol.IsEvaluation);
+            new(IsJoint: protocol.IsEvaluation ? !protocol.IsOwnValidation : protocol.Sites.Length > 1, IsTest: protocol.IsEvaluation)
+            {
+                IsPooled = protocol.IsPooled,
+            };
 
         /// <summary>Gets whether differential privacy covers all that leaves a hospital.</summary>
         public bool IsPrivate => protocol.Plan.Guarantee is not null;
@@ -17,7 +20,7 @@ internal static class RecipeWording
         /// <summary>Gets the study that it trains again with further patients; null for none.</summary>
         public string? RetrainedStudy => protocol.IsEvaluation ? null : protocol.Updates;
 
-        /// <summary>Gets the study of one hospital as its own computer runs it, where nothing is withheld.</summary>
+        /// <summary>Gets a local study as its own computer runs it, where nothing is withheld.</summary>
         public StudyProtocol WithoutWithholding() =>
             protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 }, IsOwnValidation = protocol.IsEvaluation };
 

@@ -10,7 +10,7 @@ internal sealed class ReportView
         var cohorts = findings.Groups.Any(group => group.IsOfAddedCohorts) ? Course.Cohorts : [];
         Study = study with { AddedCohorts = [.. cohorts.Select(cohort => cohort.Name)] };
         var model = Figures.Model is { } name ? Study.ForModel(name) : Study;
-        Protocol = IsLocal ? model.WithoutWithholding() : model;
+        Protocol = IsExact ? model.WithoutWithholding() : model;
     }
 
     public ReportFindings Findings { get; }
@@ -40,6 +40,12 @@ internal sealed class ReportView
 
     /// <inheritdoc cref="ReportFindings.IsLocal"/>
     public bool IsLocal => Findings.IsLocal;
+
+    /// <summary>Gets whether it is local, and not divided by hospital.</summary>
+    public bool IsOneCohort => IsLocal && !Study.IsPooled;
+
+    /// <summary>Gets whether it is local, and nothing is withheld.</summary>
+    public bool IsExact => IsLocal && Findings.Clearance is null;
 
     /// <summary>Gets whether one computer had the data of all hospitals.</summary>
     public bool IsSimulated => Course.Deployment is null;

@@ -56,9 +56,9 @@ internal static class ReportWriter
         // Without details, the summary has all that a private study knows about a held-out group.
         foreach (var heldOut in findings.Groups.Skip(1).Where(group => !view.Protocol.IsPrivate || !group.Curves.ObservedExpected.IsEmpty))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut).Name), HeldOutSection.Build(view, heldOut));
-        if (!view.IsLocal)
+        if (!view.IsOneCohort)
             yield return ("By hospital", SitesSection.Build(view));
-        if (!view.IsLocal && !view.Setting.IsTest && view.Protocol.Plan.Methods[0].TestsTrainingPatients)
+        if (!view.IsOneCohort && !view.Setting.IsTest && view.Protocol.Plan.Methods[0].TestsTrainingPatients)
             yield return ("Disease or hospital?", ShortcutSection.Build(view));
         yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));
     }
@@ -116,7 +116,7 @@ internal static class ReportWriter
 
     private static IEnumerable<string> ListByline(ReportView view)
     {
-        if (!view.IsLocal)
+        if (!view.IsOneCohort)
             yield return ReportFormat.Count(view.Hospitals.Length, "hospital");
         yield return MethodsSection.CountPatients(view) ?? $"federation {view.Course.Deployment!.Federation}";
         if (!view.Course.Cohorts.IsEmpty)
@@ -125,7 +125,7 @@ internal static class ReportWriter
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
         if (view.Course.Written.Length > 0)
             yield return view.Course.Written;
-        if (!view.IsLocal && view.Findings.Clearance is null)
+        if (!view.IsOneCohort && view.Findings.Clearance is null)
             yield return "for members only, not for publication";
     }
 }

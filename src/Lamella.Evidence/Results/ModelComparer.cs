@@ -10,7 +10,8 @@ internal static class ModelComparer
     /// <param name="earlier">The counts of the studies that this one retrains, from the oldest.</param>
     public static List<ReportModel> Compare(StudyProtocol study, IReadOnlyList<ReportModel> models, params StudyCounts[] earlier)
     {
-        var withholding = Withholding.Decide([.. earlier, new StudyCountsReader(models).Read()]);
+        var counted = study.IsPooled ? [.. models.Select(model => model.WithSmallestCell())] : models;
+        var withholding = Withholding.Decide([.. earlier, new StudyCountsReader(counted).Read()]);
         var marked = models.Select(withholding.AttachTo).ToList();
         var completed = ClinicalBaseline.Share(study, marked).Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
@@ -50,10 +51,10 @@ internal static class ModelComparer
             return report;
         if (report.Course.Deployment is not null)
             return report with { Results = report.Results.AddToFirstRun(figures.Metric, overall) };
-        return report.IsLocal ? RepeatOverall(report, overall) : report;
+        return report.IsOneCohort ? RepeatOverall(report, overall) : report;
     }
 
-    /// <summary>All arms of a local study are one model on the same patients, so their rows repeat one figure.</summary>
+    /// <summary>All arms of one cohort's study are one model on the same patients, so their rows repeat one figure.</summary>
     private static ReportModel RepeatOverall(ReportModel report, ArmFigure overall)
     {
         var arms = report.Figures.Arms.Select(row =>

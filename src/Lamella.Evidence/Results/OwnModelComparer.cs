@@ -7,7 +7,7 @@ namespace Lamella.Evidence;
 internal sealed class OwnModelComparer
 {
     /// <summary>The most training hospitals, and the most external ones, in the table of models by hospitals.</summary>
-    private const int MaxHospitals = 5;
+    public const int MaxHospitals = 5;
 
     private readonly StudyProtocol protocol;
     private readonly PredictionTable federated;
@@ -43,17 +43,22 @@ internal sealed class OwnModelComparer
         if (external.IsEmpty || ownModels.Count == 0)
             return null;
 
-        var absent = new ArmDifference(federated.Strategy!, new ArmId(ArmKind.OwnModels)) { Scope = PatientScope.External };
-        if (Subtract(ownModels, external) is not { } estimate)
-            return absent;
+        if (Subtract(ownModels, external) is { } estimate)
+            return Judge(protocol, estimate, PatientScope.External, ownModels.Count);
+        return new ArmDifference(federated.Strategy!, new ArmId(ArmKind.OwnModels)) { Scope = PatientScope.External };
+    }
 
+    /// <summary>Gives the difference from the mean of some own models its interval and verdict.</summary>
+    public static ArmDifference Judge(StudyProtocol protocol, Estimate estimate, PatientScope scope, int models)
+    {
         var interval = estimate.GetInterval();
-        return absent with
+        return new ArmDifference(protocol.Strategies[0].Name, new ArmId(ArmKind.OwnModels))
         {
+            Scope = scope,
             Value = estimate.Value,
             Low = interval.Low,
             High = interval.High,
-            Hospitals = ownModels.Count,
+            Hospitals = models,
             Verdict = estimate.StandardError > 0 ? VerdictRule.Decide(interval, protocol.Reporting.Verdict?.Margin) : VerdictKind.NotShown,
             Detectable = (Interval.Z95 + VerdictRule.PowerQuantile) * estimate.StandardError,
         };

@@ -58,6 +58,9 @@ internal sealed record ReportModel
     /// <inheritdoc cref="ReportFindings.IsLocal"/>
     public bool IsLocal => Tally is LocalTally;
 
+    /// <inheritdoc cref="ReportView.IsOneCohort"/>
+    public bool IsOneCohort => IsLocal && !Protocol.IsPooled;
+
     /// <summary>Gets whether the totals have arrived, and have any patients. Without them, a study has a status, but no report.</summary>
     public bool HasTotals => Tally is { Hospitals.IsEmpty: false };
 
@@ -76,6 +79,10 @@ internal sealed record ReportModel
 
     /// <summary>Gets the runs with rounds; a simulation also lists models that were derived from them.</summary>
     private IEnumerable<FederatedRun> Trained => Runs.Where(run => run.Rounds.Count > 0);
+
+    /// <summary>Gets the evidence of a pooled study as the public may read it: under the smallest cell of its protocol.</summary>
+    public ReportModel WithSmallestCell() =>
+        this with { Protocol = Protocol with { Reporting = Study.Reporting }, Clinical = Clinical?.WithSmallestCell() };
 
     /// <summary>Reads what follows from the totals; null unless <see cref="HasTotals"/>.</summary>
     public TalliedFigures? ReadTotals() => HasTotals ? Tally!.GetFigures(Protocol) : null;

@@ -38,7 +38,7 @@ internal static class ResultText
         if (!protocol.IsEvaluation)
         {
             terminal.WriteLine();
-            if (!findings.IsLocal)
+            if (!view.IsOneCohort)
                 WriteTogether(terminal, view);
             if (findings.Slides is { } slides)
                 terminal.WriteParagraph($"{slides.Headline} {new SlidesAnswer(view).Summarise()}".TrimEnd());

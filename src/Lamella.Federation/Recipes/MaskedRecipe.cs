@@ -16,12 +16,13 @@ internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
     public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
 
-    public override bool CanRunLocally => Study.Sites.Length == 1 && (Study.IsEvaluation || TrainsOwnModel);
+    public override bool CanRunLocally =>
+        Study.IsEvaluation ? Study.Sites.Length == 1 : (Study.Sites.Length == 1 || Study.OneComputer is true) && TrainsInOnePlace;
 
-    /// <summary>Gets whether one hospital's own model would be the study's model: no baseline may set them apart.</summary>
-    private bool TrainsOwnModel => Study is
+    /// <summary>Gets whether a model of all patients in one place would be the study's model: no baseline may set them apart.</summary>
+    private bool TrainsInOnePlace => Study is
     {
-        Sites: [{ Role: SiteRole.Train }],
+        MainSites.IsEmpty: false,
         Split: CrossValidation,
         Baselines: { Epochs: 0, Batch: 0, Optimiser: null },
     };

@@ -14,6 +14,7 @@ internal sealed record Capability(string Key, string What, string? Remedy)
             "Scale bags with 'standardise: noisy', and clinical variables with 'standardise: declared'.")),
         (p => p.Plan.Methods.Any(m => m.Custom is not null), new("kind: custom", "a strategy whose code a program brings",
             "Choose one of the strategies of docs/reference/study-protocol.md: no code travels to hospitals.")),
+        (p => p.OneComputer is true, new("oneComputer", "the patients of all hospitals in one place", "Remove the line 'oneComputer'.")),
         (p => p.Baselines.Ensemble, new("baselines.ensemble", "an ensemble of the hospitals' own models", null)),
         (p => p.Baselines.Pooled, new("baselines.pooled", "a model trained on pooled data", null)),
     ];

@@ -30,6 +30,9 @@ public sealed record StudyProtocol
     /// <summary>Gets the sites, in site-id order.</summary>
     public required ImmutableArray<SiteSpec> Sites { get; init; }
 
+    /// <summary>Gets whether the hospitals' data are on one computer, so that the study need not imitate a federation.</summary>
+    public bool? OneComputer { get; init; }
+
     /// <summary>Gets every variable the study reads.</summary>
     public required ImmutableArray<Variable> Dictionary { get; init; }
 
@@ -120,6 +123,9 @@ public sealed record StudyProtocol
 
     /// <summary>Gets whether the study is only stored and read, because it has one of the <see cref="RetiredKeys"/>.</summary>
     internal bool IsRetired => RetiredKeys.Find(this).Any();
+
+    /// <summary>Gets whether the patients of several hospitals train in one place, and get exact figures.</summary>
+    internal bool IsPooled => OneComputer is true && Sites.Length > 1 && this.EachModel().All(model => model.Plan.Recipe.CanRunLocally);
 
     /// <summary>Gets how the study trains, and what leaves its hospitals.</summary>
     internal TrainingPlan Plan => TrainingPlan.Of(this);

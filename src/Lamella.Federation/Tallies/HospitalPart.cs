@@ -28,6 +28,13 @@ internal sealed record HospitalPart(double Numerator, double Weight, double[] In
     public static HospitalPart OfUncentredRSquared(ScoredPatients patients, Func<float, double> scale) =>
         OfRSquared(patients, scale, centresResiduals: false);
 
+    /// <summary>Gets the part in the mean figure of several models on the same patients.</summary>
+    public static HospitalPart Average(List<HospitalPart> models) => models[0] with
+    {
+        Numerator = models.Average(model => model.Numerator),
+        Influences = [.. models[0].Influences.Select((_, row) => models.Average(model => model.Influences[row]))],
+    };
+
     /// <summary>Gets the paired difference from another model on the same patients, who give both the same weight.</summary>
     public HospitalPart Subtract(HospitalPart other) => this with
     {

@@ -61,6 +61,11 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     /// <summary>Gets whether the totals describe the patients: their flow, their outcomes and their table.</summary>
     public virtual bool HasCharacteristics => !HasOnlySize;
 
+    /// <summary>Gets the fewest patients at hand whom a count, or a step of a curve, may describe.</summary>
+    public virtual int SmallestCell => 1;
+
+    public ImmutableArray<double> Thresholds => model.Analyses?.Thresholds ?? [];
+
     protected StudyProtocol Model => model;
 
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
@@ -108,6 +113,12 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     /// <summary>Reads that table for the patients of each outcome; empty unless they are at hand.</summary>
     public virtual ImmutableArray<OutcomeColumn> ReadCharacteristicsByOutcome() => [];
+
+    /// <summary>Reads that table for each hospital; empty unless several are pooled on one computer.</summary>
+    public virtual ImmutableArray<HospitalRows> ReadCharacteristicsByHospital() => [];
+
+    /// <summary>Lists the figures of each hospital alone; empty unless they are at hand.</summary>
+    public virtual IEnumerable<TalliedFigures> ListHospitals() => [];
 
     protected virtual void ReadEstimates()
     {

@@ -57,6 +57,35 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
 
     public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);
 
+    /// <summary>Pools cohorts or hospitals on one computer, each of which stays a stratum.</summary>
+    public static TalliedPatients Pool(List<TalliedPatients> strata)
+    {
+        if (strata is [var only])
+            return only;
+
+        float[]? Join(Func<TalliedPatients, float[]?> select) =>
+            select(strata[0]) is null ? null : [.. strata.SelectMany(one => select(one)!)];
+        var outcomes = Join(one => one.Scored.Outcome)!;
+        var scored = new ScoredPatients(outcomes, Join(one => one.Scored.Scores)!, strata[0].Scored.Outputs, Join(one => one.Scored.Time))
+        {
+            Groups = [.. strata.SelectMany(one => one.Scored.Groups)],
+        };
+        var excluded = strata.SelectMany(one => one.Excluded).GroupBy(count => count.Reason, count => count.Patients);
+        return new TalliedPatients(scored)
+        {
+            Strata = strata,
+            Clinical = Join(one => one.Clinical),
+            OfSlides = Join(one => one.OfSlides),
+            Analysed = [.. strata.SelectMany(one => one.Analysed)],
+            Rows = [.. strata.SelectMany(one => one.Rows)],
+            Covariates = [.. strata.SelectMany(one => one.Covariates)],
+            Tiles = Join(one => one.Tiles),
+            Excluded = [.. excluded.Select(reason => (reason.Key, reason.Sum()))],
+            Slides = [.. strata.SelectMany(one => one.Slides)],
+            OutlinedSlides = [.. strata.SelectMany(one => one.OutlinedSlides)],
+        };
+    }
+
     /// <summary>Lists the patients who may be compared with each other.</summary>
     public IReadOnlyList<TalliedPatients> ListStrata() => Strata.Count > 0 ? Strata : [this];
 

@@ -9,6 +9,9 @@ internal sealed record DraftBasis
     /// <summary>Gets whether the data are at other hospitals, so that a study which can only be simulated is of no use.</summary>
     public bool IsForRealHospitals { get; init; }
 
+    /// <summary>Gets whether the data stay on this computer, so that no hospital's policy applies.</summary>
+    public bool IsForOneComputer { get; init; }
+
     public string Title { get; init; } = DraftBuilder.Title;
 
     public string Question { get; init; } = DraftBuilder.Question;

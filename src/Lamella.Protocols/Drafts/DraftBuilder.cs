@@ -23,6 +23,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Question = basis.Question,
             Seeds = [Seed],
             Sites = sites,
+            OneComputer = basis.IsForOneComputer && sites.Length > 1 ? true : null,
             Dictionary = basis.Dictionary,
             Include = basis.Include,
             Stain = basis.Stain,

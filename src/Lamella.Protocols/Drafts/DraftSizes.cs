@@ -29,6 +29,14 @@ internal sealed class DraftSizes
 
         var largest = candidates.OrderByDescending(hospital => hospital.ForTraining).Take(FixedPoint.MaxSites).ToList();
         var study = builder.Build(ListSites(largest));
+        if (study.OneComputer is true)
+        {
+            training = largest;
+            Protocol = study with { Split = WithExternal(study.Split) };
+            Notes = [.. DescribeMarks(), .. DescribeUntrained()];
+            return;
+        }
+
         var admitted = largest.FindAll(hospital => IsAdmitted(study, hospital));
         if (basis.IsForRealHospitals && !CanTrainTogether(study, admitted))
         {
@@ -151,16 +159,20 @@ internal sealed class DraftSizes
             yield break;
         }
 
+        foreach (var note in DescribeUntrained().Concat(ListObjections(Protocol)))
+            yield return note;
+    }
+
+    private IEnumerable<string> DescribeUntrained()
+    {
         var reason = candidates.Count > FixedPoint.MaxSites
             ? $"secure aggregation lets only the {FixedPoint.MaxSites} largest hospitals train"
-            : $"the starting policy needs {size} for this study";
+            : $"the starting policy needs {StartingPolicy.Value.MinPatients} training patients for this study";
         var tooSmall = candidates.Except(training).ToList();
         var testing = tooSmall.FindAll(hospital => hospital.ForTesting > 0);
         if (testing.Count > 0)
             yield return $"Test-only (role: external), because {reason}: {Names(testing)}.";
         if (tooSmall.Count > 0 && basis.HasSplitColumn)
             yield return $"The patients marked for training at {Names(tooSmall)} are left out, because {reason}.";
-        foreach (var objection in ListObjections(Protocol))
-            yield return objection;
     }
 }

@@ -61,6 +61,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         "sites:   # role: external is for a hospital that is only tested on",
         .. study.Sites.Select(PatientLines.Site),
         .. sizes.Notes.Select(note => $"  # {note}"),
+        .. study.IsPooled ? ["oneComputer: true   # without this line, the study rehearses a federation"] : Array.Empty<string>(),
     ];
 
     private IEnumerable<string> Patients() =>

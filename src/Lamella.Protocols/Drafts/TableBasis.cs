@@ -39,6 +39,7 @@ internal static class TableBasis
             Title = $"Prediction of {outcome} from {inputs}",
             Question = $"Do the {inputs} predict {outcome}?",
             RequiresSlides = true,
+            IsForOneComputer = true,
         };
     }
 

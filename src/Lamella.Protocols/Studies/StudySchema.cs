@@ -15,6 +15,8 @@ internal static class StudySchema
             + "check' fails with deployed, says nothing with simulated, and warns by default."),
         new("seeds", new ListSchema(Seed, 1, 10_000), "Seeds of the runs; every random draw of a run follows from its seed.", true),
         new("sites", new ListSchema(SiteSchema(), 1, 1000), "The hospitals.", true),
+        new("oneComputer", Flag, "Whether all hospitals' data are on one computer. A cross-validation then trains on all patients in "
+            + "one place, without masks or noise. A pilot sets it. By default, a simulation imitates a federation."),
         new("dictionary", new ListSchema(VariableSchema(), 1, 100_000), "Every variable the study reads.", true),
         new("include", new ListSchema(CriterionSchema(), 1, 100), "Inclusion criteria that every patient must meet. Default: none."),
         new("stain", Text, "The stain of the study's slides: H&E, the name of another stain, or any. A slide whose row states another "

@@ -4,13 +4,14 @@ namespace Lamella.Simulation;
 internal sealed class ArmRunner(ArmContext context, ulong seed)
 {
     private readonly StudyProtocol protocol = context.Study.Protocol;
+    private readonly LeftOutHospitals leftOut = new(context.Study.Protocol, context.Data, context.Folder, seed);
 
     private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Asked =>
         TrainedArms(protocol, seed).Where(a => context.Data.Trains(a.Key));
 
-    /// <summary>Gets the arms to train. A local study trains each strategy in one place, and no baseline.</summary>
+    /// <summary>Gets the arms to train. A local study trains each in one place, and that of one hospital trains no baseline.</summary>
     private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected => context.Folder.IsLocal
-        ? Asked.Where(arm => arm.Strategy is not null).Select(arm => (arm.Key, (StrategySpec?)null))
+        ? Asked.Where(arm => protocol.IsPooled || arm.Strategy is not null).Select(arm => (arm.Key, (StrategySpec?)null))
         : Asked;
 
     /// <summary>Gets the arms of a seed that are trained, in the order of the report.</summary>
@@ -22,7 +23,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
                 yield return (new ArmKey(ArmNames.Local(site.Id), null, seed), null);
         }
 
-        if (protocol.Baselines.Pooled)
+        if (protocol.Baselines.Pooled && !protocol.IsPooled)
             yield return (new ArmKey(ArmNames.Pooled, null, seed), null);
         foreach (var strategy in protocol.Strategies)
             yield return (new ArmKey(ArmNames.Federated, strategy.Name, seed), strategy);
@@ -43,6 +44,8 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
             if (Finished(key))
                 context.Progress.OnArmFinished(key.Label);
         }
+
+        leftOut.ReportPlan(context.Progress);
     }
 
     /// <summary>Runs the arms, as many at once as the options allow.</summary>
@@ -55,6 +58,8 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
                 new ParallelOptions { MaxDegreeOfParallelism = context.Options.Parallel, CancellationToken = cancellation },
                 async (arm, stop) => await TrainNamedAsync(arm.Key, arm.Strategy, stop));
         }
+
+        await leftOut.TrainAsync(context, cancellation);
     }
 
     private bool Finished(ArmKey key) => File.Exists(context.Folder.PathOf(RecordFile(key)));
@@ -97,9 +102,11 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         }
 
         using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);
-        SavePredictions(key, examples => FoldModels.Score(protocol, trainer, model.Weights, examples, cancellation));
+        float[] Score(IReadOnlyList<Example> examples) => FoldModels.Score(protocol, trainer, model.Weights, examples, cancellation);
+        SavePredictions(key, Score);
+        leftOut.TestOwnModel(key, Score);
         var sha256 = SaveModel(key, model.Weights);
-        if (context.Folder.IsLocal && key.Strategy == protocol.Strategies[0].Name)
+        if (context.Folder.IsLocal && !protocol.IsPooled && key.Strategy == protocol.Strategies[0].Name)
             SaveBaselines(key, model);
         var seconds = context.Options.Time.GetElapsedTime(started).TotalSeconds;
         Save(new ArmRecord(key, model.Units, seconds, sha256, model.Curve, status, outcomes,

@@ -68,7 +68,8 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         StudyTally Add(List<CohortPart> pooled)
         {
             var members = pooled.Select(part => new TalliedHospital(part.Name, part.Predictions.Count));
-            return LocalTally.AddCohorts(model.Tally, protocol, [.. members], CohortValues.Pool(pooled));
+            var patients = TalliedPatients.Pool(pooled.ConvertAll(part => part.Describe()));
+            return LocalTally.AddCohorts(model.Tally, protocol, [.. members], patients);
         }
 
         // The errors of several cohorts or hospitals can cancel.

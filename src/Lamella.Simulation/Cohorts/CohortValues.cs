@@ -52,30 +52,22 @@ internal sealed record CohortValues(
             yield return new CohortPart(own.Key, values, Take(rows), Take(clinical));
         }
     }
-
-    /// <summary>Pools cohorts or their hospitals, each of which stays a stratum.</summary>
-    public static TalliedPatients Pool(List<CohortPart> parts)
-    {
-        var cohorts = parts.ConvertAll(part => part.Values);
-        var rows = parts.SelectMany(part => part.Predictions).ToList();
-        var clinical = parts.SelectMany(part => part.Clinical).ToList();
-        var excluded = cohorts.SelectMany(cohort => cohort.Excluded).GroupBy(count => count.Key, count => count.Value);
-        return new TalliedPatients(PredictionTable.Score(rows))
-        {
-            Strata = parts.Count > 1 ? parts.ConvertAll(part => Pool([part])) : [],
-            Clinical = clinical.Count == 0 ? null : PredictionTable.Score(clinical).Scores,
-            OfSlides = [.. rows.SelectMany(row => row.SlideScores)],
-            Analysed = [.. cohorts.SelectMany(cohort => cohort.Analysed)],
-            Rows = [.. cohorts.SelectMany(cohort => cohort.Rows)],
-            Covariates = [.. cohorts.SelectMany(cohort => cohort.Covariates)],
-            Tiles = cohorts[0].Tiles is null ? null : [.. cohorts.SelectMany(cohort => cohort.Tiles!)],
-            Excluded = [.. excluded.Select(reason => (reason.Key, reason.Sum()))],
-            Slides = [.. cohorts.SelectMany(cohort => cohort.Slides)],
-            OutlinedSlides = [.. cohorts.SelectMany(cohort => cohort.OutlinedSlides)],
-        };
-    }
 }
 
 /// <summary>An added cohort, or one of its hospitals, with one model's predictions.</summary>
 /// <param name="Clinical">Those of the model on clinical data alone; empty without one.</param>
-internal sealed record CohortPart(SiteId Name, CohortValues Values, List<PredictionRow> Predictions, List<PredictionRow> Clinical);
+internal sealed record CohortPart(SiteId Name, CohortValues Values, List<PredictionRow> Predictions, List<PredictionRow> Clinical)
+{
+    public TalliedPatients Describe() => new(PredictionTable.Score(Predictions))
+    {
+        Clinical = Clinical.Count == 0 ? null : PredictionTable.Score(Clinical).Scores,
+        OfSlides = [.. Predictions.SelectMany(row => row.SlideScores)],
+        Analysed = Values.Analysed,
+        Rows = Values.Rows,
+        Covariates = Values.Covariates,
+        Tiles = Values.Tiles,
+        Excluded = [.. Values.Excluded.Select(reason => (reason.Key, reason.Value))],
+        Slides = Values.Slides,
+        OutlinedSlides = Values.OutlinedSlides,
+    };
+}

@@ -6,7 +6,7 @@ internal sealed class KeptModels(Study study, IEnumerable<Cohort> cohorts)
 {
     /// <summary>An arm's record comes last, because it says that the arm is finished.</summary>
     private static readonly string[] Parts =
-        [PredictionsCsv.FolderName, ResultsModels.FolderName, SlidesAlone.Name, Path.Combine("state", "arms")];
+        [PredictionsCsv.FolderName, ResultsModels.FolderName, SlidesAlone.Name, LeftOutHospitals.Name, Path.Combine("state", "arms")];
 
     /// <param name="earlier">Folders of results; the first that fits is taken.</param>
     public void Take(IEnumerable<string> earlier, OutputFolder folder, ISimulationProgress progress)

@@ -1,8 +1,8 @@
 namespace Lamella.Simulation;
 
 /// <summary>
-/// A simulation with one hospital. Its patients need no protection from the researcher who has their table, so each model is fitted
-/// or tested directly, and the figures follow from its predictions.
+/// A study of one hospital, or of several that are pooled on one computer. Its patients need no protection from the researcher who has
+/// their table, so each model is fitted or tested directly, and the figures follow from its predictions.
 /// </summary>
 internal static class LocalStudy
 {
@@ -10,13 +10,15 @@ internal static class LocalStudy
 
     /// <summary>With a policy or a site's draws, the researcher asks what a deployed study would do.</summary>
     public static bool Applies(Study study, SimulationOptions options) =>
-        IsPossible(study.Protocol) && options.Policy is null && study.Sites.Values.All(site => site.Secret is null);
+        study.Protocol.IsPooled
+        || (IsPossible(study.Protocol) && options.Policy is null && study.Sites.Values.All(site => site.Secret is null));
 
-    /// <summary>Says why one hospital's simulation has a consortium's protections although nobody asked for them; else null.</summary>
+    /// <summary>Says why a study on one computer has a consortium's protections although nobody asked for them; else null.</summary>
     public static string? FindObstacle(Study study, SimulationOptions options)
     {
         var protocol = study.Protocol;
-        if (protocol.Sites is not [{ Role: SiteRole.Train }] || IsPossible(protocol))
+        var isOnOneComputer = protocol.Sites is [{ Role: SiteRole.Train }] || protocol.OneComputer is true;
+        if (!isOnOneComputer || IsPossible(protocol))
             return null;
         if (options.Policy is not null || protocol.Plan.Guarantee is not null)
             return null;
@@ -27,11 +29,27 @@ internal static class LocalStudy
 
     /// <summary>Takes a model's tally from its predictions.</summary>
     /// <param name="clinical">The predictions of the study's model on clinical variables; null without one.</param>
-    public static StudyTally TakeTally(StudyProtocol model, StudySite site, PredictionTable predictions, PredictionTable? clinical)
+    /// <param name="own">The predictions of the hospitals' own models.</param>
+    public static StudyTally TakeTally(StudyProtocol model, StudyData data, PredictionTable predictions, PredictionTable? clinical,
+        List<PredictionTable> own)
     {
+        TalliedPatients DescribeHospital(StudySite site, PatientGroup group)
+        {
+            var trains = site.Site.Role == SiteRole.Train;
+            var patients = Describe(model, site, predictions, clinical, isTestSet: trains && group == PatientGroup.TestSet);
+            if (group != PatientGroup.Development || own.Find(table => table.ArmId.Site == site.Site.Id) is not { } ownModel)
+                return patients;
+            return patients with { Own = PredictionTable.Score(SelectRows(ownModel, site, Sort(site.Test))).Scores };
+        }
+
         var groups = new SortedList<PatientGroup, TalliedPatients>();
         foreach (var group in model.Plan.Groups.Further.Prepend(model.Plan.Groups.Main))
-            groups[group] = Describe(model, site, predictions, clinical, isTestSet: group == PatientGroup.TestSet);
+        {
+            var members = data.Sites.IntersectBy(model.Plan.Groups.ListSites(group), site => site.Site.Id);
+            var hospitals = members.Select(site => DescribeHospital(site, group)).ToList();
+            groups[group] = TalliedPatients.Pool([.. hospitals.Where(one => one.Scored.Count > 0).DefaultIfEmpty(hospitals[0])]);
+        }
+
         return LocalTally.Take(model, groups);
     }
 
@@ -39,22 +57,25 @@ internal static class LocalStudy
     public static TalliedPatients Describe(StudyProtocol model, StudySite site, PredictionTable predictions, PredictionTable? clinical,
         bool isTestSet)
     {
-        var members = isTestSet ? site.Patients.HeldOut : site.Test;
-        var patients = members.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
-        var rows = SelectRows(predictions, patients);
+        var patients = Sort(isTestSet ? site.Patients.HeldOut : site.Test);
+        var rows = SelectRows(predictions, site, patients);
         var tested = new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows));
         return new LocalStatistics(model.Plan.Methods[0], site.Data).Describe(tested, isTestSet) with
         {
-            Clinical = clinical is null ? null : PredictionTable.Score(SelectRows(clinical, patients)).Scores,
+            Clinical = clinical is null ? null : PredictionTable.Score(SelectRows(clinical, site, patients)).Scores,
             OfSlides = [.. rows.SelectMany(row => row.SlideScores)],
             Covariates = patients.ConvertAll(patient => patient.Covariates.ToArray()),
             Tiles = model.Inputs.Bags is null ? null : [.. patients.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
         };
     }
 
-    private static List<PredictionRow> SelectRows(PredictionTable predictions, List<Example> patients)
+    private static List<Example> Sort(IEnumerable<Example> patients) =>
+        [.. patients.OrderBy(patient => patient.PatientId, StringComparer.Ordinal)];
+
+    private static List<PredictionRow> SelectRows(PredictionTable predictions, StudySite site, List<Example> patients)
     {
-        var rows = predictions.Rows.Where(row => row.Split != PredictionTable.Train).ToDictionary(row => row.Id);
+        var tested = predictions.Rows.Where(row => row.Site == site.Site.Id && row.Split != PredictionTable.Train);
+        var rows = tested.ToDictionary(row => row.Id);
         return patients.ConvertAll(patient => rows[patient.PatientId] with { Group = patient.Fold });
     }
 }

@@ -45,7 +45,7 @@ internal sealed class SimulatedModel
     {
         EarlierReports.Keep(folder.FullName);
         loader.PrepareBags(data.Values, cancellation);
-        options.Progress.OnPlanned(data.Keys.Sum(seed => CountUnits(seed, folder.IsLocal)));
+        options.Progress.OnPlanned(data.Keys.Sum(seed => CountUnits(seed, folder)));
         await trainer.TrainAsync(study, data, folder, cancellation);
         if (Protocol.Baselines.Ensemble)
         {
@@ -63,13 +63,15 @@ internal sealed class SimulatedModel
         return AveragedRegression.Read(network, file, data[seed].Totals);
     }
 
-    private int CountUnits(ulong seed, bool isLocal)
+    private int CountUnits(ulong seed, OutputFolder folder)
     {
         var ofArm = ArmPlanner.CountCentralUnits(Protocol);
-        if (isLocal)
-            return Protocol.Strategies.Sum(strategy => ArmPlanner.CountCentralUnits(Protocol.ForOneComputer(strategy)));
+        var arms = ArmRunner.TrainedArms(Protocol, seed).ToLookup(arm => data[seed].Trains(arm.Key));
+        if (!folder.IsLocal)
+            return ArmTrainer.Units(Protocol) - (ofArm * arms[false].Count());
 
-        var untrained = ArmRunner.TrainedArms(Protocol, seed).Count(arm => !data[seed].Trains(arm.Key));
-        return ArmTrainer.Units(Protocol) - (ofArm * untrained);
+        var ownModels = Protocol.IsPooled ? arms[true].Count(arm => arm.Strategy is null) : 0;
+        var further = ownModels + new LeftOutHospitals(Protocol, data[seed], folder, seed).Folds.Count;
+        return (ofArm * further) + Protocol.Strategies.Sum(strategy => ArmPlanner.CountCentralUnits(Protocol.ForOneComputer(strategy)));
     }
 }

@@ -29,7 +29,7 @@ internal sealed class SlidesAlone(OutputFolder folder)
         if (File.Exists(PathOf(seed)))
             return;
 
-        var table = new PredictionTable(Name, Strategy: null, seed, [.. Predict(regression.Protocol, seed, data.Sites[0], cancellation)]);
+        var table = new PredictionTable(Name, Strategy: null, seed, [.. Predict(regression.Protocol, seed, data, cancellation)]);
         PredictionsCsv.Write(Directory.CreateDirectory(folder.PathOf(Name)).FullName, table, regression.Protocol.Task);
     }
 
@@ -40,9 +40,11 @@ internal sealed class SlidesAlone(OutputFolder folder)
             return [];
 
         var figures = new List<ArmFigure>();
-        foreach (var rows in PredictionsCsv.Read(PathOf(seed)).WithoutFolds().Rows.GroupBy(row => row.Split))
+        PatientGroup? FindGroup(PredictionRow row) =>
+            row.Split == PredictionTable.OutOfFold ? null : model.Plan.Recipe.FindHeldOut(model.Sites.First(site => site.Id == row.Site));
+        foreach (var rows in PredictionsCsv.Read(PathOf(seed)).WithoutFolds().Rows.GroupBy(FindGroup))
         {
-            var group = rows.Key == PredictionTable.OutOfFold ? PatientGroup.Development : PatientGroup.TestSet;
+            var group = rows.Key ?? PatientGroup.Development;
             if (PatientMetric.Measure(model.Task, PredictionTable.Score([.. rows])) is not { } measured)
                 continue;
 
@@ -54,7 +56,7 @@ internal sealed class SlidesAlone(OutputFolder folder)
                 High = interval.High,
                 Seeds = 1,
                 Patients = rows.Count(),
-                Hospitals = 1,
+                Hospitals = rows.DistinctBy(row => row.Site).Count(),
             });
         }
 
@@ -62,23 +64,26 @@ internal sealed class SlidesAlone(OutputFolder folder)
     }
 
     /// <summary>A column that is 0 for everybody gets the weight 0, so the fit reads nothing but the slides.</summary>
-    private static IEnumerable<PredictionRow> Predict(StudyProtocol model, ulong seed, StudySite site, CancellationToken cancellation)
+    private static IEnumerable<PredictionRow> Predict(StudyProtocol model, ulong seed, StudyData data, CancellationToken cancellation)
     {
         var shape = UpdateLayout.ShapeOf(model);
-        var training = new SiteExamples(TestScores.WithoutClinicalValues(site.Train), []);
-        var fit = new CentralTraining(model, shape, ArmNames.Pooled, seed, [training]);
+        var training = data.Training.Select(site => new SiteExamples(TestScores.WithoutClinicalValues(site.Train), []));
+        var fit = new CentralTraining(model, shape, ArmNames.Pooled, seed, [.. training]);
         var weights = fit.FitRegression(cancellation)!.Value.Weights;
 
         using var trainer = new LocalTrainer(shape, model.Task, model.Training);
-        foreach (var (split, members) in new[] { (PredictionTable.OutOfFold, site.Test), (PredictionTable.Test, site.Patients.HeldOut) })
+        foreach (var (site, split, members) in data.Sites.SelectMany(ListTested).Where(tested => tested.Members.Count > 0))
         {
-            if (members.Count == 0)
-                continue;
-
             var scores = FoldModels.Score(model, trainer, weights, TestScores.WithoutClinicalValues(members), cancellation);
             foreach (var (patient, own) in members.Zip(scores.Chunk(model.Task.Outputs)))
-                yield return ArmContext.Row(model, site.Site.Id, split, patient, own);
+                yield return ArmContext.Row(model, site, split, patient, own);
         }
+    }
+
+    private static IEnumerable<(SiteId Site, string Split, IReadOnlyList<Example> Members)> ListTested(StudySite site)
+    {
+        yield return (site.Site.Id, site.Site.Role == SiteRole.Train ? PredictionTable.OutOfFold : PredictionTable.Test, site.Test);
+        yield return (site.Site.Id, PredictionTable.Test, site.Patients.HeldOut);
     }
 
     private string PathOf(ulong seed) => Path.Combine(folder.FullName, Name, PredictionsCsv.FileName(Name, strategy: null, seed));

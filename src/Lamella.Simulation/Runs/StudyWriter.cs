@@ -34,12 +34,11 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         var records = keys.ConvertAll(key => ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(key)))!);
         var predictions = keys.Select(folder.ReadPredictions).ToImmutableArray();
 
-        // A local study withholds nothing, and takes its folds together in every figure.
+        // A local study withholds nothing. That of one hospital takes its folds together in every figure.
         if (folder.IsLocal)
-        {
             protocol = protocol.WithoutWithholding();
+        if (folder.IsLocal && !protocol.IsPooled)
             predictions = [.. predictions.Select(table => table.WithoutFolds())];
-        }
 
         var counted = RunScorer.CountedSites(protocol, predictions);
         var runs = new RunResult[predictions.Length];
@@ -50,12 +49,15 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol, s))];
         var unfinished = records.Where(r => !folder.IsLocal && !IsFinished(r) && !protocol.Plan.HasNetwork)
             .Select(r => RowNames.ReadArm(r.Key.Arm, r.Key.Strategy)).ToHashSet();
-        var tally = ReadTally(protocol, readClinical);
+        var tally = ReadTally(protocol, predictions, readClinical);
         var figures = new ArmComparer(protocol, predictions).Measure(unfinished) with
         {
             ProtocolSha256 = study.ProtocolSha256,
             Shortcuts = new ShortcutModels(protocol, data).Summarise(),
         };
+        if (new LeftOutHospitals(protocol, data[data.Keys.Min()], folder, data.Keys.Min()).Read() is { } leftOut)
+            figures = leftOut.AddTo(figures);
+
         var first = data.Values.First();
         return new ReportModel
         {
@@ -127,13 +129,16 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         };
     }
 
-    private StudyTally? ReadTally(StudyProtocol protocol, Func<ulong, PredictionTable>? readClinical)
+    private StudyTally? ReadTally(StudyProtocol protocol, ImmutableArray<PredictionTable> all, Func<ulong, PredictionTable>? readClinical)
     {
         if (!folder.IsLocal)
             return JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
 
-        var key = new ArmKey(ArmNames.Federated, protocol.Strategies[0].Name, data.Keys.Min());
-        return LocalStudy.TakeTally(protocol, data[key.Seed].Sites[0], folder.ReadPredictions(key), readClinical?.Invoke(key.Seed));
+        var seed = data.Keys.Min();
+        var tables = all.Where(table => table.Seed == seed).ToList();
+        var main = tables.First(table => table.ArmId == ArmId.Federated(protocol.Strategies[0].Name));
+        var own = tables.FindAll(table => protocol.IsPooled && table.ArmId.Kind == ArmKind.OwnModel);
+        return LocalStudy.TakeTally(protocol, data[seed], main, readClinical?.Invoke(seed), own);
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)

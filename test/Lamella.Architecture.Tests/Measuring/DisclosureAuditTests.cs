@@ -43,6 +43,12 @@ public sealed class DisclosureAuditTests : FolderTests
         Assert.Contains("external,grade,G1/G2,,", File.ReadAllText(Path.Combine(study.Results, "subgroups.csv")));
     }
 
+    [Theory]
+    [InlineData(2, "first patients of cedar [yes] = 1")]
+    [InlineData(18, "first patients of cedar [] = 1")]
+    public Task Only_the_members_report_of_a_pooled_study_describes_a_small_hospital(int seed, string cell) =>
+        AuditAsync(new AuditedConsortium(seed, isPooled: true), cell);
+
     [Fact]
     public void Bounds_alone_can_determine_a_count()
     {

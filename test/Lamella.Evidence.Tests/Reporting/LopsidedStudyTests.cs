@@ -98,7 +98,7 @@ public sealed class LopsidedStudyTests : FolderTests
     /// <summary>Gets the answers with their evidence and limits.</summary>
     private XElement Summary(ReportModel model)
     {
-        var view = PublicRecord.Of(FindingsReader.Read(model), model.ToWithhold);
+        var view = PublicRecord.Of(model, FindingsReader.Read(model));
         var sections = ReportWriter.Write(PathOf("report.html"), view).Descendants("section");
         return new XElement("div", sections.Where(section => section.Attribute("id")!.Value is "summary" or "answers" or "limits"));
     }

@@ -198,7 +198,7 @@ public sealed class ReportWriterTests : FolderTests
     private XDocument Write(ReportModel model)
     {
         var path = PathOf(ReportWriter.FileName);
-        FirstPageRules.AssertKept(ReportWriter.Write(path, PublicRecord.Of(FindingsReader.Read(model), model.ToWithhold)));
+        FirstPageRules.AssertKept(ReportWriter.Write(path, PublicRecord.Of(model, FindingsReader.Read(model))));
         return XDocument.Parse(File.ReadAllText(path)["<!DOCTYPE html>\n".Length..]);
     }
 

@@ -32,18 +32,21 @@ internal sealed class PilotDocuments(ServedProject served)
     /// <summary>Maps a report, and those of single models to which it links.</summary>
     private static void MapReports(RouteGroupBuilder pages, Func<HttpContext, string> findResults)
     {
-        pages.MapGet($"/{ReportWriter.FileName}", (HttpContext call) => Show(call, findResults(call)));
-        pages.MapGet($"/{StudyFiles.ByModelName}/{{model}}/{ReportWriter.FileName}", (HttpContext call, string model) =>
+        foreach (var name in new[] { ReportWriter.FileName, FileAudiences.MembersReport })
         {
-            var results = findResults(call);
-            if (ResultsProtocol.Read(results).Models?.Any(known => known.Name == model) is not true)
-                throw Problems.CreateNotFound();
-            return Show(call, Path.Combine(results, StudyFiles.ByModelName, model));
-        });
+            pages.MapGet($"/{name}", (HttpContext call) => Show(call, Path.Combine(findResults(call), name)));
+            pages.MapGet($"/{StudyFiles.ByModelName}/{{model}}/{name}", (HttpContext call, string model) =>
+            {
+                var results = findResults(call);
+                if (ResultsProtocol.Read(results).Models?.Any(known => known.Name == model) is not true)
+                    throw Problems.CreateNotFound();
+                return Show(call, Path.Combine(results, StudyFiles.ByModelName, model, name));
+            });
+        }
     }
 
-    private static DocumentResult Show(HttpContext call, string results) =>
-        DocumentResult.Read(Path.Combine(results, ReportWriter.FileName), call.GetHome());
+    private static DocumentResult Show(HttpContext call, string report) =>
+        File.Exists(report) ? DocumentResult.Read(report, call.GetHome()) : throw Problems.CreateNotFound();
 
     private static IResult Zip(string passport, string name)
     {

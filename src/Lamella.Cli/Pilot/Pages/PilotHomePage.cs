@@ -37,7 +37,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
 
     private XElement BuildAnswers()
     {
-        var link = El("a", Class("button main"), At("href", ReportWriter.FileName), "Open the report");
+        var link = El("a", Class("button main"), At("href", pilot.ReportName), "Open the report");
         var findings = pilot.ReadFindings();
         var warnings = findings.Warnings.Where(warning => warning.Kind is WarningKind.Origin or WarningKind.Change);
         return El(
@@ -45,7 +45,7 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
             Class("card"),
             El("div", Class("split"), El("h2", "Answers"), link),
             warnings.Select(warning => El("p", Class("notice"), warning.Text)),
-            SummarySection.BuildForPage(new ReportView(pilot.Protocol, findings), ReportWriter.FileName));
+            SummarySection.BuildForPage(new ReportView(pilot.Protocol, findings), pilot.ReportName));
     }
 
     private IEnumerable<XElement> ListSteps()
@@ -186,6 +186,9 @@ internal sealed class PilotHomePage(PilotStudy pilot, Func<PilotFolder, string> 
 
     private IEnumerable<XElement> ListFiles()
     {
+        if (pilot.ReportName != ReportWriter.FileName)
+            yield return Step("The report to publish, which withholds small groups.", Link("Public report", ReportWriter.FileName));
+
         var risk = ModelRiskTexts.WarnResearcher(pilot.Protocol);
         yield return Step($"The exact model, with its passport and ONNX file. {risk}", Link("Download the model", PilotDocuments.Model));
         if (pilot.HasHeatmaps || cohorts.Exists(cohort => cohort.HasHeatmaps))

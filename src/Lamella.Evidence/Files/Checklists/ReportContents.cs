@@ -51,7 +51,7 @@ internal sealed partial class ReportContents(ReportView view, XElement page)
     }
 
     /// <summary>Says what the table of patients lacks about single hospitals; empty for nothing.</summary>
-    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && HasPatientTable
+    public string FindHospitalGap() => view.Protocol.Sites.Length > 1 && HasPatientTable && !new PatientsByHospital(view).Exists
         ? "the characteristics and events at each hospital, which the table does not divide"
         : "";
 

@@ -26,7 +26,7 @@ internal static class TripodChecklist
 
     private static string NameSources(ReportView view)
     {
-        var own = view.IsLocal ? "one cohort" : view.JoinNames(view.Hospitals.Select(site => site.Id));
+        var own = view.IsOneCohort ? "one cohort" : view.JoinNames(view.Hospitals.Select(site => site.Id));
         var simulated = view.IsSimulated && !view.IsLocal ? ", simulated on one computer" : "";
         var external = view.Course.Cohorts.Select(cohort => $"; external cohort {cohort.Name}");
         return $"{People}: {own}{simulated}{string.Concat(external)}";
@@ -128,7 +128,7 @@ internal static class TripodChecklist
     }
 
     private static ChecklistItem AboutHospitals(ReportView view, ChecklistItem item) =>
-        view.IsLocal ? item with { Place = "Not applicable: the patients were analysed as one cohort", Authors = "" } : item;
+        view.IsOneCohort ? item with { Place = "Not applicable: the patients were analysed as one cohort", Authors = "" } : item;
 
     private static IEnumerable<ChecklistItem> ListModel(ReportView view)
     {

@@ -46,6 +46,7 @@ internal sealed class AccuracyAnswer(ReportView view)
 
         foreach (var other in known.Skip(1))
             paragraphs.Add([DescribeFigure(other), .. DescribeTest(other.Kind), .. DescribeWithin(other)]);
+        paragraphs.Add(DescribeLeftOut());
         paragraphs.Add(DescribeAbsent(FigureKind.Overall));
         paragraphs.AddRange(GroupWords.HeldOut.Select(words => DescribeAbsent(words.Kind)));
         if (known.Count == 0)
@@ -71,6 +72,15 @@ internal sealed class AccuracyAnswer(ReportView view)
         var hospitals = new HospitalShare(figure.Hospitals, view);
         var article = hospitals.IsPart ? "the" : "all";
         return $"Over {article} {DescribeMainPatients(figure.Patients, hospitals)}, the {result}";
+    }
+
+    private IEnumerable<string> DescribeLeftOut()
+    {
+        if (view.Figures.LeftOut is not { } figure)
+            yield break;
+
+        yield return $"In folds that keep each hospital whole, no model had seen the hospital that tested it. There the {view.MetricName} "
+            + $"within hospitals is {ReportFormat.Value(figure.Value)} (95 % interval {ReportFormat.Range(figure.Low, figure.High)}).";
     }
 
     private string DescribeMainPatients(int patients, HospitalShare hospitals)

@@ -20,12 +20,12 @@ internal static class BaselineText
         if (difference.IsUnfinished)
             return $"{reached}; a fit had not converged, so the difference says nothing.";
 
-        var finding = $"federated minus that is {ReportFormat.DifferenceWithInterval(difference)}";
+        var finding = $"{view.Setting.Manner} minus that is {ReportFormat.DifferenceWithInterval(difference)}";
         if (difference.Low is null)
             return $"{reached}; {finding}.";
 
         // The difference comes from the predictions, so it need not match a federated figure with noise.
-        var hasNoise = !view.Findings.Groups[0].Totals.IsExact;
+        var hasNoise = !view.IsLocal && !view.Findings.Groups[0].Totals.IsExact;
         var link = hasNoise ? ". Without the noise of the totals," : ";";
         var excludesZero = difference.Low > 0 || difference.High < 0;
         var conclusion = excludesZero ? "" : ", so the study does not show a difference";

@@ -3,13 +3,6 @@ namespace Lamella.Evidence;
 /// <summary>Answers whether training together helps at hospitals that trained neither the federated model nor an own one.</summary>
 internal static class ElsewhereAnswer
 {
-    public const string Method = "At the external hospitals, the federated model\u2019s figure was compared with the mean figure of the "
-        + "largest hospitals\u2019 own models. The variance of this paired difference follows from each patient\u2019s influence on "
-        + "all figures, so she counts once. Its interval uses Student\u2019s t, with Satterthwaite\u2019s degrees of freedom.";
-
-    public const string RivalMethod = "Each of the largest hospitals\u2019 own models, and the ensemble, was tested for being better than "
-        + "the federated model, at home and at any external hospitals. Together these one-sided tests have the level 2.5 % (Holm 1979).";
-
     private const string Question = "Does it help at other hospitals?";
 
     /// <returns>Null if the study has no own models to compare.</returns>
@@ -22,11 +15,27 @@ internal static class ElsewhereAnswer
             return new ReportAnswer(Question, "Not tested.", [ExplainAbsence(view)], VerdictKind.Unknown);
 
         var models = ReportFormat.Count(difference.Hospitals!.Value, "own model");
-        var evidence = $"At the external hospitals, the {view.MetricName} of the federated model minus the mean of {models} is "
+        var evidence = $"{Locate(view)}, the {view.MetricName} of the {view.Setting.Manner} model minus the mean of {models} is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}.";
         var reason = VerdictText.Explain(view.Study, difference);
-        return new ReportAnswer(Question, GetHeadline(difference.Verdict), [evidence, reason], difference.Verdict);
+        return new ReportAnswer(Question, GetHeadline(difference.Verdict, view.Setting.Manner), [evidence, reason], difference.Verdict);
     }
+
+    public static string DescribeMethod(ReportView view)
+    {
+        var compared = $"{Locate(view)}, the {view.Setting.Manner} model\u2019s figure was compared with the mean figure of the largest "
+            + "hospitals\u2019 own models";
+        const string Variance = "The variance of this paired difference follows from each patient\u2019s influence on all figures, so she "
+            + "counts once.";
+        return IsLeftOut(view)
+            ? $"{compared}, of those that had trained on none of that fold. {Variance} It was doubled, as in a cross-validation."
+            : $"{compared}. {Variance} Its interval uses Student\u2019s t, with Satterthwaite\u2019s degrees of freedom.";
+    }
+
+    public static string DescribeRivalMethod(ReportView view) =>
+        "Each of the largest hospitals\u2019 own models, and the ensemble, was tested for being better than the "
+        + $"{view.Setting.Manner} model, at home and at any external hospitals. Together these one-sided tests have the level 2.5 % "
+        + "(Holm 1979).";
 
     /// <summary>Gets the difference with its final verdict; null if it was not tested.</summary>
     public static ArmDifference? Judge(ReportView view)
@@ -34,7 +43,8 @@ internal static class ElsewhereAnswer
         if (view.Figures.Elsewhere is not { Value: not null } difference)
             return view.Figures.Elsewhere;
 
-        var beatsChance = view.Findings.Figures.Find(FigureKind.External)?.Low > ReportFormat.Chance(view.Metric);
+        var low = IsLeftOut(view) ? view.Figures.LeftOut?.Low : view.Findings.Figures.Find(FigureKind.External)?.Low;
+        var beatsChance = low > ReportFormat.Chance(view.Metric);
         return VerdictRule.ApplyExceptions(difference, view.Figures.OverOwn?.IsUnfinished is true, isAtChance: !beatsChance);
     }
 
@@ -44,8 +54,9 @@ internal static class ElsewhereAnswer
         if (view.Figures.BetterRivals is not { IsEmpty: false } rivals)
             return null;
 
-        var each = rivals.Select(rival => $"{Name(rival)} did clearly better than the federated model {DescribePlace(rival)}: the "
-            + $"federated {view.MetricName} minus its own is {ReportFormat.DifferenceWithInterval(rival)}.");
+        var manner = view.Setting.Manner;
+        var each = rivals.Select(rival => $"{Name(rival)} did clearly better than the {manner} model {DescribePlace(rival)}: the "
+            + $"{manner} {view.MetricName} minus its own is {ReportFormat.DifferenceWithInterval(rival)}.");
         var who = rivals.All(rival => rival.Rival.Kind == ArmKind.Ensemble) ? "The ensemble of own models" : "A hospital\u2019s own model";
         var text = $"{string.Join(' ', each)} This holds after Holm\u2019s correction for all such comparisons.";
         return new ReportWarning(WarningKind.Rival, text) { Brief = $"{who} did clearly better." };
@@ -54,6 +65,11 @@ internal static class ElsewhereAnswer
             rival.Rival.Site is { } site ? $"The own model of {view.SiteName(site.Value)}" : "The ensemble of the own models";
     }
 
+    private static bool IsLeftOut(ReportView view) => view.Figures.Elsewhere?.Scope == PatientScope.WithinHospitals;
+
+    private static string Locate(ReportView view) =>
+        IsLeftOut(view) ? "At hospitals that were left out in turn" : "At the external hospitals";
+
     private static string DescribePlace(ArmDifference rival) => rival.Scope!.Value.Kind switch
     {
         FigureKind.External => "at the external hospitals",
@@ -61,11 +77,11 @@ internal static class ElsewhereAnswer
         _ => "at the training hospitals",
     };
 
-    private static string GetHeadline(VerdictKind? verdict) => verdict switch
+    private static string GetHeadline(VerdictKind? verdict, string manner) => verdict switch
     {
-        VerdictKind.Better => "Yes: there, the federated model is better than the own models on average.",
-        VerdictKind.Worse => "No: there, the federated model is worse than the own models on average.",
-        VerdictKind.NotInferior => "There, the federated model is not inferior to the own models, but is not shown to be better.",
+        VerdictKind.Better => $"Yes: there, the {manner} model is better than the own models on average.",
+        VerdictKind.Worse => $"No: there, the {manner} model is worse than the own models on average.",
+        VerdictKind.NotInferior => $"There, the {manner} model is not inferior to the own models, but is not shown to be better.",
         _ => "This study does not show a difference from the own models there.",
     };
 
@@ -74,7 +90,10 @@ internal static class ElsewhereAnswer
         if (view.Figures.Elsewhere is not null)
             return "The figure would describe a small group of external patients.";
 
-        if (!view.Protocol.Plan.Groups.HeldOut.Contains(PatientGroup.External) || !view.Course.Cohorts.IsEmpty)
+        var hasExternal = view.Protocol.Plan.Groups.HeldOut.Contains(PatientGroup.External) && view.Protocol.AddedCohorts.IsEmpty;
+        if (!hasExternal && view.Setting.IsPooled)
+            return "That takes an external hospital, or three that train, with enough patients for own models.";
+        if (!hasExternal)
             return "That takes an external hospital in the protocol, because the federated model has trained at all others.";
 
         return view.IsSimulated ? "No hospital has a model of its own." : "No own model left its hospital.";

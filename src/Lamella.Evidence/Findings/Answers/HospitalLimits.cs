@@ -5,7 +5,7 @@ internal static class HospitalLimits
 {
     public static IEnumerable<string> List(ReportView view)
     {
-        if (view.IsLocal)
+        if (view.IsOneCohort)
         {
             yield return DescribeOneSource(view);
             yield break;
@@ -20,10 +20,15 @@ internal static class HospitalLimits
         foreach (var sites in view.Course.Failures.GroupBy(failure => failure.Code, failure => failure.Site))
             yield return $"The work of {view.JoinNames(sites)} failed with the error {sites.Key}, and was not resumed.";
         if (!WasTestedElsewhere(view))
-            yield return $"{ExplainNoTestElsewhere(view)} How well it works at other hospitals was not measured.";
+        {
+            yield return view.Figures.LeftOut is null
+                ? $"{ExplainNoTestElsewhere(view)} How well it works at other hospitals was not measured."
+                : "All hospitals trained the released model. Only models of the same kind were tested at hospitals that they lacked.";
+        }
+
         if (DescribeHospitalsWithoutResult(view) is { } withoutResult)
             yield return withoutResult;
-        if (view.Protocol.Stain is null || view.Protocol.Sites.Length == 1)
+        if (view.Protocol.Stain is null || view.Protocol.Sites.Length == 1 || view.IsLocal)
             yield break;
 
         yield return view.IsSimulated

@@ -8,8 +8,8 @@ internal sealed class HospitalsAnswer(ReportView view)
 
     public ReportAnswer Read()
     {
-        // No page of a local study shows this answer, but programs expect it in findings.json.
-        if (view.IsLocal)
+        // No page about one cohort shows this answer, but programs expect it in findings.json.
+        if (view.IsOneCohort)
             return VerdictText.Decline();
         return protocol.IsEvaluation ? DescribeEachHospital() : CompareWithOwnModels();
     }
@@ -22,7 +22,7 @@ internal sealed class HospitalsAnswer(ReportView view)
 
         var difference = view.Figures.OverOwn!;
         var hospitals = new HospitalShare(difference.Hospitals, view);
-        var evidence = $"The {view.MetricName} of the federated model minus that of a hospital\u2019s own model is "
+        var evidence = $"The {view.MetricName} of the {view.Setting.Manner} model minus that of a hospital\u2019s own model is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}, within {hospitals.WithPatients(difference.Patients, protocol)}.";
         if (difference.OfModel is { } federated)
             evidence += DescribeBothSides(federated, difference.Value!.Value);

@@ -25,7 +25,7 @@ internal static class VerdictText
         var protocol = view.Protocol;
         var kind = GetKind(difference);
         var hospitals = new HospitalShare(difference.Hospitals, view);
-        var headline = GetHeadline(kind, hospitals);
+        var headline = GetHeadline(kind, hospitals, view.Setting.Manner);
         if (difference.IsAtChance)
         {
             var metric = MetricSet.For(protocol.Task).Primary.Name;
@@ -33,20 +33,20 @@ internal static class VerdictText
             var doubt = $"{ReportFormat.Metric(metric)}{where} may be {ReportFormat.Chance(metric)} or lower";
             headline = kind == VerdictKind.Worse
                 ? $"{headline.TrimEnd('.')}, and its {doubt}."
-                : hospitals.Answer($"The comparison says little, because the federated model\u2019s {doubt}.");
+                : hospitals.Answer($"The comparison says little, because the {view.Setting.Manner} model\u2019s {doubt}.");
         }
 
         return new ReportAnswer(Question, headline, sentences, hospitals.Generalise(kind));
     }
 
-    public static string GetHeadline(VerdictKind kind, HospitalShare hospitals = default) => kind switch
+    public static string GetHeadline(VerdictKind kind, HospitalShare hospitals = default, string manner = "federated") => kind switch
     {
-        VerdictKind.Better => hospitals.Answer("Yes", DescribeAverage("better")),
-        VerdictKind.Worse => hospitals.Answer("No", DescribeAverage("worse")),
+        VerdictKind.Better => hospitals.Answer("Yes", DescribeAverage(manner, "better")),
+        VerdictKind.Worse => hospitals.Answer("No", DescribeAverage(manner, "worse")),
         VerdictKind.NotInferior => hospitals.Answer(
-            "The federated model is not inferior to the hospitals\u2019 own models, but this study does not show that it is better."),
+            $"The {manner} model is not inferior to the hospitals\u2019 own models, but this study does not show that it is better."),
         VerdictKind.NotShown => hospitals.Answer(
-            "This study does not show whether the federated model is better for the hospitals\u2019 patients than their own models."),
+            $"This study does not show whether the {manner} model is better for the hospitals\u2019 patients than their own models."),
         VerdictKind.Unknown => "This study cannot say whether training together helps.",
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
@@ -69,8 +69,8 @@ internal static class VerdictText
             + "4 of 5 cases; a smaller one may exist.";
     }
 
-    private static string DescribeAverage(string comparative) =>
-        $"on average over the hospitals, the federated model is {comparative} for their patients than their own models.";
+    private static string DescribeAverage(string manner, string comparative) =>
+        $"on average over the hospitals, the {manner} model is {comparative} for their patients than their own models.";
 
     private static string GetReason(StudyProtocol study, ArmDifference difference)
     {

@@ -16,7 +16,11 @@ internal sealed record ModelFigures(string Study, string ProtocolSha256, string 
     [JsonRequired]
     public ImmutableArray<ArmDifference> Differences { get; init; } = [];
 
-    /// <summary>Gets the federated figure minus the own models' mean at the external hospitals; null if it was not tested.</summary>
+    /// <summary>Gets the figure from folds that keep each hospital whole; null unless a pooled study has it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ArmFigure? LeftOut { get; init; }
+
+    /// <summary>Gets the figure minus the own models' mean at external or left-out hospitals; null if it was not tested.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ArmDifference? Elsewhere { get; init; }
 

@@ -56,6 +56,8 @@ internal sealed class ClassCalibration(TalliedFigures figures, ICurvePoints poin
     {
         if (points is LocalPoints local)
             return local.ReadSlope(output);
+        if (points is RangedPoints ranged)
+            return ranged.ReadSlope(output);
         if (figures.Plan.Bins.Tables == 1)
             return figures.Plan.Slope?.Read(figures.Totals);
         return FitGroups([.. points.ReadCalibration(output)]);

@@ -17,11 +17,11 @@ internal sealed class FigureList(ReportModel report)
     public ImmutableArray<ReportedFigure> Read()
     {
         var figures = ReadGroups().ToList();
-        if (!protocol.IsEvaluation && !report.IsLocal)
+        if (!protocol.IsEvaluation && !report.IsOneCohort)
             figures.Add(ReadDifference(FigureKind.MinusOwnModels, all.OverOwn));
         if (!protocol.IsEvaluation)
             figures.AddRange(ReadSlides());
-        if (!report.IsLocal)
+        if (!report.IsOneCohort)
             figures.AddRange(protocol.Sites.Select(site => ReadMetric(PatientScope.At(site.Id), [site.Id])));
         return [.. figures];
     }

@@ -58,7 +58,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {Pooling}.",
             FigureKind.External when !protocol.AddedCohorts.IsEmpty => $"{Metric} of the external cohort, from its predictions.",
-            FigureKind.External when hospitals == 1 && !protocol.IsPrivate =>
+            FigureKind.External when hospitals == 1 && !protocol.IsPrivate && !isLocal =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {Pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {Pooling}.",
             FigureKind.TestSet when !protocol.Split.ReadsMarks => $"{Metric} of the patients whom secret lots held out, {Pooling}.",
@@ -69,7 +69,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
                 $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
-            FigureKind.MinusClinicalModel when isLocal => $"Paired difference in {Metric}, {Pooling}.",
+            FigureKind.MinusClinicalModel when isLocal && !protocol.IsPooled => $"Paired difference in {Metric}, {Pooling}.",
             FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.{centring}",
             FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
             FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score"
@@ -85,6 +85,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
     {
         FigureKind.SlideRatio or FigureKind.SlideSlope when isLocal =>
             "The adjusted effect of the slide score cannot be estimated: the patients are too few, or the score separates their outcomes.",
+        FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
         _ when isLocal => "The figure is undefined: no two tested patients differ in outcome, or a score is not finite.",
         FigureKind.Overall => DescribeSmallGroup(),
         FigureKind.TestSet => $"The test set has no figure: it has {DescribeShortage(isHeldOut: true)}",
@@ -95,7 +96,6 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
         FigureKind.WithinHospitals when !hasOverall => DescribeSmallGroup(),
         FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
         FigureKind.Hospital => "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.",
-        FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
         FigureKind.MinusClinicalModel =>
             "The totals have no difference between the two models: they are pending, or too few patients stand behind them.",
         FigureKind.SlideRatio =>

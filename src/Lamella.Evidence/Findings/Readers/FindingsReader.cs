@@ -39,7 +39,7 @@ internal sealed class FindingsReader(ReportModel model)
 
         ImmutableArray<EffectFindings> effects = [.. tallied.Select(sums => TalliedEffects.Read(protocol, sums)).OfType<EffectFindings>()];
         var groups = tallied.ConvertAll(sums => SurvivalSummary.Add(new GroupReader(model, sums).Read(figures), sums, effects, protocol));
-        var asksSampleSize = model.IsLocal && !protocol.IsEvaluation;
+        var asksSampleSize = model.IsOneCohort && !protocol.IsEvaluation;
         return record with
         {
             Figures = figures.AddRange(ListSingleInputs(groups[0])),

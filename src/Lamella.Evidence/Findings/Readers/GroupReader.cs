@@ -51,6 +51,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Characteristics = totals.ReadCharacteristics(),
             CountedCharacteristics = counted,
             CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
+            CharacteristicsByHospital = totals.ReadCharacteristicsByHospital() is [_, ..] hospitals ? hospitals : null,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
             CalibrationByHospital = byHospital,
@@ -142,7 +143,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     }
 
     private double? HideSmall(double count) =>
-        totals.Totals.IsExact && ShownCount.IsSmall(count, protocol.Reporting.MinimumCell) ? null : count;
+        ShownCount.IsSmall(count, totals.Totals.IsExact ? protocol.Reporting.MinimumCell : totals.SmallestCell) ? null : count;
 
     private FlowCounts ReadFlow()
     {

@@ -5,11 +5,11 @@ internal sealed class HospitalFits(StudyProtocol protocol, TalliedFigures figure
 {
     private readonly HospitalCalibration? tally = figures.Plan.HospitalCalibration;
 
-    /// <summary>Reads the calibration of a group that is one cohort on this computer; null if it would describe a few patients.</summary>
+    /// <summary>Reads the calibration of one cohort or hospital on this computer; null if it would describe a few patients.</summary>
     public HospitalFit? ReadCohort()
     {
         var rarest = protocol.Task is SurvivalTask ? figures.Outcomes![1] : figures.Outcomes?.Min();
-        if (figures.Patients < Tally.MinGroup || rarest < protocol.Reporting.MinimumCell)
+        if (figures.Patients < Tally.MinGroup || figures.Overall is null || rarest < protocol.Reporting.MinimumCell)
             return null;
 
         var group = new GroupFindings(figures.Group) { Curves = new TalliedCurves(figures).Read(protocol) };
@@ -19,6 +19,9 @@ internal sealed class HospitalFits(StudyProtocol protocol, TalliedFigures figure
 
     public ImmutableArray<HospitalFit> Read()
     {
+        if (figures is LocalFigures { Group: PatientGroup.External })
+            return [.. figures.ListHospitals().Select(own => new HospitalFits(protocol, own).ReadCohort()).OfType<HospitalFit>()];
+
         var results = tally?.Read(figures.Totals) ?? [];
         return [.. results.GroupBy(result => result.Site).Select(own => Join([.. own]))];
     }

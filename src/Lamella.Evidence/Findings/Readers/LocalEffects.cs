@@ -25,17 +25,20 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
     public EffectFindings Apply(EffectFindings tallied)
     {
         var effects = tallied with { IsExact = true, WhyWithheld = "the term separates the outcomes, or one of the two does not vary" };
+        var cleared = figures.SmallestCell > 1 ? new PooledEffects(figures.Patients, figures.SmallestCell) : null;
+        if (cleared is not null)
+            effects = cleared.HideSizes(effects, figures.Outcomes?[1]) with { WhyWithheld = $"few patients, or {effects.WhyWithheld}" };
         if (figures.Plan.Effects.RiskGroups is not { } plan)
             return effects;
 
         var patients = figures.Totals.Patients!;
         var rowsByGroup = plan.AssignGroups(patients, figures.Totals).Index().GroupBy(row => row.Item, row => row.Index);
         var groups = rowsByGroup.OrderBy(rows => rows.Key).Select(rows => patients.Scored.Take([.. rows])).ToList();
-        var curves = groups.Select(ReadCurve).ToImmutableArray();
+        var curves = groups.Select(ReadCurve).Select(curve => cleared?.Thin(curve, plan.Times) ?? curve).ToImmutableArray();
         return effects with
         {
             HasExactCurves = true,
-            HasEveryEvent = true,
+            HasEveryEvent = cleared is null,
             Curves = curves,
             Calibration = Calibrate(groups, curves, plan.Times),
             HazardTests = [.. TestHazards(patients)],
@@ -108,7 +111,8 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
         // Only the protocol's times count, because the end of a curve is one patient's time. A tiny group must not limit the others.
         var deciding = Math.Min(RiskGroups.MinHeldOutGroup, curves.Max(curve => curve.Size.Patients));
         var end = curves.Where(curve => curve.Size.Patients >= deciding).Min(curve => curve.KnownUntil);
-        if (times.Take((times.Length / 2) + 1).Where(stated => stated <= end).ToList() is not [.., var time])
+        bool IsKnown(double stated) => figures.SmallestCell == 1 || curves.All(curve => curve.Points.Any(point => point.Time == stated));
+        if (times.Take((times.Length / 2) + 1).Where(stated => stated <= end && IsKnown(stated)).ToList() is not [.., var time])
             return null;
 
         var compared = new List<CalibrationGroup>();

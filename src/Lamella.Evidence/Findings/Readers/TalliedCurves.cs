@@ -11,6 +11,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
     public ICurvePoints Points => totals switch
     {
+        { Patients: not null } when figures.SmallestCell > 1 => new RangedPoints(figures),
         { Patients: { } patients } => new LocalPoints(patients, figures.Plan.Bins),
         { IsExact: true } => new ExactPoints(figures),
         _ => new NoisyPoints(figures),
@@ -43,7 +44,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
         return model.Task switch
         {
-            BinaryTask task => ReadTwoClasses(model, task, empty),
+            BinaryTask task => ReadTwoClasses(task, empty),
             MulticlassTask task => empty with
             {
                 Classes = [.. task.Classes.Select(ReadClass).Where((_, output) => HasPatients(output))],
@@ -59,12 +60,12 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         };
     }
 
-    private PredictionCurves ReadTwoClasses(StudyProtocol model, BinaryTask task, PredictionCurves empty)
+    private PredictionCurves ReadTwoClasses(BinaryTask task, PredictionCurves empty)
     {
         var (observed, predicted) = Points.ReadShares(output: 0);
         return empty with
         {
-            Rates = [.. rates.ReadThresholds(model.Analyses!.Thresholds ?? [])],
+            Rates = [.. rates.ReadThresholds(figures.Thresholds)],
             Classes = [ReadClass(task.PositiveName, output: 0)],
             Prevalence = observed,
             MeanProbability = Math.Clamp(predicted, 0, 1),
@@ -98,7 +99,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
         var patients = scored.Scores.Zip(scored.Outcome, (predicted, measured) => new MeanGroup(predicted, measured, Patients: 1)).ToList();
         var squaredError = patients.Average(patient => Math.Pow(patient.Measured - patient.Predicted, 2));
-        curves = curves with { Patients = [.. patients.OrderBy(patient => patient.Predicted).Select(ToPoint)] };
+        if (figures.SmallestCell == 1)
+            curves = curves with { Patients = [.. patients.OrderBy(patient => patient.Predicted).Select(ToPoint)] };
         return AddCalibration(curves, new(patients, squaredError));
 
         static PlotPoint ToPoint(MeanGroup group) => new(group.Predicted, group.Measured);

@@ -74,7 +74,7 @@ internal sealed class TalliedRates(TalliedFigures figures)
                 continue;
             }
 
-            var withClass = IsExact ? figures.Outcomes![c] : matrix[c].Sum()!.Value;
+            var withClass = IsExact || figures.SmallestCell > 1 ? figures.Outcomes![c] : matrix[c].Sum()!.Value;
             var falseNegatives = withClass - truePositives;
             var falsePositives = matrix.Sum(row => row[c]!.Value) - truePositives;
             var trueNegatives = patients - truePositives - falseNegatives - falsePositives;
@@ -92,12 +92,21 @@ internal sealed class TalliedRates(TalliedFigures figures)
     private double?[][] ReadMatrix(int classes)
     {
         var cells = IsExact ? figures.Plan.Exact!.Confusion!.Read(figures.Totals) : Counts.Cast<double?>();
-        return [.. cells.Chunk(classes)];
+        double?[][] matrix = [.. cells.Chunk(classes)];
+        if (figures.SmallestCell == 1)
+            return matrix;
+
+        // A class that few patients were given would tell their outcomes.
+        var sizes = Enumerable.Range(0, classes).Select(given => (int)matrix.Sum(row => row[given]!.Value));
+        var shown = ShownCount.Hide([.. sizes], figures.SmallestCell);
+        return Array.ConvertAll(matrix, row => row.Zip(shown, (count, size) => size.Value is null ? null : count).ToArray());
     }
 
     /// <summary>Reads the table at one of the thresholds; null if it would set a few patients apart.</summary>
     private Calls? ReadCalls(int threshold)
     {
+        if (figures.SmallestCell > 1 && !new RangedPoints(figures).IsBorder(figures.Thresholds[threshold]))
+            return null;
         if (!IsExact)
         {
             var cells = Counts.Slice(4 * threshold, 4);

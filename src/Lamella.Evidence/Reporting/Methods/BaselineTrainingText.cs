@@ -13,7 +13,7 @@ internal sealed class BaselineTrainingText(ReportView view)
             return [];
         if (protocol.IsPrivate)
             return ["No other model was trained."];
-        if (!view.IsLocal)
+        if (!view.IsOneCohort)
             return DescribeRivals().Append(DescribeChance());
 
         var drawn = protocol.Plan.HasNetwork ? "the folds, the initial weights, the batches and dropout" : "the folds";
@@ -25,7 +25,7 @@ internal sealed class BaselineTrainingText(ReportView view)
         var models = new List<string>();
         if (baselines.Local || baselines.Ensemble)
             models.Add("each hospital\u2019s own model");
-        if (baselines.Pooled)
+        if (baselines.Pooled && !view.IsLocal)
             models.Add("a model of all hospitals\u2019 pooled patients");
         if (models.Count > 0)
         {
@@ -45,7 +45,7 @@ internal sealed class BaselineTrainingText(ReportView view)
     {
         var choosesRidge = protocol.Plan.Methods[0].ChoosesRidge;
         var text = $"the same regression with the same {(choosesRidge ? "choice of penalties" : "penalty")}";
-        if (protocol.Plan.PerturbsGradients)
+        if (protocol.Plan.PerturbsGradients && !view.IsLocal)
             text += ", on all columns and without secret weights or noise";
         if (!choosesRidge)
             text += ", until no weight changed by more than 1e-7";
@@ -73,6 +73,8 @@ internal sealed class BaselineTrainingText(ReportView view)
             return $"A seed decides the initial weights, the order of the patients and dropout{split}.";
         }
 
+        if (view.IsLocal)
+            return "A seed decides the folds.";
         if (protocol.Plan.PerturbsGradients)
             return "A seed decides who is in the test set, unless the tables do; secret weights are the same under all seeds.";
         return "Such a fit has no chance in it; seeds differ only where the split does.";

@@ -80,7 +80,7 @@ internal static class MethodsSection
         var added = protocol.AddedCohorts.IsEmpty ? 0 : view.Course.Cohorts.Sum(cohort => cohort.Patients);
         var patients = view.Findings.Patients is { } count ? $"{count - added:#,0} patients" : CountPatients(view) ?? "patients";
         var text = $"The study included {patients}";
-        if (!view.IsLocal)
+        if (!view.IsOneCohort)
             text += $" of {ReportFormat.Count(view.Hospitals.Length, "hospital")}";
         var silent = counts.SilentHospitals - view.Course.AbsentHospitals.Length;
         if (silent > 0 && !protocol.IsPrivate)
@@ -103,6 +103,8 @@ internal static class MethodsSection
             return [$"{subject} tested a finished {model}; nothing was trained.", view.IsSimulated ? DescribeExchange(view) : ""];
 
         var manner = view.Setting.IfSeveral(view.IsSimulated ? " by simulated federated learning" : " by federated learning");
+        if (view.Setting.IsPooled)
+            manner = " on the pooled patients";
         if (models.IsEmpty)
             return [$"{subject} trained one {model}{manner}.", DescribeExchange(view)];
 

@@ -100,7 +100,7 @@ internal static class PredictorText
             return "A missing number counted as its declared typical value, and a missing code as none of the codes.";
         if (view.Setting.IsTest)
             return $"A missing number counted as {(isScaled ? "the average" : "0")}, and a missing code as none of the codes.";
-        if (view.IsLocal)
+        if (view.IsOneCohort)
             return $"{Replaced} the training patients.";
 
         return $"{Replaced} {OwnPatients(view.Protocol)}. If a hospital had no value of a variable at all, its number was set to "
@@ -184,7 +184,8 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
-        Standardisation.Noisy when p.NeedsSums && !p.Setting.IsJoint => $"{what} were scaled with their mean and standard deviation over "
+        Standardisation.Noisy when p.NeedsSums && (p.IsPooled || !p.Setting.IsJoint) =>
+            $"{what} were scaled with their mean and standard deviation over "
             + "the patients, without outcomes. The model file carries this scale, so it was clipped and shifted slightly at random.",
         Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Federated, what)
             + " A hospital that had released such sums for an earlier study sent those instead, which may cover other patients."

@@ -27,8 +27,8 @@ internal sealed class StatisticsText(ReportView view)
         var text = $"Performance was measured by the {view.MetricName} on test patients{scopes}. ";
         if (view.Setting is { IsJoint: true, IsTest: false } && protocol.Baselines.Local)
         {
-            text += "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
-                + "difference. ";
+            text += $"The {view.Setting.Manner} model was compared with each hospital\u2019s own model on the same patients, by the "
+                + "interval of their difference. ";
         }
 
         return view.Findings.Effects.IsEmpty ? text : text + SummariseIntervals();
@@ -43,6 +43,8 @@ internal sealed class StatisticsText(ReportView view)
             return [DescribeComparisons(), DescribeMaskedFigures(), .. DescribeRivals()];
 
         var interval = protocol.Task is RegressionTask ? Jackknife : ScoreInterval;
+        if (view.Setting.IsPooled)
+            return [DescribeComparisons(), $"{interval} {Doubling}", .. DescribeRivals()];
         if (protocol.Split is not CrossValidation)
             return [$"{MainResult}{Seed}.", interval];
         return [$"{MainResult}{Seed}. The predictions of all folds were taken together.", $"{interval} {Doubling}"];
@@ -52,11 +54,17 @@ internal sealed class StatisticsText(ReportView view)
 
     private IEnumerable<string> DescribeRivals()
     {
-        if (view.Figures.Elsewhere?.Value is not null)
-            yield return ElsewhereAnswer.Method;
+        if (view.Figures.LeftOut is not null)
+        {
+            yield return $"The training hospitals were also divided into up to {FoldFits.FoldsOf(protocol)} folds that kept each hospital "
+                + "whole. Each fold tested the model that the study would have released without it, within each hospital."
+                + (protocol.Task is RegressionTask ? " This figure keeps the model\u2019s mean error at each hospital." : "");
+        }
 
+        if (view.Figures.Elsewhere?.Value is not null)
+            yield return ElsewhereAnswer.DescribeMethod(view);
         if (view.Figures.BetterRivals is not null)
-            yield return ElsewhereAnswer.RivalMethod;
+            yield return ElsewhereAnswer.DescribeRivalMethod(view);
     }
 
     private string SummariseIntervals()

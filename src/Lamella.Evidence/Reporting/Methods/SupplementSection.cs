@@ -30,7 +30,7 @@ internal static class SupplementSection
         yield return El("h3", "Privacy");
         if (view.IsLocal)
         {
-            yield return El("p", Unprotected);
+            yield return El("p", view.IsExact ? Unprotected : SharingNote.DescribeReport(view));
             yield break;
         }
 

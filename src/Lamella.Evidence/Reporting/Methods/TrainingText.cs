@@ -61,7 +61,7 @@ internal static class TrainingText
         // Nothing is sent between two rounds, so the optimiser simply continues.
         var optimiser = protocol.Training.Optimiser with { KeepState = true };
         var training = protocol.Training with { Optimiser = optimiser };
-        return [.. DescribeSteps(training, protocol.Setting), .. DescribeStopping(protocol)];
+        return [.. DescribeSteps(training, protocol.Setting with { IsJoint = false }), .. DescribeStopping(protocol)];
     }
 
     public static string DescribeRound(TrainingSpec training) =>

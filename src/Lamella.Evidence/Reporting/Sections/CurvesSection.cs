@@ -92,7 +92,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ofClinical.Roc));
 
         var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
-        var points = view.IsLocal ? "" : ", with a point between each two ranges of score";
+        var points = view.IsExact ? "" : ", with a point between each two ranges of score";
         return PredictionPlots.DrawRoc($"{idPrefix}roc", lines, $"{points}.{smoothed}");
     }
 
@@ -155,8 +155,10 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private string DescribeSource()
     {
-        if (view.IsLocal || group.IsOfAddedCohorts)
+        if (view.IsExact || group.IsOfAddedCohorts)
             return "These figures follow from each patient\u2019s prediction.";
+        if (view.IsLocal)
+            return $"These figures follow from the predictions, in ranges of score with at least {SmallestCell} patients.";
         if (group.Totals is { HidesOutcomes: true, IsExact: true })
             return "These figures follow from a few sums with noise, because exact ones could be solved for the patients\u2019 outcomes.";
         if (curves.IsSmoothed)

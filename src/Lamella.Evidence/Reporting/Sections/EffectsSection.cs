@@ -42,7 +42,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         return Section("subgroups", "Subgroups", El("p", Note + TimingText.Note(view, StudyPart.Subgroups)), ListSubgroups());
     }
 
-    private static string NameAbsent(ReportView view) => view.IsLocal ? "not estimable" : "withheld";
+    private static string NameAbsent(ReportView view) => view.IsExact ? "not estimable" : "withheld";
 
     private static string DescribeSize(GroupSize? size) =>
         size is null ? "" : $"{size.Events?.ToString("#,0") ?? ReportFormat.Dash} / {size.Patients:#,0}";

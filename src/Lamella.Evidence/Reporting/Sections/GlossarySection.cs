@@ -3,6 +3,15 @@ namespace Lamella.Evidence;
 /// <summary>Explains the terms that the report uses.</summary>
 internal static class GlossarySection
 {
+    private const string Within = "A figure that compares only patients of the same hospital. Larger hospitals weigh more.";
+
+    private static readonly (string Term, string Meaning)[] Pooling =
+    [
+        ("Pooled", "One model trained on the patients of all training hospitals, in one place."),
+        ("Own model", "A model trained on one hospital's patients only. The ensemble is the average of the own models' predictions."),
+        ("Within hospitals", Within),
+    ];
+
     public static XElement Build(ReportView view) =>
         Section("glossary", "Terms",
             El("dl", Class("glossary"), Terms(view).SelectMany(t => new[] { El("dt", t.Term), El("dd", t.Meaning) })));
@@ -14,7 +23,7 @@ internal static class GlossarySection
         yield return ("Alone (local)", "A model trained on one hospital's patients only.");
         yield return ("Totals", "Sums over the patients of all hospitals. Each hospital masks its part, so that only the sum can be read. "
             + "The methods say which totals carry noise.");
-        yield return ("Within hospitals", "A figure that compares only patients of the same hospital. Larger hospitals weigh more.");
+        yield return ("Within hospitals", Within);
         if (view.IsSimulated)
         {
             yield return ("Ensemble", "The average of the local models' predictions. It needs no federated training, so federated training "
@@ -29,8 +38,8 @@ internal static class GlossarySection
 
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
-        var source = view.IsLocal ? "source" : "hospitals";
-        foreach (var term in view.IsLocal ? [] : OfFederation(view))
+        var source = view.IsOneCohort ? "source" : "hospitals";
+        foreach (var term in view.IsOneCohort ? [] : view.IsLocal ? Pooling : OfFederation(view))
             yield return term;
 
         yield return ("Seed", "The number that fixes all random choices, such as starting weights and the order of batches. Results that "
@@ -77,7 +86,7 @@ internal static class GlossarySection
                 + "than chance, 1 is perfect."),
             ("Sensitivity, specificity", "The share of positive patients whom the model calls positive, and of negative ones "
                 + "whom it calls negative, at a threshold of 0.5 unless another is named."
-                + (view.IsLocal ? "" : " Not shown where they would tell a count of few patients.")),
+                + (view.IsExact ? "" : " Not shown where they would tell a count of few patients.")),
             ("Calibration error, Brier score, log loss", "How far the predicted probabilities are from the true "
                 + "outcomes. Lower is better.")],
     };

@@ -18,10 +18,10 @@ internal static class ModelsSection
         "arms",
         GetHeading(view),
         BuildTable(view),
-        view.IsLocal ? null : BaselineText.Describe(view).Select(sentence => El("p", sentence)));
+        view.IsOneCohort ? null : BaselineText.Describe(view).Select(sentence => El("p", sentence)));
 
     public static string GetHeading(ReportView view) =>
-        view.IsLocal || view.Setting.IsTest ? "Results of the model" : "Results of each way of training";
+        view.IsOneCohort || view.Setting.IsTest ? "Results of the model" : "Results of each way of training";
 
     /// <summary>Plots each model's figure for each group of patients; null if none has any.</summary>
     public static XElement? BuildPlot(ReportView view)
@@ -59,8 +59,8 @@ internal static class ModelsSection
             return "Models with slides were compared with the model on clinical data alone, by their paired difference.";
 
         var centring = view.Protocol.Task is RegressionTask ? " Each hospital first removed each model\u2019s mean error there." : "";
-        return "Models with slides were compared with the federated model on clinical data alone, by the same paired analysis as with "
-            + $"the hospitals\u2019 own models.{centring}";
+        return $"Models with slides were compared with the {view.Setting.Manner} model on clinical data alone, by the same paired "
+            + $"analysis as with the hospitals\u2019 own models.{centring}";
     }
 
     private static ModelOverview FindPrimary(ReportView view) => view.Figures.Models.Single(model => model.IsPrimary);
@@ -118,7 +118,9 @@ internal static class ModelsSection
     private static XElement BuildLink(ReportView view, ModelOverview model)
     {
         var folder = view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName;
-        return El("a", At("href", $"{folder}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+        var isOfMembers = view.Setting.IsPooled && view.IsExact && FileAudiences.IsCleared(view);
+        var report = isOfMembers ? FileAudiences.MembersReport : ReportWriter.FileName;
+        return El("a", At("href", $"{folder}/{model.Name}/{report}"), model.Name);
     }
 
     private sealed record Column(string Head, Func<ModelTable.Row, (string Value, string? Range)> Show);

@@ -9,11 +9,12 @@ internal static class ParticipationSection
     public static XElement Build(ReportView view) => Section(
         "participation",
         "Who took part",
-        view.IsLocal ? null : BuildHospitals(view),
+        view.IsOneCohort ? null : BuildHospitals(view),
         PatientFlow.Build(view),
         CorrectionsNote.Build(view),
         BuildNotes(view),
         new CharacteristicsTable(view).Build(),
+        new PatientsByHospital(view).Build(),
         BuildEndings(view.Course.Endings));
 
     public static XElement BuildHospitals(ReportView view) =>
@@ -37,7 +38,7 @@ internal static class ParticipationSection
         {
             var isCommon = owners.Count() > 1 && owners.Count() == view.Protocol.Sites.Length;
             var names = isCommon ? "Each hospital" : view.JoinNames(owners);
-            items.Add(El("li", view.IsLocal ? owners.Key : $"{names}: {owners.Key}"));
+            items.Add(El("li", view.IsOneCohort ? owners.Key : $"{names}: {owners.Key}"));
         }
 
         return items.Count == 0 ? null : El("ul", items);

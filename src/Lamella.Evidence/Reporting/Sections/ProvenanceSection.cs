@@ -55,8 +55,8 @@ internal static class ProvenanceSection
     {
         var rows = new List<object?[]>();
 
-        // The other arms of a local study repeat its one model.
-        foreach (var run in view.Course.Runs.Where(run => run.ModelSha256 is not null && (!view.IsLocal || run.ArmId == view.MainArm)))
+        // The other arms of one cohort's study repeat its one model.
+        foreach (var run in view.Course.Runs.Where(run => run.ModelSha256 is not null && (!view.IsOneCohort || run.ArmId == view.MainArm)))
             rows.Add([view.ArmName(run.ArmId), $"{run.Seed}", $"{run.Rounds}", El("td", Class("hash"), run.ModelSha256)]);
         if (rows.Count == 0)
             return null;

@@ -30,8 +30,10 @@ internal static class ShortcutSection
                 rows.Add([name, ReportFormat.Value(summary.Value), ReportFormat.Range(summary.Low, summary.High)]);
         }
 
-        Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.FindMain(PatientScope.Overall));
-        Add("Federated model within hospitals", view.FindMain(PatientScope.WithinHospitals));
+        var model = $"{ReportFormat.Capital(view.Setting.Manner)} model";
+        Add($"{model}, {GroupWords.NameMain(view.Protocol)}", view.FindMain(PatientScope.Overall));
+        Add($"{model} within hospitals", view.FindMain(PatientScope.WithinHospitals));
+        Add($"{model} within hospitals that were left out of its training", view.Figures.LeftOut);
 
         var shortcuts = view.Figures.Shortcuts ?? [];
         // A second regression on clinical data would contradict the study's own clinical model.
@@ -41,7 +43,8 @@ internal static class ShortcutSection
             Add(NameOf(shortcut.Arm.Kind), shortcut);
 
         var others = shortcuts.IsEmpty ? "" : " beside models that do not read the tissue";
-        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "95 % interval"], rows);
+        var caption = $"{view.MetricName} of the {view.Setting.Manner} model{others}.";
+        return Table(caption, ["Prediction from", view.MetricName, "95 % interval"], rows);
     }
 
     private static XElement? DescribeSignature(ReportView view)

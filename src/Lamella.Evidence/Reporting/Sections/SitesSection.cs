@@ -57,11 +57,15 @@ internal static class SitesSection
         var names = string.Join("; ", small.Select(hospital => hospital.Head));
         if (view.Findings.Clearance is not { } clearance)
         {
+            if (view.IsLocal)
+                return El("p", $"These hospitals have no result, because the patients of a fold never differ in outcome: {names}.");
+
             var cell = Math.Max(1, view.Protocol.Reporting.MinimumCell);
             return El("p", $"These hospitals have fewer than {cell} patients of an outcome, and so no result of their own: {names}.");
         }
 
-        var more = clearance.HasMembersReport ? $" Members of the consortium find more in {FileAudiences.MembersReport}." : "";
+        var members = view.IsLocal ? "project" : "consortium";
+        var more = clearance.HasMembersReport ? $" Members of the {members} find more in {FileAudiences.MembersReport}." : "";
         return El("p", $"These hospitals have no public result: {names}. A result is withheld if it would describe a small group of "
             + $"patients, directly or by subtraction.{more}");
     }

@@ -53,7 +53,7 @@ internal sealed class SummaryPictures(ReportView view)
         if (figures.Find(FigureKind.MinusOwnModels) is not { } difference)
             return null;
 
-        var caption = $"Federated minus own models{DescribeInterval(difference)}{ExplainVerdict(view.Figures.OverOwn!)}";
+        var caption = $"{view.Setting.Label} minus own models{DescribeInterval(difference)}{ExplainVerdict(view.Figures.OverOwn!)}";
         return Compose(caption, DrawDifference(difference));
     }
 
@@ -63,8 +63,9 @@ internal sealed class SummaryPictures(ReportView view)
             return null;
 
         var shown = $"{ReportFormat.Difference(value)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
-        var row = new ForestRow("External hospitals", new MeanInterval(value, difference.Low, difference.High), shown);
-        return Compose($"Federated minus own models; 95 % interval.{ExplainVerdict(difference)}", DrawDifference(row));
+        var place = difference.Scope == PatientScope.External ? "External hospitals" : "Hospitals left out";
+        var row = new ForestRow(place, new MeanInterval(value, difference.Low, difference.High), shown);
+        return Compose($"{view.Setting.Label} minus own models; 95 % interval.{ExplainVerdict(difference)}", DrawDifference(row));
     }
 
     public XElement? DrawSlides()

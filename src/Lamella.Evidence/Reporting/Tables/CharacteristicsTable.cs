@@ -24,7 +24,7 @@ internal sealed class CharacteristicsTable(ReportView view)
     public bool Exists => !view.Findings.Groups[0].Characteristics.IsEmpty;
 
     public XElement Build() => Exists
-        ? Table(GetCaption(), ListHeads(view.IsLocal ? "All patients" : OnlyHead), [.. ListShownRows()])
+        ? Table(GetCaption(), ListHeads(view.IsOneCohort ? "All patients" : OnlyHead), [.. ListShownRows()])
         : El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
 
     public void Write(string folder)
@@ -45,7 +45,7 @@ internal sealed class CharacteristicsTable(ReportView view)
             + $"fewer than {cell} patients, or the others would reveal one. patients.csv has the same table.";
     }
 
-    private bool IsMarked(CharacteristicRow? row) => view.IsLocal && SinglePatients.IsFew(row?.Patients?.Value);
+    private bool IsMarked(CharacteristicRow? row) => view.IsExact && SinglePatients.IsFew(row?.Patients?.Value);
 
     private IEnumerable<string[]> ListRows()
     {
@@ -91,7 +91,7 @@ internal sealed class CharacteristicsTable(ReportView view)
     private static string ShowQuartiles(ImmutableArray<double>? quartiles) =>
         quartiles is [var lower, var median, var upper] ? $"{median} ({lower} to {upper})" : ReportFormat.Dash;
 
-    private static string ShowExact(CharacteristicRow? row) => row switch
+    public static string ShowExact(CharacteristicRow? row) => row switch
     {
         null or { Patients.Value: 0 } => "0",
         { Patients: null } => Show(row.Summary),
@@ -117,7 +117,7 @@ internal sealed class CharacteristicsTable(ReportView view)
     }
 
     /// <summary>Only a group with missing values has a row for them, which keeps its place after the variable.</summary>
-    private static List<string> MergeLabels(List<ImmutableArray<TableRowSummary>> columns)
+    public static List<string> MergeLabels(List<ImmutableArray<TableRowSummary>> columns)
     {
         var labels = new List<string>();
         foreach (var column in columns)

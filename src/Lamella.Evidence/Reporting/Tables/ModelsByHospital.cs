@@ -33,8 +33,9 @@ internal sealed class ModelsByHospital
     private XElement BuildTable()
     {
         var caption = $"{view.MetricName} of each model at each hospital, with its 95 % interval. No model is tested on patients who "
-            + "trained it, and all have the same folds. The federated model has trained at every training hospital, so it is not judged "
-            + "against the own models of the others there.";
+            + "trained it, and all have the same folds. "
+            + $"The {view.Setting.Manner} model has trained at every training hospital, so it is not judged against the own models of "
+            + "the others there.";
         if (view.Protocol.Split is CrossValidation && !ScopeScores.JoinsFolds(view.Protocol))
             caption += " A figure at a training hospital is a mean over the folds.";
 

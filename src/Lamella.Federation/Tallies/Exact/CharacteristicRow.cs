@@ -46,5 +46,8 @@ internal sealed record CharacteristicRow(TableRowSummary Summary)
     }
 }
 
+/// <summary>The table of one hospital's patients.</summary>
+internal sealed record HospitalRows(SiteId Site, int Patients, ImmutableArray<CharacteristicRow> Rows);
+
 /// <summary>The table of the patients who have one outcome.</summary>
 internal sealed record OutcomeColumn(string Outcome, int Patients, ImmutableArray<CharacteristicRow> Rows);

@@ -1,6 +1,6 @@
 namespace Lamella.Federation;
 
-/// <summary>The figures of patients who are on this computer. They follow from each patient's prediction, and none is withheld.</summary>
+/// <summary>The figures of patients who are on this computer. They follow from each patient's prediction.</summary>
 internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, PatientGroup group) : TalliedFigures(model, tally, group)
 {
     private static readonly double[] QuartileShares = [0.25, 0.5, 0.75];
@@ -11,6 +11,9 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
 
     public override int UnhiddenPatients => 0;
 
+    /// <summary>Only the public record of a pooled study is read with a smallest cell.</summary>
+    public override int SmallestCell => IsOfAddedCohorts ? 1 : Math.Max(1, Model.Reporting.MinimumCell);
+
     private TalliedPatients Members => Totals.Patients!;
 
     public override bool HasEnoughForCurves() => Overall is not null;
@@ -20,7 +23,7 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
     public override ImmutableArray<OutcomeColumn> ReadCharacteristicsByOutcome()
     {
         var outcome = new FirstTable(Model).Variables[^1];
-        if (outcome.Type != VariableType.Code)
+        if (outcome.Type != VariableType.Code || SmallestCell > 1)
             return [];
 
         var columns = new List<OutcomeColumn>();
@@ -33,6 +36,22 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
 
         return [.. columns];
     }
+
+    public override ImmutableArray<HospitalRows> ReadCharacteristicsByHospital()
+    {
+        if (!Model.IsPooled || IsOfAddedCohorts)
+            return [];
+
+        var hospitals = Members.ListStrata();
+        var columns = Enumerable.Range(0, new FirstTable(Model).Variables.Count);
+        var shown = columns.Where(column => SmallestCell == 1 || hospitals.All(own => IsSafe(own.Rows, column))).ToList();
+        ImmutableArray<CharacteristicRow> DescribeShown(TalliedPatients own) => [.. shown.SelectMany(column => Describe(own.Rows, column))];
+        return [.. hospitals.Select(own => new HospitalRows(own.Site!.Value, own.Scored.Count, DescribeShown(own)))];
+    }
+
+    public override IEnumerable<TalliedFigures> ListHospitals() => Model.IsPooled && !IsOfAddedCohorts
+        ? Members.Strata.Select(own => new LocalFigures(Model, LocalTally.TakeOne(Tally, Model, Group, own), Group).Read())
+        : [];
 
     protected override TallyTotals ReadTotals() => Tally.AtHand[Group];
 
@@ -56,17 +75,24 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
             OverClinical = Within with { Figure = WithVarianceFactor(difference)! };
     }
 
-    private ImmutableArray<CharacteristicRow> Describe(IReadOnlyList<double[]> patients)
-    {
-        var rows = new List<CharacteristicRow>();
-        foreach (var (column, variable) in new FirstTable(Model).Variables.Index())
-        {
-            var known = patients.Select(row => row[column]).Where(double.IsFinite).Order().ToList();
-            rows.AddRange(CharacteristicRow.List(Count(variable, known), patients.Count, smallestCell: 1));
-        }
+    private ImmutableArray<CharacteristicRow> Describe(IReadOnlyList<double[]> patients) =>
+        [.. new FirstTable(Model).Variables.SelectMany((_, column) => Describe(patients, column))];
 
-        return [.. rows];
+    private IEnumerable<CharacteristicRow> Describe(IReadOnlyList<double[]> patients, int column)
+    {
+        var known = patients.Select(row => row[column]).Where(double.IsFinite).Order().ToList();
+        var counted = Count(new FirstTable(Model).Variables[column], known);
+
+        // The mean of a number that nearly all patients share describes the others.
+        var others = known.Count - known.CountBy(value => value).Select(same => same.Value).DefaultIfEmpty().Max();
+        if (ShownCount.IsSmall(known.Count, SmallestCell) || ShownCount.IsSmall(others, SmallestCell))
+            counted = counted with { Number = null, Quartiles = null };
+        return CharacteristicRow.List(counted, patients.Count, SmallestCell);
     }
+
+    /// <summary>A row that one hospital hides would follow from the others and the total. Outcomes have a rule of their own.</summary>
+    private bool IsSafe(IReadOnlyList<double[]> patients, int column) => column < new FirstTable(Model).Variables.Count - 1
+        && Describe(patients, column).All(row => row.Patients is { Value: not null } || row.Summary.Mean is not null);
 
     private static CountedVariable Count(Variable variable, List<double> sorted)
     {

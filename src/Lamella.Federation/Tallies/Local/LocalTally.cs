@@ -4,14 +4,15 @@ namespace Lamella.Federation;
 /// The patients of a local study with their predictions, and the plain sums that its small regressions need. Nothing is masked, and no
 /// hospital adds noise.
 /// </summary>
-internal sealed record LocalTally(TalliedHospital Hospital) : StudyTally(Totals: [], Summed: 0, [Hospital])
+internal sealed record LocalTally(ImmutableArray<TalliedHospital> Hospitals) : StudyTally(Totals: [], Summed: 0, Hospitals)
 {
     public static StudyTally Take(StudyProtocol model, IReadOnlyDictionary<PatientGroup, TalliedPatients> groups)
     {
-        var hospital = new TalliedHospital(model.Sites[0].Id, groups[model.Plan.Groups.Main].Scored.Count);
-        StudyTally tally = new LocalTally(hospital)
+        ImmutableArray<TalliedHospital> ListHospitals(PatientGroup group) =>
+            [.. groups[group].ListStrata().Select(own => new TalliedHospital(own.Site!.Value, own.Scored.Count))];
+        StudyTally tally = new LocalTally(ListHospitals(model.Plan.Groups.Main))
         {
-            Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 0, [hospital]))],
+            Further = [.. model.Plan.Groups.Further.Select(group => new GroupMembers(group, Summed: 0, ListHospitals(group)))],
         };
         foreach (var (group, patients) in groups)
             tally = AddSums(tally, model, group, patients);
@@ -24,6 +25,13 @@ internal sealed record LocalTally(TalliedHospital Hospital) : StudyTally(Totals:
     {
         var members = new GroupMembers(PatientGroup.External, Summed: cohorts.Length, cohorts);
         return AddSums(tally with { Further = [members, .. tally.Further] }, model, members.Group, patients);
+    }
+
+    /// <summary>Takes the tally of one hospital of a held-out group.</summary>
+    public static StudyTally TakeOne(StudyTally tally, StudyProtocol model, PatientGroup group, TalliedPatients patients)
+    {
+        var hospital = new TalliedHospital(patients.Site!.Value, patients.Scored.Count);
+        return AddSums(tally with { Hospitals = [hospital], AtHand = tally.AtHand.Remove(group) }, model, group, patients);
     }
 
     private static StudyTally AddSums(StudyTally tally, StudyProtocol model, PatientGroup group, TalliedPatients patients)

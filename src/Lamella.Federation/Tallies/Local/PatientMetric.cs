@@ -31,6 +31,31 @@ internal static class PatientMetric
         return differences.Count == 0 ? null : Average(differences);
     }
 
+    /// <summary>Measures the figure within hospitals, less the mean figure of any other scores that a hospital has.</summary>
+    /// <returns>Null if no two patients of a hospital differ in outcome, or a score is not finite.</returns>
+    public static Estimate? MeasureWithin(TaskSpec task, IEnumerable<(ScoredPatients Model, List<ScoredPatients> Rivals)> hospitals)
+    {
+        HospitalPart GetPart(ScoredPatients patients) => task is RegressionTask
+            ? HospitalPart.OfUncentredRSquared(patients, value => value)
+            : HospitalPart.Of(task, patients, value => value);
+
+        var parts = new List<HospitalPart>();
+        foreach (var (model, rivals) in hospitals)
+        {
+            if (!model.AllFinite || !rivals.TrueForAll(rival => rival.AllFinite))
+                return null;
+            parts.Add(rivals.Count == 0 ? GetPart(model) : GetPart(model).Subtract(HospitalPart.Average(rivals.ConvertAll(GetPart))));
+        }
+
+        var weight = parts.Sum(part => part.Weight);
+        if (weight <= 0)
+            return null;
+
+        var value = parts.Sum(part => part.Numerator) / weight;
+        var variance = parts.Sum(part => part.SumSquaredInfluences(value)) / (weight * weight);
+        return new Estimate(value, variance, NoiseVariance: 0);
+    }
+
     private static List<HospitalPart> ListParts(TaskSpec task, ScoredPatients patients)
     {
         if (patients.Count == 0 || !patients.AllFinite)

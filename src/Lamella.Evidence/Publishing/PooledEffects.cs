@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using Lamella.Federation;
+
+namespace Lamella.Evidence;
+
+/// <summary>Takes from a pooled study's ratios and survival curves what would describe a few of a group's patients.</summary>
+internal sealed class PooledEffects(int patients, int smallestCell)
+{
+    /// <summary>The points of a curve between two of the protocol's times.</summary>
+    private const int Steps = 6;
+
+    public EffectFindings HideSizes(EffectFindings effects, int? events)
+    {
+        var sizes = effects.Alone.Concat(effects.Adjusted).Select(term => term.Size?.Patients ?? 0).Append(patients).Append(0).ToList();
+
+        // A size that lies just below another would tell how few patients lack a value.
+        Effect Hide(Effect term)
+        {
+            if (term.Size is not { } size || size.Patients == patients)
+                return term;
+            var isTelling = sizes.Exists(other => IsSmall(Math.Abs(other - size.Patients)));
+            return term with { Size = isTelling ? null : size with { Events = null } };
+        }
+
+        return effects with
+        {
+            Alone = [.. effects.Alone.Select(Hide)],
+            Adjusted = [.. effects.Adjusted.Select(Hide)],
+            Subgroups = [.. effects.Subgroups.GroupBy(level => level.Variable).SelectMany(levels => HideLevels([.. levels], events ?? 0))],
+            SmallGroups = [.. effects.SmallGroups.Select(group => group with { Patients = null })],
+        };
+    }
+
+    /// <summary>Reads a curve only at round times, between which no patient leaves, or at least the smallest cell.</summary>
+    /// <param name="times">The protocol's times, which are tried first.</param>
+    public RiskCurve Thin(RiskCurve curve, ImmutableArray<double> times)
+    {
+        var cuts = new PatientCuts(curve.Size.Patients, smallestCell);
+        var step = times[0] / Steps;
+        var between = Enumerable.Range(1, (int)(curve.Points[^1].Time / step)).Select(count => times[0] * count / Steps);
+        List<SurvivalPoint> points = [curve.Points[0]];
+        foreach (var time in times.Union(between))
+        {
+            var reached = curve.Points.Last(point => point.Time <= time);
+            if (reached.AtRisk > 0 && cuts.TryAdd(curve.Size.Patients - (int)reached.AtRisk))
+                points.Add(reached with { Time = time });
+        }
+
+        return curve with { Points = [.. points.OrderBy(point => point.Time)] };
+    }
+
+    private bool IsSmall(int count) => ShownCount.IsSmall(count, smallestCell);
+
+    /// <summary>The patients without a value are a further level. The interval of a figure would give a level's outcomes away.</summary>
+    private IEnumerable<SubgroupEffect> HideLevels(List<SubgroupEffect> levels, int events)
+    {
+        var sizes = levels.ConvertAll(level => level.Score.Size ?? new GroupSize(0, 0));
+        sizes.Add(new GroupSize(patients - sizes.Sum(size => size.Patients), events - sizes.Sum(size => size.Events)));
+        var shown = ShownCount.Hide(sizes.ConvertAll(size => size.Patients), smallestCell);
+        var filled = sizes.FindAll(size => size.Patients > 0);
+        var hasRareOutcome = filled.Exists(size => Math.Min(size.Events!.Value, size.Patients - size.Events.Value) < smallestCell);
+        foreach (var (i, level) in levels.Index())
+        {
+            var score = shown[i].Value is null ? level.Score with { Size = null } : level.Score;
+            if (IsSmall(sizes[i].Patients))
+                score = score with { LogRatio = null, StandardError = null };
+            yield return level with { Score = score, Figure = hasRareOutcome ? null : level.Figure };
+        }
+    }
+}
