@@ -106,7 +106,7 @@ internal sealed partial record PrintedCommand(string Place, string Text, bool Is
     [GeneratedRegex(@"\s+#|\s*[|;&]|\s+[12]?>|$")]
     private static partial Regex EndOfShell();
 
-    /// <summary>A command ends with its sentence, at a bracket or quote, or where two spaces set a remark apart.</summary>
-    [GeneratedRegex(@"(?<![\s.])[.,:](?:\s|$)|\s{2,}|\s\(|[;)']")]
+    /// <summary>A command ends with its sentence, at a bracket, quote or redirection, or where two spaces set a remark apart.</summary>
+    [GeneratedRegex(@"(?<![\s.])[.,:](?:\s|$)|\s{2,}|\s\(|\s>|[;)']")]
     private static partial Regex EndOfSentence();
 }

@@ -119,12 +119,13 @@ internal static class SiteQuestionVerbs
 
     private static string DescribeAdding(SiteCohort cohort, string folder)
     {
-        List<string> words = [folder, cohort.Name, "--map", cohort.MapFile, "--data", cohort.Folder];
+        var command = $"./lamella site cohort add {ShellWord.Quote(folder)} {cohort.Name} --map {ShellWord.Quote(cohort.MapFile)}";
+        command += $" --data {ShellWord.Quote(cohort.Folder)}";
         if (cohort.Table is { } table)
-            words.AddRange("--table", table);
+            command += $" --table {ShellWord.Quote(table)}";
         if (cohort.Store is { } store)
-            words.AddRange("--store", store);
-        return $"./lamella site cohort add {string.Join(' ', words.Select(ShellWord.Quote))}";
+            command += $" --store {ShellWord.Quote(store)}";
+        return command;
     }
 
     private static IEnumerable<string> Describe(SiteQuestion asked, string folder)

@@ -22,9 +22,16 @@ internal static partial class LoaderFault
 
     /// <summary>Loads a library by its path, or by its name in the system.</summary>
     /// <exception cref="DllNotFoundException">It fails. Only the second call's error has the loader's words.</exception>
-    public static nint Load(string file) => NativeLibrary.TryLoad(file, out var library)
-        ? library
-        : NativeLibrary.Load(file, typeof(LoaderFault).Assembly, DllImportSearchPath.SafeDirectories);
+    public static nint Load(string file)
+    {
+        if (NativeLibrary.TryLoad(file, out var library))
+            return library;
+
+        // .NET would name the path behind a folder of its own.
+        if (Path.IsPathRooted(file) && !File.Exists(file))
+            throw new DllNotFoundException($"{file}: no such file or directory");
+        return NativeLibrary.Load(file, typeof(LoaderFault).Assembly, DllImportSearchPath.SafeDirectories);
+    }
 
     /// <summary>Gets the error for an exception that a library's failure to load has caused; null for any other.</summary>
     public static LamellaException? Find(Exception fault) => fault.GetBaseException() is DllNotFoundException

@@ -13,7 +13,7 @@ public sealed partial class RecipeTests
     [Fact]
     public void Tests_for_the_kind_of_study_only_become_rarer()
     {
-        var found = Lines.FindAll(line => KindTest().IsMatch(line.Text));
+        var found = Lines.FindAll(line => KindTest().IsMatch(line.Text) && !OfQuestion().IsMatch(line.Text));
 
         Assert.NotEmpty(found);
         Assert.True(found.Count <= MaxKindTests, $"{found.Count} lines test the kind of study, and at most {MaxKindTests} may. Let the "
@@ -49,6 +49,10 @@ public sealed partial class RecipeTests
 
     [GeneratedRegex(@"HasTotals|HasJointTotals|IsMasked|\.IsFull:|\.Recipe is |(Guarantee|Analyses|Tariff)( is|:) (not )?(null|\{ )")]
     private static partial Regex KindTest();
+
+    /// <summary>A question may name analyses too, but it is no study, and has no recipe.</summary>
+    [GeneratedRegex(@"question(\.| is not \{ )Analyses")]
+    private static partial Regex OfQuestion();
 
     [GeneratedRegex(@"\b(ReportModel|TalliedFigures|StudyTally|PredictionTable|RunResult|SiteSummary|ScopeNames|ArmNames)\b")]
     private static partial Regex EvidenceType();

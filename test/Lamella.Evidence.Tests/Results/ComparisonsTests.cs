@@ -30,7 +30,10 @@ public class ComparisonsTests
         var protocol = ExampleStudies.Protocol(Task, seeds: 2);
         var predictions = ExampleStudies.Predictions(protocol, testPerSite: 30);
         var runs = ExampleStudies.Results(protocol, predictions).Runs;
-        foreach (var figure in ExampleReports.Compare(protocol, predictions).Arms.Where(arm => arm.Scope != PatientScope.MeanOfHospitals))
+        var figures = ExampleReports.Compare(protocol, predictions).Arms.Where(arm => arm.Scope != PatientScope.MeanOfHospitals);
+
+        // The runs have an own model only at home.
+        foreach (var figure in figures.Where(arm => arm.Arm.Site is null || arm.Arm.Site == arm.Scope.Site))
         {
             var values = runs.Where(run => run.ArmId == figure.Arm).Select(run => run.FindMetric(figure.Scope, "auc")!.Value!.Value);
             Assert.Equal(values.Average(), figure.Value!.Value, 12);

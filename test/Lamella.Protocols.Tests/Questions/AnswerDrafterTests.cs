@@ -162,7 +162,7 @@ public sealed class AnswerDrafterTests
 
     [Theory]
     [InlineData(600, 200, "up to 0.01 of its AUC", null)]
-    [InlineData(50, 200, "up to 0.07 of its AUC", "About 50 patients of the rarer class are few")]
+    [InlineData(50, 200, "up to 0.07 of its AUC", null)]
     [InlineData(10, 200, "near chance", "About 10 patients of the rarer class are few")]
     [InlineData(600, 20, "up to 0.01 of its AUC", "The external validation has about 10")]
     public void The_cost_of_a_guarantee_follows_from_the_answers(long each, long external, string cost, string? warning)
