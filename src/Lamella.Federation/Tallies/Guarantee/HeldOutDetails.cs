@@ -14,6 +14,9 @@ internal sealed class HeldOutDetails
     /// <summary>The error of a number counts up to so many spreads.</summary>
     public const double MaxError = 2;
 
+    /// <summary>A patient is followed until the model expects so many events. With one, too many would end early.</summary>
+    private const double MaxExpected = 2;
+
     private const double ExcessShare = 0.05, TableShare = 0.2, SlidesShare = 0.23;
 
     private readonly StudyProtocol model;
@@ -33,7 +36,12 @@ internal sealed class HeldOutDetails
     public PrivateSlideTest? SlideTest { get; }
 
     /// <summary>Gets the unit of the excess. Residuals of several classes have a length up to √2; clipping would bias them.</summary>
-    public double ExcessUnit => model.Task is MulticlassTask ? Math.Sqrt(2) : 1;
+    public double ExcessUnit => model.Task switch
+    {
+        MulticlassTask => Math.Sqrt(2),
+        SurvivalTask => MaxExpected,
+        _ => 1,
+    };
 
     /// <summary>Gets whether a patient has the class that an output is about.</summary>
     public static bool HasClass(ReportPatient patient, int output) => patient.Outcome == (patient.Predicted.Length == 1 ? 1 : output);
@@ -68,8 +76,8 @@ internal sealed class HeldOutDetails
             return Vectors.Multiply([.. residuals], 1 / ExcessUnit);
         }
 
-        // Her follow-up ends when the model expects one event. That bounds her part, and its mean under a true model stays 0.
+        // Ending her follow-up early bounds her part, and its mean under a true model stays 0.
         var expected = Math.Exp(patient.Predicted[0]) * patient.Time / TallyPlan.ScaleOf(model).Typical!.Value;
-        return [expected > 1 ? -1 : patient.Outcome - expected];
+        return [expected > MaxExpected ? -1 : (patient.Outcome - expected) / MaxExpected];
     }
 }
