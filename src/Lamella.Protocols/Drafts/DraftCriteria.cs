@@ -74,6 +74,7 @@ internal sealed class DraftCriteria
         {
             "number" => range ?? throw Invalid(text, $" Column '{column.Name}' holds numbers."),
             "code" when chosen.Length > 0 && !chosen.Contains(null) => new Criterion(column.Name) { Codes = [.. chosen.OfType<string>()] },
+            not "code" => throw Invalid(text, $" Column '{column.Name}' has too many values for a criterion, or none."),
             _ => throw Invalid(text, $" The codes of column '{column.Name}' are: {string.Join(", ", codes)}."),
         }, column);
     }

@@ -85,6 +85,7 @@ internal sealed class DesignText(ReportView view)
             + $"{released}, and was not tested itself{where}.";
     }
 
-    private string DescribeFolds(int folds) =>
-        $"{Dividers} divided its patients at random into {folds} folds{Strata}";
+    private string DescribeFolds(int folds) => protocol.IsPooled
+        ? $"The study divided the patients of each training hospital at random into {folds} folds{Strata}"
+        : $"{Dividers} divided its patients at random into {folds} folds{Strata}";
 }

@@ -74,7 +74,7 @@ internal static class ModelsSection
 
     private static XElement BuildTable(ReportView view)
     {
-        ArmDifference? FindOverOwn(ModelTable.Row row) => row.Overview is null ? view.Figures.OverOwn : row.Overview.OverOwn;
+        ArmDifference? FindOverOwn(ModelTable.Row row) => row.IsOnly ? view.Figures.OverOwn : row.Overview?.OverOwn;
         var table = new ModelTable(view);
         var columns = table.Scopes.ConvertAll(named => new Column(named.Name, row => ModelTable.Show(row.Find(named.Scope))));
         if (view.Figures.OverOwn is not null)

@@ -31,7 +31,7 @@ internal static class ExpectedTable
         var enough = protocol.Task is RegressionTask ? "" : ", and enough of them with and without the outcome";
         var caption = $"Calibration at each external hospital that has {HiddenOutcomes.MinForOwnFigures} patients{enough}. The sums have "
             + "noise, which the 95 % intervals include. A slope of 1 is ideal.";
-        if (group.IsOfAddedCohorts)
+        if (group.IsOfAddedCohorts || view.IsLocal)
             caption = $"Calibration in each cohort or hospital with {Tally.MinGroup} patients, with 95 % intervals. A slope of 1 is ideal.";
 
         var rows = hospitals.SelectMany(hospital => hospital.ObservedExpected.Select(compared => BuildHospitalRow(hospital, compared)));

@@ -6,8 +6,9 @@ internal sealed class ModelTable
     public ModelTable(ReportView view)
     {
         Rows = [.. view.Figures.Models.Select(model => new Row(model.Name, model.Description, model.Find) { Overview = model })];
+        var name = view.Setting.ModelName.ToLowerInvariant();
         if (Rows.Count == 0)
-            Rows.Add(new Row(view.Setting.ModelName.ToLowerInvariant(), ModelWords.Describe(view.Protocol), view.FindMain));
+            Rows.Add(new Row(name, ModelWords.Describe(view.Protocol), view.FindMain) { IsOnly = true });
         if (view.Figures.Models.IsEmpty)
             AddInput(view.Findings, FigureKind.ClinicalModel, "clinical data alone");
         AddInput(view.Findings, FigureKind.SlidesAlone, "slides alone");
@@ -50,6 +51,9 @@ internal sealed class ModelTable
     {
         /// <summary>Gets the model, if it is one of several and so has a report of its own.</summary>
         public ModelOverview? Overview { get; init; }
+
+        /// <summary>Gets whether it is the model of a study with one.</summary>
+        public bool IsOnly { get; init; }
 
         public string Mark => Overview is { IsPrimary: true } ? " (primary)" : "";
     }
