@@ -28,8 +28,10 @@ internal sealed class BoundedLineReader(Func<Memory<byte>, CancellationToken, Va
             buffer.AsSpan(start, end - start).CopyTo(buffer);
             (start, end) = (0, end - start);
             var count = await read(buffer.AsMemory(end), cancellation);
+
+            // A worker that is killed can leave half a line.
             if (count == 0)
-                return end == 0 ? null : ReadLine(end, end);
+                return null;
             end += count;
         }
     }

@@ -70,6 +70,17 @@ public abstract class ExecutorConformance
     }
 
     [Fact]
+    public async Task A_worker_that_is_killed_within_a_line_is_reported_as_killed()
+    {
+        using var medium = NewMedium();
+        await using var executor = medium.OpenScript("read job; printf '{\"done\":1,'; kill -9 $$");
+
+        var end = await Bounded(executor.RunAsync(medium.NewJob(), _ => { }, default));
+
+        Assert.Contains("killed", Assert.IsType<WorkerCrashed>(end).Cause);
+    }
+
+    [Fact]
     public async Task A_worker_that_ends_without_an_answer_is_a_result_with_the_end_of_what_it_said()
     {
         using var medium = NewMedium();
