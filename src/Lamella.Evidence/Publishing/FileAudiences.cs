@@ -78,7 +78,7 @@ internal static class FileAudiences
     private static bool IsSmall(ReportView view, GroupFindings group)
     {
         var cell = view.Study.Reporting.MinimumCell;
-        if (group.Flow is null || group.Flow.Tested < Tally.MinGroup)
+        if (group.Flow is null || group.Flow.Tested < 2 * cell)
             return true;
         if (view.Findings.EffectsOf(group.Group).Curves.Any(curve => curve.Size.Patients < cell))
             return true;
