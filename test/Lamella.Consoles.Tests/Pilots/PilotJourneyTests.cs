@@ -99,7 +99,7 @@ public sealed class PilotJourneyTests : PilotTests
         await person.ClickAsync("See the galleries");
         await person.SeeAsync("They are saved with your answers");
         await person.ClickAsync("Pilot");
-        await person.SeeAsync("lacks the newest cohort or tissue review, which is saved");
+        await person.SeeAsync("lacks the newest cohort, rival or tissue review, which is saved");
         await person.InspectAsync("pilot-corrected");
         Correct(CorrectionKind.Include);
         await person.Page.ReloadAsync();

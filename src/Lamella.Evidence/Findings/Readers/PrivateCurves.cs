@@ -100,15 +100,16 @@ internal sealed class PrivateCurves(StudyProtocol model, PrivateFigures figures,
 
             var observed = outcomes[model.Task is MulticlassTask ? output : 1] / Patients;
 
-            // Events less their expected number vary as a Poisson count, and so more than a share does.
-            var interval = model.Task is SurvivalTask ? WidenCount(observed, noise) : Widen(observed, Patients, noise);
-            yield return ObservedExpected.OfEvents(name, interval, Math.Clamp(observed - excess, 0, 1));
+            var expected = Math.Clamp(observed - excess, 0, 1);
+            var interval = model.Task is SurvivalTask ? WidenCount(observed, expected, noise) : Widen(observed, Patients, noise);
+            yield return ObservedExpected.OfEvents(name, interval, expected);
         }
     }
 
-    private MeanInterval WidenCount(double share, double noise)
+    /// <summary>A model with noise errs from patient to patient, so its expected events vary too. Both count as Poisson's do.</summary>
+    private MeanInterval WidenCount(double share, double expected, double noise)
     {
-        var margin = Interval.Z95 * Math.Sqrt((share / Patients) + (noise * noise));
+        var margin = Interval.Z95 * Math.Sqrt(((share + expected) / Patients) + (noise * noise));
         return new MeanInterval(share, Math.Max(0, share - margin), Math.Min(1, share + margin));
     }
 
