@@ -51,9 +51,14 @@ internal static class ResultsPassport
     }
 
     /// <summary>Says where the model of a simulated study is, or why it is missing.</summary>
-    public static string Describe(string results, StudySetting setting) => GetMissingReason(results) is { } reason
-        ? $"No model for other patients. {reason}"
-        : $"Model: {Path.Combine(results, FolderName)}{(setting.IsPooled ? "" : setting.IfSeveral(" (simulated, signed by no federation)"))}";
+    public static string Describe(string results, StudySetting setting)
+    {
+        if (GetMissingReason(results) is { } reason)
+            return $"No model for other patients. {reason}";
+
+        var origin = setting is { IsJoint: true, IsPooled: false } ? " (simulated, signed by no federation)" : "";
+        return $"Model: {Path.Combine(results, FolderName)}{origin}";
+    }
 
     /// <summary>Says why the passport in a simulation's results must be replaced; null if it can stay.</summary>
     internal static string? FindReplacementReason(string results)

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Lamella.Federation;
-
 namespace Lamella.Evidence;
 
 /// <summary>Takes from a pooled study's ratios and survival curves what would describe a few of a group's patients.</summary>

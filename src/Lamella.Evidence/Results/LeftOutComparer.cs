@@ -1,5 +1,3 @@
-using Lamella.Federation;
-
 namespace Lamella.Evidence;
 
 /// <summary>Judges a pooled study's model at hospitals that were left out of its training in turn. It compares within hospitals.</summary>

@@ -1,8 +1,3 @@
-using Lamella.Evidence;
-using Lamella.Federation;
-using Lamella.Learning;
-using Lamella.Worker;
-
 namespace Lamella.Simulation;
 
 /// <summary>

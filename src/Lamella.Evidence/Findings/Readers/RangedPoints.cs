@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Lamella.Federation;
-
 namespace Lamella.Evidence;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Xml.Linq;
-using Lamella.Federation;
-using static Lamella.Evidence.Html;
-
 namespace Lamella.Evidence;
 
 /// <summary>Shows the table of patients with a column for each hospital. Only a pooled study has it.</summary>
