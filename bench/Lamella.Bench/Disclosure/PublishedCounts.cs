@@ -136,7 +136,7 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
 
     private void AddTableRow(PatientCell all, string label, object? count)
     {
-        if (label.Replace(", missing", ": missing").Split(": ") is [var variable, var level])
+        if (label.Replace(", missing", ": missing").TrimEnd(' ', '\u2020').Split(": ") is [var variable, var level])
             Add(variable == "outcome" ? all with { Outcome = level } : SelectLevel(all, variable, level), count);
     }
 

@@ -71,6 +71,8 @@ internal static class FileAudiences
     {
         if (model.IsRetired)
             return $"{RetiredResults.Protection} {ModelRiskTexts.Recipients}";
+        if (model.IsPooled)
+            return ModelRiskTexts.WarnResearcher(model);
         return isSimulated ? ModelRiskTexts.Warn(model) : model.Texts.WarnOfModel();
     }
 

@@ -83,7 +83,7 @@ public sealed class DisclosureAuditTests : FolderTests
         var study = new AuditedStudy(consortium, Folder);
         await study.RunAsync();
         var files = study.ReadPublicFiles();
-        Assert.Empty(study.FindFaults(files));
+        Assert.Equal("", string.Join('\n', study.FindFaults(files)));
 
         files[^1].ReadPage(Path.Combine(consortium.IsRetrained ? study.Retrained : study.Results, FileAudiences.MembersReport));
         Assert.Contains($"Determined: {cell}.", study.FindFaults(files));

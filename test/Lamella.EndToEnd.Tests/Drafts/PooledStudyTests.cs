@@ -108,9 +108,9 @@ public sealed class PooledStudyTests : DraftTests
     {
         var study = DraftTable("--outcome response");
 
-        var run = study.Run(["simulate", study.File, "--data", Folder, "--out", Results, "--policy", DefaultPolicy.Name]);
+        var refusal = Assert.Throws<LamellaException>(() => Simulate(study, "--policy", DefaultPolicy.Name));
 
-        Assert.Contains("Remove the line 'oneComputer'", run.Text);
+        Assert.Contains("Remove the line 'oneComputer'", refusal.Remedy);
     }
 
     private static void AssertNamesNoFederation(string text)

@@ -79,8 +79,10 @@ internal static class HospitalLimits
 
         // Totals include these hospitals, which can be very many, so their number is enough.
         var lack = sites.Count == 1 ? "has no result of its own" : "have no result of their own";
+        var withheld = view.IsLocal ? "it would describe a few patients" : "it is withheld to protect a few patients or has not arrived";
+        var reason = view.IsExact ? "the patients are too few" : withheld;
         return $"The study does not show how well the model works at each single hospital: {sites.Count} of "
-            + $"{view.Hospitals.Length} {lack}, because it is withheld to protect a few patients or has not arrived.";
+            + $"{view.Hospitals.Length} {lack}, because {reason}.";
     }
 
     private static List<SiteId> ListSitesWithoutResult(ReportView view) =>

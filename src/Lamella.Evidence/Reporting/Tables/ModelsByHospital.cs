@@ -50,7 +50,7 @@ internal sealed class ModelsByHospital
     private XElement BuildCell(ArmId model, SiteSpec site)
     {
         if (Find(model, site) is not { Value: not null } figure)
-            return El("td", Class("withheld"), "withheld");
+            return view.IsExact ? El("td", ReportFormat.Dash) : El("td", Class("withheld"), "withheld");
 
         var range = figure.Low is null ? null : El("span", Class("sub"), ReportFormat.Range(figure.Low, figure.High));
         return El("td", ReportFormat.Value(figure.Value), " ", range);

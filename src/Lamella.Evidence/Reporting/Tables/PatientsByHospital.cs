@@ -42,11 +42,19 @@ internal sealed class PatientsByHospital(ReportView view)
         var columns = hospitals.ConvertAll(hospital => hospital.Rows.Select(row => row.Summary).ToImmutableArray());
         foreach (var label in CharacteristicsTable.MergeLabels(columns))
         {
-            var cells = hospitals.ConvertAll(hospital => hospital.Rows.FirstOrDefault(row => row.Summary.Label == label));
-            var isNumber = cells.Exists(cell => cell?.Summary.Mean is not null);
-            string Show(CharacteristicRow? cell) =>
-                isNumber && cell?.Summary.Mean is null ? ReportFormat.Dash : CharacteristicsTable.ShowExact(cell);
-            yield return [isNumber ? $"{label}, mean (SD)" : label, .. cells.Select(Show)];
+            var isNumber = columns.Exists(column => column.Any(row => row.Label == label && row.Mean is not null));
+            yield return [isNumber ? $"{label}, mean (SD)" : label, .. hospitals.Select(hospital => Show(hospital, label))];
         }
+    }
+
+    private static string Show(HospitalRows hospital, string label)
+    {
+        if (hospital.Rows.FirstOrDefault(row => row.Summary.Label == label) is { } row)
+            return row is { Patients: null, Summary.Mean: null } ? ReportFormat.Dash : CharacteristicsTable.ShowExact(row);
+
+        // A hospital that has the variable lacks only the row of its missing values.
+        var variable = label.Replace(", missing", "");
+        var hasVariable = hospital.Rows.Any(own => $"{own.Summary.Label}: ".StartsWith($"{variable}: ", StringComparison.Ordinal));
+        return hasVariable ? "0" : "withheld";
     }
 }
