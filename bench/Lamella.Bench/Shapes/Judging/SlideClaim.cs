@@ -8,7 +8,7 @@ internal sealed record SlideClaim(StudyShape Shape, bool IsYes)
 {
     /// <summary>Each way to say that the slides add: for the study, or only for some of its patients.</summary>
     public const string Pattern = "^(Yes: the slide|Among the training patients the slide|The slide score is associated "
-        + "|Not confirmed |The slides improve )|there, the slides add";
+        + "|Not confirmed |The slides improve )|there, the slides add|the slides tell more than";
 
     /// <summary>Gets whether it says so of any patients.</summary>
     public bool IsYesSomewhere { get; init; } = IsYes;

@@ -39,6 +39,12 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
         CancellationToken cancellation)
     {
         var text = await File.ReadAllTextAsync(draft.Protocol, cancellation);
+        var training = ProtocolReader.ParseOrThrow(text, draft.Protocol).MainSites.Length;
+        if (training < SecureAggregationSpec.UsualMinSites)
+            return;
+
+        // Without a quorum, the study would wait for the hospital that rejects it.
+        text = Regex.Replace(text, "(?m)^quorum:.*", "") + $"\nquorum: {{sites: {SecureAggregationSpec.UsualMinSites}}}\n";
         text = Regex.Replace(text, "(?m)^sites:.*", $"$0\n  - {{id: {ShapedSequel.Refuser}, role: train}}");
         var protocol = Path.Combine(trail.Folder, "invited.yaml");
         await File.WriteAllTextAsync(protocol, text, cancellation);

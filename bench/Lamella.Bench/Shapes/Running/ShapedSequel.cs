@@ -20,7 +20,8 @@ internal sealed class ShapedSequel(StudyTrail trail, ShapedDraft draft, Cancella
     public async Task RunAsync()
     {
         var isQuick = !shape.HasAny(Trait.Processes, Trait.Thirty, Trait.Privacy, Trait.DraftedNetwork, Trait.OtherNetwork);
-        if (isQuick && shape.Seed % RejectionSpacing == 1 && shape.Has(Trait.Three) && !shape.Has(Trait.OnlySimulated))
+        var canBeRejected = shape.Has(Trait.Three) && !shape.HasAny(Trait.OnlySimulated, Trait.WithoutHospital);
+        if (isQuick && canBeRejected && shape.Seed % RejectionSpacing == 1)
             await ShapedFederation.RunWithRejectionAsync(trail, draft, terminal, cancellation);
         else if (isQuick && shape.Has(Trait.TableAndSlides))
             await EditPilotAsync();

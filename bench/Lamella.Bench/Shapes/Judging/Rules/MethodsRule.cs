@@ -16,7 +16,9 @@ internal sealed class MethodsRule : IShapeRule
     /// <summary>Lists what was done for each report that the study has left.</summary>
     public static IEnumerable<Course> ListCourses(StudyTrail trail)
     {
-        var all = trail.Patients.Select(patient => patient.Hospital).Distinct().Except([ShapedHospital.Unwanted]).ToList();
+        // A hospital without an eligible patient takes no part.
+        var eligible = trail.Patients.Where(patient => patient.IsEligible);
+        var all = eligible.Select(patient => patient.Hospital).Distinct().Except([ShapedHospital.Unwanted]).ToList();
         var ofStudy = trail.Shape.Has(Trait.LaterValidation) ? all.Count - Validating : all.Count;
         var isReal = trail.Shape.Has(Trait.Processes);
         Course[] courses =
