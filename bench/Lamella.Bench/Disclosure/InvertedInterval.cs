@@ -12,15 +12,17 @@ internal static class InvertedInterval
     /// <summary>The square of 1.96. An interval can be wider than the formula gives, but not narrower.</summary>
     private const double MinSquaredDistance = 3.84;
 
-    public static List<int> ListPositives(double auc, double low, double high, int patients)
+    /// <param name="isPooled">Whether the figures have only three decimals.</param>
+    public static List<int> ListPositives(double auc, double low, double high, int patients, bool isPooled = false)
     {
+        var rounding = isPooled ? 10 * Rounding : Rounding;
         var possible = new List<int>();
         for (var positives = 1; positives < patients; positives++)
         {
-            var below = ListSquaredDistances(auc, low, positives, patients - positives).ToList();
-            var above = ListSquaredDistances(auc, high, positives, patients - positives).ToList();
+            var below = ListSquaredDistances(auc, low, positives, patients - positives, rounding).ToList();
+            var above = ListSquaredDistances(auc, high, positives, patients - positives, rounding).ToList();
             var least = Math.Max(MinSquaredDistance, Math.Max(below.Min(), above.Min()));
-            var isAtEdge = high > 1 - (2 * Rounding) || low < 2 * Rounding;
+            var isAtEdge = high > 1 - (2 * rounding) || low < 2 * rounding;
             if (isAtEdge || least <= Math.Min(below.Max(), above.Max()))
                 possible.Add(positives);
         }
@@ -28,13 +30,13 @@ internal static class InvertedInterval
         return possible;
     }
 
-    private static IEnumerable<double> ListSquaredDistances(double auc, double end, int m, int n)
+    private static IEnumerable<double> ListSquaredDistances(double auc, double end, int m, int n, double rounding)
     {
-        foreach (var a in new[] { end - Rounding, end + Rounding })
+        foreach (var a in new[] { end - rounding, end + rounding })
         {
             var variance = a * (1 - a) * (1 + ((m - 1) * (1 - a) / (2 - a)) + ((n - 1) * a / (1 + a))) / (m * n);
-            yield return Math.Pow(auc - Rounding - a, 2) / variance;
-            yield return Math.Pow(auc + Rounding - a, 2) / variance;
+            yield return Math.Pow(auc - rounding - a, 2) / variance;
+            yield return Math.Pow(auc + rounding - a, 2) / variance;
         }
     }
 }

@@ -215,7 +215,8 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
         if (!isHospital && !isSimulatedArm && !ownIntervals.Contains(scope.Replace("pooled", "development")))
             return;
         var auc = (double)figure[valueKey]!;
-        var positives = InvertedInterval.ListPositives(auc, (double)figure["low"]!, (double)figure["high"]!, patients);
+        var low = (double)figure["low"]!;
+        var positives = InvertedInterval.ListPositives(auc, low, (double)figure["high"]!, patients, consortium.IsPooled);
         if (positives.Count > 0)
             Counts.Add(new StatedCount(cell with { Outcome = Positive }, positives[0], positives[^1]));
     }

@@ -198,6 +198,8 @@ internal sealed record ModelPassport
 
     private static MetricResult Hide(MetricResult result, StudyProtocol protocol, Withholding withheld)
     {
+        double? Round(double? value) => protocol.IsPooled && value is { } exact ? RoundedRecord.Round(exact) : value;
+        result = result with { Value = Round(result.Value), Low = Round(result.Low), High = Round(result.High) };
         if (result.Scope == ScopeNames.MeanOfSites && withheld.HidesMean(protocol))
             return result with { Low = null, High = null, N = withheld.Sizes.IsEmpty ? result.N : 0 };
         if (RowNames.ReadScope(result.Scope).Site is not { } site)

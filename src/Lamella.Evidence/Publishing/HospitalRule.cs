@@ -32,9 +32,12 @@ internal sealed class HospitalRule(StudyCounts study)
             return result;
 
         // A hospital that has no figure anyway loses least.
-        if (shown.MinBy(hospital => (hospital.HasFigure, hospital.Patients)) is { } partner)
-            return result.AddSizes([partner.Site], study);
-        return result with { UncountedPatients = result.UncountedPatients + remainder };
+        if (shown.MinBy(hospital => (hospital.HasFigure, hospital.Patients)) is not { } partner)
+            return result with { UncountedPatients = result.UncountedPatients + remainder };
+
+        // A figure shows that its hospital reaches the smallest cell, which can leave it only one size.
+        result = result.AddSizes([partner.Site], study);
+        return partner.Patients == smallestCell ? result.AddFigures([partner.Site]) : result;
     }
 
     private Withholding HideOutcomes(GroupCounts group, Withholding withholding)

@@ -16,8 +16,10 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
             return members;
 
         // Totals between hospitals never had the steps of single patients. A pooled study must first be read without them.
-        var source = model.Protocol.IsPooled ? FindingsReader.Read(model.WithSmallestCell()) : members;
-        return Conclusions.Draw(members.Study, new PublicRecord(source, model.ToWithhold).Create());
+        var isPooled = model.Protocol.IsPooled;
+        var source = isPooled ? FindingsReader.Read(model.WithSmallestCell()) : members;
+        var cleared = new PublicRecord(source, model.ToWithhold).Create();
+        return Conclusions.Draw(members.Study, isPooled ? RoundedRecord.Round(cleared) : cleared);
     }
 
     private static bool IsIn(ImmutableHashSet<SiteId> sites, PatientScope scope) => scope.Site is { } site && sites.Contains(site);

@@ -47,6 +47,9 @@ internal sealed class ReportView
     /// <summary>Gets whether it is local, and nothing is withheld.</summary>
     public bool IsExact => IsLocal && Findings.Clearance is null;
 
+    /// <summary>Gets whether it is the members' record of a pooled study that also has a public one.</summary>
+    public bool HasPublicTwin => Study.IsPooled && IsExact && FileAudiences.IsCleared(this);
+
     /// <summary>Gets whether one computer had the data of all hospitals.</summary>
     public bool IsSimulated => Course.Deployment is null;
 

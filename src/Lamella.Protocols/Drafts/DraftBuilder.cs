@@ -16,6 +16,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         var patients = basis.Hospitals.Where(hospital => training.Contains(hospital.Id)).Sum(hospital => hospital.ForTraining);
         var models = choice.Build(patients);
 
+        bool? oneComputer = basis.IsForOneComputer && sites.Length > 1 ? true : null;
         var study = new StudyProtocol
         {
             Study = options.Study,
@@ -23,7 +24,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Question = basis.Question,
             Seeds = [Seed],
             Sites = sites,
-            OneComputer = basis.IsForOneComputer && sites.Length > 1 ? true : null,
+            OneComputer = oneComputer,
             Dictionary = basis.Dictionary,
             Include = basis.Include,
             Stain = basis.Stain,

@@ -23,7 +23,9 @@ public sealed class PooledStudyTests : DraftTests
         var overall = members.Figures.Find(FigureKind.Overall)!;
         Assert.Equal(163, overall.Patients);
         Assert.Equal(Measure(predicted.TestRows(ScopeNames.Pooled)), overall.Value!.Value, 1e-6);
-        Assert.Equal(overall, ReadPublic().Figures.Find(FigureKind.Overall)! with { Sites = overall.Sites });
+        Assert.Equal(Math.Round(overall.Value.Value, 3), ReadPublic().Figures.Find(FigureKind.Overall)!.Value!.Value, 5e-4);
+        var shown = ReadPublic().AllFigures.Arms.Select(arm => arm.Value).OfType<double>().Where(value => value > 0.01);
+        Assert.All(shown, value => Assert.Equal(Math.Round(value, 3), value));
         Assert.Equal([70, 50, 40, 3], members.Groups[0].CharacteristicsByHospital!.Value.Select(hospital => hospital.Patients));
         Assert.Equal(3, members.AllFigures.OverOwn!.Hospitals);
         Assert.NotNull(members.AllFigures.FindShortcut(ArmKind.HospitalShortcut));
@@ -89,7 +91,8 @@ public sealed class PooledStudyTests : DraftTests
             var leaving = shown.Points.Zip(shown.Points.Skip(1), (before, after) => before.AtRisk - after.AtRisk).ToList();
             Assert.True(leaving.Count > 3);
             Assert.DoesNotContain(leaving.Append(shown.Points[^1].AtRisk), patients => patients is > 0 and < 5);
-            Assert.All(shown.Points, point => Assert.Equal(exact.Points.Last(step => step.Time <= point.Time).Survival, point.Survival));
+            foreach (var point in shown.Points)
+                Assert.Equal(exact.Points.Last(step => step.Time <= point.Time).Survival, point.Survival, 5.1e-4);
         }
     }
 
@@ -101,6 +104,15 @@ public sealed class PooledStudyTests : DraftTests
         var audiences = File.ReadAllText(Path.Combine(Results, SharingNote.FileName)).Split("## ");
         Assert.DoesNotContain("- `", audiences[1]);
         Assert.Contains("for members only", ReadPage(ReportWriter.FileName));
+    }
+
+    [Fact]
+    public void A_hospital_of_five_shows_no_figure_where_it_hides_one_of_a_single_patient()
+    {
+        Simulate(DraftTable("--outcome size", [("alder", 70), ("birch", 50), ("cedar", 5), ("elm", 1)]));
+
+        Assert.NotNull(ReadMembers().Figures.Find(new SiteId("cedar")));
+        Assert.Null(ReadPublic().Figures.Find(new SiteId("cedar")));
     }
 
     [Fact]
@@ -148,9 +160,10 @@ public sealed class PooledStudyTests : DraftTests
         return run.Text;
     }
 
-    private DraftedStudy DraftTable(string options)
+    private DraftedStudy DraftTable(string options, (string Name, int Patients)[]? hospitals = null)
     {
-        var rows = Hospitals.SelectMany(hospital => Enumerable.Repeat(hospital.Name, hospital.Patients)).Select(WritePatient);
+        hospitals ??= Hospitals;
+        var rows = hospitals.SelectMany(hospital => Enumerable.Repeat(hospital.Name, hospital.Patients)).Select(WritePatient);
         File.WriteAllLines(PathOf("table.csv"), rows.Prepend("patient,hospital,age,node,response,subtype,size,months,death"));
         var study = Create();
         study.Draft(["--table", PathOf("table.csv"), "--site", "hospital", "--force", .. options.Split(' ')]);

@@ -92,7 +92,7 @@ internal static class ElsewhereAnswer
 
         var hasExternal = view.Protocol.Plan.Groups.HeldOut.Contains(PatientGroup.External) && view.Protocol.AddedCohorts.IsEmpty;
         if (!hasExternal && view.Setting.IsPooled)
-            return "That takes an external hospital, or three that train, with enough patients for own models.";
+            return "That takes three hospitals that train, some of them with enough patients for a model of their own.";
         if (!hasExternal)
             return "That takes an external hospital in the protocol, because the federated model has trained at all others.";
 

@@ -31,7 +31,7 @@ internal readonly record struct HospitalShare(int InMean, int All)
         // A withheld number is 0.
         if (patients == 0)
             return $"{this}";
-        var isExact = !IsPart && protocol.TestsEveryPatient;
+        var isExact = protocol.IsPooled || (!IsPart && protocol.TestsEveryPatient);
         var counted = (isExact ? "" : "about ") + ReportFormat.Count(patients, "patient");
         return protocol.Setting.IsJoint ? $"{this} with {counted}" : $"the same {counted}";
     }

@@ -41,6 +41,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var isOneHospital = totals.Hospitals == 1 && !totals.IsOfAddedCohorts;
         var byHospital = fits.IsEmpty || isOneHospital ? (ImmutableArray<HospitalFit>?)null : fits;
         var byOutcome = isMain ? totals.ReadCharacteristicsByOutcome() : [];
+        var ofHospitals = totals.ReadCharacteristicsByHospital() is [_, ..] columns ? columns : (ImmutableArray<HospitalRows>?)null;
         return group with
         {
             Figures = [.. figures.OfType<ReportedFigure>(), .. ListSingleInputs(clinical)],
@@ -51,7 +52,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Characteristics = totals.ReadCharacteristics(),
             CountedCharacteristics = counted,
             CharacteristicsByOutcome = byOutcome.Length > 1 ? byOutcome : null,
-            CharacteristicsByHospital = totals.ReadCharacteristicsByHospital() is [_, ..] hospitals ? hospitals : null,
+            CharacteristicsByHospital = ofHospitals,
             Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
             CalibrationByHospital = byHospital,

@@ -39,8 +39,8 @@ internal sealed class RangedPoints(TalliedFigures figures) : ICurvePoints
         {
             var share = group.Events / group.Patients;
             var interval = Interval.OfShare(share, group.Patients);
-            var (low, high) = (Math.Max(0, interval.Low), Math.Min(1, interval.High));
-            yield return new CalibrationGroup(group.Scores / group.Patients, share, low, high, group.Patients);
+            var predicted = group.Scores / group.Patients;
+            yield return new CalibrationGroup(predicted, share, Math.Max(0, interval.Low), Math.Min(1, interval.High), group.Patients);
         }
     }
 

@@ -118,8 +118,7 @@ internal static class ModelsSection
     private static XElement BuildLink(ReportView view, ModelOverview model)
     {
         var folder = view.Course.IsInModelFolder ? ".." : StudyFiles.ByModelName;
-        var isOfMembers = view.Setting.IsPooled && view.IsExact && FileAudiences.IsCleared(view);
-        var report = isOfMembers ? FileAudiences.MembersReport : ReportWriter.FileName;
+        var report = view.HasPublicTwin ? FileAudiences.MembersReport : ReportWriter.FileName;
         return El("a", At("href", $"{folder}/{model.Name}/{report}"), model.Name);
     }
 

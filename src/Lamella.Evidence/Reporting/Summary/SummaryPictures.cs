@@ -96,7 +96,7 @@ internal sealed class SummaryPictures(ReportView view)
             return null;
 
         var shown = $"{ReportFormat.Difference(difference.Mean)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
-        return Compose("Model minus column; 95 % interval.", DrawDifference(new ForestRow("Patients with a value", difference, shown)));
+        return Compose("Model minus column; 95 % interval.", DrawDifference(new ForestRow("With a value", difference, shown)));
     }
 
     public XElement? DrawTissue()

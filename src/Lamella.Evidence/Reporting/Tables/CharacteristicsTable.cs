@@ -113,7 +113,9 @@ internal sealed class CharacteristicsTable(ReportView view)
             caption += $" {SinglePatients.Mark} Fewer than {SinglePatients.MinPatients} patients: check this row before you publish it.";
         if (Counted.Any(column => column is null))
             caption += " A column without counts carries noise.";
-        return $"{caption} patients.csv has the same table.";
+
+        // The file of a pooled study is the public one.
+        return view.HasPublicTwin ? caption : $"{caption} patients.csv has the same table.";
     }
 
     /// <summary>Only a group with missing values has a row for them, which keeps its place after the variable.</summary>

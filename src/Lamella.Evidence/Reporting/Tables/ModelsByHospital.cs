@@ -36,6 +36,8 @@ internal sealed class ModelsByHospital
             + "trained it, and all have the same folds. "
             + $"The {view.Setting.Manner} model has trained at every training hospital, so it is not judged against the own models of "
             + "the others there.";
+        if (view.Figures.LeftOut is not null)
+            caption += " Its figure at hospitals that were left out is in the main results.";
         if (view.Protocol.Split is CrossValidation && !ScopeScores.JoinsFolds(view.Protocol))
             caption += " A figure at a training hospital is a mean over the folds.";
 

@@ -14,7 +14,7 @@ internal sealed class ExactRule : IShapeRule
         foreach (var study in trail.Shape.Has(Trait.Number) ? [] : trail.ReadAllResults())
         {
             var models = study.ListModels().DistinctBy(model => model.Tested.Sum(row => row.Scores[0]));
-            foreach (var group in models.SelectMany(ListGroups).Where(group => group.IsExact))
+            foreach (var group in models.SelectMany(ListGroups).Where(group => group.HasExactOutcomes))
             {
                 var figure = group.Results.ReadFindings()!.ListFigures().FirstOrDefault(stated => stated.Scope == group.Scope);
                 foreach (var error in group.Compared.Measure(figure?.Value, isPrimary: group.Results == study))
@@ -101,6 +101,9 @@ internal sealed class ExactRule : IShapeRule
         public List<TestedPatient> Rows { get; } = Results.SelectGroup(Scope);
 
         public bool IsExact => Group["isExact"] is not null;
+
+        /// <summary>Gets whether its figures have no noise either. That of held-out patients has a benchmark of its own.</summary>
+        public bool HasExactOutcomes => IsExact && Group["totals"]!["hidesOutcomes"] is null;
 
         public ExactGroup Compared => new(Group, Effects, Rows);
     }
