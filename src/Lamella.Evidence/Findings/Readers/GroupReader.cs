@@ -143,8 +143,11 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         return totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals) ?? totals.Plan.FollowUp.Read(totals.Totals, totals.Patients);
     }
 
-    private double? HideSmall(double count) =>
-        ShownCount.IsSmall(count, totals.Totals.IsExact ? protocol.Reporting.MinimumCell : totals.SmallestCell) ? null : count;
+    private double? HideSmall(double count)
+    {
+        var hides = totals.Totals.IsExact || totals.SmallestCell > 1;
+        return hides && ShownCount.IsSmall(count, protocol.Reporting.MinimumCell) ? null : count;
+    }
 
     private FlowCounts ReadFlow()
     {

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 internal sealed class ModelsByHospital
 {
     private const double NameWidth = 190, CellWidth = 104, BarWidth = 56, RowHeight = 24, HeadHeight = 40, BarHeight = 10;
-    private const int MaxName = 14, MaxModelName = 28;
+    private const int MaxName = 12, MaxModelName = 28;
 
     private readonly ReportView view;
     private readonly List<SiteSpec> hospitals;
