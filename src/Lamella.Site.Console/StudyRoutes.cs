@@ -72,6 +72,7 @@ internal static class StudyRoutes
             By = act.By,
             Role = LedgerRole,
             Metrics = [.. study.Metrics.Intersect(act.GetAll("metrics").Append(SiteMetrics.Analyses))],
+            SendsOwnModel = act.GetAll("own").Any(),
             Expires = StudyAnswer.GetExpiry(act.Parse<DateOnly>("until", "a date"),
                 act.Call.RequestServices.GetRequiredService<TimeProvider>()),
             Cohort = act["cohort"],

@@ -74,14 +74,18 @@ internal sealed class SiteAgent
     /// <summary>Approves a study within limits.</summary>
     /// <exception cref="LamellaException">The study does not exist, or has another purpose.</exception>
     public void Approve(string study, string purpose, ImmutableArray<string> metrics, string approver, string role, long? expires,
-        long minSamples, long maxSamples, string? cohort = null)
+        long minSamples, long maxSamples, string? cohort = null, string? receivingKey = null, bool sendsOwnModel = false)
     {
         // Failed work may succeed with the new data or limits, and running work must start again with them.
         training.Retries.Clear();
         if (Current?.Order.Run.ProtocolSha256 == study)
             training.Stop();
         Answer((number, seen) =>
-            new StudyApproved(setup.Site, number, seen, study, purpose, metrics, approver, role, expires, minSamples, maxSamples, cohort));
+            new StudyApproved(setup.Site, number, seen, study, purpose, metrics, approver, role, expires, minSamples, maxSamples, cohort)
+            {
+                ReceivingKey = receivingKey,
+                SendsOwnModel = sendsOwnModel ? true : null,
+            });
     }
 
     public void Reject(string study, string person, string reason) =>
@@ -224,14 +228,19 @@ internal sealed class SiteAgent
     }
 
     /// <summary>Reports the scores of the current scoring order, one for each requested arm.</summary>
-    public void SubmitScores(ScoreOrder order, IReadOnlyList<SiteScore> scores)
+    public void SubmitScores(ScoreOrder order, IReadOnlyList<SiteScore> scores) => Submit(order, () => results.Report(order, scores));
+
+    /// <summary>Sends the encrypted own model of the current scoring order.</summary>
+    public void SubmitOwnModel(ScoreOrder order, string file)
     {
-        if (!scoring.Complete(order))
-            return;
-        if (SiteRules.GetScoreOrders(View, setup.Site, setup.Now()).Any(o => o.Run == order.Run))
-            results.Report(order, scores);
-        Advance();
+        var bytes = OwnModelRules.GetFileLength(View.StudyOf(order.Run), order.Run, order.Recipients.Length);
+        Submit(order, () => results.Sign(order,
+            [(number, seen) => new OwnModelSent(setup.Site, number, seen, order.Run, file, bytes, order.Recipients)]));
     }
+
+    /// <summary>Reports the figures of the own models that the current scoring order has tested.</summary>
+    public void SubmitRivals(ScoreOrder order, ImmutableArray<RivalFigure> figures) =>
+        Submit(order, () => results.Sign(order, [(number, seen) => new OwnModelsTested(setup.Site, number, seen, order.Run, figures)]));
 
     /// <summary>Records that the current scoring order failed. It is repeated later; the error stays at the site.</summary>
     public void FailScoring(ScoreOrder order)
@@ -270,9 +279,19 @@ internal sealed class SiteAgent
     {
         if (StopReason is not null || Unsent is not [var next, ..] || attempts.IsObsolete(next))
             return;
-        if (openExclusions > 0 && next.Statement is UpdateSubmitted or ModelScored)
+        if (openExclusions > 0 && next.Statement is UpdateSubmitted or ModelScored or OwnModelSent or OwnModelsTested)
             return;
         setup.Connection.Send(next);
+    }
+
+    /// <summary>Ends the current scoring order, and reports its result if that is still asked for.</summary>
+    private void Submit(ScoreOrder order, Action report)
+    {
+        if (!scoring.Complete(order))
+            return;
+        if (SiteRules.GetScoreOrders(View, setup.Site, setup.Now()).Any(o => o.Run == order.Run))
+            report();
+        Advance();
     }
 
     /// <summary>Appends a person's decision.</summary>

@@ -24,7 +24,10 @@ internal sealed class RunSession : IDisposable
         shape = UpdateLayout.ShapeOf(protocol);
         plan = SiteRunPlan.Create(protocol, spec.Run, data, shape);
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
-        scoring = new ModelScoring(folder, study, Run, data, shape, trainer, bags);
+        scoring = new ModelScoring(folder, study, Run, data, shape, trainer, bags)
+        {
+            PrivateOwn = protocol.Plan.Guarantee is null ? null : new PrivateOwnModel(protocol, data, source, bags),
+        };
         var comparing = plan with { Compared = scoring, UpdateScoring = new UpdateScoring(folder, study, data, source, bags) };
         handler = new SiteRoundHandler(comparing, trainer, new SiteStateStore(folder.StateOf(spec.Run)));
     }
@@ -54,11 +57,42 @@ internal sealed class RunSession : IDisposable
         var patients = data.WithTotals(totals);
         if (totals is not null)
             DurableFile.Replace(Path.Combine(folder.LocalOf(study, Run), StartSpec.ScalingName), totals.Write);
+        var sha256 = spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256;
+        return scoring.Score(ReadFederated(spec), sha256, patients, progress, cancellation);
+    }
+
+    /// <summary>Writes the site's own model for the other hospitals.</summary>
+    public void WriteOwnModel(OwnModelJob spec, Action<StepProgress> progress, CancellationToken cancellation)
+    {
+        var patients = data.WithTotals(StudyPatients.ReadTotals(folder, spec, protocol));
+        var weights = scoring.TrainOwn(patients, progress, cancellation);
+        var scale = ScoreScale.Of(protocol.Task, () => FoldModels.Score(protocol, trainer, weights, patients.Train, cancellation));
+        DurableFile.Replace(Path.Combine(folder.LocalOf(study, Run), JobFolder.SentModel), new OwnModel(weights, scale).Write);
+    }
+
+    /// <summary>Tests the own models that the site has received.</summary>
+    public ImmutableArray<RivalFigure> TestRivals(RivalsJob spec, CancellationToken cancellation)
+    {
+        var patients = data.WithTotals(StudyPatients.ReadTotals(folder, spec, protocol)).Test;
+        var files = File.ReadAllBytes(folder.GetInputFile(JobFolder.ReceivedModels));
+        var models = files.Chunk(files.Length / spec.Senders.Length).Select(file => OwnModel.Read(file)).ToList();
+        var rivals = spec.Senders.Zip(models, (site, model) => new RivalScores(ArmNames.Local(site), Predict(model.Weights).Scores)).ToList();
+        if (protocol.Baselines.Ensemble && models.Count > 1)
+            rivals.Add(RivalScores.Average(rivals, models.ConvertAll(model => model.Scale)));
+
+        var figures = new RivalFigures(protocol, data.Site.Id, Predict(ReadFederated(spec)), data.Draws);
+        return data.Site.Role == SiteRole.Train ? figures.MeasureAtTrainer(rivals) : figures.MeasureAtTester(rivals, spec.Signed);
+
+        ScoredPatients Predict(float[] weights) => TestScores.Predict(protocol, trainer, weights, patients, cancellation).Scored;
+    }
+
+    /// <summary>Reads the final model, with the models of its folds if the job brings them.</summary>
+    private float[] ReadFederated(RunJob spec)
+    {
         using var file = Open(spec, JobFolder.Model)!;
         var published = Safetensors.Read(file, shape.Finished, "The final model");
         using var fits = Open(spec, JobFolder.Control);
-        var weights = fits is not null ? FoldModels.Read(protocol, Run, fits) : published;
-        return scoring.Score(weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, progress, cancellation);
+        return fits is not null ? FoldModels.Read(protocol, Run, fits) : published;
     }
 
     private FileStream? Open(JobSpec spec, string name) =>

@@ -75,10 +75,12 @@ internal sealed class DemoFederation : IAsyncDisposable
         await type(cancellation, ["site", "cohort", "add", place, Cohort, .. source]);
         if (!skipsCheck)
             await type(cancellation, ["site", "check", place, study.Study, "--cohort", Cohort]);
-        var read = (await type(cancellation, ["site", "review", place, study.Study, "--cohort", Cohort, "--out",
-            Path.Combine(folder.Dossiers, site.Value, study.Study == protocol.Study ? "" : study.Study)])).Split('\n')[0];
-        await type(cancellation,
-            ["site", "approve", place, study.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read]);
+        var review = await type(cancellation, ["site", "review", place, study.Study, "--cohort", Cohort, "--out",
+            Path.Combine(folder.Dossiers, site.Value, study.Study == protocol.Study ? "" : study.Study)]);
+        var read = review.Split('\n')[0];
+        string[] ownModel = review.Contains(SiteApproveVerb.OwnModelOption) ? [SiteApproveVerb.OwnModelOption] : [];
+        await type(cancellation, ["site", "approve", place, study.Study, "--cohort", Cohort, "--by", by, "--role", role, .. ownModel,
+            "--yes", "--dossier", read]);
         if (!IsFirst(site))
             terminal.Show($"{site}: cohort added, dossier written, study approved");
     }

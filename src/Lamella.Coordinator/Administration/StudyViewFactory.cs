@@ -54,9 +54,10 @@ internal sealed class StudyViewFactory(
         var work = atWork.GetValueOrDefault(site) is { } at && at.Run.ProtocolSha256 == study.Study && state.OpenRuns.Contains(at.Run)
             ? new SiteWorkView(at.Run.Strategy, at.Run.Seed, at.Round, at.Step, at.Steps)
             : null;
+        var orders = SiteRules.GetScoreOrders(state, site, now).Where(order => order.Run.ProtocolSha256 == study.Study);
         return new StudySiteView(site.Value, connected.Contains(site),
             Reapprovals.DescribeAbsence(state, study, site, now), work,
-            SiteRules.GetScoreOrders(state, site, now).Where(o => o.Run.ProtocolSha256 == study.Study).Sum(o => o.Arms.Length))
+            orders.Sum(order => Math.Max(1, order.Arms.Length)))
         {
             AwaitsAdmission = unadmitted.Contains(site) && state.StatusOf(study).IsOpen(),
             Failure = study.Failures.GetValueOrDefault(site),

@@ -4,7 +4,7 @@ namespace Lamella.Coordinator;
 
 /// <summary>
 /// Decides which files a site may download and upload: files of its rounds, models of ended runs that it may score, their passports,
-/// the weights of its questions and studies, and its own updates.
+/// the weights of its questions and studies, the own models that are encrypted for it, and its own updates.
 /// </summary>
 /// <param name="state">Gets the current state of the federation.</param>
 /// <param name="incoming">Updates that are being received.</param>
@@ -26,6 +26,7 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
         var mayRead = RunsOf(site).SelectMany(run => PublishedFor(site, run))
             .Concat(RunsOf(site).SelectMany(run => EarlierModel.FindForRound(state(), run)?.Files ?? []))
             .Concat(ScoredBy(site).SelectMany(ToScore))
+            .Concat(ScoredBy(site).SelectMany(run => OwnModelRules.ListFiles(state(), run, site, Now)))
             .Contains(sha256);
         // The site checks the file's hash; the coordinator need not hash it for each site.
         if (mayRead)
@@ -118,8 +119,15 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     private long RequireOrder(SiteId site)
     {
         var open = RunsOf(site).Where(run => run.Phase is not (RunPhase.Queued or RunPhase.Ended)).ToList();
-        return open.Count > 0 ? open.Max(GetMaxUpdateBytes) : throw NotForSite(site);
+        List<long> lengths = [.. open.Select(GetMaxUpdateBytes), .. ListOwnModelLengths(site)];
+        return lengths.Count > 0 ? lengths.Max() : throw NotForSite(site);
     }
+
+    private IEnumerable<long> ListOwnModelLengths(SiteId site) =>
+        from order in SiteRules.GetScoreOrders(state(), site, Now)
+        where !order.Recipients.IsEmpty
+        let study = state().StudyOf(order.Run)
+        select OwnModelRules.GetFileLength(study, order.Run, study.SummingSites.Length);
 
     private long GetMaxUpdateBytes(RunState run) =>
         maxUpdateBytes.GetOrAdd(run.Run, id => UpdateLayout.GetMaxUpdateBytes(state().StudyOf(id).Protocol, id.Strategy));

@@ -43,7 +43,9 @@ internal sealed class DeployedResults
         foreach (var (strategy, runs) in strategies)
             figures.AddRange(Summaries(ArmId.Federated(strategy), site => [.. runs.Select(run => run.FindScore(site))]));
         figures.AddRange(Summaries(new ArmId(ArmKind.OwnModels), site => [.. Seeds.Select(seed => history.Own(site, seed))]));
-        return new ModelFigures(protocol.Study, history.Study.Study, Primary) { Arms = [.. figures] };
+        var signed = new ModelFigures(protocol.Study, history.Study.Study, Primary) { Arms = [.. figures] };
+        var withRivals = history.Ended.FirstOrDefault(run => !run.State.SentModels.IsEmpty);
+        return withRivals is null ? signed : new SignedRivals(protocol, withRivals.State).AddTo(signed);
     }
 
     private IEnumerable<RunResult> FederatedRuns() => strategies.SelectMany(strategy => strategy.Runs).Select(ToRunResult);

@@ -46,8 +46,10 @@ internal static class DeployedStudy
 
     /// <summary>Gets a name that changes whenever the study's report would.</summary>
     internal static string EditionOf(FederationState state, StudyState study) =>
-        $"{study.Runs.Max(run => state.RunOf(run).EndIndex)}-{study.Runs.Sum(run => state.RunOf(run).Scores.Length)}-"
+        $"{study.Runs.Max(run => state.RunOf(run).EndIndex)}-{study.Runs.Select(state.RunOf).Sum(CountScores)}-"
         + $"{study.TileReviews.Count + (study.AskedTissue is null ? 0 : 1)}-{study.Answers.Values.Sum(answer => answer.Number)}";
+
+    private static int CountScores(RunState run) => run.Scores.Length + run.OwnModelTests.Length;
 
     private static List<ReportModel> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
         [.. CompareModels(whole, command, provesIdentity).Select(model => AddTissue(whole, model))];

@@ -29,4 +29,7 @@ internal sealed record DossierHospital(SiteId Site, string Coordinator, SitePoli
         get => field ?? (Membership is null ? null : new HospitalTrial(Membership.Patients, Leak: null, Membership));
         init;
     }
+
+    /// <summary>Gets whether its steward can choose to send its own model.</summary>
+    internal bool OffersOwnModel { get; init; }
 }

@@ -12,6 +12,9 @@ internal static class FieldUse
     /// <summary>The study asks for it, and it leaves only as a part of the masked update.</summary>
     public const string Masked = "only in the masked sum";
 
+    /// <summary>The study runs without it.</summary>
+    public const string IfChosen = "only if the steward chooses it";
+
     /// <summary>The study does not ask for it.</summary>
     public const string NotAsked = "not asked for";
 

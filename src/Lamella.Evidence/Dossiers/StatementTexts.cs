@@ -19,7 +19,9 @@ internal static class StatementTexts
             ("leastSamples", "minimum number of training patients for an update"),
             ("mostSamples", "maximum number of training patients for an update; a rounded limit if the hospital's "
                 + "policy does not share counts"),
-            ("cohort", "salted hash of the cohort; it reveals nothing without the salt, which stays at the hospital"))),
+            ("cohort", "salted hash of the cohort; it reveals nothing without the salt, which stays at the hospital"),
+            ("receivingKey", "public key for other hospitals' own models; it depends on no patient"),
+            ("sendsOwnModel", "true if the hospital's own model may leave"))),
         ("study-refused", "A person at the hospital rejects the study.", Fields(("study", Study),
             ("refusedBy", $"name of the person ({Free})"), ("reason", $"the reason, if the hospital gives one ({Free})"))),
         ("change-requested", "A person at the hospital asks for a change to the study, before deciding on it.", Fields(("study", Study),
@@ -54,6 +56,11 @@ internal static class StatementTexts
             ("model", "hash of the model; salted, if the model stays at the hospital"),
             ("patients", "number of test patients; 0 if there are fewer than the smallest cell"),
             ("withheld", "why the metrics are withheld"), ("metrics", "metrics over all test patients, such as AUC, with intervals"))),
+        ("own-model-sent", "The site sends the hospital's own model, encrypted for the study's hospitals.", Fields(("run", Run),
+            ("file", "hash of the encrypted model, which travels like an update"), ("bytes", "its size in bytes"),
+            ("recipients", "the hospitals that can decrypt it, and their public keys"))),
+        ("own-models-tested", "The site tested hospitals' own models on this hospital's test patients.", Fields(("run", Run),
+            ("figures", "accuracy of each model and of their ensemble, and its difference from the federated model's"))),
         ("tiles-reviewed", "Pathologists at the hospital named the tissue in the parts of slides that decide the model's results. No image "
             + "leaves.", Fields(("run", Run), ("counts", "numbers of tiles by tissue: those that raise and lower results most, and random "
                 + "ones, rounded if from fewer patients than the smallest cell; number of patients and readers, how far the "
@@ -80,7 +87,11 @@ internal static class StatementTexts
         ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTests(subject) => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
-        ("model-scored", _) => Figure(subject, SiteMetrics.TestMetrics),
+        ("own-model-sent" or "own-models-tested", _) or (_, "receivingKey" or "sendsOwnModel")
+            when !OwnModelRules.Applies(subject.Protocol) => FieldUse.NotAsked,
+        ("own-model-sent", _) or (_, "sendsOwnModel") =>
+            subject.Hospital is { OffersOwnModel: false } ? FieldUse.NotAsked : FieldUse.IfChosen,
+        ("model-scored" or "own-models-tested", _) => Figure(subject, SiteMetrics.TestMetrics),
         ("tiles-reviewed", _) => Figure(subject, SiteMetrics.TileCounts),
         ("data-checked", "trainingPatients") =>
             subject.Hospital is { } own ? own.Policy.SharesPatientCounts ? FieldUse.Always : FieldUse.BlockedByPolicy : FieldUse.ByPolicy,

@@ -22,6 +22,9 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
     /// <summary>Gets whether the hospital's policy rules out an approval.</summary>
     public bool IsForbidden { get; init; }
 
+    /// <inheritdoc cref="DossierHospital.OffersOwnModel"/>
+    public bool OffersOwnModel { get; init; }
+
     /// <summary>Writes the first page of a dossier. A general dossier gets that of a hospital that trains, if any does.</summary>
     public static DossierBrief Of(DossierSubject subject)
     {
@@ -39,6 +42,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
             Purpose = purpose,
             Trial = hospital.Trial,
             Patients = hospital.PatientsInAll ?? hospital.Patients,
+            OffersOwnModel = hospital.OffersOwnModel,
             IsForbidden = hospital.PolicyObjection is not null,
         };
         return brief.Write();
@@ -51,7 +55,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
         [
             new("What is asked", DescribeRequest()),
             new("Which data", DescribeData()),
-            new("What leaves", $"{texts.SummariseReleases(site)} Slides, tables and patients' ids stay here."),
+            new("What leaves", DescribeReleases()),
             new("What members can learn", string.Join(' ', texts.SummariseMembers(site, Trial?.Membership, situation))),
             new("What holders of the model can learn", DescribeModel()),
             new("What you can choose", DescribeChoices(risk)),
@@ -82,6 +86,12 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, HospitalSi
 
     private static List<string> CutOff(List<string> names, int most) =>
         names.Count <= most ? names : [.. names.Take(most - 1), $"{names.Count - most + 1} more"];
+
+    private string DescribeReleases()
+    {
+        var usual = $"{texts.SummariseReleases(site)} Slides, tables and patients' ids stay here.";
+        return OffersOwnModel ? $"{usual} {OwnModelTexts.Offer}" : usual;
+    }
 
     private string DescribeModel() => texts.Trains(site)
         ? texts.SummariseModel(Trial?.Membership)

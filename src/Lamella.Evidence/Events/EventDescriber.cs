@@ -67,6 +67,8 @@ internal static class EventDescriber
         WorkFailed x => $"{x.Site} fails in round {Number(x.Round)} of {Name(x.Run)} ({x.Code}){(x.Final ? " and will not retry" : "")}.",
         ModelScored x => $"{x.Site} tests {Model(x.Arm)} {Short(x.Model)} of "
             + $"{Name(x.Run)} on its own patients: {Scores(x)}.",
+        OwnModelSent x => $"{x.Site} sends its own model of {Name(x.Run)}, encrypted for {List(x.Recipients.Select(r => r.Site.Value))}.",
+        OwnModelsTested x => $"{x.Site} tests the hospitals' own models of {Name(x.Run)} on its own patients.",
         TilesReviewed x => $"{x.Site} names the tissue that decides the results of {Name(x.Run)}, in tiles of "
             + $"{Number(x.Counts.Patients)} patients: {List(x.Counts.Categories.Select(c => $"{c.Name} {Number(c.For + c.Against)}"))}."
             + (x.Counts.Proposals is { } patterns ? $" It proposes: {List(patterns)}." : ""),

@@ -36,7 +36,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     {
         var details = PrivateTally.HasFullReport(Protocol) ? " Held-out patients also give coarse curves and its calibration." : "";
         yield return $"'privacy' replaces the file's models, training, folds and analyses by {Training}, and its accuracy.{details} There "
-            + "are no ratios, subgroups or hospitals' own models.";
+            + "are no ratios or subgroups, and only each hospital sees how its own model does.";
         yield return Outside;
     }
 

@@ -486,6 +486,7 @@ internal sealed partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(
     {
         var onlyTests = HeldOutTexts.OnlyTests(subject);
         var risks = onlyTests ? ListRisksOfTesting(subject) : ListRisksOfTraining(subject);
+        risks.AddRange(OwnModelTexts.ListRisks(subject));
         risks.AddRange(RiskTexts.OfEveryStudy(Protocol));
         risks.Add(new("A withheld result may be calculated from others",
             "The ledger has the other hospitals' results, whose intervals determine their numbers of each outcome. Members can subtract "

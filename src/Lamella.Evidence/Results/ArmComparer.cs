@@ -23,7 +23,7 @@ internal sealed class ArmComparer
         metric = MetricSet.For(protocol.Task).Primary;
         arms = [.. predictions.GroupBy(p => (p.Arm, p.Strategy)).Select(g => g.OrderBy(p => p.Seed).ToArray())];
         counted = RunScorer.CountedSites(protocol, predictions);
-        var hasOwnModels = predictions.Any(table => table.ArmId.Kind == ArmKind.OwnModel) && OwnModelComparer.Applies(protocol);
+        var hasOwnModels = predictions.Any(table => table.ArmId.Kind == ArmKind.OwnModel) && OwnModelRules.HasOwnModels(protocol);
         own = hasOwnModels ? new OwnModelComparer(protocol, predictions) : null;
     }
 

@@ -35,7 +35,7 @@ internal sealed class LeftOutComparer(StudyProtocol protocol, List<PredictionTab
     private ArmDifference? Compare()
     {
         var bySize = ownModels.OrderByDescending(own => patients.Count(row => row.Site == own.ArmId.Site));
-        var largest = bySize.Take(OwnModelComparer.MaxHospitals).ToList();
+        var largest = bySize.Take(OwnModelRules.MaxModels).ToList();
         var hospitals = new List<(ScoredPatients Model, List<ScoredPatients> Rivals)>();
         foreach (var fold in folds)
         {

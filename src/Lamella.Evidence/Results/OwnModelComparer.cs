@@ -6,9 +6,6 @@ namespace Lamella.Evidence;
 /// </summary>
 internal sealed class OwnModelComparer
 {
-    /// <summary>The most training hospitals, and the most external ones, in the table of models by hospitals.</summary>
-    public const int MaxHospitals = 5;
-
     private readonly StudyProtocol protocol;
     private readonly PredictionTable federated;
     private readonly PredictionTable? ensemble;
@@ -32,10 +29,6 @@ internal sealed class OwnModelComparer
 
     /// <summary>Gets the hospitals of the table: the training ones, and then the external ones.</summary>
     public ImmutableArray<SiteId> Hospitals { get; }
-
-    /// <summary>Gets whether a study has own models that differ from its federated one.</summary>
-    public static bool Applies(StudyProtocol protocol) =>
-        protocol.Baselines.Local && !protocol.IsEvaluation && protocol.MainSites.Length > 1;
 
     /// <summary>Gets the federated figure minus the mean of the own models' figures at the external hospitals; null without any.</summary>
     public ArmDifference? CompareElsewhere()
@@ -65,20 +58,21 @@ internal sealed class OwnModelComparer
     }
 
     /// <summary>Lists the comparisons in which an own model or the ensemble does clearly better than the federated model.</summary>
-    public ImmutableArray<ArmDifference> ListBetterRivals()
+    public ImmutableArray<ArmDifference> ListBetterRivals() => SelectBetterRivals(federated.Strategy!,
+        [.. ListComparisons().Select(one => new RivalComparison(one.Rival.ArmId, one.Scope, Subtract([one.Rival], one.Sites)))]);
+
+    /// <summary>Selects the comparisons that a rival clearly wins.</summary>
+    public static ImmutableArray<ArmDifference> SelectBetterRivals(string strategy, List<RivalComparison> comparisons)
     {
-        var compared = new List<(ArmDifference Difference, Estimate Estimate)>();
-        foreach (var (rival, scope, sites) in ListComparisons())
+        var known = comparisons.FindAll(one => one.Gain is not null);
+        return [.. HolmRule.FindNegative(known.ConvertAll(one => one.Gain!)).Select(place => Describe(known[place]))];
+
+        ArmDifference Describe(RivalComparison won)
         {
-            if (Subtract([rival], sites) is not { } estimate)
-                continue;
-
-            var interval = estimate.GetInterval();
-            var difference = new ArmDifference(federated.Strategy!, rival.ArmId) { Scope = scope, Verdict = VerdictKind.Worse };
-            compared.Add((difference with { Value = estimate.Value, Low = interval.Low, High = interval.High }, estimate));
+            var interval = won.Gain!.GetInterval();
+            var difference = new ArmDifference(strategy, won.Rival) { Scope = won.Scope, Verdict = VerdictKind.Worse };
+            return difference with { Value = won.Gain.Value, Low = interval.Low, High = interval.High };
         }
-
-        return [.. HolmRule.FindNegative(compared.ConvertAll(one => one.Estimate)).Select(place => compared[place].Difference)];
     }
 
     private IEnumerable<(PredictionTable Rival, PatientScope Scope, ImmutableArray<SiteId> Sites)> ListComparisons()
@@ -99,7 +93,7 @@ internal sealed class OwnModelComparer
 
     /// <summary>They keep the order of their ids, which tells nothing about their sizes.</summary>
     private List<SiteId> ChooseLargest(ImmutableArray<SiteId> sites) =>
-        [.. sites.OrderByDescending(site => federated.TestRows(ScopeNames.Site(site)).Length).Take(MaxHospitals).Order()];
+        [.. sites.OrderByDescending(site => federated.TestRows(ScopeNames.Site(site)).Length).Take(OwnModelRules.MaxModels).Order()];
 
     /// <returns>Null if the hospitals have too few patients for a figure.</returns>
     private Estimate? Subtract(List<PredictionTable> rivals, ImmutableArray<SiteId> sites)
@@ -118,3 +112,6 @@ internal sealed class OwnModelComparer
         PredictionTable.Score([.. table.TestRows(ScopeNames.Pooled).Where(row => sites.Contains(row.Site))
             .Select(row => row with { Group = null })]);
 }
+
+/// <param name="Gain">The federated model's figure minus the rival's; null if it is unknown.</param>
+internal sealed record RivalComparison(ArmId Rival, PatientScope Scope, Estimate? Gain);

@@ -56,7 +56,7 @@ internal static class EventValidator
         HeadSeen => null,
         StudyApproved x => Hash(x.Study) ?? Text(x.Purpose) ?? Each(x.Metrics, m => Text(m)) ?? Text(x.Approver) ?? Text(x.Role)
             ?? Number(x.Expires ?? 0, 0, MaxTime) ?? Number(x.LeastSamples) ?? Number(x.MostSamples)
-            ?? (x.Cohort is null ? null : Hash(x.Cohort)),
+            ?? (x.Cohort is null ? null : Hash(x.Cohort)) ?? (x.ReceivingKey is null ? null : Key(x.ReceivingKey)),
         StudyRefused x => Hash(x.Study) ?? Text(x.RefusedBy) ?? Whole(x.Reason),
         TissueReported x => Hash(x.Study) ?? Named(x.Turn),
         ChangeRequested x => Hash(x.Study) ?? Text(x.RequestedBy) ?? Text(x.Reason),
@@ -68,8 +68,10 @@ internal static class EventValidator
             Run(x.Run) ?? Hash(x.Base) ?? Hash(x.Update) ?? Number(x.Bytes) ?? Number(x.Samples) ?? Number(x.FirstStep) ?? Number(x.Steps)
             ?? Finite(x.Loss ?? 0) ?? Finite(x.HoldoutLoss ?? 0) ?? Number(x.HoldoutSamples) ?? Number(x.BytesReceived),
         WorkFailed x => Run(x.Run) ?? Text(x.Code),
-        MaskKeyOffered x => Hash(x.Study) ?? Number(x.Attempt, 1) ?? Text(x.PublicKey)
-            ?? (MaskKey.IsPublicKey(x.PublicKey) ? null : Wrong(nameof(x.PublicKey), "is not a key on P-256")),
+        MaskKeyOffered x => Hash(x.Study) ?? Number(x.Attempt, 1) ?? Key(x.PublicKey),
+        OwnModelSent x =>
+            Run(x.Run) ?? Hash(x.File) ?? Number(x.Bytes) ?? Each(x.Recipients, r => Present(r) ?? Site(r.Site) ?? Key(r.Key)),
+        OwnModelsTested x => Run(x.Run) ?? Each(x.Figures, figure => Present(figure) ?? Rival(figure)),
         ModelScored x =>
             Run(x.Run) ?? (ArmNames.IsScoredBySites(x.Arm) ? null : Wrong(nameof(x.Arm), "is unknown"))
                 ?? Hash(x.Model) ?? Number(x.Patients)
@@ -132,6 +134,9 @@ internal static class EventValidator
     private static string? Hash(string? value, [CallerArgumentExpression(nameof(value))] string field = "") =>
         IsHash(value) ? null : Wrong(field, "is not a hash");
 
+    private static string? Key(string value, [CallerArgumentExpression(nameof(value))] string field = "") =>
+        Text(value, field) ?? (MaskKey.IsPublicKey(value) ? null : Wrong(field, "is not a key on P-256"));
+
     private static string? Site(SiteId value, [CallerArgumentExpression(nameof(value))] string field = "") =>
         SiteId.IsValid(value.Value) ? null : Wrong(field, "is not a site id");
 
@@ -156,6 +161,9 @@ internal static class EventValidator
         return Finite(x.Value ?? 0) ?? Finite(x.Low ?? 0) ?? Finite(x.High ?? 0)
             ?? (x.Low is null == x.High is null && (x.Low is null || (x.Value is not null && x.Low <= x.High)) ? null : "invalid interval");
     }
+
+    private static string? Rival(RivalFigure x) =>
+        Text(x.Arm) ?? Finite(x.Gain?.Value ?? 0) ?? Norm(x.Gain?.Error ?? 0) ?? (x.Metric is null ? null : Metric(x.Metric));
 
     private static string? Difference(SiteDifference x) =>
         x.PerSeed.IsDefault ? Wrong(nameof(x.PerSeed), "is missing") : Each(x.PerSeed, d => Finite(d)) ?? Finite(x.PatientVariance);

@@ -13,6 +13,7 @@ internal sealed record StatementFile(string Sha256, long Bytes, string About)
     public static ImmutableArray<StatementFile> ListOf(SiteStatement statement) => statement switch
     {
         UpdateSubmitted update => [new(update.Update, update.Bytes, $"{update.Run.ToText()} round {update.Round}")],
+        OwnModelSent sent => [new(sent.File, sent.Bytes, $"{sent.Run.ToText()} own model")],
         _ => [],
     };
 }

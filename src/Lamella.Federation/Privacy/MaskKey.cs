@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace Lamella.Federation;
 
-/// <summary>A site's P-256 key for one attempt, by which it agrees on a secret with each other site.</summary>
+/// <summary>A P-256 key by which a site agrees on a secret with each other site: for an attempt's masks, or for an own model.</summary>
 /// <param name="secret">The private number.</param>
 internal sealed class MaskKey(byte[] secret) : IDisposable
 {
@@ -40,13 +40,19 @@ internal sealed class MaskKey(byte[] secret) : IDisposable
     /// <param name="keys">The public keys of all its sites.</param>
     public PairMasks Agree(SiteId own, IReadOnlyDictionary<SiteId, string> keys) => new([.. keys.Where(k => k.Key != own).Select(partner =>
     {
-        using var other = Import(partner.Value);
-        using var theirs = other.PublicKey;
         var adds = own.CompareTo(partner.Key) < 0;
         var (lower, higher) = adds ? (keys[own], partner.Value) : (partner.Value, keys[own]);
-        return new PairMasks.Pair(key.DeriveRawSecretAgreement(theirs),
+        return new PairMasks.Pair(Agree(partner.Value),
             [.. "lamella-mask-1"u8, .. Convert.FromBase64String(lower), .. Convert.FromBase64String(higher)], adds);
     })]);
+
+    /// <summary>Agrees on a secret with the owner of a public key.</summary>
+    public byte[] Agree(string publicKey)
+    {
+        using var other = Import(publicKey);
+        using var theirs = other.PublicKey;
+        return key.DeriveRawSecretAgreement(theirs);
+    }
 
     public void Dispose() => key.Dispose();
 

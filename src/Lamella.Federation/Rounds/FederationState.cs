@@ -207,6 +207,10 @@ internal sealed record FederationState
                 if (ScoreRules.GetRejectionReason(over, StudyOf(scored.Run), SiteOf(scored.Site), scored, time) is { } why)
                     throw Invalid($"{scored.Site}'s score is invalid: {why}.");
                 return WithRun(over with { Scores = over.Scores.Add(scored) });
+            case OwnModelSent sent:
+                return AddSentModel(sent, time);
+            case OwnModelsTested tested:
+                return AddOwnModelTest(tested, time);
             case TissueReported report:
                 return RecordTissueTurn(report);
             case TilesReviewed reviewed:
@@ -214,6 +218,22 @@ internal sealed record FederationState
             default:
                 throw Broken($"A {statement.GetType().Name} is not allowed here.");
         }
+    }
+
+    private FederationState AddSentModel(OwnModelSent sent, long time)
+    {
+        var run = Runs.GetValueOrDefault(sent.Run) ?? throw Invalid($"Unknown run: {sent.Run.ToText()}.");
+        if (OwnModelRules.GetRejectionReason(this, run, sent, time) is { } reason)
+            throw Invalid($"{sent.Site}'s own model is invalid: {reason}.");
+        return WithRun(run with { SentModels = run.SentModels.Add(sent) });
+    }
+
+    private FederationState AddOwnModelTest(OwnModelsTested tested, long time)
+    {
+        var run = Runs.GetValueOrDefault(tested.Run) ?? throw Invalid($"Unknown run: {tested.Run.ToText()}.");
+        if (OwnModelRules.GetRejectionReason(this, run, tested, time) is { } reason)
+            throw Invalid($"{tested.Site}'s test of own models is invalid: {reason}.");
+        return WithRun(run with { OwnModelTests = run.OwnModelTests.Add(tested) });
     }
 
     /// <summary>Checks that counts can be summed over all sites.</summary>

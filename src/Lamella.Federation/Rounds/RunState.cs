@@ -47,6 +47,11 @@ internal sealed record RunState(RunId Run)
     /// <summary>Gets the sites' scores of the run's models on their own test patients, in the order of their arrival.</summary>
     public ImmutableArray<ModelScored> Scores { get; init; } = [];
 
+    /// <summary>Gets the own models that hospitals have sent to each other.</summary>
+    public ImmutableArray<OwnModelSent> SentModels { get; init; } = [];
+
+    public ImmutableArray<OwnModelsTested> OwnModelTests { get; init; } = [];
+
     /// <summary>Gets whether the run ended with a model that can be scored.</summary>
     public bool IsScorable => Status is RunStatus.Completed or RunStatus.CompletedDegraded;
 
@@ -66,7 +71,7 @@ internal sealed record RunState(RunId Run)
     {
         IEnumerable<string?> names = [Model, Aggregates, BestModel?.Model];
         if (Phase == RunPhase.Ended)
-            names = [Model, Aggregates, Masks?.Fits];
+            names = [Model, Aggregates, Masks?.Fits, .. OwnModelRules.ListUntested(this)];
         else
             names = [.. names, .. ServerState, .. Masks?.FirstFiles ?? [], .. Masks?.GetPreviousFiles() ?? []];
         if (CurrentRound is not null && Phase != RunPhase.Ended)

@@ -27,6 +27,9 @@ internal static class ScoreRules
         return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e);
     }
 
+    public static bool IsInRange(ScoredMetric metric) =>
+        Within(metric.Name, metric.Value) && Within(metric.Name, metric.Low) && Within(metric.Name, metric.High);
+
     /// <summary>Rejects counts of patients below the smallest cell.</summary>
     private static string? ValidatePatientCount(int minimumCell, ModelScored e) =>
         e.Patients > FederationState.MaxPatients ? "the number of patients is too high"
@@ -39,7 +42,7 @@ internal static class ScoreRules
             return e.Metrics.IsEmpty ? null : "it contains metrics that it calls withheld";
         if (!e.Metrics.Select(m => m.Name).SequenceEqual(MetricSet.For(task).Metrics.Select(m => m.Name)))
             return "the metrics are not those of the study's task, in their order";
-        return e.Metrics.FirstOrDefault(m => !Within(m.Name, m.Value) || !Within(m.Name, m.Low) || !Within(m.Name, m.High)) is { } wrong
+        return e.Metrics.FirstOrDefault(m => !IsInRange(m)) is { } wrong
             ? $"the value of {wrong.Name} is out of range"
             : null;
     }

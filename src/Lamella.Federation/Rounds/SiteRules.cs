@@ -22,11 +22,8 @@ internal static class SiteRules
     [
         .. from study in view.Studies.Values
            where study.GetScoringBlockingReason(view.Sites.GetValueOrDefault(me), time) is null
-           from run in study.Runs.Select(view.RunOf)
-           where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
-           let arms = ArmsToScore(view, study, run, me)
-           where !arms.IsEmpty
-           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms) { FitsSha256 = run.Masks?.Fits },
+           from order in ListScoreOrders(view, study, me, time)
+           select order,
     ];
 
     /// <summary>Gets the running studies whose current attempt includes a site that may take part.</summary>
@@ -51,6 +48,17 @@ internal static class SiteRules
            where partner != default && view.StatusOf(study).IsOpen()
            select (study.Study, partner),
     ];
+
+    /// <summary>Own models are sent and tested when the site has no other score left to give.</summary>
+    private static List<ScoreOrder> ListScoreOrders(FederationState view, StudyState study, SiteId me, long time)
+    {
+        var orders = (from run in study.Runs.Select(view.RunOf)
+                      where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
+                      let arms = ArmsToScore(view, study, run, me)
+                      where !arms.IsEmpty
+                      select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms) { FitsSha256 = run.Masks?.Fits }).ToList();
+        return orders.Count == 0 && OwnModelRules.FindOrder(view, study, me, time) is { } last ? [last] : orders;
+    }
 
     /// <summary>
     /// Gets the models to score. A site's own model depends only on head and seed, so it is scored with the first run of these.

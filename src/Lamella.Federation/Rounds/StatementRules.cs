@@ -23,6 +23,10 @@ internal static class StatementRules
         _ when IsAboutRetiredWork(state, e) => true,
         ModelScored x => state.Runs.GetValueOrDefault(x.Run) is { } run
             && (run.ScoreOf(x.Site, x.Arm) is not null || HasLapsed(state, state.StudyOf(x.Run), x.Site)),
+        OwnModelSent x => state.Runs.GetValueOrDefault(x.Run) is { } run
+            && (run.SentModels.Any(sent => sent.Site == x.Site) || HasLapsed(state, state.StudyOf(x.Run), x.Site)),
+        OwnModelsTested x => state.Runs.GetValueOrDefault(x.Run) is { } run
+            && (run.OwnModelTests.Any(tested => tested.Site == x.Site) || HasLapsed(state, state.StudyOf(x.Run), x.Site)),
         TilesReviewed x => state.Studies.GetValueOrDefault(x.Run.ProtocolSha256) is { } study
             && (study.TileReviews.ContainsKey(x.Site) || HasLapsed(state, study, x.Site)),
         _ when GetBreach(state, e) is null => GetRepetition(state, e) is not null,

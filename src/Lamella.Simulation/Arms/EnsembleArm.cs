@@ -14,22 +14,14 @@ internal static class EnsembleArm
             return;
         var locals = data.Training.Select(s => new ArmKey(ArmNames.Local(s.Site.Id), null, seed)).Where(data.Trains)
             .Select(folder.ReadPredictions).ToList();
-        var scales = locals.ConvertAll(l => protocol.Task is SurvivalTask
-            ? Moments([.. l.TrainingRows(new SiteId(ArmNames.SiteOf(l.Arm)!)).Select(r => r.Scores[0])]) : (Mean: 0.0, Deviation: 1.0));
+        var scales = locals.ConvertAll(local => ScoreScale.Of(protocol.Task,
+            () => [.. local.TrainingRows(local.ArmId.Site!.Value).Select(row => row.Scores[0])]));
         var rows = locals[0].Rows.Select((row, i) => row with
         {
-            Scores = [.. row.Scores.Select((_, output) => (float)locals.Zip(scales,
-                (local, scale) => (local.Rows[i].Scores[output] - scale.Mean) / scale.Deviation / locals.Count).Sum())],
+            Scores = [.. row.Scores.Select((_, output) => ScoreScale.Average(scales, member => locals[member].Rows[i].Scores[output]))],
         });
         PredictionsCsv.Write(Path.Combine(folder.FullName, PredictionsCsv.FolderName), new PredictionTable(key.Arm, null, seed, [.. rows]),
             protocol.Task);
         folder.Write(ArmRunner.RecordFile(key), new ArmRecord(key, 0, 0, null, [], RunStatus.Completed, [], []).Write);
-    }
-
-    private static (double Mean, double Deviation) Moments(float[] values)
-    {
-        var mean = values.Average(v => (double)v);
-        var deviation = Math.Sqrt(values.Average(v => (v - mean) * (v - mean)));
-        return (mean, deviation > 0 ? deviation : 1);
     }
 }

@@ -18,6 +18,7 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
     private readonly HashSet<string> models = new(StringComparer.Ordinal);
     private readonly HashSet<RunId> inTally = [];
     private readonly HashSet<RunId> counted = [];
+    private readonly HashSet<RunId> sentModels = [];
 
     /// <summary>Gets the number of updates, models and runs.</summary>
     public (int Updates, int Models, int Runs) Counts => (updates.Count, models.Count, runs.Count);
@@ -60,6 +61,13 @@ internal sealed class PatientTrace(SiteFolder folder, SiteId site, string patien
             case ModelScored x:
                 return x.Site == site && WasIn(x.Run, x.Model) is { Trains: var trains, Tests: var tests }
                     && (tests || (x.Arm != ArmNames.Federated && trains));
+            case OwnModelSent x:
+                if (x.Site != site || !IsIn(x.Run, x.File).Trains)
+                    return false;
+                sentModels.Add(x.Run);
+                return true;
+            case OwnModelsTested x:
+                return sentModels.Contains(x.Run) || (x.Site == site && IsIn(x.Run, "").Tests);
             case TilesReviewed x:
                 return x.Site == site && IsIn(x.Run, "").Tests;
             default:

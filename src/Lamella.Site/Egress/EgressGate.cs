@@ -166,6 +166,7 @@ internal sealed class EgressGate : ICoordinatorConnection, IDisposable
         GetBlockingReason(statement) ?? statement switch
         {
             UpdateSubmitted update => GetBlockingReason(update, file.Path),
+            OwnModelSent sent => new FileInfo(file.Path).Length == sent.Bytes ? null : "it is not the encrypted own model",
             _ => "no rule allows the file of such a statement",
         });
 

@@ -13,7 +13,8 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
     {
         if (statement is QuestionAnswered { Counts: not null } answer)
             return Forbid((policy as SitePolicies)?.GetBlockingReason(state.Questions[answer.Study]));
-        RunId? run = statement switch { UpdateSubmitted u => u.Run, ModelScored m => m.Run, TilesReviewed t => t.Run, _ => null };
+        var isAboutPatients = statement is UpdateSubmitted or ModelScored or OwnModelSent or OwnModelsTested or TilesReviewed;
+        RunId? run = isAboutPatients ? ((IRunEvent)statement).Run : null;
         if (run is { } named && !state.Runs.ContainsKey(named))
             return (ErrorCodes.NotApproved, "its run is unknown at this site");
         if ((run?.ProtocolSha256 ?? (statement as DataChecked)?.Study) is not { } hash)
@@ -37,7 +38,8 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
         var reason = statement switch
         {
             UpdateSubmitted => study.GetBlockingReason(site, now),
-            ModelScored => study.GetScoringBlockingReason(site, now),
+            ModelScored or OwnModelsTested => study.GetScoringBlockingReason(site, now),
+            OwnModelSent => OwnModelRules.GetBlockingReason(study, site, now),
             TilesReviewed => study.GetTileReviewBlockingReason(site, now),
             _ => null,
         };

@@ -38,7 +38,7 @@ internal sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnection
         gate = new EgressGate(identity, stores.EgressLog, components.Policies, time,
             components.Proxy);
         dispatcher = new StatementDispatcher(gate,
-            (statement, _) => statement is UpdateSubmitted update ? components.Worker.FileOf(update) : null, Faults);
+            (statement, file) => statement is IRunEvent sent ? components.Worker.FileOf(sent.Run, file.Sha256) : null, Faults);
         agent = new SiteAgent(new SiteAgentDependencies
         {
             Site = identity.Site,

@@ -26,6 +26,12 @@ internal interface IOrderWork
     /// <summary>Tests the run's models on the site's test patients.</summary>
     Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, CancellationToken cancellation);
 
+    /// <summary>Opens the site's <see cref="OwnModel"/>, which the caller disposes; null if it is missing.</summary>
+    Task<Stream?> OpenOwnModelAsync(ScoreOrder order, CancellationToken cancellation) => throw new NotSupportedException();
+
+    /// <summary>Tests the own models that an order names; null if the result is invalid. A simulation tests them itself.</summary>
+    Task<RivalFigure[]?> TestRivalsAsync(ScoreOrder order, CancellationToken cancellation) => throw new NotSupportedException();
+
     /// <summary>Records that results were valid, before they can leave.</summary>
     /// <param name="hashes">The update, or the scored models.</param>
     Task AcceptAsync(IEnumerable<string> hashes, CancellationToken cancellation) => Task.CompletedTask;

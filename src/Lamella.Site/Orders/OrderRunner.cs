@@ -106,8 +106,26 @@ internal sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, Study
     private async Task<Action<SiteAgent>> ScoreAsync(ScoreOrder order, StudyState study, CancellationToken cancellation)
     {
         log.ScoringStarted(study.Protocol.Study, Readable.Run(order.Run));
-        var scores = await pipeline.ScoreAsync(order, study, await prepare(order, study, cancellation), cancellation);
+        var submit = await WorkAsync(await prepare(order, study, cancellation));
         log.ScoringFinished(study.Protocol.Study, Readable.Run(order.Run));
-        return agent => agent.SubmitScores(order, scores);
+        return submit;
+
+        async Task<Action<SiteAgent>> WorkAsync(IOrderWork work)
+        {
+            if (!order.Recipients.IsEmpty)
+            {
+                var file = await pipeline.EncryptOwnModelAsync(order, study, work, cancellation);
+                return agent => agent.SubmitOwnModel(order, file);
+            }
+
+            if (!order.Received.IsEmpty)
+            {
+                var figures = await UpdatePipeline.TestRivalsAsync(order, study, work, cancellation);
+                return agent => agent.SubmitRivals(order, figures);
+            }
+
+            var scores = await pipeline.ScoreAsync(order, study, work, cancellation);
+            return agent => agent.SubmitScores(order, scores);
+        }
     }
 }

@@ -48,6 +48,36 @@ internal sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore upda
         return scores;
     }
 
+    /// <summary>Encrypts the site's own model for an order's recipients. The plain one never gets into the store of what leaves.</summary>
+    /// <returns>The hash of the stored file.</returns>
+    /// <exception cref="LamellaException">The work failed.</exception>
+    public async Task<string> EncryptOwnModelAsync(ScoreOrder order, StudyState study, IOrderWork work, CancellationToken cancellation)
+    {
+        await using var file = await work.OpenOwnModelAsync(order, cancellation);
+        var model = new byte[OwnModel.GetLength(study.Plan[order.Run.Strategy])];
+        if (file?.Length != model.Length)
+            throw work.Reject();
+
+        await file.ReadExactlyAsync(model, cancellation);
+        var encrypted = OwnModelCipher.Encrypt(model, order.Recipients, RandomNumberGenerator.GetBytes(OwnModelCipher.RandomBytes));
+        var sha256 = updates.Save(order.Run, target => target.Write(encrypted));
+        await work.AcceptAsync([sha256], cancellation);
+        return sha256;
+    }
+
+    /// <summary>Tests the own models that the site has received.</summary>
+    /// <exception cref="LamellaException">The work failed.</exception>
+    public static async Task<ImmutableArray<RivalFigure>> TestRivalsAsync(ScoreOrder order, StudyState study, IOrderWork work,
+        CancellationToken cancellation)
+    {
+        var figures = await work.TestRivalsAsync(order, cancellation);
+        if (figures is null || figures.Contains(null) || !OwnModelRules.AreValid(study.Protocol.Task, [.. figures], order.Received))
+            throw work.Reject();
+
+        await work.AcceptAsync([order.ModelSha256], cancellation);
+        return [.. figures];
+    }
+
     /// <summary>Checks that the attempt holds and that the order follows from the last sum, and books a step with noise.</summary>
     private async Task<UpdateMasker> BeginMaskedAsync(RoundOrder order, StudyState study, IOrderWork work, CancellationToken cancellation)
     {

@@ -43,6 +43,18 @@ internal static class PolicyRules
         return null;
     }
 
+    /// <summary>Gets the reason why the hospital's own model stays there; null if its steward may let it leave.</summary>
+    internal static string? OfOwnModel(SitePolicy policy)
+    {
+        if (policy.Agreement is null)
+            return "privacy.agreement: an own model has no differential privacy, and no agreement is recorded";
+        if (policy.MinSites > 1)
+            return "updates.minimumSites: an own model is in no sum with other hospitals";
+        if (policy.MaxOutcomesRead is not null || policy.MaxOutcomesRevealed is not null)
+            return "updates: the policy limits the outcomes that can be read, which is not measured for an own model";
+        return null;
+    }
+
     /// <summary>Gets the reasons why a person may not sign for the hospital.</summary>
     internal static IEnumerable<string> OfPerson(SitePolicy policy, string person, string account)
     {

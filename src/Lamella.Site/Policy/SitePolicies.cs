@@ -127,10 +127,13 @@ internal sealed class SitePolicies : IWorkPolicy
 
     public string? GetBlockingReason(StudyState study, SiteStatement statement) => statement switch
     {
-        UpdateSubmitted or ModelScored or TilesReviewed or DataChecked when HasEnded(study) => "the study's data were purged here",
+        UpdateSubmitted or ModelScored or OwnModelSent or OwnModelsTested or TilesReviewed or DataChecked when HasEnded(study) =>
+            "the study's data were purged here",
         UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study)
             ?? CheckTotals(study, u) ?? CheckLimits(study, u),
         ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TestMetrics),
+        OwnModelSent => GetBlockingReason(study) ?? PolicyRules.OfOwnModel(Read()),
+        OwnModelsTested => GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TestMetrics),
         TilesReviewed t => PolicyRules.OfRun(study, t.Run) ?? GetBlockingReason(study) ?? PolicyRules.OfTissue(Read(), study.Protocol),
         MaskKeyOffered => GetBlockingReason(study),
         DataChecked { Code.Length: > 0 } check when !KnownCodes.Contains(check.Code) => "its error code is unknown",

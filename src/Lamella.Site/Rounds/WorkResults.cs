@@ -15,12 +15,22 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
     public void Report(ScoreOrder order, IReadOnlyList<SiteScore> scores)
     {
         var minimum = statements.View.StudyOf(order.Run).Protocol.Reporting.MinimumCell;
+        var asked = order.Arms.Select(arm => scores.FirstOrDefault(s => s.Arm == arm)).OfType<SiteScore>();
+        Sign(order, asked.Select(score => Describe(order, score.ToReleasable(minimum))));
+
+        // If the scores of an arm are missing, the order is repeated later.
+        if (order.Arms.Any(arm => scores.All(s => s.Arm != arm)))
+            scoring.RecordFailure(order.Run, setup.Now());
+    }
+
+    /// <summary>Signs the results of a scoring order.</summary>
+    public void Sign(ScoreOrder order, IEnumerable<Func<long, Head, SiteStatement>> results)
+    {
         try
         {
-            foreach (var score in order.Arms.Select(arm => scores.FirstOrDefault(s => s.Arm == arm)).OfType<SiteScore>()
-                .Select(s => s.ToReleasable(minimum)))
+            foreach (var create in results)
             {
-                if (statements.Append((number, seen) => ToStatement(order, score, number, seen)) is { } reason)
+                if (statements.Append(create) is { } reason)
                     throw new LamellaException(ErrorCodes.StatementInvalid,
                         $"The figures of {Readable.Run(order.Run)} were not sent: {reason}.", "Please report it.");
             }
@@ -31,10 +41,6 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
             HeldBack = fault.Code is ErrorCodes.StatementInvalid ? fault : HeldBack;
             scoring.RecordFailure(order.Run, setup.Now());
         }
-
-        // If the scores of an arm are missing, the order is repeated later.
-        if (order.Arms.Any(arm => scores.All(s => s.Arm != arm)))
-            scoring.RecordFailure(order.Run, setup.Now());
     }
 
     /// <summary>
@@ -71,8 +77,7 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
     /// <summary>Removes a statement that the coordinator rejected; its work is repeated later.</summary>
     public void Drop(SignedStatement rejected)
     {
-        if (rejected.Statement is ModelScored scored)
-            scoring.RecordFailure(scored.Run, setup.Now());
+        RepeatScoring(rejected.Statement);
         if (rejected.Statement is UpdateSubmitted update)
             retries.RecordFailure(update.Run, update.Round, setup.Now());
         statements.Remove(s => ReferenceEquals(s, rejected));
@@ -84,16 +89,21 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
         foreach (var withdrawn in statements.Remove(s => rules.GetBlockingReason(statements.View, s.Statement) is not null))
         {
             setup.Connection.OnWithdrawn(withdrawn);
-            if (withdrawn.Statement is ModelScored scored)
-                scoring.RecordFailure(scored.Run, setup.Now());
+            RepeatScoring(withdrawn.Statement);
         }
     }
 
-    /// <summary>Takes all updates out of the outbox. Their rounds are then open again at this site.</summary>
+    /// <summary>Takes all updates and own models out of the outbox. Their orders are then open again at this site.</summary>
     public void WithdrawUpdates()
     {
-        foreach (var withdrawn in statements.Remove(s => s.Statement is UpdateSubmitted))
+        foreach (var withdrawn in statements.Remove(s => s.Statement is UpdateSubmitted or OwnModelSent))
             setup.Connection.OnWithdrawn(withdrawn);
+    }
+
+    private void RepeatScoring(SiteStatement lost)
+    {
+        if (lost is IRunEvent scored and (ModelScored or OwnModelSent or OwnModelsTested))
+            scoring.RecordFailure(scored.Run, setup.Now());
     }
 
     private LamellaException? GetBlockingFault(RoundOrder order, SiteStatement update) =>
@@ -102,8 +112,8 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
             code == ErrorCodes.PolicyRefused ? "To allow it, change policy.yaml in the site's folder."
                 : "Approve the study again with the current data, or restore the approved data.");
 
-    private ModelScored ToStatement(ScoreOrder order, SiteScore score, long number, Head seen) =>
-        new(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld, score.Metrics);
+    private Func<long, Head, SiteStatement> Describe(ScoreOrder order, SiteScore score) => (number, seen) =>
+        new ModelScored(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld, score.Metrics);
 
     /// <summary>A number with noise is cut to the approved one. Otherwise the noise, or one patient, could stop the study.</summary>
     private long GetReported(RoundOrder order, UpdateMade update) => statements.View.StudyOf(order.Run) is { Plan.RoundsCounts: true } study

@@ -8,6 +8,8 @@ namespace Lamella.Site;
 /// </summary>
 internal static class SiteApproveVerb
 {
+    public const string OwnModelOption = "--send-own-model";
+
     public static Command Create()
     {
         var (folder, study) = (SiteVerb.Folder(), SiteVerb.Study());
@@ -22,6 +24,10 @@ internal static class SiteApproveVerb
             Description = "Metrics that you do not allow, of those that the study requests.",
             AllowMultipleArgumentsPerToken = true
         };
+        var ownModel = new Option<bool>(OwnModelOption)
+        {
+            Description = "Let the study's other hospitals test the model that this hospital trains alone. It is encrypted for them."
+        };
         var dossier = new Option<string?>("--dossier")
         {
             Description = "Hash of the dossier that you read, from 'site review'; if anything has changed since, nothing is signed."
@@ -29,7 +35,7 @@ internal static class SiteApproveVerb
         var yes = new Option<bool>("--yes") { Description = "Do not ask before signing; needs --dossier." };
         var command = new Command("approve", "Approve a study. Shows what it needs from this hospital, and asks before it signs.")
         {
-            folder, study, cohort, by, role, expires, without, dossier, yes
+            folder, study, cohort, by, role, expires, without, ownModel, dossier, yes
         };
         command.SetAction(async (parsed, cancellation) =>
         {
@@ -48,6 +54,7 @@ internal static class SiteApproveVerb
                 By = parsed.GetRequiredValue(by),
                 Role = parsed.GetRequiredValue(role),
                 Metrics = MissingMetrics.LimitConsent(current.ReadPolicy(), Allowed(asked, parsed.GetValue(without) ?? [])),
+                SendsOwnModel = parsed.GetValue(ownModel),
                 Expires = end,
                 Cohort = review.Cohort,
                 Dossier = parsed.GetValue(dossier) ?? review.Hash,

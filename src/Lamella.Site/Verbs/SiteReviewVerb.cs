@@ -50,5 +50,7 @@ internal static class SiteReviewVerb
             output.WriteLine($"To approve exactly this: ./lamella site approve {ShellWord.Quote(place)} {dossier.Study.Name} --cohort "
                 + $"{review.Cohort} --by NAME --role ROLE --yes --dossier {review.Hash}"
                 + string.Concat(dossier.ListForbiddenMetrics().Select(metric => $" --without {metric}")));
+        if (obstacles.Count == 0 && dossier.OffersOwnModel())
+            output.WriteLine($"To let the other hospitals test this hospital's own model, add {SiteApproveVerb.OwnModelOption}.");
     }
 }

@@ -22,6 +22,10 @@ internal static class StudySummary
                 Line(index == 0 ? heading : "", line);
         }
 
+        if (answer.SendsOwnModel)
+            Line("model", "this hospital's own model goes to the study's other hospitals");
+        else if (dossier.OffersOwnModel())
+            Line("model", $"this hospital's own model stays here; to let the others test it, add {SiteApproveVerb.OwnModelOption}");
         Line("until", answer.Expires is { } end ? $"{DateTimeOffset.FromUnixTimeMilliseconds(end).AddDays(-1):yyyy-MM-dd}"
             : "you revoke it. Revoking stops the work at once, but does not remove what models have already learned");
         Line("signed", $"{EventDescriber.Plain(answer.By)}, {EventDescriber.Plain(answer.Role)}: this name and role stay in the ledger "

@@ -33,7 +33,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
     }
 
-    public Stream OpenPrevious(string sha256) => File.OpenRead(files.Previous[sha256]);
+    public Stream OpenPrevious(string sha256) => File.OpenRead(files.Unread[sha256]);
 
     public async Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress,
         CancellationToken cancellation)
@@ -52,6 +52,22 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     public async Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, CancellationToken cancellation) =>
         (await RunAsync(order, await CreateJobAsync(cancellation), _ => { }, cancellation)).Scores ?? default;
 
+    public async Task<Stream?> OpenOwnModelAsync(ScoreOrder order, CancellationToken cancellation)
+    {
+        await RunAsync(order, new OwnModelJob(await CreateJobAsync(cancellation)), _ => { }, cancellation);
+        var own = new JobFolder(folder.JobsOf(study.Study)).LocalOf(study.Protocol, order.Run);
+        return JobFolder.OpenRegularFile(Path.Combine(own, JobFolder.SentModel));
+    }
+
+    public async Task<RivalFigure[]?> TestRivalsAsync(ScoreOrder order, CancellationToken cancellation)
+    {
+        var job = new RivalsJob(await CreateJobAsync(cancellation), order);
+        using var received = new ReceivedModels(new JobFolder(folder.JobsOf(study.Study)));
+        var input = received.Decrypt(order, files, job.Secret!);
+        var result = await RunAsync(order, job with { Inputs = job.Inputs.Add(input) }, _ => { }, cancellation, received.FullName);
+        return RivalsJob.Answer.Read(result);
+    }
+
     /// <summary>Records which patients an update or score is based on.</summary>
     public async Task AcceptAsync(IEnumerable<string> hashes, CancellationToken cancellation)
     {
@@ -69,9 +85,11 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         jobs.RecordCrash(asked, study.Protocol, new WorkerCrashed("it returned an invalid result", null, ""));
 
     /// <summary>Runs a job with the order's files and the study's roster.</summary>
-    private async Task<JobResult> RunAsync(SiteOrder order, RunJob job, Action<JobProgress> progress, CancellationToken cancellation)
+    /// <param name="received">The file of <see cref="ReceivedModels"/>; null for none.</param>
+    private async Task<JobResult> RunAsync(SiteOrder order, RunJob job, Action<JobProgress> progress, CancellationToken cancellation,
+        string? received = null)
     {
-        var paths = files.ByName();
+        var paths = received is null ? files.ByName() : files.ByName().Add(JobFolder.ReceivedModels, received);
         if (await RequireRosterAsync(cancellation) is { } roster)
         {
             job = job with { Inputs = job.Inputs.Add(new JobInput(Roster.InputName, roster.Sha256)) };

@@ -26,25 +26,33 @@ internal sealed class Inbox(SiteFolder site, EgressGate gate, StepChecker steps)
         HashSet<string> previous = [.. run?.Masks?.GetPreviousFiles() ?? []];
         if (run is not null && study.Plan[order.Run.Strategy].RepeatsSteps)
         {
-            await GetAsync(previous, order.Run, study.Protocol, cancellation);
+            await GetAsync(previous, order.Run, GetMaxBytes(study), cancellation);
             foreach (var (sha256, content) in steps.Require(round!, study.Protocol, name => File.OpenRead(PathOf(name))))
                 Keep(sha256, content);
         }
 
-        HashSet<string> needed = [.. previous, .. RoundFiles.InputsOf(order).Select(input => input.Sha256)];
-        await GetAsync(needed, order.Run, study.Protocol, cancellation);
+        var received = (order as ScoreOrder)?.Received ?? [];
+        foreach (var sent in received)
+            await GetAsync([sent.File], order.Run, sent.Bytes, cancellation);
+
+        HashSet<string> unread = [.. previous, .. received.Select(sent => sent.File)];
+        HashSet<string> needed = [.. unread, .. RoundFiles.InputsOf(order).Select(input => input.Sha256)];
+        await GetAsync(needed, order.Run, GetMaxBytes(study), cancellation);
         KeepOnly([.. needed, .. run?.GetReferencedBlobs() ?? [], .. ListReferenced(study)]);
 
-        return RoundFiles.Locate(order, PathOf) with { Previous = previous.ToDictionary(sha256 => sha256, PathOf) };
+        return RoundFiles.Locate(order, PathOf) with { Unread = unread.ToDictionary(sha256 => sha256, PathOf) };
     }
 
-    private async Task GetAsync(HashSet<string> files, RunId run, StudyProtocol protocol, CancellationToken cancellation)
+    private long GetMaxBytes(StudyState study)
+    {
+        if (maxBytes?.Study != study.Study)
+            maxBytes = new SizeLimit(study.Study, UpdateLayout.GetMaxModelBytes(study.Protocol));
+        return maxBytes.Bytes;
+    }
+
+    private async Task GetAsync(HashSet<string> files, RunId run, long limit, CancellationToken cancellation)
     {
         var missing = files.Where(sha256 => !Contains(sha256) && !TryLinkOwn(run, sha256)).ToList();
-
-        if (maxBytes?.Study != run.ProtocolSha256)
-            maxBytes = new SizeLimit(run.ProtocolSha256, UpdateLayout.GetMaxModelBytes(protocol));
-        var limit = maxBytes.Bytes;
 
         // The limit of bandwidth holds for each transfer, so several at a time would exceed it.
         var atOnce = gate.HasBandwidthLimit ? 1 : MaxDownloads;

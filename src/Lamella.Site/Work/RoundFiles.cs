@@ -6,8 +6,8 @@ namespace Lamella.Site;
 /// <param name="Aggregates">Totals of the preparation round; null for none.</param>
 internal sealed record RoundFiles(string Model, string? Control, string? Aggregates)
 {
-    /// <summary>Gets the path of each file of the round before, by its hash; the worker does not get them.</summary>
-    internal IReadOnlyDictionary<string, string> Previous { get; init; } = ImmutableDictionary<string, string>.Empty;
+    /// <summary>Gets the paths of the files that the worker does not get, by hash: of the round before, and encrypted ones.</summary>
+    internal IReadOnlyDictionary<string, string> Unread { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>Gets the files of an update's earlier model; null for none.</summary>
     private StartSpec? Earlier { get; init; }

@@ -48,15 +48,15 @@ internal sealed class SiteWorker : IDisposable
 
     /// <summary>
     /// Scores a run's final model on the site's own test patients, and the site's local model if the study requires it. The local model is
-    /// trained the first time and never leaves. External sites score too.
+    /// trained the first time. External sites score too.
     /// </summary>
     /// <param name="files">The final federated model, and the totals of the preparation round.</param>
     /// <exception cref="LamellaException">Scoring failed.</exception>
     public Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, StudyState study, RoundFiles files,
         CancellationToken cancellation) => Pipeline.ScoreAsync(order, study, Prepare(order, study, files), cancellation);
 
-    /// <summary>Gets the file of an update; null when it no longer exists.</summary>
-    public string? FileOf(UpdateSubmitted update) => updates.Find(update.Run, update.Update);
+    /// <summary>Gets the file of an update, or of an encrypted own model; null when it no longer exists.</summary>
+    public string? FileOf(RunId run, string sha256) => updates.Find(run, sha256);
 
     /// <summary>Ends the worker that still uses a study's files, which are about to be deleted.</summary>
     public Task ReleaseStudyAsync(string study)

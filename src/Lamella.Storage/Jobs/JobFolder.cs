@@ -35,6 +35,12 @@ internal sealed partial class JobFolder(string folder)
     /// <summary>Name of the site's own model of a seed in its folder.</summary>
     public const string LocalModel = "model.safetensors";
 
+    /// <summary>Name of that model with its folds, if it goes to the study's hospitals.</summary>
+    public const string SentModel = "sent.bin";
+
+    /// <summary>Name of the hospitals' own models among the inputs, one after another.</summary>
+    public const string ReceivedModels = "own-models.bin";
+
     /// <summary>Name of an unfinished training of that model.</summary>
     public const string LocalCheckpoint = "checkpoint";
 
@@ -95,7 +101,7 @@ internal sealed partial class JobFolder(string folder)
     /// <summary>Gets the path of the update for an order, which may not exist yet.</summary>
     public string UpdateOf(RoundOrder order) => Path.Combine(StateOf(order.Run), NameOf(order), Update);
 
-    /// <summary>Gets the folder of the site's own model of a seed, which never leaves the site.</summary>
+    /// <summary>Gets the folder of the site's own model of a seed.</summary>
     public string LocalOf(ulong seed) => Path.Combine(LocalFolder, seed.ToString());
 
     /// <summary>Gets the folder of the site's own model that a run is compared with; each model of a study has its own.</summary>
@@ -266,6 +272,7 @@ internal sealed partial class JobFolder(string folder)
             isFolder && (round is "committing" or SumsName || round.StartsWith("round-", StringComparison.Ordinal)),
         [StateName, _, _, Update or "state.bin" or "report.json"] => !isFolder,
         [LocalName, _, StartSpec.ScalingName or StartSpec.ScalingName + DurableFile.TemporaryExtension] => !isFolder,
+        [LocalName, _, SentModel or SentModel + DurableFile.TemporaryExtension] => !isFolder,
         [LocalName, _, LocalModel or LocalCheckpoint or LocalUnfinished or LocalModel + DurableFile.TemporaryExtension
             or LocalCheckpoint + DurableFile.TemporaryExtension or LocalUnfinished + DurableFile.TemporaryExtension] => !isFolder,
         _ => false,

@@ -7,6 +7,8 @@ namespace Lamella.Storage;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(RoundJob), "round")]
 [JsonDerivedType(typeof(ScoreJob), "score")]
+[JsonDerivedType(typeof(OwnModelJob), "own-model")]
+[JsonDerivedType(typeof(RivalsJob), "rivals")]
 [JsonDerivedType(typeof(DescribeJob), "describe")]
 [JsonDerivedType(typeof(CheckJob), "check")]
 [JsonDerivedType(typeof(CountJob), "count")]

@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>The model that a site trains alone for comparison, once per seed. It never leaves the site.</summary>
+/// <summary>The model that a site trains alone for comparison, once per seed.</summary>
 /// <param name="folder">The job folder where it is stored.</param>
 /// <param name="progress">Receives progress after every step.</param>
 internal sealed class LocalModel(string folder, Action<StepProgress> progress) : ICentralTrainingObserver

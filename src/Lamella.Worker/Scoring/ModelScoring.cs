@@ -6,6 +6,9 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
 {
     private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
 
+    /// <summary>Gets the own model of a study with differential privacy; null in other studies.</summary>
+    public PrivateOwnModel? PrivateOwn { get; init; }
+
     /// <summary>Tests the federated model, and the models that the study asks for beside it.</summary>
     /// <param name="weights">The federated model.</param>
     /// <param name="sha256">Hash of its file.</param>
@@ -19,7 +22,9 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
 
         var tested = new Dictionary<string, TestedModel>();
         var scores = new SiteScoring(study, run, data).Score(Test);
-        new OwnFigures(patients.Test.Count, Measure(ArmNames.Federated), Measure(ArmNames.OwnModels)).Write(folder, run);
+        var federated = tested[ArmNames.Federated].Patients;
+        var own = tested.GetValueOrDefault(ArmNames.OwnModels)?.Patients ?? PrivateOwn?.Test([.. federated.Patients], cancellation);
+        new OwnFigures(patients.Test.Count, Measure(federated), Measure(own)).Write(folder, run);
         return scores;
 
         TestedModel Test(string arm)
@@ -33,12 +38,12 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
             return tested[arm];
         }
 
-        ScoredMetric? Measure(string arm)
+        ScoredMetric? Measure(SeedScores? model)
         {
-            if (!tested.TryGetValue(arm, out var model) || model.Patients.Scored.Count == 0)
+            if (model is not { Scored.Count: > 0 })
                 return null;
             var seed = data.Draws.GetBootstrapSeed(run.Seed);
-            return ScopeScores.MeasureUnsuppressed(protocol, model.Patients.Scored, seed, ScopeNames.Site(data.Site.Id));
+            return ScopeScores.MeasureUnsuppressed(protocol, model.Scored, seed, ScopeNames.Site(data.Site.Id));
         }
     }
 
@@ -56,10 +61,16 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
         new KeptScores(folder, study, run).Save(tested);
     }
 
-    private TestedModel TestOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
+    /// <summary>Gets the weights of the site's own model, and trains it first if it is missing.</summary>
+    public float[] TrainOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
     {
         var model = new LocalModel(folder.LocalOf(study, run), progress);
-        var own = model.Train(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags, cancellation);
+        return model.Train(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags, cancellation);
+    }
+
+    private TestedModel TestOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
+    {
+        var own = TrainOwn(patients, progress, cancellation);
         return new TestedModel(Hash(own), Predict(own, patients, cancellation));
     }
 

@@ -27,13 +27,6 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
         return [.. scores];
     }
 
-    /// <summary>Keeps four decimals: all digits of many figures would together tell single patients' scores.</summary>
-    private static ScoredMetric Round(ScoredMetric metric)
-    {
-        double? Short(double? value) => value is { } known ? Math.Round(known, 4) : null;
-        return new ScoredMetric(metric.Name, Short(metric.Value), Short(metric.Low), Short(metric.High));
-    }
-
     private SiteScore ScoreOf(string arm, TestedModel model)
     {
         // An exact figure would break a guarantee that covers the test patients.
@@ -50,7 +43,7 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
         var hash = arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256);
         if (!Trains && protocol.Analyses!.HidesHeldOut)
             scores = HeldOutScores.Limit(protocol, scores, patients.Distinct, data.Draws.Below(run.Strategy));
-        return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(Round)]);
+        return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(metric => metric.Round())]);
     }
 
     /// <summary>A model that stays at the hospital follows from its table alone, so its plain hash would confirm a guessed table.</summary>

@@ -8,7 +8,7 @@ internal static class ElsewhereAnswer
     /// <returns>Null if the study has no own models to compare.</returns>
     public static ReportAnswer? Read(ReportView view)
     {
-        if (!OwnModelComparer.Applies(view.Protocol))
+        if (!OwnModelRules.HasOwnModels(view.Protocol))
             return null;
 
         if (Judge(view) is not { Value: not null } difference)
@@ -18,7 +18,8 @@ internal static class ElsewhereAnswer
         var evidence = $"{Locate(view)}, the {view.MetricName} of the {view.Setting.Manner} model minus the mean of {models} is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}.";
         var reason = VerdictText.Explain(view.Study, difference);
-        return new ReportAnswer(Question, GetHeadline(difference.Verdict, view.Setting.Manner), [evidence, reason], difference.Verdict);
+        var headline = GetHeadline(difference.Verdict, view.Setting.Manner);
+        return new ReportAnswer(Question, headline, [evidence, .. DescribeCoverage(view, difference), reason], difference.Verdict);
     }
 
     public static string DescribeMethod(ReportView view)
@@ -27,6 +28,12 @@ internal static class ElsewhereAnswer
             + "hospitals\u2019 own models";
         const string Variance = "The variance of this paired difference follows from each patient\u2019s influence on all figures, so she "
             + "counts once.";
+        if (!view.IsSimulated)
+        {
+            return $"{compared}, as far as they were sent. {Variance} Each hospital with at least {HiddenOutcomes.MinForOwnFigures} "
+                + "patients added noise to both, and the hospitals were weighted by their patients.";
+        }
+
         return IsLeftOut(view)
             ? $"{compared}, of those that had trained on none of that fold. {Variance} It was doubled, as in a cross-validation."
             : $"{compared}. {Variance} Its interval uses Student\u2019s t, with Satterthwaite\u2019s degrees of freedom.";
@@ -65,6 +72,19 @@ internal static class ElsewhereAnswer
             rival.Rival.Site is { } site ? $"The own model of {view.SiteName(site.Value)}" : "The ensemble of the own models";
     }
 
+    /// <summary>Between real hospitals, a small or late one is not in the figure.</summary>
+    private static IEnumerable<string> DescribeCoverage(ReportView view, ArmDifference difference)
+    {
+        if (view.IsSimulated)
+            yield break;
+
+        var external = view.Protocol.Plan.Groups.ListSites(PatientGroup.External);
+        var tested = view.Figures.Arms.Where(figure => figure.Arm.Kind == ArmKind.OwnModel).Select(figure => figure.Scope.Site).ToList();
+        var count = external.Count(site => tested.Contains(site));
+        if (count < external.Length)
+            yield return $"It covers only {count} of the {external.Length} external hospitals, with {difference.Patients:N0} patients.";
+    }
+
     private static bool IsLeftOut(ReportView view) => view.Figures.Elsewhere?.Scope == PatientScope.WithinHospitals;
 
     private static string Locate(ReportView view) =>
@@ -87,6 +107,8 @@ internal static class ElsewhereAnswer
 
     private static string ExplainAbsence(ReportView view)
     {
+        if (view.Figures.Elsewhere is not null && !view.IsSimulated)
+            return $"No external hospital has given such a figure. Each needs {HiddenOutcomes.MinForOwnFigures} patients for it.";
         if (view.Figures.Elsewhere is not null)
             return "The figure would describe a small group of external patients.";
 
@@ -96,6 +118,8 @@ internal static class ElsewhereAnswer
         if (!hasExternal)
             return "That takes an external hospital in the protocol, because the federated model has trained at all others.";
 
-        return view.IsSimulated ? "No hospital has a model of its own." : "No own model left its hospital.";
+        return view.IsSimulated
+            ? "No hospital has a model of its own."
+            : "No own model was tested at another hospital. Only that of the primary model can leave, if a steward chooses so.";
     }
 }

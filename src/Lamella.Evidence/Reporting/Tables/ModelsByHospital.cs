@@ -41,6 +41,8 @@ internal sealed class ModelsByHospital
         if (view.Protocol.Split is CrossValidation && !ScopeScores.JoinsFolds(view.Protocol))
             caption += " A figure at a training hospital is a mean over the folds.";
 
+        if (!view.IsSimulated)
+            caption += " It has the own models that stewards let leave. An external hospital\u2019s figures have noise.";
         if (hospitals.Count < view.Hospitals.Length)
             caption += " It shows the largest hospitals that have a result.";
 

@@ -18,6 +18,12 @@ internal sealed record StudyApproved(
     string? Cohort = null)
     : SiteStatement(Site, Number, Seen)
 {
+    /// <summary>Gets the public key under which the site receives others' own models; null in a study that sends none.</summary>
+    public string? ReceivingKey { get; init; }
+
+    /// <summary>Gets whether the site's own model may go to the study's hospitals; null (and not written) if not.</summary>
+    public bool? SendsOwnModel { get; init; }
+
     /// <summary>Gets whether an update may be based on this number of training patients.</summary>
     public bool Covers(long samples) => samples >= LeastSamples && samples <= MostSamples;
 

@@ -33,6 +33,8 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(UpdateSubmitted), "update-submitted")]
 [JsonDerivedType(typeof(WorkFailed), "work-failed")]
 [JsonDerivedType(typeof(ModelScored), "model-scored")]
+[JsonDerivedType(typeof(OwnModelSent), "own-model-sent")]
+[JsonDerivedType(typeof(OwnModelsTested), "own-models-tested")]
 [JsonDerivedType(typeof(TilesReviewed), "tiles-reviewed")]
 [JsonDerivedType(typeof(TissueReported), TissueReported.Name)]
 [JsonDerivedType(typeof(TissueAsked), "tissue-asked")]

@@ -36,6 +36,9 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
     /// <summary>Lists the requested figures that the policy does not allow; an approval must leave them out.</summary>
     public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
 
+    /// <summary>Gets whether the steward can choose to send the hospital's own model.</summary>
+    internal bool OffersOwnModel() => Review.FindOwnModelObstacle(ReadProtocol(), Site, ReadPolicy()) is null;
+
     /// <inheritdoc cref="MissingMetrics.GetWarning"/>
     internal string? GetWarning(bool isOnPage = false) => MissingMetrics.GetWarning(ReadPolicy(), ReadProtocol(), isOnPage);
 
@@ -76,6 +79,7 @@ internal sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Rev
             Situation = Situation,
             PatientsInAll = StudySummary.CountPatients(protocol, Review),
             Trial = Review.GetTrial(),
+            OffersOwnModel = OffersOwnModel(),
         };
     }
 

@@ -20,6 +20,9 @@ internal sealed record StudyAnswer
     /// <summary>Gets the allowed metrics.</summary>
     public ImmutableArray<string> Metrics { get; init; } = [];
 
+    /// <summary>Gets whether the hospital's own model may go to the study's other hospitals.</summary>
+    public bool SendsOwnModel { get; init; }
+
     /// <summary>Gets when the approval ends, milliseconds since 1970 UTC; null for no end.</summary>
     public long? Expires { get; init; }
 

@@ -92,6 +92,7 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
                 policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt,
                     review.Membership);
                 RequireTotals(answer);
+                RequireOwnModelAllowed(study, answer, review);
                 if (review.ReleaseConflict is { } conflict)
                     throw conflict.ToException();
                 if (!HasEnough(answer, account, out var first))
@@ -112,7 +113,8 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
                     metrics = metrics.RemoveAll(LostRecords.TestFigures.Contains);
                 }
 
-                agent.Approve(answer.Study, review.Purpose, metrics, by, role, answer.Expires, least, most, review.Fingerprint);
+                agent.Approve(answer.Study, review.Purpose, metrics, by, role, answer.Expires, least, most, review.Fingerprint,
+                    FindReceivingKey(study), answer.SendsOwnModel);
                 break;
             case StudyAnswerKind.Refuse:
                 agent.Reject(agent.RequireStudy(answer.Study).Study, answer.By, answer.Reason);
@@ -198,6 +200,19 @@ internal sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicie
 
     /// <summary>Gets whether a study spends the privacy budget of this hospital's patients.</summary>
     private bool IsCharged(StudyState study) => study.Plan.Recipe.ChargedSites.Contains(site);
+
+    private string? FindReceivingKey(StudyState study) =>
+        OwnModelRules.Applies(study.Protocol) && new StudySecrets(folder).Of(study) is { } secret
+            ? OwnModelCipher.GetReceivingKey(secret) : null;
+
+    private void RequireOwnModelAllowed(StudyState study, StudyAnswer answer, StudyReview review)
+    {
+        if (!answer.SendsOwnModel)
+            return;
+        if (review.FindOwnModelObstacle(study.Protocol, site, policies.Read()) is { } obstacle)
+            throw new LamellaException(ErrorCodes.PolicyRefused, $"Nothing was signed: the own model cannot leave ({obstacle}).",
+                "Approve the study without sending the own model.");
+    }
 
     private static void RequireTotals(StudyAnswer answer)
     {

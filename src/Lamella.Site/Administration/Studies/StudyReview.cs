@@ -65,6 +65,18 @@ internal sealed record StudyReview
     [JsonIgnore]
     public long MaxPatients => Patients.Max(s => s.Train);
 
+    /// <summary>Finds why the steward cannot choose to send the hospital's own model; null if she can.</summary>
+    internal string? FindOwnModelObstacle(StudyProtocol protocol, SiteId site, SitePolicy policy)
+    {
+        if (!OwnModelRules.CanSend(protocol, site, OwnModelRules.MinPatients))
+            return "the study asks this hospital for none";
+
+        var patients = Math.Min(MinTrained ?? MinPatients, Remaining ?? int.MaxValue);
+        return patients < OwnModelRules.MinPatients
+            ? $"it needs {OwnModelRules.MinPatients} training patients"
+            : PolicyRules.OfOwnModel(policy);
+    }
+
     /// <summary>Gets the most training patients that the site's updates will report.</summary>
     internal long GetReportedPatients(TrainingPlan plan) => plan.RoundsCounts ? MinTrained!.Value : MaxPatients;
 

@@ -24,7 +24,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
             IsRequestRejected = await host.RunAsync(agent => agent.IsRequestRejected(found.Study)),
             Checked = isCheckValid ? Update(check?.Result, found, answer, situation) : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
-            Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
+            Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics, signed.SendsOwnModel is true) : null,
             IsCheckCurrent = check?.Result?.Dossier is { } read && read.Review.LastAnswer == answer?.Number,
         };
     }
@@ -145,7 +145,7 @@ internal sealed record StudyDetails(string Site, string Federation, SiteStudy St
 }
 
 /// <summary>Says who has approved a study, and which metrics may leave.</summary>
-internal sealed record SignedTerms(string By, ImmutableArray<string> Metrics);
+internal sealed record SignedTerms(string By, ImmutableArray<string> Metrics, bool SendsOwnModel);
 
 /// <summary>Contains what a check has found.</summary>
 /// <param name="Dossier">Null if the data do not fit the study.</param>
