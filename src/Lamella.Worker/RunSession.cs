@@ -76,7 +76,8 @@ internal sealed class RunSession : IDisposable
         var patients = data.WithTotals(StudyPatients.ReadTotals(folder, spec, protocol)).Test;
         var files = File.ReadAllBytes(folder.GetInputFile(JobFolder.ReceivedModels));
         var models = files.Chunk(files.Length / spec.Senders.Length).Select(file => OwnModel.Read(file)).ToList();
-        var rivals = spec.Senders.Zip(models, (site, model) => new RivalScores(ArmNames.Local(site), Predict(model.Weights).Scores)).ToList();
+        var arms = spec.Senders.Select(ArmNames.Local);
+        var rivals = arms.Zip(models, (arm, model) => new RivalScores(arm, Predict(model.Weights).Scores)).ToList();
         if (protocol.Baselines.Ensemble && models.Count > 1)
             rivals.Add(RivalScores.Average(rivals, models.ConvertAll(model => model.Scale)));
 

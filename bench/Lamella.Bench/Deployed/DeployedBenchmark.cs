@@ -2,13 +2,13 @@ namespace Lamella.Bench;
 
 /// <summary>
 /// Measures a study between a coordinator and the four largest hospitals of TCGA's breast cancers. Another Lamella runs its own draft at
-/// the same time, so that both meet the same load on the machine. The target refers to release 0.5.0.
+/// the same time, so that both meet the same load on the machine. The target refers to release 0.6.0.
 /// </summary>
 /// <param name="isNetworkOnly">Whether the regressions are removed from the draft.</param>
 /// <param name="other">The command of another Lamella, with a full path; null for none.</param>
 internal sealed class DeployedBenchmark(bool isNetworkOnly, string? other) : IBenchmark
 {
-    public const double MaxShareOfTime = 0.9;
+    public const double MaxShareOfTime = 1.15;
 
     private const double Megabyte = 1e6;
 

@@ -79,18 +79,21 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
     private Task<TimeSpan> AwaitAsync(string service, string socket) =>
         Eventually.HoldsAsync(() => File.Exists(Path.Combine(folder, service, socket)));
 
-    /// <returns>The dossier's hash.</returns>
+    /// <returns>What the review prints, which begins with the dossier's hash.</returns>
     private async Task<string> ReviewAsync(string hospital)
     {
         await lamella.RunAsync(["site", "cohort", "add", hospital, Cohort, "--map", $"{Study}/{hospital}{MapEnding}",
             "--data", data.Folder]);
-        var review = await lamella.RunAsync(["site", "review", hospital, Study, "--cohort", Cohort, "--out", $"dossiers/{hospital}"]);
-        return review.Split('\n')[0];
+        return await lamella.RunAsync(["site", "review", hospital, Study, "--cohort", Cohort, "--out", $"dossiers/{hospital}"]);
     }
 
-    private Task<string> ApproveAsync(string hospital, string dossier) => lamella.RunAsync(
-        ["site", "approve", hospital, Study, "--cohort", Cohort, "--by", "the benchmark", "--role", "steward", "--yes",
-            "--dossier", dossier]);
+    /// <summary>The steward lets the hospital's own model leave, if the program offers that.</summary>
+    private Task<string> ApproveAsync(string hospital, string review)
+    {
+        string[] ownModel = review.Contains(SiteApproveVerb.OwnModelOption) ? [SiteApproveVerb.OwnModelOption] : [];
+        return lamella.RunAsync(["site", "approve", hospital, Study, "--cohort", Cohort, "--by", "the benchmark", "--role", "steward",
+            "--yes", "--dossier", review.Split('\n')[0], .. ownModel]);
+    }
 }
 
 /// <summary>What a deployed study used.</summary>

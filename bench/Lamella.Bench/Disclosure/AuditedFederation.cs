@@ -49,8 +49,9 @@ internal sealed class AuditedFederation(string folder, string data, RunningCoord
             await TypeAsync("site", "cohort", "add", place, "all", "--map", Path.Combine(maps, $"{site}.map.yaml"), "--data", data);
             var review = await TypeAsync("site", "review", place, study, "--cohort", "all", "--out", $"{place}-{study}");
             var dossier = review.Split().SkipWhile(word => word != "--dossier").ElementAt(1);
-            await TypeAsync("site", "approve", place, study, "--cohort", "all", "--by", Person, "--role", "steward", "--dossier", dossier,
-                "--yes");
+            string[] ownModel = review.Contains(SiteApproveVerb.OwnModelOption) ? [SiteApproveVerb.OwnModelOption] : [];
+            await TypeAsync(["site", "approve", place, study, "--cohort", "all", "--by", Person, "--role", "steward", "--dossier", dossier,
+                "--yes", .. ownModel]);
         }
 
         await Eventually.HoldsAsync(async () =>

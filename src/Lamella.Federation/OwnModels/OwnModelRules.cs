@@ -107,7 +107,7 @@ internal static class OwnModelRules
             return $"the site {reason}";
         if (run.ScoreOf(tested.Site, ArmNames.Federated) is null || !OwesTest(run, tested.Site))
             return "the site has tested them already, or has no figure of the run's model";
-        return AreValid(study.Protocol.Task, tested.Figures, run.SentModels) ? null : "its figures are not those of the models that were sent";
+        return AreValid(study.Protocol.Task, tested.Figures, run.SentModels) ? null : "its figures are not those of the sent models";
     }
 
     /// <summary>Gets whether each figure is about another rival that exists, and is in the range of the task's first metric.</summary>
@@ -126,7 +126,8 @@ internal static class OwnModelRules
     /// <summary>A hospital whose figure for its own model is withheld has too few patients of an outcome.</summary>
     private static bool HasEnoughPatients(FederationState state, StudyState study, RunState run, SiteId site)
     {
-        var scores = study.Runs.Where(other => other.Seed == run.Run.Seed).Select(other => state.RunOf(other).ScoreOf(site, ArmNames.OwnModels));
+        var ofSeed = study.Runs.Where(other => other.Seed == run.Run.Seed).Select(state.RunOf);
+        var scores = ofSeed.Select(other => other.ScoreOf(site, ArmNames.OwnModels));
         return run.Samples.GetValueOrDefault(site) >= MinPatients && scores.All(score => score is null or { Withheld: "" });
     }
 

@@ -16,7 +16,7 @@ internal sealed class RivalFigures(StudyProtocol model, SiteId site, ScoredPatie
 
     private HospitalPart Part => field ??= model.Plan.Methods[0].Tally!.Stratified.GetPart(federated);
 
-    /// <summary>Measures exactly, as a training hospital does. The federated model has trained here, so a stranger's gets no gain.</summary>
+    /// <summary>Measures exactly. The federated model has trained here, so it is not compared with another hospital's.</summary>
     public ImmutableArray<RivalFigure> MeasureAtTrainer(IReadOnlyList<RivalScores> rivals)
     {
         if (IsSmall())

@@ -43,7 +43,8 @@ internal sealed class SiteScoring(StudyProtocol study, RunId run, SiteData data)
         var hash = arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256);
         if (!Trains && protocol.Analyses!.HidesHeldOut)
             scores = HeldOutScores.Limit(protocol, scores, patients.Distinct, data.Draws.Below(run.Strategy));
-        return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(metric => metric.Round())]);
+        var rounded = scores.Metrics.Select(metric => metric.Round());
+        return new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. rounded]);
     }
 
     /// <summary>A model that stays at the hospital follows from its table alone, so its plain hash would confirm a guessed table.</summary>

@@ -235,12 +235,12 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
     }
 
     /// <summary>What a data steward does without a terminal: reads the dossier, and approves that.</summary>
-    public async Task<string> ReadAndApproveAsync(string site, string named, string by)
+    public async Task<string> ReadAndApproveAsync(string site, string named, string by, params string[] options)
     {
         var read = (await DoAtAsync(site, "site", "review", PlaceOf(site), named, "--cohort", "all", "--out",
             folder.File("dossiers", site))).Split('\n')[0];
-        return await DoAtAsync(site, "site", "approve", PlaceOf(site), named, "--cohort", "all", "--by", by, "--role", "data steward",
-            "--yes", "--dossier", read);
+        return await DoAtAsync(site, ["site", "approve", PlaceOf(site), named, "--cohort", "all", "--by", by, "--role", "data steward",
+            "--yes", "--dossier", read, .. options]);
     }
 
     private static async Task<string> DoThroughAsync(string[] through, string[] arguments)

@@ -10,6 +10,14 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
 
     private static readonly SiteId North = new("north"), South = new("south"), East = new("east"), West = new("west");
 
+    /// <summary>How a study compares: on one computer, from what hospitals sign, or at hospitals that were left out.</summary>
+    public enum Manner
+    {
+        Simulated,
+        Signed,
+        LeftOut,
+    }
+
     [Fact]
     public void The_external_difference_is_the_federated_figure_minus_the_mean_of_the_own_ones()
     {
@@ -59,17 +67,23 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("binary", 30)]
-    [InlineData("binary", 70)]
-    [InlineData("survival", 30)]
-    [InlineData("number", 30)]
+    [InlineData("binary", 30, Manner.Simulated)]
+    [InlineData("binary", 70, Manner.Simulated)]
+    [InlineData("survival", 30, Manner.Simulated)]
+    [InlineData("number", 30, Manner.Simulated)]
+    [InlineData("binary", 40, Manner.Signed)]
+    [InlineData("binary", 70, Manner.Signed)]
+    [InlineData("survival", 40, Manner.Signed)]
+    [InlineData("number", 40, Manner.Signed)]
+    [InlineData("binary", 30, Manner.LeftOut)]
+    [InlineData("survival", 30, Manner.LeftOut)]
     [Trait("Tier", "long")]
-    public void Equally_good_models_get_no_verdict_significantly_more_often_than_chance_allows(string task, int patients)
+    public void Equally_good_models_get_no_verdict_significantly_more_often_than_chance_allows(string task, int patients, Manner manner)
     {
         var study = new MadeUp(task, patients);
 
-        var found = Enumerable.Range(0, Draws).Select(draw => new OwnModelComparer(study.Protocol, study.Draw(draw, 1, 1, 1)))
-            .Select(comparer => (comparer.CompareElsewhere()!.Verdict, HasRival: !comparer.ListBetterRivals().IsEmpty)).ToList();
+        var found = Enumerable.Range(0, Draws).Select(draw => study.Compare(manner, draw, study.Draw(draw, 1, 1, 1)))
+            .Select(figures => (figures.Elsewhere!.Verdict, HasRival: figures.BetterRivals is { IsEmpty: false })).ToList();
 
         double[] shares =
         [
@@ -77,21 +91,23 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
             found.Average(one => one.Verdict == VerdictKind.Worse ? 1 : 0),
             found.Average(one => one.HasRival ? 1 : 0),
         ];
-        output.WriteLine($"{task}, {patients}: better, worse, a rival: {string.Join(' ', shares)}");
+        output.WriteLine($"{task}, {patients}, {manner}: better, worse, a rival: {string.Join(' ', shares)}");
         Assert.All(shares, share => Assert.InRange(share, 0, MaxFalseShare));
     }
 
-    [Fact]
+    [Theory]
+    [InlineData(Manner.Simulated)]
+    [InlineData(Manner.Signed)]
     [Trait("Tier", "long")]
-    public void A_gain_of_a_tenth_in_the_AUC_is_mostly_found_among_140_external_patients()
+    public void A_gain_of_a_tenth_in_the_AUC_is_mostly_found_among_140_external_patients(Manner manner)
     {
         var study = new MadeUp("binary", patients: 70);
 
         var found = Enumerable.Range(0, Draws).Select(draw => study.Draw(draw, federated: 1.2, north: 0.7, south: 0.7))
-            .Select(tables => new OwnModelComparer(study.Protocol, tables).CompareElsewhere()!).ToList();
+            .Select((tables, draw) => study.Compare(manner, draw, tables).Elsewhere!).ToList();
 
         var power = found.Average(one => one.Verdict == VerdictKind.Better ? 1 : 0);
-        output.WriteLine($"gain {found.Average(one => one.Value)}, power {power}");
+        output.WriteLine($"{manner}: gain {found.Average(one => one.Value)}, power {power}");
         Assert.InRange(power, 0.5, 1);
     }
 
@@ -115,7 +131,23 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
         {
             Sites = [new(North, SiteRole.Train), new(South, SiteRole.Train), new(East, SiteRole.External), new(West, SiteRole.External)],
             Split = new CrossValidation(),
+            Reporting = new ReportingSpec { Bootstrap = 1 },
         };
+
+        public ModelFigures Compare(Manner manner, int draw, List<PredictionTable> tables)
+        {
+            var figures = new ModelFigures("", "", "");
+            if (manner == Manner.Signed)
+                return new SignedRivals(Protocol, Sign(draw, tables)).AddTo(figures);
+            if (manner == Manner.LeftOut)
+            {
+                var folds = Protocol.Sites.Select(site => tables[0] with { Rows = tables[0].TestRows(ScopeNames.Site(site.Id)) });
+                return new LeftOutComparer(Protocol, [.. folds], tables[1..3]).AddTo(figures);
+            }
+
+            var comparer = new OwnModelComparer(Protocol, tables);
+            return figures with { Elsewhere = comparer.CompareElsewhere(), BetterRivals = comparer.ListBetterRivals() };
+        }
 
         /// <summary>Gives each model a signal, in standard deviations of its error. The ensemble has that of the federated model.</summary>
         public List<PredictionTable> Draw(int draw, double federated, double north, double south)
@@ -147,6 +179,30 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
                 Predict(ArmNames.Local(South), null, south),
                 Predict(ArmNames.Ensemble, null, federated),
             ];
+        }
+
+        /// <summary>Lets each hospital sign its figures, with the noise of its own secret.</summary>
+        private RunState Sign(int draw, List<PredictionTable> tables)
+        {
+            var id = new RunId("", Protocol.Strategies[0].Name, Seed: 1);
+            var sent = Protocol.MainSites.Select(site => new OwnModelSent(site, 1, Head.Empty, id, "", 0, []));
+            var run = new RunState(id) { SentModels = [.. sent] };
+            var metric = new ScoredMetric(MetricSet.For(Protocol.Task).Primary.Name, Value: 0.7, Low: null, High: null);
+            foreach (var site in Protocol.Sites)
+            {
+                var scored = tables.ConvertAll(table => PredictionTable.Score(table.TestRows(ScopeNames.Site(site.Id))));
+                var rivals = tables.Zip(scored, (table, own) => new RivalScores(table.Arm, own.Scores)).Skip(1).ToList();
+                var draws = new DrawSource(site.Id.Value, SHA256.HashData(Encoding.UTF8.GetBytes($"{draw}:{site.Id}")));
+                var measurer = new RivalFigures(Protocol, site.Id, scored[0], draws);
+                var figures = site.Role == SiteRole.Train ? measurer.MeasureAtTrainer(rivals) : measurer.MeasureAtTester(rivals, metric);
+                run = run with
+                {
+                    Scores = run.Scores.Add(new ModelScored(site.Id, 1, Head.Empty, id, ArmNames.Federated, "", patients, "", [metric])),
+                    OwnModelTests = run.OwnModelTests.Add(new OwnModelsTested(site.Id, 2, Head.Empty, id, figures)),
+                };
+            }
+
+            return run;
         }
     }
 }

@@ -90,6 +90,21 @@ internal sealed class HeldOutStudy
     /// <summary>Gets a hospital's draws, under a secret of its own.</summary>
     public DrawSource GetDraws(SiteId site) => new(site.Value, SHA256.HashData(Encoding.UTF8.GetBytes($"{seed}:{site}")));
 
+    /// <summary>Gets a hospital's scores by the most own models that are sent, each with its errors, and by their ensemble.</summary>
+    public List<RivalScores> ScoreRivals(SiteId hospital)
+    {
+        var errors = new RandomStream((ulong)seed, hospital.Value, Purposes.Synthetic, 0);
+        var patients = Patients.FindAll(patient => $"h{patient.Hospital}" == hospital.Value);
+        var models = new List<RivalScores>();
+        for (var model = 0; model < OwnModelRules.MaxModels; model++)
+        {
+            var risks = patients.ConvertAll(patient => patient.Risks[Primary] + (strength * errors.NextGaussian()));
+            models.Add(new RivalScores(ArmNames.Local(new SiteId($"t{model}")), [.. risks.SelectMany(Score)]));
+        }
+
+        return [.. models, RivalScores.Average(models, models.ConvertAll(_ => new ScoreScale(Mean: 0, Deviation: 1)))];
+    }
+
     public TalliedFigures ReadFigures(int model, bool consents)
     {
         var protocol = ProtocolOf(model);

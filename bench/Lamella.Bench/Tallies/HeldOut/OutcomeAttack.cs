@@ -38,6 +38,7 @@ internal sealed class OutcomeAttack(HeldOutStudy study, List<HeldOutPatient> sta
             AddSigned(protocol, model);
         }
 
+        AddRivals(study.ProtocolOf(HeldOutStudy.Primary));
         return OutcomeSolver.Solve(equations, Priors, [.. study.Patients.Select(patient => patient.Candidate)], seed);
     }
 
@@ -96,6 +97,35 @@ internal sealed class OutcomeAttack(HeldOutStudy study, List<HeldOutPatient> sta
             if (protocol.Task is RegressionTask)
                 return [noise, HeldOutScores.GetVarianceNoise(protocol, part)];
             return [noise, .. Sign(patients).Skip(1).Select(_ => MinNoise)];
+        }
+    }
+
+    /// <summary>Adds each rival's gain with its variance, and the variance of the mean gain, whose value follows from the others.</summary>
+    private void AddRivals(StudyProtocol protocol)
+    {
+        var rivals = study.ListHospitals(HeldOutStudy.Primary).Select(hospital => hospital.Site!.Value)
+            .ToDictionary(site => site, site => study.ScoreRivals(site).ConvertAll(rival => rival.Scores));
+        if (protocol.Analyses!.HidesHeldOut)
+            Add(HeldOutStudy.Primary, Sign, GetNoises, isSummed: false);
+
+        double[] Sign(TalliedPatients patients)
+        {
+            if (patients.Scored.Count < HiddenOutcomes.MinForOwnFigures)
+                return [];
+
+            var scores = rivals[patients.Site!.Value];
+            var gains = scores.ConvertAll(rival => PatientMetric.Compare(protocol.Task, patients.Scored, rival));
+            var overMean = PatientMetric.Compare(protocol.Task, patients.Scored, scores[..^1]);
+            var variances = gains.Append(overMean).Select(gain => Math.Pow(gain?.WidenForFewPatients().StandardError ?? 0, 2));
+            return [.. gains.Select(gain => gain?.Value ?? 0), .. variances];
+        }
+
+        double[] GetNoises(TalliedPatients patients)
+        {
+            var site = patients.Site!.Value;
+            var figures = new RivalFigures(protocol, site, patients.Scored, study.GetDraws(site));
+            var count = rivals[site].Count;
+            return [.. Enumerable.Repeat(figures.GainNoise, count), .. Enumerable.Repeat(figures.VarianceNoise, count + 1)];
         }
     }
 
