@@ -147,7 +147,9 @@ internal sealed class AccuracyAnswer(ReportView view)
         var within = figure.Hospitals < 2 ? null : FindWithin(figure.Kind);
         var isForecast = within is not null && IsBetterForecast(within, figure);
         var clause = $"within hospitals it is {ReportFormat.Value(within?.Value)}";
-        var forecast = isForecast ? ", the better forecast for a new hospital" : "";
+
+        // Hospitals that were left out forecast a new one better still.
+        var forecast = isForecast && view.Figures.LeftOut is null ? ", the better forecast for a new hospital" : "";
         var ofDifference = isForecast ? $"; {clause}{forecast}" : "";
         if (figure.Low <= chance)
             return (figure.High < chance ? ", which is worse than guessing" : ", so guessing may do as well") + ofDifference;
