@@ -19,7 +19,7 @@ jobs:
       options: --privileged --init
     steps:
       - name: Install git
-        run: apt-get update && apt-get install -y ca-certificates curl git libatomic1 libicu72
+        run: apt-get update && apt-get install -y ca-certificates curl git libatomic1 libicu72 systemd
       - uses: actions/checkout@v4
         with:
           persist-credentials: false

@@ -5,8 +5,13 @@ Starting Python and loading the model are not timed.
 """
 
 import argparse
+import multiprocessing
 import os
+import sys
 import time
+from concurrent.futures import ProcessPoolExecutor
+from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import cast
 
@@ -16,11 +21,16 @@ import openslide
 import timm
 import torch
 from PIL import Image
+from timm.layers.mlp import SwiGLUPacked
 
 # A tile of 224 px at 0.5 um a pixel covers 448 px of a scan at 0.25.
 READ_SIDE = 448
 TILE_SIDE = 224
-TRIAL_TILES = 48
+TRIAL_TILES = 32
+CORES = len(os.sched_getaffinity(0))
+
+# The type of the pixels for each precision. Layers in 8 bits take floats.
+TYPES = {"float32": torch.float32, "bfloat16": torch.bfloat16, "int8": torch.float32}
 
 
 class Tiles(torch.utils.data.Dataset[np.ndarray]):
@@ -45,36 +55,63 @@ def measure_reading(tiles: Tiles) -> float:
     return time.process_time() - start
 
 
-def create_model(is_quantised: bool) -> torch.nn.Module:
+@dataclass(frozen=True)
+class Way:
+    """A way to run PyTorch. Its processes share the cores and the tiles."""
+
+    model: str
+    precision: str
+    batch: int = 4
+    readers: int = 0
+    processes: int = 1
+
+
+def create_model(way: Way) -> torch.nn.Module:
     """The time does not depend on the weights, so they are random."""
-    model = timm.create_model("vit_small_patch14_dinov2", num_classes=0, img_size=TILE_SIDE).eval()
-    return torch.ao.quantization.quantize_dynamic(model, {torch.nn.Linear}) if is_quantised else model
+    if way.model == "h0-mini":
+        gated = {"mlp_layer": SwiGLUPacked, "act_layer": torch.nn.SiLU, "mlp_ratio": 4096 / 768}
+        model = timm.create_model("vit_base_patch14_reg4_dinov2", num_classes=0, img_size=TILE_SIDE, **gated).eval()
+    else:
+        model = timm.create_model("vit_small_patch14_dinov2", num_classes=0, img_size=TILE_SIDE).eval()
+    if way.precision == "int8":
+        return torch.ao.quantization.quantize_dynamic(model, {torch.nn.Linear})
+    return model.to(TYPES[way.precision])
 
 
 @torch.inference_mode()
-def measure_encoding(tiles: Tiles, is_quantised: bool, batch: int, readers: int) -> float:
-    """Measures the tiles a second of reading and encoding."""
-    model = create_model(is_quantised)
+def measure_process(way: Way, slide: Path, places: np.ndarray) -> float:
+    """Measures the tiles a second of reading and encoding in one process."""
+    torch.set_num_threads(CORES // way.processes)
+    model = create_model(way)
+    kind = TYPES[way.precision]
 
     # The first batch prepares the kernels, so it is not timed.
-    model(torch.zeros(batch, 3, TILE_SIDE, TILE_SIDE))
+    model(torch.zeros(min(way.batch, len(places)), 3, TILE_SIDE, TILE_SIDE, dtype=kind))
     start = time.perf_counter()
-    for pixels in torch.utils.data.DataLoader(tiles, batch_size=batch, num_workers=readers):
-        model(pixels.permute(0, 3, 1, 2) / 255)
-    return len(tiles) / (time.perf_counter() - start)
+    for pixels in torch.utils.data.DataLoader(Tiles(slide, places), batch_size=way.batch, num_workers=way.readers):
+        model(pixels.permute(0, 3, 1, 2).to(kind) / 255)
+    return len(places) / (time.perf_counter() - start)
 
 
-def measure_fastest_encoding(slide: Path, places: np.ndarray) -> float:
-    """Tries each precision, batch and number of reading processes on a few tiles, and measures the fastest on all."""
-    torch.set_num_threads(len(os.sched_getaffinity(0)))
-    ways = [(is_quantised, batch, readers) for is_quantised in (False, True) for batch in (4, 16) for readers in (0, 1)]
-    fastest = max(ways, key=lambda way: measure_encoding(Tiles(slide, places[:TRIAL_TILES]), *way))
-    return measure_encoding(Tiles(slide, places), *fastest)
+def measure_encoding(way: Way, slide: Path, places: np.ndarray) -> float:
+    with ProcessPoolExecutor(way.processes, multiprocessing.get_context("fork")) as pool:
+        return sum(pool.map(partial(measure_process, way, slide), np.array_split(places, way.processes)))
+
+
+def measure_fastest_encoding(model: str, slide: Path, places: np.ndarray) -> float:
+    """Finds the fastest precision on a few tiles, then its fastest batch and use of the cores, and measures that on all."""
+    precisions = [Way(model, precision) for precision in TYPES]
+    plain = max(precisions, key=lambda way: measure_encoding(way, slide, places[: way.batch]))
+    ways = [replace(plain, batch=batch, readers=readers) for batch in (4, 16) for readers in (0, 1)]
+    ways += [replace(plain, batch=batch, processes=CORES) for batch in (1, 4)]
+    fastest = max(ways, key=lambda way: measure_encoding(way, slide, places[:TRIAL_TILES]))
+    print(f"PyTorch is fastest with {fastest}.", file=sys.stderr)
+    return measure_encoding(fastest, slide, places)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("work", choices=["read", "encode"], help="read prints processor seconds, and encode tiles a second")
+    parser.add_argument("work", choices=["read", "dinov2-small", "h0-mini"], help="read prints processor seconds, a model tiles a second")
     parser.add_argument("slide", type=Path)
     parser.add_argument("bag", type=Path)
     arguments = parser.parse_args()
@@ -84,7 +121,7 @@ def main() -> None:
     if arguments.work == "read":
         print(measure_reading(Tiles(arguments.slide, places)))
     else:
-        print(measure_fastest_encoding(arguments.slide, places))
+        print(measure_fastest_encoding(arguments.work, arguments.slide, places))
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ internal static partial class CommandRunner
     {
         // People save output in files.
         Console.Out.NewLine = "\n";
-        CommandName.RenameInConsole();
+        InstalledOutput.Use();
         root.HelpName = CommandName.Current;
         using var stop = new CancellationTokenSource();
         Console.CancelKeyPress += (_, e) =>

@@ -25,6 +25,8 @@ internal static class ProposalForm
             "Correct the lines that are marked below.").InField("protocol");
         var federation = await act.Client.GetFederationAsync(CancellationToken.None);
         RequireNew(protocol, federation, act.Find(Replaces));
+        if (act.Find(Replaces) is null)
+            RequireDifferent(protocol, federation);
         if (act[Early] == "")
             RequireKnownSites(protocol, federation);
         return protocol;
@@ -62,6 +64,15 @@ internal static class ProposalForm
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"{(same.Study == hash ? "This protocol" : $"A study called '{same.Name}'")} was proposed already.",
                 $"Nothing was proposed. For a new study, change its short name ('study: {same.Name}').").InField("protocol");
+    }
+
+    /// <summary>A draft gets a free short name, so the same draft would otherwise become a second study.</summary>
+    private static void RequireDifferent(StudyProtocol protocol, FederationView federation)
+    {
+        var others = federation.Studies.Where(study => study.Status is not (StudyStatus.Cancelled or StudyStatus.Failed));
+        if (others.FirstOrDefault(study => study.Study == ProtocolEncoding.Hash(protocol with { Study = study.Name })) is { } same)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The same study was proposed already, as '{same.Name}'.",
+                "Nothing was proposed. To repeat it on purpose, give it another title.").InField("protocol");
     }
 
     private static void RequireKnownSites(StudyProtocol protocol, FederationView federation)

@@ -95,6 +95,38 @@ public sealed class EncoderPullTests : FolderTests
     }
 
     [Fact]
+    public void The_cache_is_searched_in_any_letter_case_and_by_the_hash_of_the_weights()
+    {
+        var snapshot = PublishedModel.Timm().Save(PathOf("hub", "models--LAB--Tiny", "snapshots", "newer"));
+        var weights = Path.Combine(snapshot, "model.safetensors");
+        File.Move(weights, PathOf("hub", "0a1b"));
+        File.CreateSymbolicLink(weights, PathOf("hub", "0a1b"));
+
+        Assert.Equal(snapshot, HuggingFaceCache.FindModel("lab/tiny", "newer"));
+        Assert.Equal(snapshot, HuggingFaceCache.FindWeights("lab/tiny", "0a1b"));
+        Assert.Null(HuggingFaceCache.FindWeights("lab/tiny", "ffff"));
+    }
+
+    [Theory]
+    [InlineData("HF_HUB_OFFLINE", "unset HF_HUB_OFFLINE")]
+    [InlineData("HF_HUB_DISABLE_IMPLICIT_TOKEN", "needs no account")]
+    public async Task The_hubs_switches_keep_back_the_request_or_the_token(string variable, string remedy)
+    {
+        using var server = Serve();
+        Environment.SetEnvironmentVariable(variable, "true");
+        try
+        {
+            var fault = await Assert.ThrowsAsync<LamellaException>(PullAsync);
+            Assert.Contains(remedy, fault.Remedy);
+            Assert.Empty(ranges);
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable(variable, null);
+        }
+    }
+
+    [Fact]
     public void A_token_is_not_sent_without_encryption() =>
         Assert.ThrowsCode(ErrorCodes.UsageWrong, () => new MirrorClient("http://mirror.example.org", TextWriter.Null));
 

@@ -45,6 +45,7 @@ public sealed partial class ConsortiumTests : ConsoleTests
 
         Assert.Contains("This protocol was proposed already", await ProposeAsync("small", "north"));
         Assert.Contains("A study called 'small' was proposed already", await ProposeAsync("small", "south"));
+        Assert.Contains("The same study was proposed already, as 'small'", await ProposeAsync("again", "north"));
         Assert.Contains("No hospital 'nroth' was invited. Did you mean 'north'?", await ProposeAsync("next", "nroth"));
         Assert.Single(Coordinator.State.Studies);
         Assert.Contains("Has not joined the federation", await ProposeAsync("next", "nroth", "yes"));

@@ -1,14 +1,19 @@
+using System.Runtime.Intrinsics.X86;
+
 namespace Lamella.Bench;
 
 /// <summary>Runs <c>slides extract</c> with DINOv2-S in fast8: directly with the budget "overnight", and after a first look.</summary>
 internal sealed class OvernightBenchmark : IBenchmark
 {
     private const int SlideCount = 4;
-    private const string Model = "dinov2-small";
+    private const string Model = "dinov2-small", LargerModel = "h0-mini";
 
     public string Name => "overnight";
 
     public string Summary => "slides of a real size to bags with DINOv2-S in fast8, against PyTorch, a first look and the estimates";
+
+    /// <summary>The VNNI of AVX-512 is bit 11 of ECX in leaf 7 of CPUID.</summary>
+    private static bool HasVnni => AvxVnni.IsSupported || (Avx512F.IsSupported && (X86Base.CpuId(7, 0).Ecx & (1 << 11)) != 0);
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
@@ -20,32 +25,50 @@ internal sealed class OvernightBenchmark : IBenchmark
         foreach (var budget in new[] { "quick", "overnight" })
             slides.Prepare("encoder", "contract", Model, "--precision", "fast8", "--budget", budget, "--out", $"{budget}.json");
 
-        List<ExtractionCost> direct = [];
-        List<ExtractionCost> firstLooks = [];
-        List<ExtractionCost> sequels = [];
-        List<double> peerRates = [];
-        for (var turn = 0; turn < BigSlides.Turns; turn++)
-        {
-            direct.Add(slides.Extract($"direct-{turn}", "--contract", "overnight.json"));
-            peerRates.Add(slides.AskPeer("encode", $"direct-{turn}", slide: turn));
-            firstLooks.Add(slides.Extract($"first-{turn}", "--contract", "quick.json"));
-            sequels.Add(slides.Extract($"sequel-{turn}", "--contract", "overnight.json", "--reuse", $"first-{turn}"));
-        }
-
-        var best = direct.MinBy(run => run.Seconds)!;
-        var firstLook = firstLooks.Min(run => run.Seconds);
-        var bothSteps = firstLook + sequels.Min(run => run.Seconds);
-        var rate = best.Tiles / best.Seconds;
+        var (best, peerRate) = Race(slides, Model, "overnight.json");
+        var firstLook = slides.Extract("first", "--contract", "quick.json").Seconds;
+        var bothSteps = firstLook + slides.Extract("sequel", "--contract", "overnight.json", "--reuse", "first").Seconds;
         return
         [
             BenchmarkRow.Plain($"overnight/processor: {ProcessorName.Read()}", Environment.ProcessorCount, "cores"),
-            BenchmarkRow.OfLimit("overnight/tiles a second", new(rate, peerRates.Max()), "tiles/s", 1.4),
-            BenchmarkRow.Plain("overnight/tiles a second in PyTorch", peerRates.Max(), "tiles/s"),
+            BenchmarkRow.OfLimit("overnight/tiles a second", new(best.Tiles / best.Seconds, peerRate), "tiles/s", HasVnni ? 1.8 : 1.4),
+            BenchmarkRow.Plain("overnight/tiles a second in PyTorch", peerRate, "tiles/s"),
             BenchmarkRow.Plain("overnight/time", best.Seconds, "s"),
             BenchmarkRow.AtMost("overnight/first look", firstLook / best.Seconds, "", 0.2),
             BenchmarkRow.AtMost("overnight/both steps", bothSteps / best.Seconds, "", 1.15),
-            BenchmarkRow.AtMost("overnight/memory", direct.Max(run => run.Mebibytes), "MiB", 1024),
+            BenchmarkRow.AtMost("overnight/memory", best.Mebibytes, "MiB", 1024),
             .. JudgeEstimates(best),
+            .. MeasureLargerModel(slides, Path.Combine(scratch, LargerModel)),
+        ];
+    }
+
+    /// <summary>Lets Lamella and PyTorch take turns.</summary>
+    /// <returns>Lamella's fastest run with the largest memory of all, and PyTorch's most tiles a second.</returns>
+    private static (ExtractionCost Best, double PeerRate) Race(BigSlides slides, string model, string contract)
+    {
+        List<ExtractionCost> runs = [];
+        List<double> peerRates = [];
+        for (var turn = 0; turn < BigSlides.Turns; turn++)
+        {
+            runs.Add(slides.Extract($"{model}-{turn}", "--contract", contract));
+            peerRates.Add(slides.AskPeer(model, $"{model}-{turn}", slide: turn));
+        }
+
+        return (runs.MinBy(run => run.Seconds)! with { Mebibytes = runs.Max(run => run.Mebibytes) }, peerRates.Max());
+    }
+
+    /// <summary>It takes only a first look, in which the start and the trial weigh more.</summary>
+    private static BenchmarkRow[] MeasureLargerModel(BigSlides slides, string folder)
+    {
+        new RandomVit("base", 768) { IsLikeH0Mini = true }.Write(folder);
+        slides.Prepare("encoder", "add", folder, "--license", "random weights");
+        slides.Prepare("encoder", "contract", LargerModel, "--precision", "fast8", "--budget", "quick", "--out", "larger.json");
+        var (best, peerRate) = Race(slides, LargerModel, "larger.json");
+        return
+        [
+            BenchmarkRow.Plain("overnight/like H0-mini, tiles a second", best.Tiles / best.Seconds, "tiles/s"),
+            BenchmarkRow.Plain("overnight/like H0-mini, tiles a second in PyTorch", peerRate, "tiles/s"),
+            BenchmarkRow.Plain("overnight/like H0-mini, memory", best.Mebibytes, "MiB"),
         ];
     }
 

@@ -35,7 +35,7 @@ internal sealed class PrecisionBenchmark : IBenchmark
             BenchmarkRow.AtMost("precision/1 - mean centred cosine", 1000 * (1 - cosine), "thousandths", 30),
             BenchmarkRow.Plain("precision/AUC in float32", 1000 * exactAuc, "thousandths"),
             BenchmarkRow.Plain("precision/AUC in fast8", 1000 * fastAuc, "thousandths"),
-            BenchmarkRow.AtMost("precision/difference of the AUCs", 1000 * Math.Abs(fastAuc - exactAuc), "thousandths", 5),
+            BenchmarkRow.AtMost("precision/difference of the AUCs", 1000 * Math.Abs(fastAuc - exactAuc), "thousandths", 3),
         ];
     }
 }

@@ -67,24 +67,35 @@ ask_address() {
   done
 }
 
+# Sets $port, on which the service listens. It may not open one below 1024.
+choose_port() {
+  port=${address#*:}
+  ((10#$port < 1024)) || return 0
+  echo "The service cannot open the port $port, so it listens on 7443. Your firewall must forward $port to 7443."
+  port=7443
+}
+
 # Once a hospital may have joined, it must follow the coordinator to a new address.
 correct_address() {
-  local address known
+  local address port known
   known=$(read_setting publicAddress)
   [[ $known != "${given[address]}" && $known != "${given[address]}:7443" ]] || return 0
   is_open invitation || fail "The coordinator's address is $known. To change it, see docs/guides/administrator/moves.md."
   ask_address
-  runuser -u lamella -- sed -i -E "s|(\"publicAddress\": *\")[^\"]*|\1$address|; s|(\"listen\": *\"[^\"]*:)[0-9]+|\1${address#*:}|" \
+  choose_port
+  runuser -u lamella -- sed -i -E "s|(\"publicAddress\": *\")[^\"]*|\1$address|; s|(\"listen\": *\"[^\"]*:)[0-9]+|\1$port|" \
     "$folder/coordinator.json"
   echo "The address is now $address."
 }
 
 create_federation() {
-  local address
+  local address port listen=()
   heading "The federation"
   ask_for federation "The consortium's name" "" '.' "The consortium needs a name, such as lung."
   ask_address
-  lamella coordinator init "$folder" --federation "${given[federation]}" --address "$address" >/dev/null
+  choose_port
+  [[ $port == "${address#*:}" ]] || listen=(--listen "0.0.0.0:$port")
+  lamella coordinator init "$folder" --federation "${given[federation]}" --address "$address" "${listen[@]}" >/dev/null
   echo "Its keys are in $folder. Back that folder up, and keep it secret. Hospitals need the TCP port ${address#*:}."
 }
 

@@ -54,6 +54,13 @@ internal sealed class DemoFederation : IAsyncDisposable
         terminal.ShowAsync(cancellation, "study", "propose", file, "--at", CoordinatorPlace, "--purpose", purpose,
             "--by", by);
 
+    public async Task<bool> HasEndedAsync(StudyProtocol study, CancellationToken cancellation)
+    {
+        using var client = CoordinatorVerb.CreateClient(CoordinatorPlace);
+        var federation = await client.GetAsync<FederationView>("status", cancellation);
+        return federation.Studies.Any(known => known.Study == ProtocolEncoding.Hash(study) && known.IsOver);
+    }
+
     /// <summary>Does what a site's staff do for a proposed study: adds the cohort, checks the study, reviews it, and approves it.</summary>
     /// <param name="by">Who approves.</param>
     /// <param name="role">The approver's role.</param>

@@ -84,6 +84,8 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
     {
         said.WriteLine($"Downloading {Package} from NuGet, about 250 MB");
         var target = Path.Combine(Downloads, "runtime");
+
+        // SDKs have this command from 10.0.200 on, so every SDK that can build or install Lamella has it.
         var start = new ProcessStartInfo("dotnet", ["package", "download", Package, "--output", target, "--verbosity", "quiet"]);
         await RunAsync(start, "Install the .NET 11 SDK (docs/guides/administrator/install.md).", cancellation);
         return target;

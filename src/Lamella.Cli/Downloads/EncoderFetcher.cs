@@ -30,10 +30,16 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
         var revision = Revision ?? named?.Revision ?? Main;
 
         // Only Hugging Face knows the licence of another model.
-        if (known is not null && Output is null && HuggingFaceCache.FindModel(repository, revision, Revision ?? Main) is { } cached)
+        if (known is not null && Output is null && FindCached(repository, named) is { } cached)
         {
             said.WriteLine($"{repository} is taken from {cached}. Licence: {known.Licence}.");
             return Add(cached, known.Licence, choices, cancellation);
+        }
+
+        if (HuggingFaceCache.IsOffline)
+        {
+            throw new LamellaException(ErrorCodes.DownloadFailed, $"{repository} cannot be downloaded, because HF_HUB_OFFLINE is set.",
+                "Repeat the command after: unset HF_HUB_OFFLINE\nIf you have its weights: ./lamella encoder add FOLDER --license TEXT");
         }
 
         using var mirror = new MirrorClient(Endpoint, said) { IsOpenToAll = named is { IsGated: false } };
@@ -80,6 +86,12 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
         throw new LamellaException(ErrorCodes.UsageWrong, $"{known.Name} can only be added as an ONNX file.",
             "Export it as docs/guides/researcher/encoders.md#other-models describes.");
     }
+
+    /// <summary>Without a revision, the weights that Lamella can verify come first, whichever commit has them.</summary>
+    private string? FindCached(string repository, NamedEncoder? named) => Revision is not null
+        ? HuggingFaceCache.FindModel(repository, Revision)
+        : HuggingFaceCache.FindWeights(repository, named?.WeightsSha256)
+            ?? HuggingFaceCache.FindModel(repository, named?.Revision ?? Main, Main);
 
     private EncoderAddition Add(string folder, string licence, EncoderChoices choices, CancellationToken cancellation) =>
         EncoderSetup.Add(registry, new(folder, licence, Name, choices, IsUnconfined), cancellation);

@@ -6,6 +6,10 @@ internal static class EncoderSetup
     /// <summary>What an option calls the built-in encoder.</summary>
     public const string BuiltIn = "builtin";
 
+    /// <summary>Says whether a name is one that Lamella prints for the built-in encoder.</summary>
+    public static bool IsBuiltIn(string name) =>
+        new[] { BuiltIn, StudyExtraction.BuiltInName, BuiltInEncoder.Id }.Contains(name, StringComparer.OrdinalIgnoreCase);
+
     public static EncoderAddition Add(EncoderRegistry registry, Request request, CancellationToken cancellation) =>
         registry.Add(request.Source, request.Licence, request.Name ?? request.CachedName, output => ConfinedWorker.AskAsync(
             new EncoderJob

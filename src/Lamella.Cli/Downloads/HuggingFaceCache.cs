@@ -15,18 +15,27 @@ internal static class HuggingFaceCache
         }
     }
 
-    /// <summary>Gets the token of <c>HF_TOKEN</c>, or else the one that <c>hf auth login</c> has stored; null without any.</summary>
-    public static string? FindToken() =>
-        ReadVariable("HF_TOKEN") ?? ReadFile(ReadVariable("HF_TOKEN_PATH") ?? Path.Combine(Home, "token"));
+    /// <summary>Gets whether the user has told these tools to send no request.</summary>
+    public static bool IsOffline => IsSet("HF_HUB_OFFLINE");
+
+    /// <summary>Gets the token of <c>HF_TOKEN</c>, or else the one that <c>hf auth login</c> has stored; null if none is sent.</summary>
+    public static string? FindToken() => IsSet("HF_HUB_DISABLE_IMPLICIT_TOKEN")
+        ? null
+        : ReadVariable("HF_TOKEN") ?? ReadFile(ReadVariable("HF_TOKEN_PATH") ?? Path.Combine(Home, "token"));
 
     /// <summary>Finds the folder with a model's weights; null if the cache has none of these revisions.</summary>
     /// <param name="revisions">Branches, tags or commits, the preferred one first.</param>
-    public static string? FindModel(string repository, params IEnumerable<string> revisions)
-    {
-        var cache = ReadVariable("HF_HUB_CACHE") ?? ReadVariable("HUGGINGFACE_HUB_CACHE") ?? Path.Combine(Home, "hub");
-        var model = Path.Combine(cache, $"models--{repository.Replace("/", "--")}");
-        return revisions.Select(revision => FindSnapshot(model, revision)).FirstOrDefault(found => found is not null);
-    }
+    public static string? FindModel(string repository, params IEnumerable<string> revisions) =>
+        revisions.SelectMany(revision => ListFolders(repository).Select(model => FindSnapshot(model, revision)))
+            .FirstOrDefault(found => found is not null);
+
+    /// <summary>Finds the folder of any commit that has a file of weights. The cache names such a file by its SHA-256.</summary>
+    public static string? FindWeights(string repository, string? sha256) =>
+        (from model in ListFolders(repository)
+         let snapshots = new DirectoryInfo(Path.Combine(model, Snapshots))
+         from snapshot in snapshots.Exists ? snapshots.GetDirectories() : []
+         where snapshot.GetFiles().Any(file => file.LinkTarget is { } blob && Path.GetFileName(blob) == sha256)
+         select FindSnapshot(model, snapshot.Name)).FirstOrDefault(found => found is not null);
 
     /// <summary>Gets the folder with the weights if a path is that of a model in the cache; otherwise the path itself.</summary>
     public static string Enter(string path)
@@ -45,6 +54,16 @@ internal static class HuggingFaceCache
         var above = new DirectoryInfo(path).Parent;
         return above is { Name: Snapshots, Parent: { } model } ? model.Name.Split("--")[^1] : null;
     }
+
+    /// <summary>The hub ignores the letter case of a name, and the cache keeps each spelling that a program has asked for.</summary>
+    private static string[] ListFolders(string repository)
+    {
+        var cache = ReadVariable("HF_HUB_CACHE") ?? ReadVariable("HUGGINGFACE_HUB_CACHE") ?? Path.Combine(Home, "hub");
+        var anyCase = new EnumerationOptions { MatchCasing = MatchCasing.CaseInsensitive };
+        return Directory.Exists(cache) ? Directory.GetDirectories(cache, $"models--{repository.Replace("/", "--")}", anyCase) : [];
+    }
+
+    private static bool IsSet(string name) => ReadVariable(name)?.ToUpperInvariant() is "1" or "ON" or "YES" or "TRUE";
 
     private static string? FindSnapshot(string model, string revision)
     {

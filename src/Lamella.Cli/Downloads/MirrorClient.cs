@@ -125,6 +125,25 @@ internal sealed class MirrorClient : IDisposable
 
     private async Task<HttpResponseMessage> SendAsync(HttpMethod method, Uri uri, long offset, CancellationToken cancellation)
     {
+        var answer = await SendAsync(method, uri, offset, token, cancellation);
+        if (answer.StatusCode != HttpStatusCode.Unauthorized || token is null || !IsOwn(uri))
+            return answer;
+
+        // The hub refuses an expired token also for a model that needs none.
+        var anonymous = await SendAsync(method, uri, offset, token: null, cancellation);
+        if (anonymous.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden)
+        {
+            anonymous.Dispose();
+            return answer;
+        }
+
+        answer.Dispose();
+        return anonymous;
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpMethod method, Uri uri, long offset, string? token,
+        CancellationToken cancellation)
+    {
         using var request = new HttpRequestMessage(method, uri);
         if (offset > 0)
             request.Headers.Range = new RangeHeaderValue(offset, null);
@@ -162,14 +181,17 @@ internal sealed class MirrorClient : IDisposable
         }
 
         var verdict = reason.Length > 0 ? "is refused" : "is gated, private or misspelled";
+        var open = IsOpenToAll ? "" : $"{EncoderCatalogue.WithoutAccount.Name} needs no account. ";
         if (token is null)
         {
             return new LamellaException(ErrorCodes.DownloadFailed,
                 $"{page} {verdict}. HF_TOKEN is not set, and no token is stored.{reason}",
-                "Accept its terms on that page, create a token for reading in your account, and set it: export HF_TOKEN=TOKEN");
+                $"{open}For this model, ask for access on that page, which its publisher may have to approve. Then create a token "
+                + "for reading in your account, and set it: export HF_TOKEN=TOKEN");
         }
 
         return new LamellaException(ErrorCodes.DownloadFailed, $"{page} {verdict}.{reason}",
-            "See on that page whether you have access. The token must be current, and may read gated models: export HF_TOKEN=TOKEN");
+            $"{open}For this model, see on that page whether you have access. The token must be current, and may read gated models: "
+            + "export HF_TOKEN=TOKEN");
     }
 }

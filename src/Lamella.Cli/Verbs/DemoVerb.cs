@@ -74,8 +74,14 @@ internal static class DemoVerb
             output.WriteLine("7/7  Proposing a second study, asking a question, and starting the consoles");
             var file = folder.WriteWaitingStudy();
             var second = ProtocolReader.ReadOrThrow(file);
-            await federation.ProposeAsync(file, "To try an approval in the browser.", People, cancellation);
-            await ApproveAsync(second, hospitals.SkipLast(1).Where(h => second.Sites.Any(s => s.Id.Value == h.Id)));
+
+            // A visitor may have corrected or cancelled it since the last start.
+            if (!await federation.HasEndedAsync(second, cancellation))
+            {
+                await federation.ProposeAsync(file, "To try an approval in the browser.", People, cancellation);
+                await ApproveAsync(second, hospitals.SkipLast(1).Where(h => second.Sites.Any(s => s.Id.Value == h.Id)));
+            }
+
             await DemoQuestion.AskAsync(folder, federation, protocol, People, cancellation);
             await DemoConsoles.RunAsync(folder, federation, new SiteId(hospitals[^1].Id), output, cancellation);
             return;
@@ -90,7 +96,8 @@ internal static class DemoVerb
         var cases = await drawing;
         Directory.Delete(folder.Hosts, recursive: true);
         PrintMore(folder, shown, hospitals[0], terminal);
-        PrintSummary(folder, folder.FullName, cases, "The hospitals exchanged only weights, counts, sums and accuracy figures.", output);
+        const string Manner = "The hospitals exchanged only weights, encrypted own models, counts, sums and accuracy figures.";
+        PrintSummary(folder, folder.FullName, cases, Manner, output);
 
         Task ApproveAsync(StudyProtocol study, IEnumerable<SyntheticSite> sites) =>
             Task.WhenAll(sites.Select(site => ApproveAtAsync(study, site)));
@@ -164,18 +171,36 @@ internal static class DemoVerb
         terminal.Show($"Slides: {DemoHospital.PageOf(hospital)} (each hospital has such a page)");
     }
 
+    private static void PrintModelsByHospital(StudyProtocol protocol, ModelFigures figures, TextWriter output)
+    {
+        PrintRow("AUC of each model at", protocol.MainSites.Select(site => site.Value));
+        foreach (var home in protocol.MainSites)
+            PrintModel($"{home} alone", ArmId.OwnModel(home));
+        PrintModel("federated", ArmId.Federated(figures.Model!));
+
+        void PrintModel(string name, ArmId model) =>
+            PrintRow(name, protocol.MainSites.Select(site => ReportFormat.Value(figures.Find(model, PatientScope.At(site))?.Value)));
+
+        void PrintRow(string name, IEnumerable<string> cells) =>
+            output.WriteLine($"{name,-23}{string.Concat(cells.Select(cell => $"{cell,7}"))}");
+    }
+
     /// <summary>Prints the answers, what to open, and the commands to continue with real data.</summary>
     /// <param name="manner">A sentence on how the study ran.</param>
     private static void PrintSummary(DemoFolder folder, string results, string cases, string manner, TextWriter output)
     {
         output.WriteLine();
         var protocol = folder.ReadProtocol();
-        ResultText.Write(output, protocol, ReportFindings.Read(results, protocol));
+        var findings = ReportFindings.Read(results, protocol);
+        ResultText.Write(output, protocol, findings);
+        output.WriteLine();
+        PrintModelsByHospital(protocol, findings.AllFigures, output);
         output.WriteLine($"""
 
             {manner}
             Open first: {cases}
               What each model looks at. Responders have a small focus; Elm also inks their lesions.
+              A model that learns the ink fails elsewhere: see Elm's row in the table above.
             Then the report: {Path.Combine(results, ReportWriter.FileName)}
             Model with its passport: {Path.Combine(results, StudyDownload.Passport)}
 

@@ -63,15 +63,14 @@ internal static class EncoderAddVerb
 
     public static Option<EncoderPrecision?> CreatePrecisionOption() => new("--precision")
     {
-        Description = "Build only what contracts in this precision need, which saves time and disk. Default: all precisions.",
+        Description = "With float32, the encoder is not tried in 8 bits, which saves time. Default: all precisions.",
     };
 
     public static void Print(TextWriter output, EncoderAddition addition, bool asJson)
     {
-        var gained = string.Join(" and ", addition.Gained.Select(Int8Variant.GetName));
         var outcome = addition switch
         {
-            { Gained.IsEmpty: false } => $"Already registered; added the precision {gained}.",
+            { GainedEightBits: true } => "Already registered; added the precision fast8.",
             { WasVerified: true } => "Already registered; verified its weights.",
             { WasThere: true } => "Already registered; nothing changed.",
             _ => "Added.",

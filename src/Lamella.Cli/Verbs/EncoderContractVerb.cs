@@ -86,7 +86,7 @@ internal static class EncoderContractVerb
                 return;
             }
 
-            var registered = name == BuiltIn ? null : new EncoderRegistry(folder).Find(name);
+            var registered = EncoderSetup.IsBuiltIn(name) ? null : new EncoderRegistry(folder).Find(name);
             var usual = EncoderSetup.CreateUsual(registered);
             var contract = usual with
             {
@@ -121,7 +121,7 @@ internal static class EncoderContractVerb
         foreach (var warning in registry.ListWarnings(contract))
             output.WriteLine(warning);
         if (contract.Precision != EncoderPrecision.Float32)
-            output.WriteLine($"Note: {Int8Variant.GetName(contract.Precision)} runs only on processors, and leaves every hospital's GPUs "
+            output.WriteLine($"Note: {ExtractionContract.WordOf(contract.Precision)} runs only on processors, and leaves every hospital's GPUs "
                 + "idle. To use GPUs, choose --precision float32.");
     }
 }

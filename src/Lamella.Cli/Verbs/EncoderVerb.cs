@@ -71,8 +71,8 @@ internal static class EncoderVerb
             output.WriteLine($"weights   the published file of {published.Name}, under {published.Licence.Name}");
         foreach (var warning in encoder.ListWarnings())
             output.WriteLine($"warning   {warning}");
-        PrintVariant(output, encoder, EncoderPrecision.Fast8);
-        PrintVariant(output, encoder, EncoderPrecision.Int8);
+        if (encoder.EightBits is { } check)
+            output.WriteLine($"fast8     {Describe(check)}");
         output.WriteLine($"file      {encoder.File} ({Readable.Bytes(encoder.Bytes)}, operator set {encoder.Opset})");
         output.WriteLine($"added     {encoder.AddedAt:yyyy-MM-dd HH:mm} UTC");
     }
@@ -91,16 +91,10 @@ internal static class EncoderVerb
         output.WriteLine($"tested    {(named.HasTestedWeights ? "with" : "without")} its real weights");
     }
 
-    private static void PrintVariant(TextWriter output, RegisteredEncoder encoder, EncoderPrecision precision)
-    {
-        if (encoder.FindVariant(precision) is not { } variant)
-            return;
-        var name = Int8Variant.GetName(precision);
-        output.WriteLine(variant.Cosine < Int8Variant.GetMinCosine(precision)
-            ? $"{name,-10}unusable: the cosine to float32 falls to {variant.Cosine:F5} on test tiles"
-            : $"{name,-10}{variant.SpeedUp:F1} times as fast here, cosine to float32 {variant.Cosine:F5} or more on test tiles "
-                + $"('encoder contract --precision {name}')");
-    }
+    private static string Describe(EightBitCheck check) => check.IsUsable
+        ? $"{check.SpeedUp:F1} times as fast here, cosine to float32 {check.Cosine:F5} or more on test tiles "
+            + "('encoder contract --precision fast8')"
+        : $"unusable: the cosine to float32 falls to {check.Cosine:F5} on test tiles";
 
     private static string Name(InputScaling scaling) => scaling switch
     {

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
@@ -44,7 +45,12 @@ internal sealed class SitePort(
         {
             await server.StartAsync(cancellationToken);
         }
-        catch (IOException e)
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.AccessDenied)
+        {
+            throw new LamellaException(ErrorCodes.Unreachable, $"This program may not open the port {settings.Listen}.",
+                "Let 'listen' in coordinator.json end in :7443, and let the firewall forward the hospitals' port to that one.", e);
+        }
+        catch (Exception e) when (e is IOException or SocketException)
         {
             throw new LamellaException(ErrorCodes.Unreachable, $"Opening the port {settings.Listen} failed: {e.Message}",
                 "Stop the program that listens there, or change 'listen' in coordinator.json.", e);

@@ -62,7 +62,7 @@ internal static class Html
         }
 
         foreach (var text in html.DescendantNodes().OfType<XText>())
-            text.Value = Printable(text.Value);
+            text.Value = CommandName.Rename(Printable(text.Value));
         stream.Write("<!DOCTYPE html>\n"u8);
         using var writer = XmlWriter.Create(stream, new XmlWriterSettings
         {

@@ -12,11 +12,8 @@ internal static class EncoderCatalogue
     private static readonly EncoderLicence Apache = new("Apache-2.0");
     private static readonly EncoderLicence Bsd = new("BSD-3-Clause");
     private static readonly EncoderLicence ApacheForResearch = new("Apache-2.0; its model card says research only");
-    private static readonly EncoderLicence NoDerivatives = new("CC-BY-NC-ND-4.0");
+    private static readonly EncoderLicence NoDerivatives = new("CC-BY-NC-ND-4.0; its terms also cover models trained on its features");
     private static readonly EncoderLicence Owkin = new("Owkin non-commercial licence");
-
-    private static readonly EncoderLicence Mahmood =
-        new("CC-BY-NC-ND-4.0; its terms also cover models trained on its features");
 
     /// <summary>Gets those that are offered for computers without a GPU, the recommended one first.</summary>
     public static IReadOnlyList<NamedEncoder> Small { get; } =
@@ -31,7 +28,8 @@ internal static class EncoderCatalogue
             Licence = NoDerivatives,
             Gflop = 45,
             PublishedQuality = "HEST .396, THUNDER 83.8, PathoROB .815, nanopath .696",
-            Advice = "In published results it is close to the largest encoders, and robust to differences between hospitals.",
+            Advice = "In published results it is close to the largest encoders, and robust to differences between hospitals. Its "
+                + "publisher approves only academic accounts.",
             IsGated = true,
         },
         new()
@@ -52,6 +50,7 @@ internal static class EncoderCatalogue
             Name = "Kaiko-S",
             Publisher = "kaiko.ai",
             Repository = "1aurent/vit_small_patch16_224.kaiko_ai_towards_large_pathology_fms",
+            Revision = "48560ea39969fe44b7b2ab057de01484243a7d43",
             Licence = new("Kaiko Non-Commercial Public License"),
             Gflop = 8.5,
             PublishedQuality = "eva .756, THUNDER 81.7, nanopath .662",
@@ -96,7 +95,7 @@ internal static class EncoderCatalogue
             Repository = "MahmoodLab/UNI",
             Revision = "b55a5ec6cade1a39edfe6534189a9b8ca7a022f0",
             WeightsSha256 = "56ef09b44a25dc5c7eedc55551b3d47bcd17659a7a33837cf9abc9ec4e2ffb40",
-            Licence = Mahmood,
+            Licence = NoDerivatives,
             Gflop = 119,
             PublishedQuality = "eva .782, HEST .386, THUNDER 83.5, PathoROB .598",
             IsGated = true,
@@ -108,7 +107,7 @@ internal static class EncoderCatalogue
             Repository = "MahmoodLab/UNI2-h",
             Revision = "d517a8dd47902dd7c308b3c36f63bce47e7b9a43",
             WeightsSha256 = "6e077eda234bebc595868d918d3458d9dd32a050199b0ff04443b2f46a0a3b1e",
-            Licence = Mahmood,
+            Licence = NoDerivatives,
             Gflop = 361,
             PublishedQuality = "eva .807, THUNDER 85.7, PathoROB .757, nanopath .701",
             IsGated = true,
@@ -238,7 +237,7 @@ internal static class EncoderCatalogue
             Name = "CONCH",
             Publisher = "Mahmood Lab",
             Repository = "MahmoodLab/CONCH",
-            Licence = Mahmood,
+            Licence = NoDerivatives,
             Gflop = 134,
             IsGated = true,
             NeedsOnnx = true,
@@ -247,6 +246,9 @@ internal static class EncoderCatalogue
 
     /// <summary>Gets the encoder to recommend. The advice rests on published results.</summary>
     public static NamedEncoder Recommended => Small[0];
+
+    /// <summary>Gets the first encoder for pathology that needs no account.</summary>
+    public static NamedEncoder WithoutAccount => Small.First(encoder => !encoder.IsGated);
 
     /// <summary>Finds an encoder by its name, whatever its letter case and punctuation; null if none has it.</summary>
     public static NamedEncoder? Find(string name)

@@ -20,6 +20,8 @@ internal sealed record TileSquares(int[] Corners, double Side)
         if (SlideWidth is { } stated && stated != slide.Width)
             return $"its features are of a slide that is {stated:N0} pixels wide, and the slide has {slide.Width:N0}";
 
+        // TRIDENT also tiles the holes in tissue.
+        tissue = tissue.FillHoles();
         var share = GetShareOnTissue(slide, tissue, factor: 1);
         if (share < MinShareOnTissue)
             return $"only {100 * share:0} % of its tiles lie on the slide's tissue";

@@ -16,6 +16,7 @@ internal static class CudaFault
         ("failed to allocate", "the GPU's memory is full", "See with nvidia-smi which other programs use it."),
         ("ALLOC_FAILED", "the GPU's memory is full", "See with nvidia-smi which other programs use it."),
         ("no kernel image", "the GPU is too old", "It needs the compute capability 7.5."),
+        ("unknown error", "NVIDIA's module nvidia_uvm is probably not loaded", "Load it: sudo nvidia-modprobe -u -c=0"),
         ("cudnn", "cuDNN is missing, or does not fit", Libraries),
         ("cannot open shared object", "a library of CUDA is missing", Libraries),
     ];

@@ -6,9 +6,9 @@ internal enum EncoderPrecision
     /// <summary>As the encoder was added.</summary>
     Float32,
 
-    /// <summary>Whole numbers of 8 bits, with slightly different features. On some processors it is slower than float32.</summary>
+    /// <summary>The arithmetic of <see cref="Fast8"/>. The word is part of stored contracts and bags.</summary>
     Int8,
 
-    /// <summary>Whole numbers of 8 bits, with weights small enough for a processor's fastest instructions.</summary>
+    /// <summary>Whole numbers of 8 bits, with slightly different features.</summary>
     Fast8,
 }

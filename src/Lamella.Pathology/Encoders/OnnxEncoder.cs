@@ -14,6 +14,10 @@ internal sealed class OnnxEncoder : ITileEncoder
     private const int MaxDimension = 65_536, MaxSide = 4096;
     private readonly InferenceSession session;
     private readonly RunOptions run;
+
+    /// <summary>In 8 bits it has the blocks, and the session only turns tiles into tokens; null in float32.</summary>
+    private readonly RoundedVit? rounded;
+
     private readonly string path, input, output;
     private readonly string? cardRuntime;
     private readonly float[] pixels;
@@ -40,6 +44,7 @@ internal sealed class OnnxEncoder : ITileEncoder
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Threads, 64);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.TileSize, 8);
         this.path = path;
+        options = options.UsesEightBits ? options with { CardRuntime = null } : options;
         cardRuntime = options.CardRuntime;
         UsesTf32 = options.UsesTf32;
         Device = options.CardRuntime is not null ? "a GPU" : options.Threads == 1 ? "1 thread" : $"{options.Threads} threads";
@@ -48,7 +53,8 @@ internal sealed class OnnxEncoder : ITileEncoder
         // Lamella's own graphs are fastest on processors with one tile for each thread: it fits into the caches, and no thread waits.
         var isTileByTile = options.CardRuntime is null && TileResizer.IsNamedIn(model);
         runsAtOnce = isTileByTile ? options.Threads : 1;
-        session = OnnxSession.Open(model, path, isTileByTile ? options with { Threads = 1 } : options);
+        var stored = options.UsesEightBits ? new StoredVit(model, path) : null;
+        session = OnnxSession.Open(stored?.Embedding ?? model, path, isTileByTile ? options with { Threads = 1 } : options);
         run = new RunOptions();
         try
         {
@@ -66,9 +72,10 @@ internal sealed class OnnxEncoder : ITileEncoder
             pixels = new float[Batch * 3 * ModelSide * ModelSide];
             takesHalves = session.InputMetadata[input].ElementDataType is TensorElementType.Float16;
             scale = [.. Enumerable.Range(0, 3).Select(PixelScale.Of(options.Scaling).Table)];
-            Dimension = Probe(1);
+            rounded = stored is null ? null : new RoundedVit(stored, OnnxWeights.FolderOf(path), options.Threads);
+            Dimension = rounded?.Dimension ?? Probe(1);
             // Some models have a batch axis but support only one tile.
-            if (Batch > 1 && Probe(2) != Dimension)
+            if (rounded is null && Batch > 1 && Probe(2) != Dimension)
                 throw Refused(path, "returns a different number of features for two tiles than for one");
         }
         catch
@@ -175,6 +182,7 @@ internal sealed class OnnxEncoder : ITileEncoder
 
     public void Dispose()
     {
+        rounded?.Dispose();
         session.Dispose();
         run.Dispose();
     }
@@ -222,9 +230,13 @@ internal sealed class OnnxEncoder : ITileEncoder
             try
             {
                 using var results = Run(planes[(done * 3 * ModelSide * ModelSide)..], tiles);
-                if (DimensionOf(results[0], tiles) != Dimension)
+                var found = features.AsSpan(done * Dimension, tiles * Dimension);
+                if (rounded is not null)
+                    rounded.Apply(results[0].GetTensorDataAsSpan<float>(), found);
+                else if (DimensionOf(results[0], tiles) == Dimension)
+                    CopyFeatures(results[0], found);
+                else
                     throw Refused(path, $"no longer returns {Dimension} features per tile");
-                CopyFeatures(results[0], features.AsSpan(done * Dimension, tiles * Dimension));
                 done += tiles;
             }
             catch (OnnxRuntimeException) when (tiles > 1)

@@ -27,6 +27,9 @@ internal sealed record OnnxEncoderOptions
     /// <summary>Gets the folder of the runtime for the card (<see cref="EncoderRuntime"/>); null: the processor.</summary>
     public string? CardRuntime { get; init; }
 
+    /// <summary>Gets whether a vision transformer from published weights runs in 8 bits, which needs the processor.</summary>
+    internal bool UsesEightBits { get; init; }
+
     /// <summary>Gets whether an NVIDIA card rounds the factors of its products to ten bits, which its tensor cores need.</summary>
     internal bool UsesTf32 { get; init; }
 

@@ -62,6 +62,16 @@ internal sealed class TissueMask
         return (Sum(right, bottom) - Sum(left, bottom) - Sum(right, top) + Sum(left, top)) / area;
     }
 
+    /// <summary>Gets the mask in which all that tissue encloses counts as tissue.</summary>
+    public TissueMask FillHoles()
+    {
+        var filled = Tissue.ToArray();
+        PixelMasks.Invert(filled);
+        PixelObjects.KeepAtBorder(filled, Width, Height);
+        PixelMasks.Invert(filled);
+        return new TissueMask(Width, Height, filled, Cuts, CutCount);
+    }
+
     /// <summary>
     /// Tissue in the rectangle from the origin to (x, y), bilinear between the grid's corners, which is exact for constant cells.
     /// </summary>

@@ -1,10 +1,21 @@
+using System.Diagnostics;
+
 namespace Lamella.Site;
 
 /// <summary>What a worker that uses a graphics card sees of the machine besides, as arguments of bwrap.</summary>
 internal static class CardView
 {
-    /// <summary>Names the cards that NVIDIA's driver shows. A scheduler sets it to those that it has allotted.</summary>
-    public const string Variable = "CUDA_VISIBLE_DEVICES";
+    /// <inheritdoc cref="CardLibraries.VisibleVariable"/>
+    public const string Variable = CardLibraries.VisibleVariable;
+
+    /// <summary>Decides which card each number means.</summary>
+    public const string OrderVariable = "CUDA_DEVICE_ORDER";
+
+    /// <summary>
+    /// A shell's line that loads the module which CUDA needs. After a restart, the driver would load it with root's rights at its first
+    /// use, which the sandbox refuses.
+    /// </summary>
+    public const string LoadModule = "[ ! -e /dev/nvidiactl ] || [ -e /dev/nvidia-uvm ] || nvidia-modprobe -u -c=0 > /dev/null 2>&1";
 
     private static readonly string[] Numbered = [.. Enumerable.Range(0, 16).Select(number => $"/dev/nvidia{number}")];
 
@@ -26,6 +37,15 @@ internal static class CardView
         .. Devices.Concat(job.UsesCuda ? ["/dev/zero"] : []).SelectMany(device => new[] { "--dev-bind-try", device, device }),
         .. Folders.SelectMany(folder => new[] { "--ro-bind-try", folder, folder }),
     ];
+
+    /// <summary>Loads the module on this machine. If that fails, the worker's error names the remedy.</summary>
+    public static async Task LoadModuleAsync(JobSpec job)
+    {
+        if (!job.UsesCuda || !OperatingSystem.IsLinux())
+            return;
+        using var shell = Process.Start("/bin/sh", ["-c", LoadModule]);
+        await shell.WaitForExitAsync();
+    }
 
     /// <summary>Counts the NVIDIA cards that this process may use; at least one.</summary>
     public static int Count() => Math.Max(1, List(Environment.GetEnvironmentVariable(Variable)).Length);

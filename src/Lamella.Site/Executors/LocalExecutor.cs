@@ -63,8 +63,11 @@ internal sealed class LocalExecutor(WorkerCommand command, WorkerSandbox confine
     private DiskMonitor? WatchDisk(JobFolder job, WorkerLimits limits) =>
         confinement.IsActive ? new DiskMonitor(job.OutFolder, limits.MaxDiskBytes, DiskCheck.GetFreeBytes) : null;
 
-    private Task<WorkerProcess> StartProcessAsync(JobFolder job, int? cores, WorkerLimits limits, DiskMonitor? disk) =>
-        WorkerProcess.StartAsync(confinement.StartOf(command, job, site, cores, limits), disk);
+    private async Task<WorkerProcess> StartProcessAsync(JobFolder job, int? cores, WorkerLimits limits, DiskMonitor? disk)
+    {
+        await CardView.LoadModuleAsync(job.ReadJob());
+        return await WorkerProcess.StartAsync(confinement.StartOf(command, job, site, cores, limits), disk);
+    }
 
     /// <returns>The worker that was kept so far.</returns>
     private ReviewWorker? Keep(ReviewWorker worker)

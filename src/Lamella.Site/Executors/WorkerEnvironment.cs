@@ -21,6 +21,7 @@ internal static class WorkerEnvironment
         }
 
         variables["PATH"] = OperatingSystem.IsWindows() ? Environment.SystemDirectory : "/usr/bin:/bin";
+        variables[CommandName.Variable] = CommandName.Current;
         variables["HOME"] = Path.GetTempPath();
         // Disable the debugger's pipe, and do not depend on installed culture data.
         variables["DOTNET_EnableDiagnostics"] = "0";
@@ -34,6 +35,8 @@ internal static class WorkerEnvironment
         var allotted = Environment.GetEnvironmentVariable(CardView.Variable);
         if (job.UsesCuda && CardView.Choose(allotted, (job as SlidesJob)?.Place) is { } cards)
             variables[CardView.Variable] = cards;
+        if (job.UsesCuda && Environment.GetEnvironmentVariable(CardView.OrderVariable) is { } order)
+            variables[CardView.OrderVariable] = order;
         if (ListLibraryFolders(job) is { Count: > 0 } folders)
             variables[Libraries] = string.Join(':', folders);
         return variables.ToImmutable();

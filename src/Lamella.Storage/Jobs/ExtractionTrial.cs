@@ -9,7 +9,7 @@ namespace Lamella.Storage;
 /// <param name="Cosine">The mean centred cosine between 8 bits and float32 on some of the tiles; null if they were not compared.</param>
 internal sealed record ExtractionTrial(int Slides, long Tiles, TimeSpan Time, double? Cosine)
 {
-    /// <summary>The lowest <see cref="Cosine"/> with which an extraction in fast8 begins.</summary>
+    /// <summary>The lowest <see cref="Cosine"/> with which an extraction in 8 bits begins.</summary>
     public const double MinCosine = 0.9;
 
     /// <summary>Gets whether TF32 hardly changes the features of these slides, so that an NVIDIA card may use its tensor cores.</summary>

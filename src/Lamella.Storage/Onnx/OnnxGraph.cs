@@ -5,18 +5,28 @@ namespace Lamella.Storage;
 /// <summary>Builds a graph in the ONNX format, node by node. Numbers of fields and types are those of onnx.proto.</summary>
 internal sealed class OnnxGraph
 {
-    private const int FloatType = 1;
-
     private readonly ProtobufMessage tensors = new(), inputs = new(), outputs = new();
     private ProtobufMessage nodes = new();
     private int valueCount;
+
+    /// <summary>Creates a model of one product: bytes [n, inputs] around a zero, times whole weights [inputs, outputs].</summary>
+    public static byte[] CreateProduct(ReadOnlyMemory<byte> weights, int inputs, int outputs, byte zero)
+    {
+        var graph = new OnnxGraph();
+        graph.inputs.Add(11, Describe<byte>("tokens", rows: null, inputs));
+        graph.outputs.Add(12, Describe<int>("sums", rows: null, outputs));
+        graph.tensors.Add(5, Tensor<sbyte>([inputs, outputs], "weights").Add(9, weights));
+        var node = new ProtobufMessage().Add(1, "tokens").Add(1, "weights").Add(1, graph.AddTensor<byte>([], [zero]).Name);
+        graph.nodes.Add(1, node.Add(2, "sums").Add(4, "MatMulInteger"));
+        return graph.ToModel("product", format: 8, operators: 17, []).ToArray();
+    }
 
     /// <summary>Adds an input of floats.</summary>
     /// <param name="rows">Number of rows; null: any.</param>
     /// <param name="sides">Extents of each row.</param>
     public OnnxValue AddInput(string name, int? rows, params ReadOnlySpan<int> sides)
     {
-        inputs.Add(11, Describe(name, rows, sides));
+        inputs.Add(11, Describe<float>(name, rows, sides));
         return new OnnxValue(this, name);
     }
 
@@ -25,7 +35,7 @@ internal sealed class OnnxGraph
     public void AddOutput(string name, OnnxValue value, int columns, int? rows = 1)
     {
         nodes.Add(1, new ProtobufMessage().Add(1, value.Name).Add(2, name).Add(4, "Identity"));
-        outputs.Add(12, Describe(name, rows, columns));
+        outputs.Add(12, Describe<float>(name, rows, columns));
     }
 
     /// <summary>Adds a tensor with its values.</summary>
@@ -79,9 +89,10 @@ internal sealed class OnnxGraph
     /// <summary>Gets the number of an element type.</summary>
     public static long TypeOf<T>() => Type.GetTypeCode(typeof(T)) switch
     {
-        TypeCode.Single => FloatType,
+        TypeCode.Single => 1,
         TypeCode.Byte => 2,
         TypeCode.SByte => 3,
+        TypeCode.Int32 => 6,
         TypeCode.Int64 => 7,
         TypeCode.Double => 11,
         _ => throw new ArgumentException($"No tensor of {typeof(T).Name}."),
@@ -140,13 +151,13 @@ internal sealed class OnnxGraph
         }
     }
 
-    private static ProtobufMessage Describe(string name, int? rows, params ReadOnlySpan<int> sides)
+    private static ProtobufMessage Describe<T>(string name, int? rows, params ReadOnlySpan<int> sides)
     {
         var first = rows is { } count ? new ProtobufMessage().Add(1, count) : new ProtobufMessage().Add(2, "n");
         var shape = new ProtobufMessage().Add(1, first);
         foreach (var side in sides)
             shape.Add(1, new ProtobufMessage().Add(1, side));
-        var type = new ProtobufMessage().Add(1, new ProtobufMessage().Add(1, FloatType).Add(2, shape));
+        var type = new ProtobufMessage().Add(1, new ProtobufMessage().Add(1, TypeOf<T>()).Add(2, shape));
         return new ProtobufMessage().Add(1, name).Add(2, type);
     }
 }

@@ -44,6 +44,13 @@ internal sealed class ProtobufMessage
             stream.Write(part.Span);
     }
 
+    public byte[] ToArray()
+    {
+        var bytes = new byte[length];
+        WriteTo(new MemoryStream(bytes));
+        return bytes;
+    }
+
     private ProtobufMessage AddVarint(int field, int wireType) => AddVarint(((ulong)field << 3) | (uint)wireType);
 
     private ProtobufMessage AddVarint(ulong value)

@@ -113,10 +113,19 @@
     });
   };
 
+  /** Keeps a page's acts from sending a draft that lacks what was typed into its choices. @param {Element} choices */
+  const guardChoices = choices => {
+    choices.addEventListener('input', () => {
+      document.querySelectorAll('[data-uses-choices] button').forEach(button => button.setAttribute('disabled', ''));
+      document.querySelectorAll('[data-uses-choices] .notice').forEach(notice => notice.removeAttribute('hidden'));
+    });
+  };
+
   /** @param {ParentNode} page */
   const enhance = page => {
     page.querySelectorAll('[data-columns]').forEach(offerColumns);
     page.querySelectorAll('.steps a').forEach(guardTyping);
+    page.querySelectorAll('#draft-choices').forEach(guardChoices);
     page.querySelectorAll('[data-copy]').forEach(offerCopy);
     page.querySelectorAll('input').forEach(input => input.dataset.into && offerFile(input));
   };

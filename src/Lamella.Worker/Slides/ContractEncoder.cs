@@ -37,9 +37,9 @@ internal static class ContractEncoder
     /// <exception cref="LamellaException">The encoder is not registered, or is unusable in the contract's precision.</exception>
     internal static ExtractionContract AddReference(ExtractionContract contract, string? registry)
     {
-        // Features in 8 bits differ so much between processors that they could hide a wrong scaling. So fast8 states those of float32.
+        // Features in 8 bits differ so much between processors that they could hide a wrong scaling. So those of float32 are stated.
         var stated = contract;
-        if (contract.Precision == EncoderPrecision.Fast8)
+        if (contract.Precision != EncoderPrecision.Float32)
         {
             Open(contract, threads: null, cardRuntime: null, registry).Dispose();
             stated = contract with { Precision = EncoderPrecision.Float32 };
@@ -55,18 +55,20 @@ internal static class ContractEncoder
         TileSize = contract.TileSize,
         Scaling = contract.Scaling,
         CardRuntime = cardRuntime,
+        UsesEightBits = contract.Precision != EncoderPrecision.Float32,
     };
 
     private static ITileEncoder Open(ExtractionContract contract, OnnxEncoderOptions options, string? registry)
     {
-        var (file, int8) = FindFile(contract, new EncoderRegistry(registry));
-        int8?.Require(contract.ReferenceFeatures.Count > 0 ? Int8Variant.LostCosine : Int8Variant.GetMinCosine(contract.Precision));
-        ITileEncoder encoder = contract.Encoder == BuiltInEncoder.Id
+        var registered = contract.Encoder == BuiltInEncoder.Id ? null : new EncoderRegistry(registry).Find(contract.Encoder);
+        var check = registered is not null && options.UsesEightBits ? EncoderRegistry.RequireEightBits(registered) : null;
+        check?.Require(contract.ReferenceFeatures.Count > 0 ? EightBitCheck.LostCosine : EightBitCheck.MinCosine);
+        ITileEncoder encoder = registered is null
             ? new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel)
-            : new OnnxEncoder(file, options);
+            : new OnnxEncoder(registered.File, options);
         try
         {
-            var rounding = options.UsesTf32 ? Tf32Tolerance : int8?.Tolerance ?? 0;
+            var rounding = options.UsesTf32 ? Tf32Tolerance : check?.GetTolerance(contract.Precision) ?? 0;
             if (contract.ReferenceFeatures.Count > 0)
                 ReferenceCheck.Require(encoder, contract.ReferenceFeatures, ReferenceCheck.DefaultTolerance + rounding);
             return encoder;
@@ -76,14 +78,5 @@ internal static class ContractEncoder
             encoder.Dispose();
             throw;
         }
-    }
-
-    private static (string File, Int8Variant? Variant) FindFile(ExtractionContract contract, EncoderRegistry encoders)
-    {
-        if (contract.Encoder == BuiltInEncoder.Id)
-            return ("", null);
-        if (contract.Precision == EncoderPrecision.Float32)
-            return (encoders.Find(contract.Encoder).File, null);
-        return encoders.FindVariant(contract.Encoder, contract.Precision);
     }
 }

@@ -45,14 +45,14 @@ internal static class TrialHandler
     {
         // A store that has passed must stay able to resume, whichever slides remain.
         var hasBegun = store?.Catalogue.Slides().Count(slide => slide.TilesInBag > 0) >= MinSlidesToJudge;
-        var compares = job.Contract.Precision == EncoderPrecision.Fast8 && !hasBegun;
+        var compares = job.Contract.Precision != EncoderPrecision.Float32 && !hasBegun;
         var run = new TrialRun(job, cancellation);
         var trial = run.Run(store, compares ? OpenExact : null);
         if (run.SlidesRead < MinSlidesToJudge || !(trial.Cosine < ExtractionTrial.MinCosine))
             return trial;
 
         throw new LamellaException(ErrorCodes.EncoderRefused,
-            "In fast8, this encoder changes the features of these slides too much: their mean centred cosine to float32 is "
+            "In 8 bits, this encoder changes the features of these slides too much: their mean centred cosine to float32 is "
             + $"{trial.Cosine:F3}, and at least {ExtractionTrial.MinCosine} is needed.",
             "Ask the study's researcher for the precision float32. All hospitals of the study must then use it.");
 

@@ -5,6 +5,17 @@ namespace Lamella.EndToEnd.Tests;
 /// </summary>
 public class CommandNameTests
 {
+    [Fact]
+    public void An_installed_program_points_to_its_own_manual()
+    {
+        using var written = new StringWriter();
+        using var output = new Commands.InstalledOutput(written, "/opt/tool/docs");
+
+        output.Write("See docs/guides/pilot.md#slides, and not my/docs/notes.md.");
+
+        Assert.Equal("See /opt/tool/docs/guides/pilot.md#slides, and not my/docs/notes.md.", written.ToString());
+    }
+
     [Theory]
     [InlineData("./lamella")]
     [InlineData("lamella")]

@@ -9,7 +9,7 @@ public sealed class EncoderFeedTests : FolderTests
     public void Tiles_that_readers_resize_give_the_features_of_the_encoder_alone(int side)
     {
         var files = PublishedFiles.Find(PublishedModel.Timm().Save(PathOf("model")));
-        var model = PublishedEncoder.Write(files, new(null, null), EncoderPrecision.Float32, Folder).Model;
+        var model = PublishedEncoder.Write(files, new(null, null), Folder).Model;
         using var encoder = new OnnxEncoder(model, PathOf("model.onnx"), new() { TileSize = side, MicronsPerPixel = 0.5 });
         var pixels = ReferenceTile.Pixels(side);
         var tiles = Enumerable.Range(0, 8).Select(shift => Array.ConvertAll(pixels, value => (byte)(value >> shift))).ToList();

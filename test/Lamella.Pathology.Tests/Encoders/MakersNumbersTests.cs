@@ -80,7 +80,7 @@ public sealed class MakersNumbersTests : FolderTests
     {
         var source = PublishedModel.Timm().Save(PathOf("model"));
         var added = Registry.Add(source, "MIT", null, folder => EncoderImport.Run(source, folder, null, null) is var made
-            ? made with { Int8 = made.Int8! with { Cosine = cosine, Difference = 1 } } : made).Encoder;
+            ? made with { EightBits = made.EightBits! with { Cosine = cosine, Difference = 1 } } : made).Encoder;
         var contract = ExtractionContract.Usual with
         {
             Encoder = added.Sha256,

@@ -108,9 +108,10 @@ public sealed class NamedEncoderTests : FolderTests
 
     private List<float[]> Encode(string weights, string name, EncoderPrecision precision, List<byte[]> tiles)
     {
-        var written = PublishedEncoder.Write(PublishedFiles.Find(weights), new(null, KnownEncoder.Find(name)), precision, Folder);
+        var written = PublishedEncoder.Write(PublishedFiles.Find(weights), new(null, KnownEncoder.Find(name)), Folder);
+        var options = new OnnxEncoderOptions { TileSize = Side, MicronsPerPixel = 0.5, Scaling = written.Scaling, Batch = 1, Threads = 1 };
         using var encoder = new OnnxEncoder(written.Model, PathOf("model.onnx"),
-            new() { TileSize = Side, MicronsPerPixel = 0.5, Scaling = written.Scaling, Batch = 1, Threads = 1 });
+            options with { UsesEightBits = precision != EncoderPrecision.Float32 });
         var feed = new EncoderFeed(encoder);
         return feed.EncodeAll(tiles.Select(tile => feed.Prepare(rgb => tile.CopyTo(rgb))));
     }

@@ -50,7 +50,7 @@ public sealed class PublishedEncoderTests : FolderTests
         const string Own = """{"image_mean": [0.4, 0.5, 0.6], "image_std": [0.5, 0.5, 0.5]}""";
         var (plain, own, chosen) = (Import("{}", null), Import(Own, null), Import(Own, InputScaling.ImageNet));
         Assert.NotEqual(plain.Sha256, own.Sha256);
-        Assert.Equal((plain.Sha256, plain.Int8!.Sha256, InputScaling.ImageNet), (chosen.Sha256, chosen.Int8!.Sha256, chosen.Scaling));
+        Assert.Equal((plain.Sha256, InputScaling.ImageNet), (chosen.Sha256, chosen.Scaling));
     }
 
     [Fact]
@@ -58,22 +58,7 @@ public sealed class PublishedEncoderTests : FolderTests
     {
         // Sines may differ between machines in their last digit, and the graph does not contain them.
         var added = Registry.Add(PublishedModel.Timm(isGated: true).Save(PathOf("model")), "MIT").Encoder;
-        Assert.Equal("b199363ce4d70b2ed69f6dcb0ed685b6",
-            FileDigest.Sha256(added.File)[..16] + FileDigest.Sha256(Registry.FindInt8("model").File)[..16]);
-    }
-
-    [Fact]
-    public void Int8_is_near_float32_and_does_not_depend_on_the_other_tiles_of_a_batch()
-    {
-        var added = Registry.Add(PublishedModel.Timm().Save(PathOf("model")), "MIT").Encoder;
-        var (file, variant) = Registry.FindInt8("model");
-        var alone = Encode(file, added.Scaling, Tile);
-
-        Assert.InRange(ReferenceCheck.Distance(alone, Encode(added.File, added.Scaling, Tile)), 1e-4, 0.05);
-        Assert.InRange(variant.Cosine, 0.999, 0.999999);
-        Assert.Equal(alone, Encode(file, added.Scaling, [.. Tile, .. new byte[Tile.Length]])[..alone.Length]);
-        File.AppendAllText(file, " ");
-        Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Registry.FindInt8("model"), "changed");
+        Assert.Equal("b199363ce4d70b2e", FileDigest.Sha256(added.File)[..16]);
     }
 
     [Fact]

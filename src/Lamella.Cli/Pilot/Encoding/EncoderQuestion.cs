@@ -37,7 +37,7 @@ internal sealed class EncoderQuestion(PilotRequest request, PilotTerminal termin
         var speed = builtIn is null || request.HasGpu ? (double?)null : ProbeEncoder.MeasureGflops();
         foreach (var named in Offered)
         {
-            var access = named.IsGated ? $"needs an account, and your consent at {named.DownloadPage}" : "needs no account";
+            var access = named.IsGated ? $"needs an account, and access from {named.DownloadPage}" : "needs no account";
             if (encoders.FindRegistered(named) is not null)
                 access = "on this computer";
             terminal.Say($"  {named.Name}: trained on pathology{DescribeTime(named, speed)}. Licence: {named.Licence.Name}; {access}.");

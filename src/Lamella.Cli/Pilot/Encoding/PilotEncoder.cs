@@ -29,11 +29,12 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
     /// <exception cref="LamellaException">The encoder is unknown or invalid, or its download fails.</exception>
     public async Task<RegisteredEncoder?> FindAsync(string wanted, CancellationToken cancellation)
     {
-        if (wanted is EncoderSetup.BuiltIn or StudyExtraction.BuiltInName or BuiltInEncoder.Id)
+        if (EncoderSetup.IsBuiltIn(wanted))
             return null;
         if (Path.Exists(wanted))
             return await AddAsync(HuggingFaceCache.Enter(wanted), cancellation);
-        if (registry.List().Any(encoder => encoder.Name == wanted) || EncoderCatalogue.Find(wanted) is not { } named)
+        var isRegistered = registry.List().Any(encoder => encoder.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase));
+        if (isRegistered || EncoderCatalogue.Find(wanted) is not { } named)
             return FindOwn(wanted);
         if (FindRegistered(named) is { } registered)
             return registry.Find(registered.Sha256);

@@ -232,7 +232,7 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         if (extraction.IsBuiltIn)
         {
             terminal.Say($"{StudyExtraction.BuiltInLimit} For one that was trained on pathology, add: --encoder "
-                + $"{EncoderCatalogue.Recommended.Name}");
+                + $"{EncoderCatalogue.WithoutAccount.Name}");
             return;
         }
 

@@ -3,8 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Shows every model at every hospital, as a table and as a picture. Its hospitals are those that tested an own model.</summary>
 internal sealed class ModelsByHospital
 {
-    private const double NameWidth = 190, CellWidth = 104, BarWidth = 56, RowHeight = 24, HeadHeight = 40, BarHeight = 10;
-    private const int MaxName = 12, MaxModelName = 28;
+    private const double NameWidth = 190, CellWidth = 128, BarWidth = 56, RowHeight = 24, HeadHeight = 40, BarHeight = 10;
+    private const int MaxName = 17, MaxModelName = 28;
 
     private readonly ReportView view;
     private readonly List<SiteSpec> hospitals;

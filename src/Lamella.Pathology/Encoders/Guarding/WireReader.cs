@@ -50,7 +50,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> content)
         return true;
     }
 
-    /// <summary>Reads any field: its number, and its varint or bytes. Skips fixed-size numbers.</summary>
+    /// <summary>Reads any field: its number, and its varint or bytes. Skips numbers of 64 fixed bits.</summary>
     public bool TryField(out int number, out ulong value, out ReadOnlySpan<byte> bytes)
     {
         value = 0;
@@ -59,10 +59,17 @@ internal ref struct WireReader(ReadOnlySpan<byte> content)
         {
             WireType.Varint => TryVarint(out value),
             WireType.Bytes => TryBytes(out bytes),
-            WireType.Fixed32 => TrySkip(4),
+            WireType.Fixed32 => TryTake(4, out bytes),
             WireType.Fixed64 => TrySkip(8),
             _ => false,
         };
+    }
+
+    public bool TryTake(int count, out ReadOnlySpan<byte> bytes)
+    {
+        var isThere = TrySkip(count);
+        bytes = isThere ? content.Slice(position - count, count) : default;
+        return isThere;
     }
 
     public bool TrySkip(int count)

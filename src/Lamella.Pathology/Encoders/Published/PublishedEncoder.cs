@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// <param name="Model">The ONNX graph.</param>
 /// <param name="Scaling">How the graph expects its pixels.</param>
 /// <param name="Blocks">Number of its blocks.</param>
-/// <param name="HasInt8">Whether it can be written in 8 bits, which only vision transformers can.</param>
+/// <param name="HasInt8">Whether it can run in 8 bits, which only vision transformers can.</param>
 internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int Blocks, bool HasInt8)
 {
     /// <summary>Models whose published configuration states another scaling than the one with which they were trained.</summary>
@@ -17,15 +17,13 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
     /// <summary>Converts published weights. Nothing in them is executed.</summary>
     /// <param name="folder">Receives the file of weights that the graph names.</param>
     /// <exception cref="LamellaException">The files are invalid, or not of a known architecture.</exception>
-    public static PublishedEncoder Write(PublishedFiles files, EncoderChoices choices, EncoderPrecision precision,
-        string folder, Action<JobProgress>? progress = null)
+    public static PublishedEncoder Write(PublishedFiles files, EncoderChoices choices, string folder, Action<JobProgress>? progress = null)
     {
         var (scaling, like) = choices;
         using var tensors = PublishedTensors.Open(files.Weights);
         tensors.Progress = progress;
-        var weightsName = precision == EncoderPrecision.Float32 ? "weights.bin" : Int8Variant.GetWeightsName(precision);
-        using var weights = File.Create(Path.Combine(folder, weightsName));
-        var encoder = new EncoderGraph(weights, precision);
+        using var weights = File.Create(Path.Combine(folder, "weights.bin"));
+        var encoder = new EncoderGraph(weights);
         var names = VitNames.Find(tensors);
         var resNet = names is not null ? null : ResNetGraph.Find(encoder, tensors)
             ?? throw tensors.Refused($"it has neither the tensor {new VitNames().Class} of a vision transformer nor those of a ResNet");

@@ -3,6 +3,7 @@ using System.Numerics.Tensors;
 namespace Lamella.Pathology;
 
 /// <summary>Builds a vision transformer. Its sizes come from the tensors; the settings say what these cannot show.</summary>
+/// <remarks><see cref="StoredVit"/> reads the blocks back in this order.</remarks>
 internal sealed class VitGraph
 {
     private const int MaxSide = 4096;
@@ -102,7 +103,7 @@ internal sealed class VitGraph
             .ConvertAll(half => encoder.Linear(normal, half.Weight.Span, half.Bias));
         var active = isGated ? halves[0] * halves[0].Apply("Sigmoid") * halves[1] : halves[0].Apply("Gelu");
         var output = TakeScaled(block + names.Output, hidden, block + names.Scales[1]);
-        return x + encoder.LinearAfterActivation(active, output.Weight, output.Bias);
+        return x + encoder.Linear(active, output.Weight, output.Bias);
     }
 
     /// <summary>Reads a layer as several of the same size.</summary>

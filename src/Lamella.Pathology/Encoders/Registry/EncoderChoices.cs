@@ -11,6 +11,6 @@ internal sealed record EncoderChoices(InputScaling? Scaling, KnownEncoder? Like)
     /// <summary>Gets whether published weights are converted as release 0.2 did it, for a contract that was written with that.</summary>
     public bool IsLegacy { get; init; }
 
-    /// <summary>Gets the precision that contracts need; null for all. Float32 is always built, since it names the encoder.</summary>
+    /// <summary>Gets the precision that contracts need; null for all. With float32, it is not tried in 8 bits.</summary>
     internal EncoderPrecision? Precision { get; init; }
 }

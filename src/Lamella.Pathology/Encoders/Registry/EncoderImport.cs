@@ -10,8 +10,6 @@ internal static class EncoderImport
 {
     private const int ProbeSide = 224, TestTiles = 4;
 
-    private static readonly EncoderPrecision[] EightBits = [EncoderPrecision.Int8, EncoderPrecision.Fast8];
-
     /// <summary>Gets the files and folders that an import reads; it opens none of them.</summary>
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <exception cref="LamellaException">The path has no encoder.</exception>
@@ -42,15 +40,14 @@ internal static class EncoderImport
     /// <exception cref="LamellaException">The file is refused.</exception>
     public static RegisteredEncoder Run(string path, string folder, EncoderChoices choices) => Build(path, folder, choices, _ => { });
 
-    /// <summary>Imports an encoder, and reports how many tensors are converted, over all its precisions.</summary>
+    /// <summary>Imports an encoder, and reports how many tensors are converted.</summary>
     internal static RegisteredEncoder Build(string path, string folder, EncoderChoices choices, Action<JobProgress> progress)
     {
-        var variants = Array.FindAll(EightBits, precision => choices.Precision is null || choices.Precision == precision);
         var (scaling, like) = choices;
         var files = PublishedFiles.Is(path) ? PublishedFiles.Find(path) : null;
         var sourceSha256 = files?.Weights is [var only] ? FileDigest.Sha256(only) : null;
         like?.RequireNoOtherModel(sourceSha256, path);
-        var published = files is null ? null : Convert(EncoderPrecision.Float32, pass: 0);
+        var published = files is null ? null : PublishedEncoder.Write(files, choices, folder, progress);
         var (model, source) = published is null ? (OnnxGuard.Read(path), path) : (published.Model, Path.Combine(folder, "model"));
         var options = new OnnxEncoderOptions
         {
@@ -76,7 +73,7 @@ internal static class EncoderImport
                 Blocks = published?.Blocks,
                 Notes = published?.Notes
             };
-            exact = published is { HasInt8: true } && variants.Length > 0 ? Measure(encoder) : null;
+            exact = published is { HasInt8: true } && choices.Precision != EncoderPrecision.Float32 ? Measure(encoder) : null;
         }
 
         foreach (var name in published is null ? added.WeightFiles ?? [] : [])
@@ -86,19 +83,7 @@ internal static class EncoderImport
         }
 
         DurableFile.Replace(Path.Combine(folder, added.FileNames.First()), stream => stream.Write(model));
-        if (exact is null)
-            return added;
-
-        foreach (var (place, precision) in variants.Index())
-        {
-            var variant = AddVariant(Convert(precision, pass: place + 1).Model, precision, folder, options, exact.Value);
-            added = precision == EncoderPrecision.Int8 ? added with { Int8 = variant } : added with { Fast8 = variant };
-        }
-
-        return added;
-
-        PublishedEncoder Convert(EncoderPrecision precision, int pass) => PublishedEncoder.Write(files!, choices, precision, folder,
-            tensors => progress(new JobProgress((pass * tensors.Steps) + tensors.Done, (1 + variants.Length) * tensors.Steps)));
+        return exact is null ? added : added with { EightBits = CheckEightBits(model, source, options, exact.Value) };
     }
 
     private static RegisteredEncoder Describe(OnnxEncoder encoder, byte[] model, string source) => new()
@@ -116,15 +101,16 @@ internal static class EncoderImport
         AddedAt = default,
     };
 
-    private static Int8Variant AddVariant(byte[] model, EncoderPrecision precision, string folder,
-        OnnxEncoderOptions options, (float[][] Features, TimeSpan Time) exact)
+    private static EightBitCheck CheckEightBits(byte[] model, string path, OnnxEncoderOptions options,
+        (float[][] Features, TimeSpan Time) exact)
     {
-        var path = Path.Combine(folder, Int8Variant.GetModelName(precision));
-        DurableFile.Replace(path, stream => stream.Write(model));
-        using var encoder = new OnnxEncoder(model, path, options);
+        using var encoder = new OnnxEncoder(model, path, options with { UsesEightBits = true });
+
+        // The first tile compiles the steps.
+        ReferenceCheck.Features(encoder);
         var (features, time) = Measure(encoder);
         var pairs = features.Zip(exact.Features).ToList();
-        return new Int8Variant(encoder.Contract.EncoderSha256,
+        return new EightBitCheck(
             pairs.Min(pair => TensorPrimitives.CosineSimilarity(pair.First, pair.Second) is var cosine && cosine <= 2 ? cosine : 0),
             pairs.Max(pair => Math.Min(1, ReferenceCheck.Distance(pair.First, pair.Second))), exact.Time / time);
     }

@@ -40,7 +40,13 @@ internal static class EncoderRecordFile
                 "Delete that file and add the encoder again.", inner);
     }
 
-    /// <summary>Records of release 0.3 only refer to the publisher of a named encoder.</summary>
-    private static string GetLicence(RegisteredEncoder read) =>
-        read.Like is { } like && read.Licence == $"that of {like}'s publisher" ? KnownEncoder.Find(like).Licence : read.Licence;
+    /// <summary>Stored records of a named encoder may only refer to its publisher, or lack what its terms add to the licence.</summary>
+    private static string GetLicence(RegisteredEncoder read)
+    {
+        if (read.Like is not { } like)
+            return read.Licence;
+        var published = KnownEncoder.Find(like).Licence;
+        var lacksTerms = read.Licence == "CC-BY-NC-ND-4.0" && published.StartsWith(read.Licence, StringComparison.Ordinal);
+        return lacksTerms || read.Licence == $"that of {like}'s publisher" ? published : read.Licence;
+    }
 }

@@ -22,7 +22,7 @@ internal sealed class EncoderRegistry
 
     public string Folder => folder;
 
-    /// <summary>Checks an encoder, runs it once and stores a copy. A registered encoder only gains a variant that it lacks.</summary>
+    /// <summary>Checks an encoder, runs it once and stores a copy. A registered encoder only gains a check that it lacks.</summary>
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <param name="licence">The licence in one line of 1 to 1,000 characters: a name, a link, or an agreement.</param>
     /// <param name="name">Name on this machine, 1 to 64 letters, digits, '.', '-', '_'; null for that of the model or the file.</param>
@@ -88,20 +88,10 @@ internal sealed class EncoderRegistry
         return found;
     }
 
-    /// <summary>Finds an encoder as <see cref="Find"/> does, and verifies its files in <see cref="EncoderPrecision.Int8"/>.</summary>
-    /// <exception cref="LamellaException">As for <see cref="Find"/>, or the encoder has no such variant.</exception>
-    public (string File, Int8Variant Variant) FindInt8(string wanted) => FindVariant(wanted, EncoderPrecision.Int8);
-
-    /// <summary>Does the same for either precision of 8 bits.</summary>
-    internal (string File, Int8Variant Variant) FindVariant(string wanted, EncoderPrecision precision)
-    {
-        var found = FindRecord(wanted);
-        var variant = found.FindVariant(precision)
-            ?? throw Usage($"The encoder '{found.Name}' has no {Int8Variant.GetName(precision)} variant.", GetRemedy(found, precision));
-        var file = Path.Combine(OnnxWeights.FolderOf(found.File), Int8Variant.GetModelName(precision));
-        RequireUnchanged(found with { File = file, Sha256 = variant.Sha256, WeightFiles = [Int8Variant.GetWeightsName(precision)] });
-        return (file, variant);
-    }
+    /// <summary>Gets how a registered encoder did in 8 bits.</summary>
+    /// <exception cref="LamellaException">It was not tried, or cannot run so.</exception>
+    public static EightBitCheck RequireEightBits(RegisteredEncoder encoder) =>
+        encoder.EightBits ?? throw Usage($"The encoder '{encoder.Name}' was not added for 8 bits.", GetRemedy(encoder));
 
     /// <summary>Lists what differs between a contract's encoder and the model as its makers use it, each as a sentence.</summary>
     public IEnumerable<string> ListWarnings(ExtractionContract contract)
@@ -109,14 +99,12 @@ internal sealed class EncoderRegistry
         if (List().FirstOrDefault(other => other.Sha256 == contract.Encoder) is not { } encoder)
             return [];
         var warnings = encoder.ListWarnings().ToList();
-        var cosine = encoder.FindVariant(contract.Precision)?.Cosine;
-        if (cosine < Int8Variant.GetMinCosine(contract.Precision))
-            warnings.Add($"in {Int8Variant.GetName(contract.Precision)}, its features have a cosine of only {cosine:F3} "
-                + "to those of float32");
+        if (contract.Precision != EncoderPrecision.Float32 && encoder.EightBits is { IsUsable: false } check)
+            warnings.Add($"in 8 bits, its features have a cosine of only {check.Cosine:F3} to those of float32");
         return warnings.Select(warning => $"Warning for the encoder '{encoder.Name}': {warning}.");
     }
 
-    private static string GetRemedy(RegisteredEncoder encoder, EncoderPrecision precision)
+    private static string GetRemedy(RegisteredEncoder encoder)
     {
         if (encoder.Blocks is null)
             return "Add a vision transformer from its published weights, or use the precision float32.";
@@ -125,7 +113,7 @@ internal sealed class EncoderRegistry
         var legacy = encoder.Notes is null ? " --legacy" : "";
         var like = encoder.Like is null ? "" : $" --like {encoder.Like}";
         return "Use the precision float32. Or, for a vision transformer, add its weights again, with --scaling or --legacy if it was "
-            + $"added so; it keeps its name and hash: ./lamella encoder add WEIGHTS --precision {Int8Variant.GetName(precision)} "
+            + "added so; it keeps its name and hash: ./lamella encoder add WEIGHTS "
             + $"--license {ShellWord.Quote(encoder.Licence)} --input-size {encoder.InputSide}{like}{legacy}";
     }
 
@@ -133,6 +121,10 @@ internal sealed class EncoderRegistry
     {
         var known = List();
         var found = known.Where(encoder => encoder.Name == wanted).ToArray();
+        if (found.Length == 0)
+            found = [.. known.Where(encoder => encoder.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase))];
+        if (found.Length == 0 && EncoderCatalogue.Find(wanted) is { } named)
+            found = [.. known.Where(encoder => encoder.Like == named.Name || named.IsPublishedFile(encoder.SourceSha256))];
         if (found.Length == 0 && wanted.Length >= MinPrefixLength)
             found = [.. known.Where(encoder => encoder.Sha256.StartsWith(wanted, StringComparison.OrdinalIgnoreCase))];
         if (found.Length != 1)
@@ -179,8 +171,8 @@ internal sealed class EncoderRegistry
         foreach (var file in made.FileNames)
             File.Move(Path.Combine(imported, file), Path.Combine(OnnxWeights.FolderOf(added.File), file), overwrite: true);
 
-        // An existing record gains the variants that it lacks.
-        added = added with { Int8 = added.Int8 ?? made.Int8, Fast8 = added.Fast8 ?? made.Fast8 };
+        // An existing record gains the check that it lacks.
+        added = added with { EightBits = added.EightBits ?? made.EightBits };
 
         // Equal weights can come from several files, and the published one verifies them.
         if (EncoderCatalogue.Recognise(made.SourceSha256) is not null)
@@ -193,7 +185,7 @@ internal sealed class EncoderRegistry
             return new EncoderAddition(added, WasThere: false);
         return new EncoderAddition(added, WasThere: true)
         {
-            Gained = [.. Enum.GetValues<EncoderPrecision>().Where(one => added.FindVariant(one) != there.FindVariant(one))],
+            GainedEightBits = added.EightBits != there.EightBits,
             WasVerified = added.SourceSha256 != there.SourceSha256,
         };
     }

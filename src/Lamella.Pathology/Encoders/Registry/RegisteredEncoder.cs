@@ -52,13 +52,10 @@ internal sealed record RegisteredEncoder
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Notes { get; init; }
 
-    /// <summary>Gets its variant in <see cref="EncoderPrecision.Int8"/>; null if it has none.</summary>
+    /// <summary>Gets how it did in 8 bits; null if it was not tried, or cannot run so.</summary>
+    [JsonPropertyName("fast8")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Int8Variant? Int8 { get; init; }
-
-    /// <summary>Gets its variant in <see cref="EncoderPrecision.Fast8"/>; null if it has none, as in records of release 0.3.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Int8Variant? Fast8 { get; init; }
+    public EightBitCheck? EightBits { get => field ?? Int8; init; }
 
     /// <summary>Gets when the encoder was added.</summary>
     public required DateTimeOffset AddedAt { get; init; }
@@ -68,12 +65,15 @@ internal sealed record RegisteredEncoder
     public string File { get; init; } = "";
 
     /// <summary>Gets the names of all its files, which share a folder; the model comes first.</summary>
-    internal IEnumerable<string> FileNames => (string[])
-        [Sha256 + ".onnx", .. WeightFiles ?? [], .. ListFiles(EncoderPrecision.Int8), .. ListFiles(EncoderPrecision.Fast8)];
+    internal IEnumerable<string> FileNames => (string[])[Sha256 + ".onnx", .. WeightFiles ?? []];
 
     /// <summary>Gets the precision for a new study on processors: fast8 if it is usable, otherwise float32.</summary>
-    internal EncoderPrecision FastestPrecision =>
-        Fast8?.Cosine >= Int8Variant.GetMinCosine(EncoderPrecision.Fast8) ? EncoderPrecision.Fast8 : EncoderPrecision.Float32;
+    internal EncoderPrecision FastestPrecision => EightBits is { IsUsable: true } ? EncoderPrecision.Fast8 : EncoderPrecision.Float32;
+
+    /// <summary>Gets the only check that some stored records have.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    private EightBitCheck? Int8 { get; init; }
 
     /// <summary>Lists what may differ from the model as its makers use it, each as a clause.</summary>
     public IEnumerable<string> ListWarnings()
@@ -87,15 +87,4 @@ internal sealed record RegisteredEncoder
     }
 
     public string ToJson() => EncoderRecordFile.Text(this);
-
-    /// <summary>Gets its variant in 8 bits; null for float32, or if it has none.</summary>
-    internal Int8Variant? FindVariant(EncoderPrecision precision) => precision switch
-    {
-        EncoderPrecision.Int8 => Int8,
-        EncoderPrecision.Fast8 => Fast8,
-        _ => null,
-    };
-
-    private string[] ListFiles(EncoderPrecision precision) =>
-        FindVariant(precision) is null ? [] : [Int8Variant.GetModelName(precision), Int8Variant.GetWeightsName(precision)];
 }

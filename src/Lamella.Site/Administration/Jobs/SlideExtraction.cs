@@ -30,7 +30,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
     /// <summary>Gets what receives the estimate before an extraction with a registered encoder; null if nobody reads it.</summary>
     internal Action<ExtractionTrial>? OnTrial { get; init; }
 
-    /// <summary>Gets whether the extraction begins without a trial, even in fast8.</summary>
+    /// <summary>Gets whether the extraction begins without a trial, even in 8 bits.</summary>
     internal bool SkipsTrial { get; init; }
 
     /// <summary>Extracts the slides of a job into its store.</summary>
@@ -86,7 +86,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
 
         // The user's own file may be a link. If the contract is invalid, the extraction's worker says why.
         var contract = SlideStoreFolder.ReadContract(job.Contract is null ? file : RealPath.Of(file), dimension: 1);
-        return contract is { IsBuiltIn: false } && (contract.Precision == "fast8" || job.UsesCuda || OnTrial is not null);
+        return contract is { IsBuiltIn: false } && (!contract.CanUseGpu || job.UsesCuda || OnTrial is not null);
     }
 
     /// <returns>The job with the arithmetic that the trial allows.</returns>

@@ -34,7 +34,7 @@ internal sealed class ResultArchives(SiteHost host, SiteIdentity identity, SiteF
     public async Task<string> GetPassportAsync(FinishedStudy study, string model, CancellationToken cancellation)
     {
         var named = study.State.Protocol.Models is null ? null : model;
-        var place = PlaceOf(study, named is null ? "passport" : $"passport-{named}");
+        var place = PlaceOfPassport(study, model);
         try
         {
             return await GetAsync(study, place, (archive, scratch) => DownloadAsync(study.State, named, archive, scratch, cancellation));
@@ -50,9 +50,14 @@ internal sealed class ResultArchives(SiteHost host, SiteIdentity identity, SiteF
         }
     }
 
+    public bool HasPassport(FinishedStudy study, string model) => ListArchives(PlaceOfPassport(study, model)).Length > 0;
+
     public void Dispose() => writing.Dispose();
 
     private static string[] ListArchives(string place) => Directory.Exists(place) ? Directory.GetFiles(place, "*.zip") : [];
+
+    private string PlaceOfPassport(FinishedStudy study, string model) =>
+        PlaceOf(study, study.State.Protocol.Models is null ? "passport" : $"passport-{model}");
 
     private string PlaceOf(FinishedStudy study, string name) => Path.Combine(folder.JobsOf(study.State.Study), "results", name);
 

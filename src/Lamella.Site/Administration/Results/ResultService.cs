@@ -44,11 +44,15 @@ internal sealed class ResultService(ResultArchives archives, SiteIdentity identi
     }
 
     private HospitalResult Describe(FinishedStudy study, ReportAnswers? answers) =>
-        new(answers, OwnResult.List(study, identity.Site, new JobFolder(folder.JobsOf(study.State.Study))), study.Released)
+        new(answers, OwnResult.List(study, identity.Site, new JobFolder(folder.JobsOf(study.State.Study))), ListModels(study))
         {
             IsRetired = study.State.IsRetired,
             IsModelProtected = !study.State.IsRetired && study.State.Plan.Recipe.CoversModels,
         };
+
+    /// <summary>The coordinator sends no model after a revocation. One that the hospital already has stays usable.</summary>
+    private List<string> ListModels(FinishedStudy study) =>
+        [.. study.Released.Where(model => !study.State.HasDeclined(identity.Site) || archives.HasPassport(study, model))];
 
     /// <summary>Starts to write the report, unless it is current or being written. A failure is returned once.</summary>
     private Task<ReportAnswers> Prepare(FinishedStudy study)

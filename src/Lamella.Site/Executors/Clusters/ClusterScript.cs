@@ -22,10 +22,11 @@ internal static class ClusterScript
     public static string Write(ProcessStartInfo start, IReadOnlyList<string> modules)
     {
         // The cards are those that the scheduler allots on the node, not those of the machine that submits.
+        string[] ofNode = [CardView.Variable, CardView.OrderVariable];
         string[] words =
         [
-            "env", "-i", .. start.Environment.Where(v => v.Key != CardView.Variable).Select(v => Scheduler.Quote($"{v.Key}={v.Value}")),
-            $"${{{CardView.Variable}+\"{CardView.Variable}=${CardView.Variable}\"}}",
+            "env", "-i", .. start.Environment.Where(v => !ofNode.Contains(v.Key)).Select(v => Scheduler.Quote($"{v.Key}={v.Value}")),
+            .. ofNode.Select(name => $"${{{name}+\"{name}=${name}\"}}"),
             .. start.ArgumentList.Prepend(start.FileName).Select(Scheduler.Quote),
         ];
         return $$"""
@@ -38,19 +39,25 @@ internal static class ClusterScript
             # After a node has failed, a scheduler may start the same job again. The site asks for a new one, which continues.
             mkdir {{Started}} 2> /dev/null || exit 0
             {{string.Concat(modules.Select(module => $"module load {module}\n"))}}
+            {{CardView.LoadModule}}
+            # NFS shows new lines at once only to a reader who opens the file again, and only if the writer does not keep them back.
             pass_on() {
+              local sent=0 new job
               while [ ! -e {{Exit}}.part ] && [ -n "$(find {{Alive}} -mmin -{{IdleMinutes}})" ]; do
-                while IFS= read -r job; do printf '%s\n' "$job"; done
+                mapfile -s $sent new < {{Jobs}}
+                for job in "${new[@]}"; do
+                  [[ $job == *$'\n' ]] && printf %s "$job" && sent=$((sent + 1))
+                done
                 sleep 0.2
-              done < {{Jobs}}
+              done
             }
-
             work() {
               cd {{Scheduler.Quote(start.WorkingDirectory is { Length: > 0 } folder ? folder : "/")}} && exec {{string.Join(' ', words)}}
             }
 
             { { (work) 2>&1 1>&3 < <(pass_on 2> /dev/null 3>&-); echo $? > {{Exit}}.part; } 2> /dev/null \
-              | tail -c 4096 > {{Errors}}; } 3>&1 | stdbuf -o0 head -c {{MaxLinesBytes}} > {{Lines}}
+              | tail -c 4096 > {{Errors}}; } 3>&1 | stdbuf -o0 head -c {{MaxLinesBytes}} \
+              | dd of={{Lines}} bs=1M oflag=dsync status=none
             mv {{Exit}}.part {{Exit}}
 
             """;

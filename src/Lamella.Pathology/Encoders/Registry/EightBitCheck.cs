@@ -1,0 +1,43 @@
+using System.Text.Json.Serialization;
+
+namespace Lamella.Pathology;
+
+/// <summary>How a registered encoder did in 8 bits, measured against float32 when it was added.</summary>
+/// <param name="Cosine">The lowest cosine between the features of both precisions, over test tiles.</param>
+/// <param name="Difference">The largest difference between them, relative to the features' length.</param>
+/// <param name="SpeedUp">How many times as fast it was on this machine.</param>
+internal sealed record EightBitCheck(double Cosine, double Difference, double SpeedUp)
+{
+    /// <summary>The lowest cosine for a new contract. Each hospital also compares its own tiles.</summary>
+    public const double MinCosine = 0.97;
+
+    /// <summary>The cosine below which the features are lost, so that no contract may use them.</summary>
+    public const double LostCosine = 0.9;
+
+    /// <summary>The difference between two vectors of length 1 with a cosine of 0.99, which int8 had to keep.</summary>
+    private static readonly double MaxDifference = Math.Sqrt(2 * (1 - 0.99));
+
+    [JsonIgnore]
+    public bool IsUsable => Cosine >= MinCosine;
+
+    /// <summary>
+    /// Gets by how much its features may differ from a contract's reference. A stored contract in int8 has a reference in 8 bits, whose
+    /// own error is not known here.
+    /// </summary>
+    public double GetTolerance(EncoderPrecision precision)
+    {
+        var own = Math.Min(Difference, MaxDifference);
+        return own + (precision == EncoderPrecision.Int8 ? MaxDifference : own);
+    }
+
+    /// <summary>Checks that the features are near enough to those of float32.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.EncoderRefused"/>.</exception>
+    public void Require(double cosine)
+    {
+        if (!(Cosine >= cosine))
+            throw new LamellaException(ErrorCodes.EncoderRefused,
+                $"In 8 bits, this encoder loses its features: their cosine to those of float32 "
+                + $"is {Cosine:F3}, and at least {cosine} is needed.",
+                "Write the contract without --precision, and extract with that.");
+    }
+}
