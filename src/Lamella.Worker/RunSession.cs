@@ -26,7 +26,7 @@ internal sealed class RunSession : IDisposable
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
         scoring = new ModelScoring(folder, study, Run, data, shape, trainer, bags)
         {
-            PrivateOwn = protocol.Plan.Guarantee is null ? null : new PrivateOwnModel(protocol, data, source, bags),
+            PrivateOwn = protocol.Plan.Recipe.IsolatesPatients ? new PrivateOwnModel(protocol, data, source, bags) : null,
         };
         var comparing = plan with { Compared = scoring, UpdateScoring = new UpdateScoring(folder, study, data, source, bags) };
         handler = new SiteRoundHandler(comparing, trainer, new SiteStateStore(folder.StateOf(spec.Run)));

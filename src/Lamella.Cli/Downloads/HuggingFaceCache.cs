@@ -55,7 +55,7 @@ internal static class HuggingFaceCache
         return above is { Name: Snapshots, Parent: { } model } ? model.Name.Split("--")[^1] : null;
     }
 
-    /// <summary>The hub ignores the letter case of a name, and the cache keeps each spelling that a program has asked for.</summary>
+    /// <summary>Hugging Face ignores the letter case of a name, and the cache keeps each spelling that was asked for.</summary>
     private static string[] ListFolders(string repository)
     {
         var cache = ReadVariable("HF_HUB_CACHE") ?? ReadVariable("HUGGINGFACE_HUB_CACHE") ?? Path.Combine(Home, "hub");

@@ -129,7 +129,7 @@ internal sealed class MirrorClient : IDisposable
         if (answer.StatusCode != HttpStatusCode.Unauthorized || token is null || !IsOwn(uri))
             return answer;
 
-        // The hub refuses an expired token also for a model that needs none.
+        // Hugging Face refuses an expired token also for a model that needs none.
         var anonymous = await SendAsync(method, uri, offset, token: null, cancellation);
         if (anonymous.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden)
         {

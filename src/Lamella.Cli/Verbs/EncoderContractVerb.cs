@@ -121,7 +121,7 @@ internal static class EncoderContractVerb
         foreach (var warning in registry.ListWarnings(contract))
             output.WriteLine(warning);
         if (contract.Precision != EncoderPrecision.Float32)
-            output.WriteLine($"Note: {ExtractionContract.WordOf(contract.Precision)} runs only on processors, and leaves every hospital's GPUs "
-                + "idle. To use GPUs, choose --precision float32.");
+            output.WriteLine($"Note: {ExtractionContract.WordOf(contract.Precision)} runs only on processors, and leaves every hospital's "
+                + "GPUs idle. To use GPUs, choose --precision float32.");
     }
 }

@@ -17,7 +17,8 @@ internal static class OwnModelRules
         protocol.Baselines.Local && !protocol.IsEvaluation && protocol.MainSites.Length > 1;
 
     /// <summary>Gets whether they may be sent. The totals of release 0.6.0 do not hide the outcomes of those who would test them.</summary>
-    public static bool Applies(StudyProtocol protocol) => HasOwnModels(protocol) && protocol.Analyses is { HidesHeldOut: true };
+    public static bool Applies(StudyProtocol protocol) =>
+        HasOwnModels(protocol) && HiddenOutcomes.Find(protocol, PatientGroup.External) is not null;
 
     /// <summary>Gets whether a hospital's steward is asked if its own model may leave.</summary>
     public static bool CanSend(StudyProtocol protocol, SiteId site, long trainingPatients) =>

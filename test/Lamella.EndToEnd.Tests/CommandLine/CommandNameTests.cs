@@ -11,9 +11,9 @@ public class CommandNameTests
         using var written = new StringWriter();
         using var output = new Commands.InstalledOutput(written, "/opt/tool/docs");
 
-        output.Write("See docs/guides/pilot.md#slides, and not my/docs/notes.md.");
+        output.Write("See docs/results.md#privacy, and not my/docs/results.md.");
 
-        Assert.Equal("See /opt/tool/docs/guides/pilot.md#slides, and not my/docs/notes.md.", written.ToString());
+        Assert.Equal("See /opt/tool/docs/results.md#privacy, and not my/docs/results.md.", written.ToString());
     }
 
     [Theory]

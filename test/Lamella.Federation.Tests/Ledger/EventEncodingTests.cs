@@ -12,7 +12,7 @@ public sealed partial class EventEncodingTests
     private static readonly string[] Optional =
     [
         "expires", "loss", "holdoutLoss", "aggregates", "trainingPatients", "cohort", "kappa", "class", "needs", "totals", "dropped",
-            "isConverged",
+        "isConverged", "receivingKey", "sendsOwnModel", "metric", "gain",
         "slides",
     ];
 

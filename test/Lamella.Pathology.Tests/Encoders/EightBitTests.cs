@@ -96,7 +96,8 @@ public sealed class EightBitTests : FolderTests
         record[key] = new JsonObject { ["sha256"] = new string('a', 64), ["cosine"] = 0.9995, ["difference"] = 0.03, ["speedUp"] = 1.2 };
         File.WriteAllText(file, record.ToJsonString());
         var usual = ExtractionContract.Usual with { Encoder = added.Sha256, Scaling = added.Scaling };
-        var contract = Worker.ContractEncoder.AddReference(usual, Registry.Folder) with { Precision = Enum.Parse<EncoderPrecision>(precision) };
+        var stated = Worker.ContractEncoder.AddReference(usual, Registry.Folder);
+        var contract = stated with { Precision = Enum.Parse<EncoderPrecision>(precision) };
 
         using var encoder = Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder);
 
