@@ -8,7 +8,7 @@ public sealed class LedgerPageTests
     [Fact]
     public void The_page_about_the_ledger_lists_every_event_with_every_field()
     {
-        var page = File.ReadAllLines(Path.Combine(SharedData.RepositoryRoot, "docs/reference/ledger.md"));
+        var page = File.ReadAllLines(Path.Combine(SharedData.RepositoryRoot, "src/Lamella.Federation/Ledger/README.md"));
         foreach (var kind in typeof(LedgerEvent).GetCustomAttributes<JsonDerivedTypeAttribute>())
         {
             var isStatement = kind.DerivedType.IsSubclassOf(typeof(SiteStatement));
