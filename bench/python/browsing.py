@@ -64,8 +64,8 @@ class Browser:
         seen: set[str] = set()
         while waiting:
             address = waiting.pop(0)
-            kind = re.sub(r"[\w-]*\d[\w-]*", "N", urlsplit(address).path)
-            if kind in seen or urlsplit(address).hostname not in ("127.0.0.1", "localhost"):
+            kind = re.sub(r"[\w-]*\d[\w-]*", "N", urlsplit(address).path).replace("/N/N/", "/N/")
+            if kind in seen or "/assets/" in kind or urlsplit(address).hostname not in ("127.0.0.1", "localhost"):
                 continue
             seen.add(kind)
             began = time.perf_counter()

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from browsing import Browser, find
 
-PATIENTS = {"alder": 100, "birch": 50, "cedar": 50}
+PATIENTS = {"alder": 50, "birch": 25, "cedar": 25}
 ALDER = "data/alder/slides data/alder/patients.csv"
 BIRCH = "--slides data/birch/slides --table data/birch/patients.csv"
 MAP = Path(__file__).parents[2] / "samples" / "tutorial" / "map.yaml"
@@ -92,11 +92,11 @@ def time_simulation(lamella: Lamella) -> None:
     lamella.time("slides report data/alder/store")
     lamella.time("bags export data/alder/store --as clam --out exported")
     lamella.time("study new --table data/alder/patients.csv --bags data/alder/store --outcome response --out one.yaml")
-    lamella.time("study check one.yaml --data data/alder")
+    lamella.time("study check one.yaml --data data/alder --set title=Response question=Who?")
     lamella.time("simulate one.yaml --data data/alder --out results --set title=Response question=Who?")
     lamella.time("compare results pilot/results")
-    lamella.time("explain results --data data/alder --out cases")
-    lamella.time("review-tiles make results --data data/alder --out tiles")
+    lamella.time("explain results --data data/alder --site site-1 --out cases")
+    lamella.time("review-tiles make results --data data/alder --site site-1 --out tiles")
 
 
 def start_federation(lamella: Lamella) -> None:
@@ -155,7 +155,7 @@ def time_hospital(lamella: Lamella) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("lamella", help="the command that starts Lamella")
-    parser.add_argument("--times", type=int, default=1, help="a multiple of the usual 200 patients")
+    parser.add_argument("--times", type=int, default=1, help="a multiple of the usual 100 patients")
     arguments = parser.parse_args()
     with ExitStack() as services:
         lamella = Lamella(arguments.lamella, services)

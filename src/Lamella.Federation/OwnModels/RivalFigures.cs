@@ -9,7 +9,7 @@ internal sealed class RivalFigures(StudyProtocol model, SiteId site, ScoredPatie
     private readonly HiddenOutcomes hidden = HiddenOutcomes.Of(model.Task);
 
     /// <summary>Survival needs more noise than the report's own differences, as <c>bench totals-attack</c> shows.</summary>
-    private readonly double extraNoise = model.Task is SurvivalTask ? 1.5 : 1;
+    private readonly double extraNoise = model.Task is SurvivalTask ? 2.5 : 1;
 
     /// <summary>Gets the standard deviation of the noise on a gain among patients who only test.</summary>
     public double GainNoise => extraNoise * hidden.Difference / Part.Weight;

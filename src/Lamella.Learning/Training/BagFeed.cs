@@ -84,6 +84,14 @@ internal sealed class BagFeed : IDisposable
         ahead.Enqueue((request, buffer));
         if (!isNew)
             return;
+
+        // A single bag has nothing to be read ahead of, and a thread would cost more than its prediction.
+        if (order.Count == 1)
+        {
+            request.Read();
+            return;
+        }
+
         unread.Add(request);
         if (reader is null)
         {

@@ -94,7 +94,7 @@ internal sealed class SlideCatalogue : IDisposable
         return reader.Read() ? Record(reader) : null;
     }
 
-    /// <summary>Adds or replaces the row of a file.</summary>
+    /// <summary>Adds or replaces the row of a file. An equal row is not written, because each write waits for the disk.</summary>
     /// <exception cref="LamellaException">The disk is full.</exception>
     public void Save(SlideRecord slide) => Guarded(() =>
     {
@@ -102,6 +102,7 @@ internal sealed class SlideCatalogue : IDisposable
             """
             insert or replace into slides values ($file, $bytes, $changed, $digest, $slide, $patient, $pseudonym, $format, $width, $height,
                 $verdict, $findings, $measures, $inputs, $tiles, $bag, $examined, $seconds)
+            except select * from slides where file = $file
             """,
             ("$file", slide.File), ("$bytes", slide.Bytes), ("$changed", Text(slide.Changed)), ("$digest", slide.Digest),
             ("$slide", slide.Slide),

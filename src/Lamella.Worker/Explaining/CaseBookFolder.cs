@@ -114,15 +114,17 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
     /// <summary>Writes the pictures of tiles; keeps those that exist. Each slide is opened once for all its tiles.</summary>
     private void WriteTiles(CancellationToken cancellation)
     {
-        foreach (var missing in tiles.Where(t => !File.Exists(Path.Combine(folder, t.Key))).GroupBy(t => t.Value.Slide))
+        // Most slides give only a few similar tiles, so the cores share the slides. An archive has at most one of them fetched.
+        var missing = tiles.Where(tile => !File.Exists(Path.Combine(folder, tile.Key))).GroupBy(tile => tile.Value.Slide);
+        var located = missing.Select(ofSlide => (File: slides.Locator.Locate(ofSlide.Key, cancellation), Tiles: ofSlide)).ToList();
+        AllCores.ForEach(located, ofSlide =>
         {
-            using var slide = SlideOpener.Open(slides.Locator.Locate(missing.Key, cancellation), cancellationToken: cancellation);
-            AllCores.ForEach(missing.ToList(), tile =>
+            using var slide = SlideOpener.Open(ofSlide.File, cancellationToken: cancellation);
+            foreach (var (name, (_, x, y, side, pixels)) in ofSlide.Tiles)
             {
                 cancellation.ThrowIfCancellationRequested();
-                var (_, x, y, side, pixels) = tile.Value;
-                SlidePyramid.WriteSquare(slide, x, y, side, pixels, Path.Combine(folder, tile.Key));
-            });
-        }
+                SlidePyramid.WriteSquare(slide, x, y, side, pixels, Path.Combine(folder, name));
+            }
+        });
     }
 }

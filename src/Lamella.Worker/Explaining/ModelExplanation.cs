@@ -27,7 +27,7 @@ internal sealed class ModelExplanation : IDisposable
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training,
             options: new LearningOptions { Threads = isLarge ? Environment.ProcessorCount : 1 }, bags: bags);
         explainer = new PatientExplainer(shape, trainer, model.Weights, outcome.Column);
-        outputs = [.. this.patients.Select(explainer.ScoreOf)];
+        outputs = explainer.ScoreAll(this.patients);
         Scores = [.. outputs.Select(o => ScoreFor((float)o))];
 
         // Where there are no two answers, results are high or low beside those of the other patients.

@@ -32,6 +32,10 @@ internal sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, f
     /// <summary>Gets the model's raw output for a patient.</summary>
     public double ScoreOf(Example patient) => Reduce(trainer.Predict(weights, [patient]));
 
+    /// <summary>Gets it for many patients, for whom each head's weights are loaded only once.</summary>
+    public double[] ScoreAll(IReadOnlyList<Example> patients) =>
+        [.. trainer.Predict(weights, patients).Chunk(shape.Outputs).Select(Reduce)];
+
     /// <summary>Gets the model's raw output for a patient with other tiles.</summary>
     /// <param name="tiles">Their features as stored.</param>
     public double ScoreOf(Example patient, ReadOnlyMemory<float> tiles) => ScoreOf(patient with
