@@ -5,12 +5,14 @@ Starting Python and loading the model are not timed.
 """
 
 import argparse
+import json
 import multiprocessing
 import os
 import sys
 import time
+import warnings
 from concurrent.futures import ProcessPoolExecutor
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import cast
@@ -98,18 +100,28 @@ def measure_encoding(way: Way, slide: Path, places: np.ndarray) -> float:
         return sum(pool.map(partial(measure_process, way, slide), np.array_split(places, way.processes)))
 
 
-def measure_fastest_encoding(model: str, slide: Path, places: np.ndarray) -> float:
-    """Finds the fastest precision on a few tiles, then its fastest batch and use of the cores, and measures that on all."""
+def find_fastest_way(model: str, slide: Path, places: np.ndarray) -> Way:
+    """Finds the fastest precision on a few tiles, and then its fastest batch and use of the cores."""
     precisions = [Way(model, precision) for precision in TYPES]
     plain = max(precisions, key=lambda way: measure_encoding(way, slide, places[: way.batch]))
     ways = [replace(plain, batch=batch, readers=readers) for batch in (4, 16) for readers in (0, 1)]
     ways += [replace(plain, batch=batch, processes=CORES) for batch in (1, 4)]
-    fastest = max(ways, key=lambda way: measure_encoding(way, slide, places[:TRIAL_TILES]))
-    print(f"PyTorch is fastest with {fastest}.", file=sys.stderr)
-    return measure_encoding(fastest, slide, places)
+    return max(ways, key=lambda way: measure_encoding(way, slide, places[:TRIAL_TILES]))
+
+
+def measure_fastest_encoding(model: str, slide: Path, places: np.ndarray) -> float:
+    """The first turn of a benchmark chooses the way for the later ones."""
+    chosen = slide.parents[1] / f"{model}-way.json"
+    if not chosen.exists():
+        chosen.write_text(json.dumps(asdict(find_fastest_way(model, slide, places))))
+    fastest = Way(**json.loads(chosen.read_text()))
+    rate = measure_encoding(fastest, slide, places)
+    print(f"PyTorch encodes {rate:.1f} tiles a second with {fastest}.", file=sys.stderr)
+    return rate
 
 
 def main() -> None:
+    warnings.filterwarnings("ignore", "torch.ao.quantization is deprecated")
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("work", choices=["read", "dinov2-small", "h0-mini"], help="read prints processor seconds, a model tiles a second")
     parser.add_argument("slide", type=Path)

@@ -124,10 +124,10 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     }
 
     private IEnumerable<long> ListOwnModelLengths(SiteId site) =>
-        from order in SiteRules.GetScoreOrders(state(), site, Now)
-        where !order.Recipients.IsEmpty
-        let study = state().StudyOf(order.Run)
-        select OwnModelRules.GetFileLength(study, order.Run, study.SummingSites.Length);
+        from study in state().Studies.Values
+        let run = OwnModelRules.FindRun(state(), study)
+        where run is not null && OwnModelRules.CanUpload(state(), run, site, Now)
+        select OwnModelRules.GetFileLength(study, run.Run, study.SummingSites.Length);
 
     private long GetMaxUpdateBytes(RunState run) =>
         maxUpdateBytes.GetOrAdd(run.Run, id => UpdateLayout.GetMaxUpdateBytes(state().StudyOf(id).Protocol, id.Strategy));

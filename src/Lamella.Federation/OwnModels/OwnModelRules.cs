@@ -46,7 +46,7 @@ internal static class OwnModelRules
         var order = new ScoreOrder(run.Run, run.Model, run.Aggregates, Arms: []) { FitsSha256 = run.Masks?.Fits };
         var awaited = ListAwaited(state, study, run, time);
         if (awaited.Contains(me))
-            return order with { Recipients = ListRecipients(state, study, time) };
+            return order with { Recipients = ListRecipients(state, study, me, time) };
         if (awaited.Count > 0 || !OwesTest(run, me))
             return null;
 
@@ -56,13 +56,21 @@ internal static class OwnModelRules
         return order.Received.IsEmpty ? null : order;
     }
 
-    /// <summary>Lists the hospitals whose model has yet to arrive.</summary>
+    /// <summary>Lists the hospitals whose model has yet to arrive. Nobody waits beyond the study's deadline, or after a test.</summary>
     public static List<SiteId> ListAwaited(FederationState state, StudyState study, RunState run, long time)
     {
+        var waited = TimeSpan.FromMilliseconds(time - study.Runs.Max(other => state.RunOf(other).EndTime));
+        if (waited.TotalHours > study.Protocol.SecureAggregation!.DeadlineHours || !run.OwnModelTests.IsEmpty)
+            return [];
+
         var willing = study.TrainingSites.Where(site => Consents(state, study, site, time) && HasEnoughPatients(state, study, run, site));
         var largest = willing.OrderByDescending(site => run.Samples[site]).Take(MaxModels);
         return [.. largest.Except(run.SentModels.Select(sent => sent.Site)).Take(MaxModels - run.SentModels.Length)];
     }
+
+    /// <summary>Gets whether a site may upload its model. One that is no longer awaited may, so that its outbox does not jam.</summary>
+    public static bool CanUpload(FederationState state, RunState run, SiteId site, long time) =>
+        Consents(state, state.StudyOf(run.Run), site, time) && run.SentModels.All(sent => sent.Site != site);
 
     /// <summary>Lists the sent files that a hospital has yet to test.</summary>
     public static IEnumerable<string> ListUntested(RunState run) =>
@@ -136,11 +144,13 @@ internal static class OwnModelRules
     private static bool OwesTest(RunState run, SiteId site) =>
         run.ScoreOf(site, ArmNames.Federated) is null or { Withheld: "" } && run.OwnModelTests.All(tested => tested.Site != site);
 
-    private static ImmutableArray<ModelRecipient> ListRecipients(FederationState state, StudyState study, long time) =>
+    /// <summary>A key that has changed since the sender's approval may belong to somebody else, such as the coordinator.</summary>
+    private static ImmutableArray<ModelRecipient> ListRecipients(FederationState state, StudyState study, SiteId sender, long time) =>
     [
         .. from site in study.SummingSites
            let key = study.ApprovalOf(site, time)?.ReceivingKey
            where key is not null && study.GetScoringBlockingReason(state.Sites.GetValueOrDefault(site), time) is null
+           where site == sender || state.Sites[site].KeyChangeIndex <= study.Answers[sender].Seen.Index
            select new ModelRecipient(site, key),
     ];
 }

@@ -137,7 +137,7 @@ internal sealed record FederationState
         RoundRecorded o => WithRun(RunReducer.Record(Step(o.Run, RunStep.Record), o, StudyOf(o.Run))),
         RunEnded o => WithRun(RunReducer.End(Step(o.Run, RunStep.End), o,
             StudyOf(o.Run)) with
-        { EndIndex = Head.Index + 1 }) with
+        { EndIndex = Head.Index + 1, EndTime = time }) with
         { OpenRuns = OpenRuns.Remove(o.Run) },
         _ => throw Broken($"A {e.GetType().Name} is not allowed here."),
     };

@@ -60,6 +60,9 @@ internal sealed record RunState(RunId Run)
     /// <summary>Gets the index of the entry that ended the run; null before.</summary>
     public long? EndIndex { get; init; }
 
+    /// <summary>Gets when it ended, in milliseconds since 1970 UTC; 0 until then.</summary>
+    public long EndTime { get; init; }
+
     /// <summary>Gets the reason if the run did not complete.</summary>
     public string Reason { get; init; } = "";
 

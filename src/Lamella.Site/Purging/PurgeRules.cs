@@ -17,7 +17,10 @@ internal static class PurgeRules
         if (study.Runs.Length < study.Protocol.Strategies.Length * study.Protocol.Seeds.Length)
             return "some runs of its protocol are not queued yet";
         var due = SiteRules.GetScoreOrders(view, site, now).Count(o => o.Run.ProtocolSha256 == study.Study);
-        return due > 0 ? $"this site has not scored the models of {due} runs yet" : null;
+        if (due > 0)
+            return $"this site has not scored the models of {due} runs yet";
+        var isAwaiting = OwnModelRules.FindRun(view, study) is { } run && OwnModelRules.ListAwaited(view, study, run, now).Count > 0;
+        return isAwaiting ? "another hospital's own model has yet to arrive" : null;
     }
 
     /// <summary>Gets whether the policy's retention time of a study is over.</summary>

@@ -77,6 +77,9 @@ internal sealed class StudyTraces
                 Name(x.Run, [x.Model]);
                 End(x.Run.ProtocolSha256, time);
                 break;
+            case OwnModelSent x:
+                Name(x.Run, [x.File]);
+                break;
             case ModelScored x when x.Site == site:
                 Name(x.Run, [x.Model]);
                 End(x.Run.ProtocolSha256, time);

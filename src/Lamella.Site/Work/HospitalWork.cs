@@ -62,8 +62,15 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     public async Task<RivalFigure[]?> TestRivalsAsync(ScoreOrder order, CancellationToken cancellation)
     {
         var job = new RivalsJob(await CreateJobAsync(cancellation), order);
-        using var received = new ReceivedModels(new JobFolder(folder.JobsOf(study.Study)));
-        var input = received.Decrypt(order, files, job.Secret!);
+        using var received = new ReceivedModels(new JobFolder(folder.JobsOf(study.Study)), order, files);
+
+        // With other patients than those of the signed figure, the difference would describe a patient who has withdrawn.
+        var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
+        var scored = new UpdateOrigins(folder).Of(study.Study)[order.ModelSha256].FirstOrDefault();
+        if (scored != new UpdateOrigin(order.ModelSha256, cohort.Name, fingerprint, cohort.Exclusions.Length))
+            return [];
+
+        var input = received.Decrypt(job.Secret!);
         var result = await RunAsync(order, job with { Inputs = job.Inputs.Add(input) }, _ => { }, cancellation, received.FullName);
         return RivalsJob.Answer.Read(result);
     }

@@ -49,6 +49,33 @@ public sealed class OwnModelTests : DraftTests
         Assert.Equal([2, 2], [passed.Count, plain.Count]);
         Assert.All(passed, file => Assert.DoesNotContain(plain, model => file.AsSpan().IndexOf(model.AsSpan(0, 12)) >= 0));
         Assert.Empty(Directory.GetFiles(consortium.PathOf(), JobFolder.ReceivedModels, SearchOption.AllDirectories));
+        var inboxes = consortium.Hospitals.SelectMany(site => Directory.GetFiles(new SiteFolder(consortium.PlaceOf(site)).Inbox));
+        Assert.DoesNotContain(inboxes.Select(File.ReadAllBytes), kept => passed.Exists(file => file.SequenceEqual(kept)));
+    }
+
+    [Fact]
+    public async Task A_withdrawal_a_new_key_and_the_deadline_each_keep_something_back()
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [90, 80, 60], HasBags = false, HasOddHospitals = false });
+        await using var consortium = Deploy(study, ["h0", "h1", "h2"], []);
+        await PrepareAsync(consortium, study);
+        foreach (var site in consortium.Hospitals)
+            await consortium.ReadAndApproveAsync(site, "small", "A");
+        await consortium.FetchAsync();
+
+        await consortium.DoAtAsync("h2", "site", "cohort", "exclude", consortium.PlaceOf("h2"), "all", "h2-7", "--by", "A");
+        await consortium.ReadAndApproveAsync("h0", "small", "A", Send);
+        await consortium.FetchAsync();
+
+        var states = Replay(consortium);
+        var tests = states[^1].Runs.Values.SelectMany(run => run.OwnModelTests);
+        Assert.Equal(["h2"], tests.Where(tested => tested.Figures.IsEmpty).Select(tested => tested.Site.Value));
+
+        var chosen = states.First(state => state.Studies.Values.Any(one => OwnModelRules.FindRun(state, one) is not null));
+        var partner = chosen.Sites[new SiteId("h1")] with { KeyChangeIndex = chosen.Head.Index };
+        Assert.Equal(["h0", "h1", "h2"], ListRecipients(chosen, TimeSpan.Zero));
+        Assert.Equal(["h0", "h2"], ListRecipients(chosen with { Sites = chosen.Sites.SetItem(partner.Site, partner) }, TimeSpan.Zero));
+        Assert.Empty(ListRecipients(chosen, TimeSpan.FromHours(73)));
     }
 
     [Theory]
@@ -79,6 +106,21 @@ public sealed class OwnModelTests : DraftTests
         Assert.Contains($"own model {ReportFormat.Value(alone)}", shown);
         var ledger = File.ReadAllText(consortium.PathOf("fetched", StudyDownload.Ledger));
         Assert.DoesNotMatch("own-model|receivingKey|\"arm\":\"local", ledger);
+    }
+
+    private static List<FederationState> Replay(DeployedConsortium consortium)
+    {
+        List<FederationState> states = [FederationState.Empty];
+        foreach (var entry in LedgerText.Read(consortium.PathOf("fetched", StudyDownload.Ledger)))
+            states.Add(states[^1].Apply(entry));
+        return states;
+    }
+
+    private static IEnumerable<string> ListRecipients(FederationState state, TimeSpan later)
+    {
+        var time = state.Time + (long)later.TotalMilliseconds;
+        var order = OwnModelRules.FindOrder(state, state.Studies.Values.Single(), new SiteId("h0"), time);
+        return order?.Recipients.Select(recipient => recipient.Site.Value) ?? [];
     }
 
     private static byte[] ReadBlob(DeployedConsortium consortium, string sha256) =>

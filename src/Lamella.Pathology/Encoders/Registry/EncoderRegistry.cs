@@ -22,7 +22,7 @@ internal sealed class EncoderRegistry
 
     public string Folder => folder;
 
-    /// <summary>Checks an encoder, runs it once and stores a copy. A registered encoder only gains a check that it lacks.</summary>
+    /// <summary>Checks an encoder, runs it once and stores a copy. A registered encoder only gets a new check of 8 bits.</summary>
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <param name="licence">The licence in one line of 1 to 1,000 characters: a name, a link, or an agreement.</param>
     /// <param name="name">Name on this machine, 1 to 64 letters, digits, '.', '-', '_'; null for that of the model or the file.</param>
@@ -171,8 +171,8 @@ internal sealed class EncoderRegistry
         foreach (var file in made.FileNames)
             File.Move(Path.Combine(imported, file), Path.Combine(OnnxWeights.FolderOf(added.File), file), overwrite: true);
 
-        // An existing record gains the check that it lacks.
-        added = added with { EightBits = added.EightBits ?? made.EightBits };
+        // An earlier check may be of an earlier arithmetic.
+        added = added with { EightBits = made.EightBits ?? added.EightBits };
 
         // Equal weights can come from several files, and the published one verifies them.
         if (EncoderCatalogue.Recognise(made.SourceSha256) is not null)
@@ -185,7 +185,7 @@ internal sealed class EncoderRegistry
             return new EncoderAddition(added, WasThere: false);
         return new EncoderAddition(added, WasThere: true)
         {
-            GainedEightBits = added.EightBits != there.EightBits,
+            GainedEightBits = there.EightBits is null && added.EightBits is not null,
             WasVerified = added.SourceSha256 != there.SourceSha256,
         };
     }

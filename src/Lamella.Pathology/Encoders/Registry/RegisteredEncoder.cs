@@ -55,7 +55,7 @@ internal sealed record RegisteredEncoder
     /// <summary>Gets how it did in 8 bits; null if it was not tried, or cannot run so.</summary>
     [JsonPropertyName("fast8")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public EightBitCheck? EightBits { get => field ?? Int8; init; }
+    public EightBitCheck? EightBits { get => field is { IsUsable: true } ? field : Int8 ?? field; init; }
 
     /// <summary>Gets when the encoder was added.</summary>
     public required DateTimeOffset AddedAt { get; init; }
@@ -70,7 +70,7 @@ internal sealed record RegisteredEncoder
     /// <summary>Gets the precision for a new study on processors: fast8 if it is usable, otherwise float32.</summary>
     internal EncoderPrecision FastestPrecision => EightBits is { IsUsable: true } ? EncoderPrecision.Fast8 : EncoderPrecision.Float32;
 
-    /// <summary>Gets the only check that some stored records have.</summary>
+    /// <summary>Gets the only check, or the only usable one, that some stored records have.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     private EightBitCheck? Int8 { get; init; }
