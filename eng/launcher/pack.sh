@@ -31,9 +31,8 @@ make_packages() {
   echo "Packing the libraries ..." >&2
   run_pack Lamella.Simulation "$folder" --no-build
 
-  # With PublishAot, the SDK writes only the list, and leaves the systems' packages alone.
   systems=$(IFS=';' && echo "$*")
-  run_pack Lamella.Cli "$folder" --no-build "-p:ToolPackageRuntimeIdentifiers=\"$systems\"" -p:PublishAot=true
+  run_pack Lamella.Cli "$folder" --no-build "-p:ToolPackageRuntimeIdentifiers=\"$systems\"" -p:PacksOnlyList=true
   release_lock
 }
 
