@@ -60,7 +60,7 @@ internal static class OwnModelRules
     public static List<SiteId> ListAwaited(FederationState state, StudyState study, RunState run, long time)
     {
         var waited = TimeSpan.FromMilliseconds(time - study.Runs.Max(other => state.RunOf(other).EndTime));
-        if (waited.TotalHours > study.Protocol.SecureAggregation!.DeadlineHours || !run.OwnModelTests.IsEmpty)
+        if (waited > study.Plan.Sum.Deadline || !run.OwnModelTests.IsEmpty)
             return [];
 
         var willing = study.TrainingSites.Where(site => Consents(state, study, site, time) && HasEnoughPatients(state, study, run, site));
