@@ -56,7 +56,8 @@ internal static class EventValidator
         HeadSeen => null,
         StudyApproved x => Hash(x.Study) ?? Text(x.Purpose) ?? Each(x.Metrics, m => Text(m)) ?? Text(x.Approver) ?? Text(x.Role)
             ?? Number(x.Expires ?? 0, 0, MaxTime) ?? Number(x.LeastSamples) ?? Number(x.MostSamples)
-            ?? (x.Cohort is null ? null : Hash(x.Cohort)) ?? (x.ReceivingKey is null ? null : Key(x.ReceivingKey)),
+            ?? (x.Cohort is null ? null : Hash(x.Cohort))
+            ?? (x.ReceivingKey is null ? null : Key(x.ReceivingKey)),
         StudyRefused x => Hash(x.Study) ?? Text(x.RefusedBy) ?? Whole(x.Reason),
         TissueReported x => Hash(x.Study) ?? Named(x.Turn),
         ChangeRequested x => Hash(x.Study) ?? Text(x.RequestedBy) ?? Text(x.Reason),

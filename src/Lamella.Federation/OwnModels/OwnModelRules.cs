@@ -144,7 +144,7 @@ internal static class OwnModelRules
     private static bool OwesTest(RunState run, SiteId site) =>
         run.ScoreOf(site, ArmNames.Federated) is null or { Withheld: "" } && run.OwnModelTests.All(tested => tested.Site != site);
 
-    /// <summary>A key that has changed since the sender's approval may belong to somebody else, such as the coordinator.</summary>
+    /// <summary>Leaves out a site whose key changed after the sender approved, because the coordinator could hold the new key.</summary>
     private static ImmutableArray<ModelRecipient> ListRecipients(FederationState state, StudyState study, SiteId sender, long time) =>
     [
         .. from site in study.SummingSites
