@@ -6,8 +6,6 @@ internal static class ProgramPublisher
     /// <summary>The platform of bundles.</summary>
     public const string Runtime = "linux-x64";
 
-    private const string SdkRemedy = "Install the .NET 11 SDK (docs/guides/administrator/install.md), then repeat the command.";
-
     /// <summary>Publishes a role's project into a folder.</summary>
     /// <returns>The restore's <c>project.assets.json</c>, which lists all packages.</returns>
     /// <exception cref="LamellaException">The SDK is missing, or the build failed.</exception>
@@ -15,8 +13,13 @@ internal static class ProgramPublisher
     {
         var dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") is { Length: > 0 } named ? named : "dotnet";
         var (exit, sdks) = await ChildProgram.TryRunAsync(dotnet, ["--list-sdks"], cancellation);
-        if (exit != 0 || !sdks.Split('\n').Any(l => l.StartsWith("10.", StringComparison.Ordinal)))
-            throw BundleFault.Of("The .NET 11 SDK is not installed.", SdkRemedy);
+
+        // This program runs on the release of .NET that Lamella is built for.
+        var major = Environment.Version.Major;
+        if (exit != 0 || !sdks.Split('\n').Any(line => line.StartsWith($"{major}.", StringComparison.Ordinal)))
+            throw BundleFault.Of($"The .NET {major} SDK is not installed.",
+                $"Install the .NET {major} SDK (docs/guides/administrator/install.md), then repeat the command.");
+
         // Debug files contain paths of the build machine. Analyzers change no output, and run with the tests.
         // Precompiled code spares every worker most of its start.
         await ChildProgram.RunAsync(dotnet,
