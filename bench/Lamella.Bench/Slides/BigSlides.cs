@@ -8,6 +8,9 @@ namespace Lamella.Bench;
 internal sealed record ExtractionCost(double Seconds, double ProcessorSeconds, double Mebibytes, JsonNode Result)
 {
     public long Tiles => (long)Result["summary"]!["tiles"]!;
+
+    /// <summary>Gets the time of the extraction's own worker, from its start.</summary>
+    public TimeSpan AfterTrial => TimeSpan.Parse((string)Result["summary"]!["elapsed"]!, CultureInfo.InvariantCulture);
 }
 
 /// <summary>Slides of a real scan's size, on which <c>slides extract</c> takes turns with Python.</summary>

@@ -67,6 +67,7 @@ internal sealed class OvernightBenchmark : IBenchmark
         return
         [
             BenchmarkRow.Plain("overnight/like H0-mini, tiles a second", best.Tiles / best.Seconds, "tiles/s"),
+            BenchmarkRow.Plain("overnight/like H0-mini, after the trial", best.Tiles / best.AfterTrial.TotalSeconds, "tiles/s"),
             BenchmarkRow.Plain("overnight/like H0-mini, tiles a second in PyTorch", peerRate, "tiles/s"),
             BenchmarkRow.Plain("overnight/like H0-mini, memory", best.Mebibytes, "MiB"),
         ];
@@ -74,7 +75,7 @@ internal sealed class OvernightBenchmark : IBenchmark
 
     private static BenchmarkRow[] JudgeEstimates(ExtractionCost run)
     {
-        var time = TimeSpan.Parse((string)run.Result["summary"]!["elapsed"]!, CultureInfo.InvariantCulture);
+        var time = run.AfterTrial;
         var trial = TimeSpan.Parse((string)run.Result["trial"]!["time"]!, CultureInfo.InvariantCulture);
 
         // A pilot's question has no weights yet, and knows only the operations of float32.

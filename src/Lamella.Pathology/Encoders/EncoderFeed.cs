@@ -47,7 +47,10 @@ internal sealed class EncoderFeed(ITileEncoder encoder)
         foreach (var batch in prepared.Chunk(encoder.Batch))
         {
             var features = new float[batch.Length * encoder.Dimension];
-            Encode(batch.SelectMany(tile => tile).ToArray(), features);
+            using var joined = new Scratch<byte>(batch.Length * TileBytes);
+            foreach (var (place, tile) in batch.Index())
+                tile.CopyTo(joined.Span[(place * TileBytes)..]);
+            Encode(joined.Span, features);
             all.AddRange(features.Chunk(encoder.Dimension));
         }
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
 using Microsoft.ML.OnnxRuntime;
 
@@ -55,6 +56,30 @@ public sealed class EightBitTests : FolderTests
         CheckFunctions<Lanes128>();
         CheckFunctions<Lanes256>();
         CheckFunctions<Lanes512>();
+    }
+
+    [Theory]
+    [InlineData(100, 8)]
+    [InlineData(768, 16)]
+    [InlineData(1536, 32)]
+    public void A_layer_of_each_group_size_gives_the_plain_product(int inputs, int group)
+    {
+        const int Outputs = 21;
+        var random = new RandomStream(1, "", "layer", (ulong)inputs);
+        float[] Draw(int count) => [.. Enumerable.Range(0, count).Select(_ => (float)random.NextGaussian())];
+        var weights = Draw(inputs * Outputs);
+        var token = Draw(inputs);
+        token[7] = 30;
+        File.WriteAllBytes(PathOf("weights"), MemoryMarshal.AsBytes(weights.AsSpan()));
+        var bias = Draw(Outputs);
+        float Multiply(int output) => token.Select((value, input) => value * weights[(input * Outputs) + output]).Sum();
+        float[] exact = [.. bias.Select((shift, output) => shift + Multiply(output))];
+
+        using var layer = new RoundedLayer(new StoredLayer(new StoredFloats(PathOf("weights"), 0, weights.Length), bias));
+
+        Assert.Equal(group, layer.Inputs / layer.Distance);
+        float[][] ofWidths = [Apply<Lanes128>(layer, token), Apply<Lanes256>(layer, token), Apply<Lanes512>(layer, token)];
+        Assert.All(ofWidths, outputs => Assert.InRange(ReferenceCheck.Distance(outputs[..Outputs], exact), 1e-5, 0.03));
     }
 
     [Fact]
@@ -126,6 +151,19 @@ public sealed class EightBitTests : FolderTests
         // Heads of 40 and 80 channels fill no vector.
         model.Config ??= """{"architecture": "vit_small_patch16_224", "model_args": {"num_heads": 3, "depth": 1}, "global_pool": "avg"}""";
         return model;
+    }
+
+    private static unsafe float[] Apply<T>(RoundedLayer layer, float[] token)
+        where T : struct, ILanes<T>
+    {
+        using var memory = new AlignedMemory();
+        var bytes = memory.Allocate(layer.Inputs);
+        var sums = memory.Allocate(layer.Outputs);
+        var outputs = memory.Allocate(layer.Outputs);
+        var step = RowRounding<T>.Round(layer, memory.Copy(token, layer.Inputs), levels: 127, bytes);
+        layer.Multiply(bytes, rows: 1, sums);
+        TokenSteps<T>.Add(layer, sums, step, outputs);
+        return new Span<float>(outputs, layer.Outputs).ToArray();
     }
 
     private static void CheckFunctions<T>()

@@ -1,5 +1,3 @@
-using System.Numerics.Tensors;
-
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -22,24 +20,4 @@ internal static class ChannelSpread
     /// <summary>Gets signs without a pattern. Without them, a group of equal values would end up in one channel.</summary>
     public static float[] CreateSigns(int channels) =>
         [.. Enumerable.Range(1, channels).Select(channel => (unchecked((uint)(channel * channel) * 0x9E3779B9) >> 31) == 0 ? 1f : -1f)];
-
-    /// <summary>Changes weights [padded inputs, outputs], which have their signs, to take spread inputs. They grow by n.</summary>
-    public static void AdaptWeights(Span<float> weights, int padded)
-    {
-        var outputs = weights.Length / padded;
-        var difference = new float[outputs];
-        for (var distance = GetDistance(padded); distance < padded; distance *= 2)
-        {
-            for (var row = 0; row < padded; row++)
-            {
-                if (row / distance % 2 == 1)
-                    continue;
-                var first = weights.Slice(row * outputs, outputs);
-                var second = weights.Slice((row + distance) * outputs, outputs);
-                TensorPrimitives.Subtract(first, second, difference);
-                TensorPrimitives.Add(first, second, first);
-                difference.CopyTo(second);
-            }
-        }
-    }
 }

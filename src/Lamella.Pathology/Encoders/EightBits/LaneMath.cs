@@ -37,14 +37,22 @@ internal static class LaneMath<T>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static T Silu(T x) => x / (T.Repeat(1) + Exp2(T.Min(x * T.Repeat(-Log2OfE), T.Repeat(MaxExponent))));
 
-    /// <summary>Gets x times the normal distribution, whose logit is an odd polynomial as far as it matters.</summary>
+    /// <summary>
+    /// Gets x times the normal distribution. That is max(x, 0), less a dip which depends on |x| alone. A fitted polynomial with roots at 0
+    /// and 4 gives the dip within 0.00013.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static T Gelu(T x)
     {
-        var square = T.Min(x * x, T.Repeat(50));
-        var slope = T.MultiplyAdd(square, T.Repeat(0.00070303f * Log2OfE), T.Repeat(-0.07401129f * Log2OfE));
-        slope = T.MultiplyAdd(square, slope, T.Repeat(-1.59501577f * Log2OfE));
-        return x / (T.Repeat(1) + Exp2(T.Min(x * slope, T.Repeat(MaxExponent))));
+        var size = T.Min(Abs(x), T.Repeat(4));
+        var dip = T.MultiplyAdd(size, T.Repeat(-0.000048533065f), T.Repeat(0.0012431094f));
+        dip = T.MultiplyAdd(size, dip, T.Repeat(-0.01025396f));
+        dip = T.MultiplyAdd(size, dip, T.Repeat(0.035095918f));
+        dip = T.MultiplyAdd(size, dip, T.Repeat(-0.035738311f));
+        dip = T.MultiplyAdd(size, dip, T.Repeat(-0.061619264f));
+        dip = T.MultiplyAdd(size, dip, T.Repeat(0.1241703f));
+        var roots = size * (size - T.Repeat(4));
+        return T.MultiplyAdd(roots, dip, T.Max(x, T.Repeat(0)));
     }
 
     /// <summary>Rounds two vectors after a factor, and joins them as pairs of 16 bits.</summary>

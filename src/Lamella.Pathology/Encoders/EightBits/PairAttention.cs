@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace Lamella.Pathology;
 
@@ -11,6 +12,9 @@ internal sealed unsafe class PairAttention<T>
 {
     /// <summary>The rows that share each loaded vector in a product.</summary>
     public const int Rows = 4;
+
+    /// <summary>The rows of sums that are fetched into the cache before they are read.</summary>
+    private const int RowsAhead = 8;
 
     /// <summary>The weights of a query add up to this, so their products with values of the same size fit into 32 bits.</summary>
     private const float Levels = short.MaxValue;
@@ -121,13 +125,17 @@ internal sealed unsafe class PairAttention<T>
         new Span<float>(layer.Bias + first, headWidth).CopyTo(new Span<float>(ownBias, width));
 
         var largest = T.Repeat(RoundedLayer.Tiny);
+        nint ahead = RowsAhead * layer.Outputs;
         for (var token = 0; token < count; token++)
         {
             var source = sums + (token * layer.Outputs) + first;
             var target = plain + (token * width);
             var step = T.Repeat(steps[token]);
-            for (var at = 0; at < width; at += T.Count)
+            for (nint at = 0; at < width; at += T.Count)
             {
+                // The rows are too far apart for the processor to guess the next.
+                if (Sse.IsSupported)
+                    Sse.Prefetch0(source + ahead + at);
                 var value = TokenSteps<T>.Scale(source, ownSteps, ownBias, at, step);
                 largest = T.Max(largest, LaneMath<T>.Abs(value));
                 value.Store(target + at);
@@ -146,7 +154,7 @@ internal sealed unsafe class PairAttention<T>
         var target = queries;
         for (var row = plain; row < plain + (count * channels); row += channels)
         {
-            for (var at = 0; at < half; at += T.Count, target += T.Count)
+            for (nint at = 0; at < half; at += T.Count, target += T.Count)
                 LaneMath<T>.Pair(T.Load(row + at), T.Load(row + half + at), inverse).Store(target);
         }
     }
@@ -202,7 +210,7 @@ internal sealed unsafe class PairAttention<T>
         }
 
         var inverse = T.Repeat(Levels / LaneMath<T>.Sum(sum));
-        for (var at = 0; at < half; at += T.Count)
+        for (nint at = 0; at < half; at += T.Count)
             LaneMath<T>.Pair(T.Load(row + at), T.Load(row + half + at), inverse).Store(pairs + at);
     }
 
@@ -213,7 +221,7 @@ internal sealed unsafe class PairAttention<T>
         var width = channels;
         for (var source = mixed; source < mixed + (rows * width); source += width, target += stride)
         {
-            for (var at = 0; at < width; at += T.Count)
+            for (nint at = 0; at < width; at += T.Count)
                 (T.Load(source + at) * T.Repeat(step)).Store(target + at);
         }
     }

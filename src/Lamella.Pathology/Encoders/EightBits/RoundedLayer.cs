@@ -1,5 +1,4 @@
-using System.Numerics.Tensors;
-using System.Runtime.InteropServices;
+using System.Runtime.CompilerServices;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.OnnxRuntime.Tensors;
 
@@ -20,6 +19,9 @@ internal sealed unsafe class RoundedLayer : IDisposable
     /// <summary>With weights up to 64, two products fit into 16 bits, so that the runtime may use its faster instructions.</summary>
     private const float Levels = 64;
 
+    /// <summary>The outputs whose weights are rounded together, because they share a cache line.</summary>
+    private const int Strip = 16;
+
     private static readonly string[] InputNames = ["tokens"], OutputNames = ["sums"];
 
     private readonly AlignedMemory memory = new();
@@ -36,11 +38,10 @@ internal sealed unsafe class RoundedLayer : IDisposable
         Steps = memory.Allocate(Outputs);
         Bias = memory.Allocate(Outputs);
 
-        using var whole = new Scratch<byte>(Inputs * Outputs);
-        whole.Span.Clear();
+        var whole = new byte[Inputs * Outputs];
         foreach (var (place, part) in parts.Index())
-            Round(part, place * PartWidth, MemoryMarshal.Cast<byte, sbyte>(whole.Span));
-        session = OnnxSession.Open(OnnxGraph.CreateProduct(whole.Span.ToArray(), Inputs, Outputs, Zero), threads: 1, memoryArena: false);
+            Round(part, place * PartWidth, whole);
+        session = OnnxSession.Open(OnnxGraph.CreateProduct(whole, Inputs, Outputs, Zero), threads: 1, memoryArena: false);
         run = new RunOptions();
     }
 
@@ -81,36 +82,42 @@ internal sealed unsafe class RoundedLayer : IDisposable
         OrtValue.CreateTensorValueWithData(OrtMemoryInfo.DefaultInstance, type, [rows, columns], (nint)values, rows * columns * size);
 
     /// <param name="first">The part's first output.</param>
-    private void Round(StoredLayer part, int first, Span<sbyte> whole)
+    /// <param name="whole">The signed bytes [inputs, outputs] of all parts.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Round(StoredLayer part, int first, Span<byte> whole)
     {
         var width = part.Outputs;
-        using var scratch = new Scratch<float>(Inputs * width);
-        var weights = scratch.Span;
-        part.Weights.Read(weights);
-        weights[part.Weights.Count..].Clear();
-        for (var input = 0; input < part.Inputs; input++)
-            TensorPrimitives.Multiply(weights.Slice(input * width, width), Signs[input], weights.Slice(input * width, width));
-        ChannelSpread.AdaptWeights(weights, Inputs);
-
-        var steps = new Span<float>(Steps + first, width);
-        steps.Fill(Tiny);
-        for (var input = 0; input < Inputs; input++)
-            TensorPrimitives.MaxMagnitude(steps, weights.Slice(input * width, width), steps);
-        TensorPrimitives.Abs<float>(steps, steps);
-        TensorPrimitives.Divide(steps, Levels, steps);
-
-        // A token's bytes take a channel from each of its quarters in turn.
-        var quarter = Inputs / 4;
-        for (var input = 0; input < Inputs; input++)
-        {
-            var row = weights.Slice(input * width, width);
-            var place = (4 * (input % quarter)) + (input / quarter);
-            TensorPrimitives.Divide(row, steps, row);
-            TensorPrimitives.Round<float>(row, row);
-            TensorPrimitives.ConvertSaturating<float, sbyte>(row, whole.Slice((place * Outputs) + first, width));
-        }
-
-        TensorPrimitives.Multiply(steps, (float)Distance / Inputs, steps);
+        var inputs = part.Inputs;
+        using var weights = new Scratch<float>(part.Weights.Count);
+        part.Weights.Read(weights.Span);
         part.Bias.CopyTo(new Span<float>(Bias + first, width));
+
+        using var work = new AlignedMemory();
+        var rows = work.Allocate(Strip * Inputs);
+        var bytes = (byte*)work.Allocate(Strip * Inputs / sizeof(float));
+        for (var start = 0; start < width; start += Strip)
+        {
+            var count = Math.Min(Strip, width - start);
+            for (var input = 0; input < inputs; input++)
+            {
+                var source = weights.Span.Slice((input * width) + start, count);
+                for (var row = 0; row < source.Length; row++)
+                    rows[(row * Inputs) + input] = source[row];
+            }
+
+            // Tokens and weights are both spread, so their products grow by the size of a group. The signs clear the padding.
+            for (var row = 0; row < count; row++)
+            {
+                var step = RowRounding<Lanes128>.Round(this, rows + (row * Inputs), Levels, (float*)(bytes + (row * Inputs)));
+                Steps[first + start + row] = step * Distance / Inputs;
+            }
+
+            for (var input = 0; input < Inputs; input++)
+            {
+                var target = whole.Slice((input * Outputs) + first + start, count);
+                for (var row = 0; row < target.Length; row++)
+                    target[row] = unchecked((byte)(bytes[(row * Inputs) + input] - Zero));
+            }
+        }
     }
 }

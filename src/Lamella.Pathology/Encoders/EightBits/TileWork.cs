@@ -15,6 +15,9 @@ internal sealed unsafe class TileWork<T> : ITileWork
     /// <summary>The floats that <see cref="PairAttention{T}"/> may touch after a row.</summary>
     private const int Slack = 32;
 
+    /// <summary>A token uses the whole range of a byte.</summary>
+    private const float Levels = 127;
+
     private readonly AlignedMemory memory = new();
     private readonly IReadOnlyList<RoundedBlock> blocks;
     private readonly PairAttention<T> attention;
@@ -104,5 +107,5 @@ internal sealed unsafe class TileWork<T> : ITileWork
         TokenSteps<T>.Add(layer, sums + (token * padded), steps[token], stream + (token * padded));
 
     private void Round(RoundedLayer next, int token, float* values) =>
-        steps[token] = TokenSteps<T>.Round(next, values, bytes + (token * next.Inputs / sizeof(float)));
+        steps[token] = RowRounding<T>.Round(next, values, Levels, bytes + (token * next.Inputs / sizeof(float)));
 }

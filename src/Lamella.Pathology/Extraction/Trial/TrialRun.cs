@@ -6,7 +6,10 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     /// <summary>Tiles that are read from each slide, and encoded from all slides together: one batch.</summary>
     private const int SampleTiles = 32;
 
-    /// <summary>The encoder is timed for this share of its estimated work, up to <see cref="MaxTimingSeconds"/>.</summary>
+    /// <summary>Consecutive tiles of each slide on which the reading is timed.</summary>
+    private const int TimedTiles = 16;
+
+    /// <summary>Further passes of the encoder stay within this share of its estimated work, and <see cref="MaxTimingSeconds"/>.</summary>
     private const double TimingShare = 0.01;
 
     private const double MaxTimingSeconds = 10;
@@ -76,7 +79,7 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     /// <summary>Measures the cost of one tile among consecutive ones, as the extraction reads them.</summary>
     private WorkCost TimeReading(SlideWork work)
     {
-        var count = Math.Min(SampleTiles, work.Tiles.Count);
+        var count = Math.Min(TimedTiles, work.Tiles.Count);
         var start = WorkCost.Read(job.Time);
         foreach (var position in Enumerable.Range((work.Tiles.Count - count) / 2, count))
             ReadTile(work, position);
@@ -101,7 +104,7 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
             features = job.Feed.EncodeAll(tiles);
             passes.Add(WorkCost.Read(job.Time) - start);
         }
-        while (passes.Count < TimingShare * passesInExtraction && passes.Sum(pass => pass.Seconds) < MaxTimingSeconds);
+        while (passes.Count + 1 <= TimingShare * passesInExtraction && passes.Sum(pass => pass.Seconds) < MaxTimingSeconds);
         var median = passes.OrderBy(pass => pass.Seconds).ElementAt((passes.Count - 1) / 2);
         return median * passesInExtraction;
     }
