@@ -20,6 +20,25 @@ public sealed class ClusterWorkerTests : FolderTests
         Assert.Null(await worker.ReadLineAsync(default));
     }
 
+    [Fact]
+    public async Task A_job_gets_whole_lines_from_a_file_that_shows_them_only_when_it_is_opened_again()
+    {
+        var job = NewJob();
+        var script = ClusterScript.Write(new ProcessStartInfo("/bin/sh", ["-c", "for n in 1 2 3; do read job; echo $job; done"]), []);
+        var scheduler = SchedulerOf("{script} > /dev/null 2>&1 & # {name}", "echo RUNNING # {name}");
+        await using var worker = new ClusterWorker(scheduler, job, data: null, script, disk: null, TimeProvider.System);
+        await worker.SendAsync(job.FullName, default);
+        Assert.Equal(job.FullName, await worker.ReadLineAsync(default));
+
+        // A reader that keeps the first file open sees neither, like one on NFS.
+        var jobs = Directory.GetFiles(job.FullName, ClusterScript.Jobs, SearchOption.AllDirectories).Single();
+        DurableFile.ReplaceText(jobs, $"{job.FullName}\nsecond\nthi");
+        Assert.Equal("second", await worker.ReadLineAsync(default));
+        DurableFile.ReplaceText(jobs, $"{job.FullName}\nsecond\nthird\n");
+        Assert.Equal("third", await worker.ReadLineAsync(default));
+        Assert.Null(await worker.ReadLineAsync(default));
+    }
+
     [Theory]
     [InlineData("NODE_FAIL", "its node failed", true)]
     [InlineData("FAILED", "it was terminated (signal 15)", false)]
