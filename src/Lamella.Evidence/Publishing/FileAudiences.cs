@@ -57,7 +57,9 @@ internal static class FileAudiences
             return "it counts the training and test patients of each hospital apart";
         if (view.IsSimulated && protocol.RetrainedStudy is not null)
             return "a simulation cannot compare it with the study that it retrains";
-        if (protocol.IsPooled && view.Findings.Groups.Any(group => !group.IsOfAddedCohorts && IsSmall(view, group)))
+
+        var localGroups = view.Findings.Groups.Where(group => protocol.IsPooled || group.IsOfAddedCohorts);
+        if (localGroups.Any(group => IsSmall(view, group)) || view.Course.Cohorts.Any(cohort => cohort.IsSmall))
             return "one of its groups has only a few patients in all, with an outcome or in a risk group";
         return null;
     }

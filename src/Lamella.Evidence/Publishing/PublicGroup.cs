@@ -22,6 +22,8 @@ internal sealed class PublicGroup(StudyProtocol protocol, Withholding withheld, 
         };
         if (protocol.IsPooled)
             result = HideHospitals(result);
+        if (findings.IsOfAddedCohorts && withheld.HidesCohortFits)
+            result = result with { CalibrationByHospital = null };
         if (protocol.Task is RegressionTask && Hides(CountKind.Numbers))
             result = result with { Curves = findings.Curves with { ObservedExpected = [] }, CalibrationByHospital = null };
         if (effects.Exists(one => one.Group == Group && one.CurvesAbsence is not null))

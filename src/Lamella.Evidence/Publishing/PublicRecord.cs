@@ -18,7 +18,8 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         // Totals between hospitals never had the steps of single patients. A pooled study must first be read without them.
         var isPooled = model.Protocol.IsPooled;
         var source = isPooled ? FindingsReader.Read(model.WithSmallestCell()) : members;
-        var cleared = new PublicRecord(source, model.ToWithhold).Create();
+        var withheld = model.ToWithhold with { HidesCohortFits = model.HasSmallCohortHospital };
+        var cleared = new PublicRecord(source, withheld).Create();
         return Conclusions.Draw(members.Study, isPooled ? RoundedRecord.Round(cleared) : cleared);
     }
 
@@ -43,9 +44,10 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         };
         var groups = record.Groups.Select(group => new PublicGroup(protocol, withheld, group)).ToList();
         var effects = groups.Join(record.Effects, group => group.Group, one => one.Group, (group, one) => group.Hide(one)).ToList();
+        var hasMembersReport = !withheld.IsEmpty || protocol.IsPooled || !record.Course.Cohorts.IsEmpty;
         return record with
         {
-            Clearance = new Clearance(HasMembersReport: !withheld.IsEmpty || protocol.IsPooled, HidesCounts: !withheld.Counts.IsEmpty),
+            Clearance = new Clearance(hasMembersReport, HidesCounts: !withheld.Counts.IsEmpty),
             AllFigures = all,
             Figures = [.. record.Figures.Select(figure => Hide(figure, all))],
             Groups = [.. groups.Select(group => group.Hide(effects))],
@@ -62,7 +64,17 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         Runs = course.Runs.RemoveAll(run => IsWithheldOwnModel(run.ArmId)),
         Curves = course.Curves.RemoveAll(point => IsWithheldOwnModel(point.ArmId)),
         Deployment = course.Deployment is { } ledger ? ledger with { ScoringStatuses = [.. ledger.ScoringStatuses.Select(Hide)] } : null,
+        Doubts = [.. course.Doubts.Select(HideDoubt).Distinct()],
     };
+
+    /// <summary>A cohort's warnings come from its own report, which counts exactly.</summary>
+    private string HideDoubt(string doubt)
+    {
+        var openings = members.Course.Cohorts.Select(cohort => CohortText.Introduce(cohort.Name));
+        if (openings.FirstOrDefault(opening => doubt.StartsWith(opening, StringComparison.Ordinal)) is not { } found)
+            return doubt;
+        return $"{found}Some data are doubtful. The members\u2019 report says which.";
+    }
 
     private SiteScoringStatus Hide(SiteScoringStatus status) =>
         withheld.Figures.Contains(status.Site) ? status with { Withheld = Withholding.Reason } : status;

@@ -17,19 +17,12 @@ internal static class SharingNote
         if (view.Findings.Clearance is null)
             return $"This report is for {members}, because it can describe small groups. Publish {ReportWriter.FileName}.";
 
-        if (view.Protocol.IsPrivate && !view.IsSimulated && !HasExactCohorts(view))
+        if (view.Protocol.IsPrivate && !view.IsSimulated)
             return "This report may be published. Differential privacy covers its figures and counts.";
 
         var cell = view.Protocol.Reporting.MinimumCell;
-        var withheld = $"withholds what would count fewer than {cell} patients of a hospital, an outcome or a characteristic.";
-        if (!HasExactCohorts(view))
-        {
-            return $"This report may be published. It {withheld} Its curves and two-by-two tables count outcomes among at least {cell} "
-                + "patients with similar scores.";
-        }
-
-        var ofCohorts = "Of the external cohort, this report has your exact figures, and some describe single patients.";
-        return string.Join(' ', [ofCohorts, .. SinglePatients.List(view), $"Of the other patients, it {withheld}"]);
+        return $"This report may be published. It withholds what would count fewer than {cell} patients of a hospital, an outcome or a "
+            + $"characteristic. Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
     }
 
     /// <summary>Points to the note of a results folder, or says how one of an earlier release gets one.</summary>
@@ -64,8 +57,6 @@ internal static class SharingNote
 
     private static string NameMembers(ReportView view) => view.IsLocal ? "members of your project" : "members of the consortium";
 
-    private static bool HasExactCohorts(ReportView view) => view.Findings.Groups.Any(group => group.IsOfAddedCohorts);
-
     private static IEnumerable<string> Introduce(Audience audience, ReportView view) => audience switch
     {
         Audience.Public => IntroducePublic(view),
@@ -79,7 +70,7 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return view.IsOneCohort || HasExactCohorts(view) ? "## For the public, after your own check" : "## For the public";
+        yield return view.IsOneCohort ? "## For the public, after your own check" : "## For the public";
         yield return MarkdownText.Escape(DescribeReport(view));
         if (FileAudiences.IsCleared(view))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";

@@ -38,6 +38,9 @@ internal sealed record Withholding
     /// <summary>Gets whether a retraining's new patients have too few of an outcome for a public comparison of both models.</summary>
     public bool HidesComparison { get; init; }
 
+    /// <summary>Gets whether the calibration at some hospitals of added cohorts, less that of all, would describe a small one.</summary>
+    public bool HidesCohortFits { get; init; }
+
     public bool IsEmpty => Outcomes.IsEmpty && Counts.IsEmpty && UncountedPatients == 0 && !HidesComparison;
 
     /// <param name="studies">The studies that it retrains, from the oldest, and then the study itself.</param>

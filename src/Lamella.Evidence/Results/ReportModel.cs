@@ -34,6 +34,9 @@ internal sealed record ReportModel
     /// <summary>Gets the calibration of each of several added cohorts that has enough patients.</summary>
     public ImmutableArray<HospitalFit> CohortFits { get; init; } = [];
 
+    /// <summary>Gets whether a hospital of the added cohorts has only a few patients, in all or with an outcome.</summary>
+    public bool HasSmallCohortHospital { get; init; }
+
     /// <summary>Gets the tissue review; null if the study cannot have one.</summary>
     public TissueEvidence? Tissue { get; init; }
 

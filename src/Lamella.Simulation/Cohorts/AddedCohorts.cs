@@ -82,6 +82,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
             DeclaredProtocol = Extend(model.DeclaredProtocol!),
             Tally = Add(parts),
             CohortFits = [.. alone.Select(figures => new HospitalFits(protocol, figures).ReadCohort()).OfType<HospitalFit>()],
+            HasSmallCohortHospital = parts.Exists(part => IsSmall(part.Predictions)),
         };
     }
 
@@ -114,14 +115,27 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     {
         var rows = CohortPredictions.Read(results, name, model.Strategies[0].Name);
         var figure = PatientMetric.Measure(model.Task, PredictionTable.Score(rows));
-        return new TestedCohort(name, rows.Length, figure is null ? null : MeanInterval.OfMetric(figure));
+        return new TestedCohort(name, rows.Length, figure is null ? null : MeanInterval.OfMetric(figure)) { IsSmall = IsSmall(rows) };
+    }
+
+    /// <summary>The interval of a figure gives its numbers of patients away.</summary>
+    private bool IsSmall(IReadOnlyList<PredictionRow> rows)
+    {
+        var cell = study.Reporting.MinimumCell;
+        if (rows.Count < 2 * cell)
+            return true;
+        if (study.Task is RegressionTask)
+            return false;
+
+        var outcomes = Enumerable.Range(0, Math.Max(2, study.Task.Outputs));
+        return outcomes.Any(outcome => rows.Count(row => row.Outcome == outcome) < cell);
     }
 
     private IEnumerable<string> ListWarnings(SiteId name)
     {
         var file = Path.Combine(CohortPredictions.FolderOf(results, name), WarningsName);
         var warnings = JsonFile.Read<Doubted>(file, JsonSerializerOptions.Web)?.Warnings ?? [];
-        return warnings.Select(warning => $"In the external cohort {ReportFormat.Quote(name.Value)}: {warning}");
+        return warnings.Select(warning => CohortText.Introduce(name) + warning);
     }
 
     private IEnumerable<CohortPart> Divide(SiteId name, string model)

@@ -18,6 +18,9 @@ internal static class CohortText
             yield return "Gains and ratios compare only patients of the same hospital, and a cohort that names none counts as one.";
     }
 
+    /// <summary>Gets the words before a warning about a cohort's data.</summary>
+    public static string Introduce(SiteId cohort) => $"In the external cohort {ReportFormat.Quote(cohort.Value)}: ";
+
     /// <summary>Gives each cohort's own figure, unless the headline is that figure.</summary>
     public static ReportAnswer? AddTo(ReportAnswer? accuracy, ReportView view)
     {

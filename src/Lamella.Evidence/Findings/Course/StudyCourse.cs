@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>What happened in a study: where it ran, who took part, and what was added. Results up to 0.6.0 have an empty one.</summary>
@@ -93,7 +95,12 @@ internal sealed record SlideArtefact(SlideTrait Trait, SiteId? Hospital);
 
 /// <summary>A cohort that has tested a study's finished model on the same computer.</summary>
 /// <param name="Figure">The model's figure on this cohort alone; null if it is undefined.</param>
-internal sealed record TestedCohort(SiteId Name, int Patients, MeanInterval? Figure);
+internal sealed record TestedCohort(SiteId Name, int Patients, MeanInterval? Figure)
+{
+    /// <summary>Gets whether it has so few patients, in all or with an outcome, that its figure would describe them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSmall { get; init; }
+}
 
 /// <summary>A name and a value listed at the end of the report.</summary>
 internal sealed record EnvironmentFact(string Name, string Value);

@@ -155,9 +155,9 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
 
     private string DescribeSource()
     {
-        if (view.IsExact || group.IsOfAddedCohorts)
+        if (view.IsExact)
             return "These figures follow from each patient\u2019s prediction.";
-        if (view.IsLocal)
+        if (view.IsLocal || group.IsOfAddedCohorts)
             return $"These figures follow from the predictions, in ranges of score with at least {SmallestCell} patients.";
         if (group.Totals is { HidesOutcomes: true, IsExact: true })
             return "These figures follow from a few sums with noise, because exact ones could be solved for the patients\u2019 outcomes.";

@@ -11,8 +11,8 @@ internal sealed class LocalFigures(StudyProtocol model, StudyTally tally, Patien
 
     public override int UnhiddenPatients => 0;
 
-    /// <summary>Only the public record of a pooled study is read with a smallest cell.</summary>
-    public override int SmallestCell => IsOfAddedCohorts ? 1 : Math.Max(1, Model.Reporting.MinimumCell);
+    /// <summary>The protocol of an exact record has no smallest cell.</summary>
+    public override int SmallestCell => Math.Max(1, Model.Reporting.MinimumCell);
 
     private TalliedPatients Members => Totals.Patients!;
 

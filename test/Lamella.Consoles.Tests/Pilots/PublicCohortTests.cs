@@ -1,0 +1,59 @@
+namespace Lamella.Consoles.Tests;
+
+/// <summary>The public report of a pilot with several hospitals describes no small group of a cohort that was added to it.</summary>
+[Trait("Tier", "long")]
+public sealed class PublicCohortTests : ProjectTests
+{
+    private const string Header = "patient,age,response,grade,hospital";
+
+    private string Results => Path.Combine(Pilot, "results");
+
+    [Fact]
+    public async Task A_cohort_is_cleared_like_the_training_patients_and_a_small_one_leaves_no_public_report()
+    {
+        var own = Enumerable.Range(0, 80).ToList();
+        WriteTable(Table, Header, own, i => Describe(i, isHighGrade: i % 3 == 0, hospital: i < 40 ? "alder" : "birch"));
+        WriteBags("features", own);
+        await RunPilotAsync("features", "--outcome", "response", "--site", "hospital");
+
+        // Two of these patients have a high grade, and three are at the last hospital.
+        await ValidateAsync("second", Enumerable.Range(100, 63), i => Describe(i, isHighGrade: i < 102, hospital: $"h{(i - 100) / 30}"),
+            "--site", "hospital");
+
+        var exact = ReadCohort(FileAudiences.MembersFindings);
+        var shown = ReadCohort(ReportFindings.FileName);
+        Assert.Contains(2, ListCounts(exact));
+        Assert.DoesNotContain(ListCounts(shown), count => count is > 0 and < 5);
+        Assert.Equal(2, exact.CalibrationByHospital!.Value.Length);
+        Assert.Null(shown.CalibrationByHospital);
+        Assert.Equal([31, 32], shown.Outcomes);
+        var above = shown.Curves.Classes[0].Roc.Select(point => (int)Math.Round((point.X * 31) + (point.Y * 32))).ToList();
+        Assert.InRange(above.Zip(above.Skip(1), (before, after) => after - before).Min(), 5, 9);
+        Assert.Contains("- `report.html`", ReadPublicFiles());
+
+        // Three of these patients respond, which the figures of both cohorts would tell.
+        await ValidateAsync("third", [300, 302, 304, .. Enumerable.Range(150, 20).Select(i => (2 * i) + 1)],
+            i => Describe(i, isHighGrade: i % 3 == 0, hospital: "cedar"));
+
+        Assert.DoesNotContain("- `", ReadPublicFiles());
+        Assert.Contains("for members only", ReadReport(Pilot));
+    }
+
+    private static string Describe(int patient, bool isHighGrade, string hospital) =>
+        $"{DescribePatient(patient)},{(isHighGrade ? "high" : "low")},{hospital}";
+
+    private static List<int?> ListCounts(GroupFindings group) =>
+        [.. group.CountedCharacteristics!.Value.Select(row => row.Patients?.Value)];
+
+    private async Task ValidateAsync(string name, IEnumerable<int> patients, Func<int, string> row, params string[] options)
+    {
+        WriteTable(PathOf($"{name}.csv"), Header, patients, row);
+        WriteBags(name, patients);
+        await RunAsync(typed: null, ["validate", Pilot, "--slides", PathOf(name), "--table", PathOf($"{name}.csv"), .. options]);
+    }
+
+    private GroupFindings ReadCohort(string file) =>
+        ResultsFile.Read<ReportFindings>(Path.Combine(Results, file)).Groups.Single(group => group.IsOfAddedCohorts);
+
+    private string ReadPublicFiles() => File.ReadAllText(Path.Combine(Results, SharingNote.FileName)).Split("## ")[1];
+}
