@@ -112,10 +112,10 @@ prove_setups_resume() {
 build_released() {
   local tree=$root/artifacts/released/$released_commit role
   if [[ ! -f $tree/built ]]; then
-    rm -rf -- "$tree"
-    mkdir -p "$tree"
-    git -C "$root" archive "$released_commit" | tar -C "$tree" -x
-    for role in coordinator site; do "$tree/lamella" bundle --role "$role" --out "$tree/lamella-$role.tar.gz" >&2; done
+    "$root/eng/run-commit.sh" "$released_commit" --version >&2 || return
+    for role in coordinator site; do
+      env -C "$tree" "$root/eng/run-commit.sh" "$released_commit" bundle --role "$role" --out "$tree/lamella-$role.tar.gz" >&2 || return
+    done
     touch "$tree/built"
   fi
   echo "$tree"
