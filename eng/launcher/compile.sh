@@ -13,8 +13,9 @@ compile() {
   local watcher=$! status=0
   # The compiler lives for minutes, which is too short to gain from profiling itself or from a garbage collector for servers.
   # It outlives this call, so it gets the log and never the caller's pipe.
-  DOTNET_TieredPGO=0 DOTNET_gcServer=0 DOTNET_TC_CallCountThreshold=0x400 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
-    MSBUILDDISABLENODEREUSE=1 "${dotnet:?}" build "$root/$project" -c Release -nologo -v:minimal "-p:RunAnalyzers=$analyzers" \
+  # The current folder chooses the SDK.
+  (cd -- "$root" && DOTNET_TieredPGO=0 DOTNET_gcServer=0 DOTNET_TC_CallCountThreshold=0x400 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
+    MSBUILDDISABLENODEREUSE=1 "${dotnet:?}" build "$root/$project" -c Release -nologo -v:minimal "-p:RunAnalyzers=$analyzers") \
     </dev/null >"$log" 2>&1 || status=$?
   kill "$watcher"
   wait "$watcher" 2>/dev/null || true
