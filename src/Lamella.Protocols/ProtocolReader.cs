@@ -53,6 +53,11 @@ internal static class ProtocolReader
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
     public static StudyProtocol ParseOrThrow(string text, string source) => Require(Read(text, source, null), source);
 
+    /// <summary>Reads the text of a study that is not started from it, and so may have <see cref="RetiredKeys.ChoiceByResult"/>.</summary>
+    /// <inheritdoc cref="ParseOrThrow"/>
+    internal static StudyProtocol ParseExisting(string text, string source) =>
+        Require(Read(text, source, overrides: null, mayBeFinished: true), source);
+
     /// <summary>Reads the protocol in the results of a study. It has every setting, and may have retired ones.</summary>
     /// <exception cref="LamellaException">As for <see cref="ReadOrThrow"/>.</exception>
     internal static StudyProtocol ReadFinished(string path)

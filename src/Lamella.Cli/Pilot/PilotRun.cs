@@ -85,7 +85,7 @@ internal sealed class PilotRun
         if (column is null or PilotInterview.None)
             return null;
 
-        var protocol = ProtocolReader.ReadOrThrow(folder.Protocol);
+        var protocol = ProtocolReader.ParseExisting(File.ReadAllText(folder.Protocol), folder.Protocol);
         var hasResult = SeenResults.Find(protocol, folder.Project.ListRun().Select(other => other.Protocol)).Count > 0;
         var isSame = column.Equals(stored?.Column, StringComparison.OrdinalIgnoreCase);
         var choice = isSame ? stored! : new RivalChoice(column, hasResult);

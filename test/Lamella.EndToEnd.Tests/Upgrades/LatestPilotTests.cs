@@ -29,6 +29,24 @@ public sealed class LatestPilotTests : IDisposable
     }
 
     [Fact]
+    public async Task It_gives_a_question_and_a_contract_and_takes_a_rival_although_its_result_chose_the_primary_model()
+    {
+        var protocol = PathOf("pilot", "study.yaml");
+        var text = await File.ReadAllTextAsync(protocol);
+        Assert.Contains("primary: result", text);
+
+        var question = PilotQuestion.Find(text, protocol, onNote: _ => { });
+        await DoAsync("encoder", "contract", protocol, "--out", PathOf("contract.json"));
+        await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--rival", "age", "--yes", "--out", PathOf("pilot"),
+            LamellaCommand.Unconfined);
+
+        Assert.Equal(["response"], question!.Task.OutcomeVariables);
+        Assert.Equal(32, Pathology.ExtractionContract.Read(PathOf("contract.json")).TileSize);
+        var results = PathOf("pilot", "results");
+        Assert.NotNull(ReportFindings.Read(results, ResultsProtocol.Read(results)).AllFigures.Rival);
+    }
+
+    [Fact]
     public async Task Its_cohort_predicts_the_same_risks_and_adjusts_them()
     {
         // The repeated validation records how far its slides are from the study's.

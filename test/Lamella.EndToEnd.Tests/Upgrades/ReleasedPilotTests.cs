@@ -84,7 +84,8 @@ public sealed class ReleasedPilotTests : IDisposable
         await TypeAsync("encoder contract builtin --tile-size 32 --max-tiles 4 --out other.json");
         await TypeAsync($"slides extract slides --table patients.csv --contract other.json --out {store} {LamellaCommand.Unconfined}");
 
-        var (_, _, errors) = await LamellaCommand.RunAsync("simulate", Protocol, "--data", PathOf(), "--out", PathOf("again"));
+        var (_, _, errors) = await LamellaCommand.RunAsync("simulate", Protocol, "--data", PathOf(), "--out", PathOf("again"),
+            "--set", "primary=network");
         var (_, check, _) = await LamellaCommand.RunAsync("study", "check", Protocol, "--data", PathOf());
 
         var commands = errors.Split("./lamella ")[1..].Select(text => text.Split('\n')[0]).ToList();

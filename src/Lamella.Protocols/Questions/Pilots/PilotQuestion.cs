@@ -66,7 +66,7 @@ internal static class PilotQuestion
     /// <summary>Reads a protocol, whose title and question may still be the draft's.</summary>
     /// <exception cref="LamellaException">It is invalid.</exception>
     public static StudyProtocol ReadProtocol(string text, string source) =>
-        ProtocolReader.ParseOrThrow(text.Replace(DraftBuilder.Title, Unwritten).Replace(DraftBuilder.Question, Unwritten), source);
+        ProtocolReader.ParseExisting(text.Replace(DraftBuilder.Title, Unwritten).Replace(DraftBuilder.Question, Unwritten), source);
 
     public static string Write(StudyQuestion question) => $"{Beginning}{question.Encode()}}}\n";
 
