@@ -28,6 +28,20 @@ internal sealed class PooledEffects(int patients, int smallestCell)
         };
     }
 
+    /// <summary>Keeps two digits of a median time, because all digits are the time of one patient.</summary>
+    public static double? RoundMedian(double? time, TalliedFigures figures) =>
+        figures.SmallestCell > 1 && time is { } exact ? double.Parse(exact.ToString("G2")) : time;
+
+    /// <summary>Withholds the ratio of two codes if either has few patients of an outcome, whom its standard error would count.</summary>
+    public EffectFindings HideRareCodes(EffectFindings effects, TalliedFigures figures)
+    {
+        var plan = figures.Plan.Effects;
+        var ofAlone = plan.Alone.SelectMany(fit => MarkRareCodes(fit, figures.Totals));
+        var ofAdjusted = plan.Adjusted is null ? [] : MarkRareCodes(plan.Adjusted, figures.Totals);
+        Effect Hide(Effect term, bool isRare) => isRare ? term with { LogRatio = null, StandardError = null } : term;
+        return effects with { Alone = [.. effects.Alone.Zip(ofAlone, Hide)], Adjusted = [.. effects.Adjusted.Zip(ofAdjusted, Hide)] };
+    }
+
     /// <summary>Reads a curve only at round times, between which no patient leaves, or at least the smallest cell.</summary>
     /// <param name="times">The protocol's times, which are tried first.</param>
     public RiskCurve Thin(RiskCurve curve, ImmutableArray<double> times)
@@ -47,6 +61,24 @@ internal sealed class PooledEffects(int patients, int smallestCell)
     }
 
     private bool IsSmall(int count) => ShownCount.IsSmall(count, smallestCell);
+
+    private IEnumerable<bool> MarkRareCodes(StratifiedFit fit, TallyTotals totals)
+    {
+        var rows = totals.Patients!.ListStrata().SelectMany(stratum => fit.ReadRows(stratum, totals)).ToList();
+        foreach (var (place, term) in fit.Terms.Index())
+        {
+            var ofVariable = Enumerable.Range(0, fit.Terms.Length).Where(other => fit.Terms[other].Variable == term.Variable).ToList();
+            var withCode = rows.FindAll(row => row.Terms[place] == 1);
+            var withFirstCode = rows.FindAll(row => ofVariable.TrueForAll(other => row.Terms[other] == 0));
+            yield return term.Level > 0 && (HasRareOutcome(withCode) || HasRareOutcome(withFirstCode));
+        }
+    }
+
+    private bool HasRareOutcome(List<FitRow> rows)
+    {
+        var events = rows.Count(row => row.IsEvent);
+        return Math.Min(events, rows.Count - events) < smallestCell;
+    }
 
     /// <summary>The patients without a value are a further level. The interval of a figure would give a level's outcomes away.</summary>
     private IEnumerable<SubgroupEffect> HideLevels(List<SubgroupEffect> levels, int events)

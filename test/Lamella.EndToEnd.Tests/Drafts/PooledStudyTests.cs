@@ -97,6 +97,33 @@ public sealed class PooledStudyTests : DraftTests
     }
 
     [Fact]
+    public void The_public_gets_no_ratio_of_a_rare_code_and_no_time_of_one_patient()
+    {
+        // Three of the forty patients with positive nodes die, and a patient's time has two decimals.
+        var rows = Enumerable.Range(0, 160).Select(i =>
+        {
+            var isPositive = i % 4 == 0;
+            var hasDied = isPositive ? i < 12 : i % 7 < 3;
+            var node = isPositive ? "positive" : "negative";
+            return $"P{i},h{i % 3},{40 + (i * 7 % 41)},{node},{10.13 + (i * 13 % 59):0.00},{(hasDied ? 1 : 0)}";
+        });
+        var study = DraftRows("patient,hospital,age,node,months,death", rows, "--event death --time months");
+        Simulate(study, "analyses.adjustFor=[age, node]");
+
+        double? ReadRatio(ReportFindings record, string name) => record.Effects[0].Alone.Single(term => term.Name == name).LogRatio;
+        Assert.NotNull(ReadRatio(ReadMembers(), "node"));
+        Assert.Null(ReadRatio(ReadPublic(), "node"));
+        Assert.Null(ReadPublic().Effects[0].Adjusted.Single(term => term.Name == "node").LogRatio);
+        Assert.NotNull(ReadRatio(ReadPublic(), "age"));
+
+        var exact = ReadMembers().Groups[0];
+        var shown = ReadPublic().Groups[0];
+        Assert.Equal(0.13, exact.MedianSurvival!.Value % 1, 1e-4);
+        Assert.Equal(Math.Round(exact.MedianSurvival.Value), shown.MedianSurvival);
+        Assert.Equal(Math.Round(exact.MedianFollowUp!.Value), shown.MedianFollowUp);
+    }
+
+    [Fact]
     public void A_group_of_a_few_patients_leaves_the_report_to_the_members()
     {
         Simulate(DraftTable("--outcome response"), "sites.elm.role=external");
@@ -164,7 +191,12 @@ public sealed class PooledStudyTests : DraftTests
     {
         hospitals ??= Hospitals;
         var rows = hospitals.SelectMany(hospital => Enumerable.Repeat(hospital.Name, hospital.Patients)).Select(WritePatient);
-        File.WriteAllLines(PathOf("table.csv"), rows.Prepend("patient,hospital,age,node,response,subtype,size,months,death"));
+        return DraftRows("patient,hospital,age,node,response,subtype,size,months,death", rows, options);
+    }
+
+    private DraftedStudy DraftRows(string header, IEnumerable<string> rows, string options)
+    {
+        File.WriteAllLines(PathOf("table.csv"), rows.Prepend(header));
         var study = Create();
         study.Draft(["--table", PathOf("table.csv"), "--site", "hospital", "--force", .. options.Split(' ')]);
         File.AppendAllText(study.File, "oneComputer: true\n");

@@ -138,7 +138,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         if (totals.Plan.FollowUp is null)
             return null;
         if (totals.Totals.Patients is { } patients)
-            return LocalEffects.FindMedianFollowUp(patients.Scored);
+            return PooledEffects.RoundMedian(LocalEffects.FindMedianFollowUp(patients.Scored), totals);
 
         return totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals) ?? totals.Plan.FollowUp.Read(totals.Totals, totals.Patients);
     }

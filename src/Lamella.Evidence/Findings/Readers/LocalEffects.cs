@@ -27,7 +27,11 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
         var effects = tallied with { IsExact = true, WhyWithheld = "the term separates the outcomes, or one of the two does not vary" };
         var cleared = figures.SmallestCell > 1 ? new PooledEffects(figures.Patients, figures.SmallestCell) : null;
         if (cleared is not null)
+        {
             effects = cleared.HideSizes(effects, figures.Outcomes?[1]) with { WhyWithheld = $"few patients, or {effects.WhyWithheld}" };
+            effects = cleared.HideRareCodes(effects, figures);
+        }
+
         if (figures.Plan.Effects.RiskGroups is not { } plan)
             return effects;
 

@@ -22,8 +22,11 @@ internal static class SurvivalSummary
         if (totals.Hospitals == 1 && new HospitalFits(protocol, totals).Read() is [{ CalibrationSlope: { } ofPatients }])
             curves = curves with { CalibrationSlope = ofPatients, IsSlopeOfGroups = false };
 
+        var median = patients is null
+            ? FindMedian(effects.Curves)
+            : PooledEffects.RoundMedian(LocalEffects.FindMedian(patients.Time, patients.Outcome), totals);
+
         // The noise that hides held-out outcomes can move a median by a third.
-        var median = patients is null ? FindMedian(effects.Curves) : LocalEffects.FindMedian(patients.Time, patients.Outcome);
         return group with { Curves = curves, MedianSurvival = totals.Totals.Hidden is null ? median : null };
     }
 
