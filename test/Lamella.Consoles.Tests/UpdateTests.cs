@@ -164,7 +164,9 @@ public sealed class UpdateTests : ConsoleTests
         await RunAsync("first-update");
 
         const string Page = "/studies/first/validation";
-        await researcher.SendAsync(Page, Page, [("new", "yes"), ("purpose", "a test"), .. Added.Keys.Select(site => ("sites", site))]);
+        Assert.Contains("Test the earlier model", await researcher.ReadAsync("/studies/first-update"));
+        (string, string)[] fields = [("new", "yes"), ("purpose", "a test"), .. Added.Keys.Select(site => ("sites", site))];
+        Assert.Contains("is proposed", (await researcher.SendAsync(Page, Page, fields)).Page);
         await RunAsync("first-new-patients");
 
         Assert.Equal(ListSums("first"), ListSums("first-update"));
@@ -216,7 +218,7 @@ public sealed class UpdateTests : ConsoleTests
     }
 
     private Task<string> SendAsync(string verb, string file) =>
-        Terminal.DoAsync("study", verb, PathOf(file), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
+        Terminal.DoAsync("study", verb, PathOf(file), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "Test researcher");
 
     private async Task<string> AnswerAsync(string site, string question)
     {

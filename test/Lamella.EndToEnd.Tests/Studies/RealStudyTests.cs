@@ -27,9 +27,12 @@ public class RealStudyTests
     {
         var results = await RunAsync("camelyon16-small.yaml", SharedData.RequireCamelyon(), [42, 43, 44, 45, 46, 47]);
         var together = Values(results, ArmNames.Federated, "FedAvg", "auc").Average();
-        var bestAlone = Math.Max(Values(results, ArmNames.Local(new("rumc")), null, "auc").Average(),
-            Values(results, ArmNames.Local(new("umcu")), null, "auc").Average());
-        Assert.True(together > bestAlone, $"together {together}, best alone {bestAlone}");
+
+        // The runs have an own model's figure only at its hospital.
+        SiteId[] sites = [new("rumc"), new("umcu")];
+        var joined = sites.Average(site => Values(results, ArmNames.Federated, "FedAvg", "auc", site).Average());
+        var alone = sites.Average(site => Values(results, ArmNames.Local(site), null, "auc", site).Average());
+        Assert.True(joined > alone, $"together {joined}, alone {alone}");
         Assert.InRange(together, Values(results, ArmNames.Pooled, null, "auc").Average() - 0.02, 1);
     }
 
@@ -86,9 +89,10 @@ public class RealStudyTests
         return outcome.Results;
     }
 
-    private static List<double> Values(StudyResults results, string arm, string? strategy, string metric) =>
+    private static List<double> Values(StudyResults results, string arm, string? strategy, string metric, SiteId? site = null) =>
     [
         .. results.Runs.Where(r => r.Arm == arm && r.Strategy == strategy).SelectMany(r => r.Metrics)
-            .Where(m => m.Scope == ScopeNames.Pooled && m.Name == metric).Select(m => m.Value!.Value),
+            .Where(m => m.Scope == (site is { } own ? ScopeNames.Site(own) : ScopeNames.Pooled) && m.Name == metric)
+            .Select(m => m.Value!.Value),
     ];
 }
