@@ -127,26 +127,19 @@ install_released() {
   local name
   : "$hub_page"
   version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' "$1/Directory.Build.props")
-  tar -C "$1" -c lamella-coordinator.tar.gz{,.pub.pem} | inside hub admin bash -c 'tar -C ~ -x'
-  tar -C "$1" -c lamella-site.tar.gz{,.pub.pem} | inside alder admin bash -c 'tar -C ~ -x'
-  for name in hub alder; do
-    section released "$name" "Check and unpack"
-    section released "$name" "Install"
-    inside "$name" root chown -R lamella /srv/data
-  done
+  tar -C "$1" -c lamella-coordinator.tar.gz{,.sig,.pub.pem} | inside hub admin bash -c 'tar -C ~ -x'
+  tar -C "$1" -c lamella-site.tar.gz{,.sig,.pub.pem} | inside alder admin bash -c 'tar -C ~ -x'
+  for name in hub alder; do section released "$name" "Check and unpack"; done
+  set_up_coordinator
 
-  section released hub "Set up"
-  invite alder
-  section released alder "Join" join
+  # That release asks for no agreement.
+  will_answer "$code" "" "" steward@alder.test "" "" site.example.org ""
+  section released alder "Set up"
+  trust_own_certificate
+  enter_console alder "$said"
   admit alder
-  is_joined alder
-  section released hub "The console"
-  section released alder "The console and the viewer"
-  for name in hub alder; do
-    await_console "$name"
-    section released "$name" "The first account"
-    enter_console "$name" "$said"
-  done
+  eventually 30 "alder has a line" is_connected alder
+  for name in hub alder; do inside "$name" root chown -R lamella /srv/data; done
 
   inside hub root tee /srv/data/study.yaml <"$root/eng/bundle/check-federation.yaml" >/dev/null
   section released hub "Ask for a study"
