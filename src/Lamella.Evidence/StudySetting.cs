@@ -7,20 +7,20 @@ internal sealed record StudySetting(bool IsJoint, bool IsTest)
 {
     public static StudySetting Consortium { get; } = new(IsJoint: true, IsTest: false);
 
-    /// <summary>Gets whether the hospitals' patients train in one place.</summary>
+    /// <summary>Gets whether the hospitals' patients are in one place.</summary>
     public bool IsPooled { get; init; }
 
     /// <summary>Gets how a model of all hospitals is trained.</summary>
     public string Manner => IsPooled ? "pooled" : "federated";
 
-    public string Federated => IfSeveral($"{Manner} ");
+    public string Federated => IsPooled && IsTest ? "" : IfSeveral($"{Manner} ");
 
     public string Stratified => IfSeveral(", stratified by hospital");
 
     public string Within => IfSeveral(" within hospitals");
 
     /// <summary>Gets the model's name in a legend.</summary>
-    public string Label => IsJoint ? ReportFormat.Capital(Manner) : "Model";
+    public string Label => Federated.Length > 0 ? ReportFormat.Capital(Manner) : "Model";
 
     /// <summary>Gets its name in the row of a table.</summary>
     public string ModelName => IsTest ? "Finished model" : Label;

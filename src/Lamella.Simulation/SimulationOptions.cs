@@ -39,6 +39,9 @@ public sealed record SimulationOptions
     /// <summary>Gets how many studies a pilot's project has tried, with this one.</summary>
     internal int TriedStudies { get; init; }
 
+    /// <inheritdoc cref="StudyCourse.IsOfPilot"/>
+    internal bool IsOfPilot { get; init; }
+
     /// <inheritdoc cref="StudyCourse.Seen"/>
     internal SeenResults? Seen { get; init; }
 

@@ -38,8 +38,9 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
 
         if (HuggingFaceCache.IsOffline)
         {
+            var origin = known is null ? "--license TEXT" : $"--like {known.Name}";
             throw new LamellaException(ErrorCodes.DownloadFailed, $"{repository} cannot be downloaded, because HF_HUB_OFFLINE is set.",
-                "Repeat the command after: unset HF_HUB_OFFLINE\nIf you have its weights: ./lamella encoder add FOLDER --license TEXT");
+                $"Repeat the command after: unset HF_HUB_OFFLINE\nIf you have its weights: ./lamella encoder add FOLDER {origin}");
         }
 
         using var mirror = new MirrorClient(Endpoint, said) { IsOpenToAll = named is { IsGated: false } };

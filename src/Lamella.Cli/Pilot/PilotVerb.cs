@@ -117,9 +117,8 @@ internal sealed class PilotVerb
         }
 
         writer.WriteLine("\n4/4  Preparing the pages");
-        writer.WriteLine($"Report: {Path.Combine(results, ReportWriter.FileName)}");
-        if (pilot.ReportName != ReportWriter.FileName)
-            writer.WriteLine($"With all small groups, for your project only: {Path.Combine(results, pilot.ReportName)}");
+        foreach (var line in SharingNote.ListReports(results, pilot.Protocol, "Report"))
+            writer.WriteLine(line);
         writer.WriteLine(SharingNote.PointTo(results));
         writer.WriteLine($"The model: {ModelRiskTexts.WarnResearcher(pilot.Protocol)}");
         writer.WriteLine($"For a model that others may have: {new GiveAway(pilot).Command}");

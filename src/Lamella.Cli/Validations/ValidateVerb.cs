@@ -84,6 +84,12 @@ internal sealed class ValidateVerb
         }
     }
 
+    private static void NameReports(string results, string label, PilotTerminal terminal)
+    {
+        foreach (var line in SharingNote.ListReports(results, ResultsProtocol.Read(results), label))
+            terminal.Say(line);
+    }
+
     private static async Task TestAsync(ValidationFolder folder, PilotFolder? pilot, PilotTerminal terminal, bool isUnconfined,
         CancellationToken cancellation)
     {
@@ -99,11 +105,12 @@ internal sealed class ValidateVerb
         }
 
         await WriteResultsAsync(folder, terminal);
-        terminal.Say($"\nReport of this cohort: {Path.Combine(folder.Results, ReportWriter.FileName)}");
+        terminal.Say("");
+        NameReports(folder.Results, "Report of this cohort", terminal);
         if (lack is not null)
             terminal.Say($"{lack} To add it, repeat the pilot's command: {pilot!.Command}");
         else if (pilot is not null && CohortPredictions.List(pilot.Results).Contains(folder.Name))
-            terminal.Say($"The pilot's report has it as its external validation: {Path.Combine(pilot.Results, ReportWriter.FileName)}");
+            NameReports(pilot.Results, "The pilot's report has it as its external validation", terminal);
 
         foreach (var hospital in folder.HasHeatmaps ? folder.Hospitals : [])
         {

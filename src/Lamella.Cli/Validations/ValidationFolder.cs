@@ -136,7 +136,7 @@ internal sealed class ValidationFolder
         return places.Folder;
     }
 
-    public ReportFindings ReadFindings() => ReportFindings.Read(Results, ResultsProtocol.Read(Results));
+    public ReportFindings ReadFindings() => ReportFindings.ReadOwn(Results, ResultsProtocol.Read(Results));
 
     /// <summary>Reads the adjustment that is in force; null for none. A folder of 0.6.0 may have the file of another cohort.</summary>
     public RiskAdjustment? ReadAdjustment() => IsFinished && Request.Adjusts is true ? AdjustmentFile.Read(AdjustmentPath, Passport) : null;

@@ -144,6 +144,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         {
             Title = $"External validation: {title}",
             Question = $"How well does the model work for the patients of {ReportFormat.Quote(request.Name.Value)}?",
+            OneComputer = protocol.Sites.Length > 1 ? true : null,
         });
     }
 
@@ -221,6 +222,7 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
             Output = folder.Results,
             HasShownInventory = true,
             Doubts = doubts,
+            IsOfPilot = pilot is not null,
             Command = RerunCommand.Of(["validate", folder.FullName]),
         };
         await Lamella.Simulation.Simulation.RunAsync(study, options, cancellation);

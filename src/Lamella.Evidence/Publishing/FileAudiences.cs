@@ -32,9 +32,8 @@ internal static class FileAudiences
     /// <param name="name">A file or folder at the top of the results, or of one model's results.</param>
     public static Audience Of(string name, ReportView view)
     {
-        // A researcher clears the report of her own study herself.
         if (OfReport.Contains(name))
-            return view.IsOneCohort || IsCleared(view) ? Audience.Public : Audience.Members;
+            return view.IsCheckedByAuthor || IsCleared(view) ? Audience.Public : Audience.Members;
 
         // A simulation also has each hospital's own model, which never leaves a real one.
         if (name == ResultsModels.FolderName)
@@ -49,6 +48,8 @@ internal static class FileAudiences
     public static string? FindObstacle(ReportView view)
     {
         var protocol = view.Protocol;
+        if (view.Course.IsOfPilot)
+            return "the pilot\u2019s report is the one to publish, and the difference between the two could describe a few patients";
         if ((protocol.IsPooled ? view.Study : protocol).Reporting.MinimumCell <= 1)
             return "its protocol sets no smallest cell";
         if (!view.HasResults)
@@ -58,8 +59,11 @@ internal static class FileAudiences
         if (view.IsSimulated && protocol.RetrainedStudy is not null)
             return "a simulation cannot compare it with the study that it retrains";
 
+        if (view.Course.Cohorts.FirstOrDefault(cohort => cohort.IsSmall) is { } small)
+            return $"its cohort {ReportFormat.Quote(small.Name.Value)} has only a few patients, in all or with an outcome";
+
         var localGroups = view.Findings.Groups.Where(group => protocol.IsPooled || group.IsOfAddedCohorts);
-        if (localGroups.Any(group => IsSmall(view, group)) || view.Course.Cohorts.Any(cohort => cohort.IsSmall))
+        if (localGroups.Any(group => IsSmall(view, group)))
             return "one of its groups has only a few patients in all, with an outcome or in a risk group";
         return null;
     }

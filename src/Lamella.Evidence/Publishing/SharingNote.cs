@@ -9,7 +9,7 @@ internal static class SharingNote
     public static string DescribeReport(ReportView view)
     {
         const string Exact = "This report has your exact figures, and some of them describe single patients.";
-        if (view.IsOneCohort)
+        if (view.IsCheckedByAuthor)
             return string.Join(' ', SinglePatients.List(view).Prepend(Exact));
         var members = NameMembers(view);
         if (FileAudiences.FindObstacle(view) is { } obstacle)
@@ -23,6 +23,21 @@ internal static class SharingNote
         var cell = view.Protocol.Reporting.MinimumCell;
         return $"This report may be published. It withholds what would count fewer than {cell} patients of a hospital, an outcome or a "
             + $"characteristic. Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
+    }
+
+    /// <summary>Lists a local study's reports for the terminal, and says why if none of them may be published.</summary>
+    public static IEnumerable<string> ListReports(string folder, StudyProtocol study, string label)
+    {
+        yield return $"{label}: {Path.Combine(folder, ReportWriter.FileName)}";
+        if (FileAudiences.NameOwnReport(folder, study) == FileAudiences.MembersReport)
+        {
+            yield return $"With all small groups, for your project only: {Path.Combine(folder, FileAudiences.MembersReport)}";
+            yield break;
+        }
+
+        var view = new ReportView(study, ReportFindings.Read(folder, study));
+        if (study.IsPooled && !view.Course.IsOfPilot && !FileAudiences.IsCleared(view))
+            yield return DescribeReport(view);
     }
 
     /// <summary>Points to the note of a results folder, or says how one of an earlier release gets one.</summary>
@@ -70,7 +85,7 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return view.IsOneCohort ? "## For the public, after your own check" : "## For the public";
+        yield return view.IsCheckedByAuthor ? "## For the public, after your own check" : "## For the public";
         yield return MarkdownText.Escape(DescribeReport(view));
         if (FileAudiences.IsCleared(view))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";

@@ -21,8 +21,11 @@ internal static class RecipeWording
         public string? RetrainedStudy => protocol.IsEvaluation ? null : protocol.Updates;
 
         /// <summary>Gets a local study as its own computer runs it, where nothing is withheld.</summary>
-        public StudyProtocol WithoutWithholding() =>
-            protocol with { Reporting = protocol.Reporting with { MinimumCell = 1 }, IsOwnValidation = protocol.IsEvaluation };
+        public StudyProtocol WithoutWithholding() => protocol with
+        {
+            Reporting = protocol.Reporting with { MinimumCell = 1 },
+            IsOwnValidation = protocol.IsEvaluation && !protocol.IsPooled,
+        };
 
         /// <summary>Gets what hospitals and readers are told. There is no default, which could promise what a recipe lacks.</summary>
         public RecipeTexts Texts => protocol.Plan.Recipe switch

@@ -44,6 +44,9 @@ internal sealed class ReportView
     /// <summary>Gets whether it is local, and not divided by hospital.</summary>
     public bool IsOneCohort => IsLocal && !Study.IsPooled;
 
+    /// <summary>Gets whether the researcher herself checks the report for small groups, and may then publish it.</summary>
+    public bool IsCheckedByAuthor => IsOneCohort && !Course.IsOfPilot;
+
     /// <summary>Gets whether it is local, and nothing is withheld.</summary>
     public bool IsExact => IsLocal && Findings.Clearance is null;
 

@@ -16,8 +16,9 @@ internal sealed class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
     /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
     public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
 
-    public override bool CanRunLocally =>
-        Study.IsEvaluation ? Study.Sites.Length == 1 : (Study.Sites.Length == 1 || Study.OneComputer is true) && TrainsInOnePlace;
+    public override bool CanRunLocally => IsOnOneComputer && (Study.IsEvaluation || TrainsInOnePlace);
+
+    private bool IsOnOneComputer => Study.Sites.Length == 1 || Study.OneComputer is true;
 
     /// <summary>Gets whether a model of all patients in one place would be the study's model: no baseline may set them apart.</summary>
     private bool TrainsInOnePlace => Study is

@@ -118,13 +118,13 @@ public sealed record StudyProtocol
     /// <summary>Gets the cohorts that have tested the finished models on the same computer. Only a report's copy has any.</summary>
     internal ImmutableArray<SiteId> AddedCohorts { get; init; } = [];
 
-    /// <summary>Gets whether this copy is that of a report about a validation on one computer.</summary>
+    /// <summary>Gets whether this copy is that of a report about a validation at one hospital, on its own computer.</summary>
     internal bool IsOwnValidation { get; init; }
 
     /// <summary>Gets whether the study is only stored and read, because it has one of the <see cref="RetiredKeys"/>.</summary>
     internal bool IsRetired => RetiredKeys.Find(this).Any();
 
-    /// <summary>Gets whether the patients of several hospitals train in one place, and get exact figures.</summary>
+    /// <summary>Gets whether the patients of several hospitals are in one place, and get exact figures.</summary>
     internal bool IsPooled => OneComputer is true && Sites.Length > 1 && this.EachModel().All(model => model.Plan.Recipe.CanRunLocally);
 
     /// <summary>Gets how the study trains, and what leaves its hospitals.</summary>

@@ -124,6 +124,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             SyntheticData = options.SyntheticData,
             Seen = options.Seen,
             TriedStudies = options.TriedStudies,
+            IsOfPilot = options.IsOfPilot,
             IsOverlapChecked = study.Sites.Values.All(site => site.Trained is not null),
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };

@@ -31,12 +31,45 @@ public sealed class PublicCohortTests : ProjectTests
         Assert.InRange(above.Zip(above.Skip(1), (before, after) => after - before).Min(), 5, 9);
         Assert.Contains("- `report.html`", ReadPublicFiles());
 
+        // The pilot's table, less that of one cohort, would count the patients of the others.
+        var ofCohort = Path.Combine(Pilot, "cohorts", "second", "results");
+        Assert.DoesNotContain("- `", ReadPublicFiles(ofCohort));
+
         // Three of these patients respond, which the figures of both cohorts would tell.
-        await ValidateAsync("third", [300, 302, 304, .. Enumerable.Range(150, 20).Select(i => (2 * i) + 1)],
+        var said = await ValidateAsync("third", [300, 302, 304, .. Enumerable.Range(150, 20).Select(i => (2 * i) + 1)],
             i => Describe(i, isHighGrade: i % 3 == 0, hospital: "cedar"));
 
         Assert.DoesNotContain("- `", ReadPublicFiles());
+        Assert.DoesNotContain("- `", ReadPublicFiles(Path.Combine(Pilot, "cohorts", "third", "results")));
         Assert.Contains("for members only", ReadReport(Pilot));
+        Assert.Matches("its cohort .third. has only a few patients", said);
+    }
+
+    [Fact]
+    public async Task A_colleague_with_several_hospitals_gets_exact_figures_and_a_cleared_report()
+    {
+        var own = Enumerable.Range(0, 80).ToList();
+        WriteTable(Table, Header, own, i => Describe(i, isHighGrade: i % 3 == 0, hospital: "alder"));
+        WriteBags("features", own);
+        await RunPilotAsync("features", "--outcome", "response");
+        var passport = PathOf("passport");
+        Directory.Move(Path.Combine(Results, "passport"), passport);
+        var others = Enumerable.Range(100, 63).ToList();
+        WriteTable(PathOf("second.csv"), Header, others, i => Describe(i, isHighGrade: i < 102, hospital: $"h{(i - 100) / 30}"));
+        WriteBags("second", others);
+
+        await RunAsync(typed: null, "validate", passport, "--slides", PathOf("second"), "--table", PathOf("second.csv"),
+            "--site", "hospital", "--out", PathOf("mine"));
+
+        var exact = ResultsFile.Read<ReportFindings>(PathOf("mine", "results", FileAudiences.MembersFindings));
+        var shown = ResultsFile.Read<ReportFindings>(PathOf("mine", "results", ReportFindings.FileName));
+        Assert.Equal([31, 32], exact.Groups[0].Outcomes);
+        Assert.Contains(2, ListCounts(exact.Groups[0]));
+        Assert.DoesNotContain(ListCounts(shown.Groups[0]), count => count is > 0 and < 5);
+        Assert.Contains("- `report.html`", ReadPublicFiles(PathOf("mine", "results")));
+        var report = File.ReadAllText(PathOf("mine", "results", FileAudiences.MembersReport));
+        Assert.Contains("stratified by hospital", report);
+        Assert.DoesNotMatch("were doubled|(pooled|federated) model\\b", report);
     }
 
     private static string Describe(int patient, bool isHighGrade, string hospital) =>
@@ -45,15 +78,16 @@ public sealed class PublicCohortTests : ProjectTests
     private static List<int?> ListCounts(GroupFindings group) =>
         [.. group.CountedCharacteristics!.Value.Select(row => row.Patients?.Value)];
 
-    private async Task ValidateAsync(string name, IEnumerable<int> patients, Func<int, string> row, params string[] options)
+    private Task<string> ValidateAsync(string name, IEnumerable<int> patients, Func<int, string> row, params string[] options)
     {
         WriteTable(PathOf($"{name}.csv"), Header, patients, row);
         WriteBags(name, patients);
-        await RunAsync(typed: null, ["validate", Pilot, "--slides", PathOf(name), "--table", PathOf($"{name}.csv"), .. options]);
+        return RunAsync(typed: null, ["validate", Pilot, "--slides", PathOf(name), "--table", PathOf($"{name}.csv"), .. options]);
     }
 
     private GroupFindings ReadCohort(string file) =>
         ResultsFile.Read<ReportFindings>(Path.Combine(Results, file)).Groups.Single(group => group.IsOfAddedCohorts);
 
-    private string ReadPublicFiles() => File.ReadAllText(Path.Combine(Results, SharingNote.FileName)).Split("## ")[1];
+    private string ReadPublicFiles(string? results = null) =>
+        File.ReadAllText(Path.Combine(results ?? Results, SharingNote.FileName)).Split("## ")[1];
 }

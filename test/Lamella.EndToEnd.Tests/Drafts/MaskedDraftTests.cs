@@ -103,16 +103,9 @@ public sealed class MaskedDraftTests : DraftTests
             Set = ["seeds=[1, 2]", "reporting.bootstrap=20", .. settings],
         };
         await consortium.ProposeAsync();
-        var hash = (await consortium.StatusAsync()).GetProperty("study").GetString()!;
-        foreach (var site in consortium.Hospitals)
-        {
-            await consortium.HearOfStudyAsync(site);
 
-            // The secret decides the sizes of the sets under noise.
-            DurableFile.Replace(StudySecrets.FileOf(new SiteFolder(consortium.PlaceOf(site)).Studies, hash),
-                file => file.Write(SHA256.HashData(Encoding.UTF8.GetBytes(site))));
-        }
-
+        // The secret decides the sizes of the sets under noise.
+        await consortium.FixSecretsAsync();
         return consortium;
     }
 

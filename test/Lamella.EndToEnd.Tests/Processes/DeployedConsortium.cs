@@ -87,6 +87,18 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
             .. Set.SelectMany(s => new[] { "--set", s })]);
     }
 
+    /// <summary>Gives each site the same secret for the proposed study in every run, and thus the same folds and noise.</summary>
+    public async Task FixSecretsAsync()
+    {
+        var hash = (await StatusAsync()).GetProperty("study").GetString()!;
+        foreach (var site in Hospitals)
+        {
+            await HearOfStudyAsync(site);
+            var secret = SHA256.HashData(Encoding.UTF8.GetBytes(site));
+            DurableFile.Replace(StudySecrets.FileOf(new SiteFolder(PlaceOf(site)).Studies, hash), file => file.Write(secret));
+        }
+    }
+
     /// <summary>Invites, joins, admits and starts a site.</summary>
     public async Task JoinAsync(string site, string verb = "join")
     {
@@ -186,20 +198,25 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
     /// <summary>Checks that the simulation reports for each hospital what it signed, withheld figures included.</summary>
     public void AssertSameFigures()
     {
-        var (signed, simulated) = (Figures("fetched"), Figures("simulated"));
+        var signed = ReadFigures("fetched");
+        var simulated = ReadFigures("simulated");
         Assert.NotEmpty(signed);
-        Assert.Empty(signed.Except(simulated));
+        Assert.All(signed, figure =>
+        {
+            var (own, other) = (figure.Value, simulated[figure.Key]);
+            Assert.Equal(other.Withheld, own.Withheld);
+            Assert.Equal([other.Value, other.Low, other.High], [own.Value, own.Low, own.High], IsRoundedTo);
+        });
 
-        List<string> Figures(string results) =>
-        [
-            .. from run in StudyFiles.Read(folder.File(results))!.Results.Runs
-               from metric in run.Metrics
-               where ScopeNames.SiteOf(metric.Scope) is not null
-               select $"{run.Arm} {run.Strategy} {run.Seed} {metric.Scope} {metric.Name} {Short(metric.Value)} {Short(metric.Low)} "
-                   + $"{Short(metric.High)} {metric.Withheld}",
-        ];
+        Dictionary<string, MetricResult> ReadFigures(string results) => (
+            from run in StudyFiles.Read(folder.File(results))!.Results.Runs
+            from metric in run.Metrics
+            where ScopeNames.SiteOf(metric.Scope) is not null
+            select ($"{run.Arm} {run.Strategy} {run.Seed} {metric.Scope} {metric.Name}", metric)).ToDictionary();
 
-        static double? Short(double? value) => value is { } known ? Math.Round(known, 4) : null;
+        // A hospital signs four decimals. Masks round the totals that scale its own model, which moves a weight's last bit, so a figure
+        // that lies on the border between two roundings can fall to either side.
+        static bool IsRoundedTo(double? exact, double? rounded) => exact == rounded || Math.Abs((exact - rounded) ?? 1) <= 0.5e-4 + 1e-6;
     }
 
     public static Task<string> DoAsync(params string[] arguments) => DoThroughAsync([], arguments);

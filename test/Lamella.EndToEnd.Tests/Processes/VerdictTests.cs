@@ -23,7 +23,10 @@ public class VerdictTests
         if (hasSlides)
             AddSlides(hospitals);
         await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = [] };
-        await consortium.BeginAsync();
+        await consortium.ProposeAsync();
+        await consortium.FixSecretsAsync();
+        foreach (var site in consortium.Hospitals)
+            await consortium.ApproveAsync(site);
         var models = await consortium.FetchAsync();
         Assert.Equal(await consortium.SimulateAsync(), models);
         consortium.AssertSameFigures();

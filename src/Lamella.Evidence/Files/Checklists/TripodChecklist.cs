@@ -92,7 +92,7 @@ internal static class TripodChecklist
             .Cite(report.HasPatientTable, CharacteristicsTable.FileName)
             .LeaveOpen(report.FindHospitalGap());
         yield return CompareGroups(report, "20c", "comparison with the training data");
-        yield return new ChecklistItem("21", "patients and events in each analysis", $"{People}; summary.csv", report.FindEventGap());
+        yield return new ChecklistItem("21", "patients and events in each analysis", People, report.FindEventGap());
     }
 
     private static ChecklistItem CompareGroups(ReportContents report, string item, string asks)
@@ -120,7 +120,7 @@ internal static class TripodChecklist
         yield return new ChecklistItem("14", "fairness", "", "which groups matter, and why")
             .Cite(report.HasSubgroups, $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}");
         yield return new ChecklistItem("23a", "performance with intervals", "")
-            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{ModelsSection.GetHeading(view)}\"; summary.csv")
+            .Cite(figures.Any(figure => figure.Value is not null), $"Report, \"{ModelsSection.GetHeading(view)}\"")
             .LeaveOpen(lacksInterval ? "a figure with an interval for each group of patients that has none" : "");
         yield return AboutHospitals(view, new ChecklistItem("23b", "performance by hospital", "")
             .Cite(hasHospitals, $"{Hospitals}; figures/forest.svg")

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Answers whether training together helps at hospitals that trained neither the federated model nor an own one.</summary>
 internal static class ElsewhereAnswer
 {
-    private const string Question = "Does it help at other hospitals?";
+    private const string Question = "Does training together help at other hospitals?";
 
     /// <returns>Null if the study has no own models to compare.</returns>
     public static ReportAnswer? Read(ReportView view)
@@ -12,7 +12,10 @@ internal static class ElsewhereAnswer
             return null;
 
         if (Judge(view) is not { Value: not null } difference)
-            return new ReportAnswer(Question, "Not tested.", [ExplainAbsence(view)], VerdictKind.Unknown);
+        {
+            string[] ofCohorts = view.Course.Cohorts.IsEmpty ? [] : ["The external patients did not test the hospitals\u2019 own models."];
+            return new ReportAnswer(Question, "Not tested.", [.. ofCohorts, ExplainAbsence(view)], VerdictKind.Unknown);
+        }
 
         var models = ReportFormat.Count(difference.Hospitals!.Value, "own model");
         var evidence = $"{Locate(view)}, the {view.MetricName} of the {view.Setting.Manner} model minus the mean of {models} is "

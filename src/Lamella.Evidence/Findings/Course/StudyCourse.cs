@@ -59,6 +59,10 @@ internal sealed record StudyCourse
     /// <summary>Gets whether a simulated validation knew the slides that trained its model, and so could leave them out.</summary>
     public bool IsOverlapChecked { get; init; }
 
+    /// <summary>Gets whether it is the validation of a cohort that belongs to a pilot, whose report is the one to publish.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfPilot { get; init; }
+
     /// <summary>Gets whether patients or tiles are generated.</summary>
     public bool SyntheticData { get; init; }
 

@@ -44,7 +44,7 @@ internal sealed class StatisticsText(ReportView view)
 
         var interval = protocol.Task is RegressionTask ? Jackknife : ScoreInterval;
         if (view.Setting.IsPooled)
-            return [DescribeComparisons(), $"{interval} {Doubling}", .. DescribeRivals()];
+            return [DescribeComparisons(), protocol.IsEvaluation ? interval : $"{interval} {Doubling}", .. DescribeRivals()];
         if (protocol.Split is not CrossValidation)
             return [$"{MainResult}{Seed}.", interval];
         return [$"{MainResult}{Seed}. The predictions of all folds were taken together.", $"{interval} {Doubling}"];

@@ -39,7 +39,8 @@ internal static class GlossarySection
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
         var source = view.IsOneCohort ? "source" : "hospitals";
-        foreach (var term in view.IsOneCohort ? [] : view.IsLocal ? Pooling : OfFederation(view))
+        var ofPooling = view.Setting.IsTest ? Pooling[^1..] : Pooling;
+        foreach (var term in view.IsOneCohort ? [] : view.IsLocal ? ofPooling : OfFederation(view))
             yield return term;
 
         yield return ("Seed", "The number that fixes all random choices, such as starting weights and the order of batches. Results that "
