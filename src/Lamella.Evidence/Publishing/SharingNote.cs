@@ -36,8 +36,12 @@ internal static class SharingNote
         }
 
         var view = new ReportView(study, ReportFindings.Read(folder, study));
-        if (study.IsPooled && !view.Course.IsOfPilot && !FileAudiences.IsCleared(view))
-            yield return DescribeReport(view);
+        if (!study.IsPooled || view.Course.IsOfPilot || FileAudiences.IsCleared(view))
+            yield break;
+
+        yield return DescribeReport(view);
+        if (view.Course.Cohorts.Any(cohort => cohort.IsSmall))
+            yield return "To get a public report without that cohort: docs/explanations/publishing.md#a-pooled-study";
     }
 
     /// <summary>Points to the note of a results folder, or says how one of an earlier release gets one.</summary>

@@ -43,6 +43,12 @@ public sealed class PublicCohortTests : ProjectTests
         Assert.DoesNotContain("- `", ReadPublicFiles(Path.Combine(Pilot, "cohorts", "third", "results")));
         Assert.Contains("for members only", ReadReport(Pilot));
         Assert.Matches("its cohort .third. has only a few patients", said);
+
+        Directory.Delete(Path.Combine(Pilot, "cohorts", "third"), recursive: true);
+        Directory.Delete(Path.Combine(Results, "cohorts", "third"), recursive: true);
+        await RunPilotAsync("features");
+
+        Assert.Contains("- `report.html`", ReadPublicFiles());
     }
 
     [Fact]

@@ -26,6 +26,13 @@ public sealed class PooledStudyTests : DraftTests
         Assert.Equal(Math.Round(overall.Value.Value, 3), ReadPublic().Figures.Find(FigureKind.Overall)!.Value!.Value, 5e-4);
         var shown = ReadPublic().AllFigures.Arms.Select(arm => arm.Value).OfType<double>().Where(value => value > 0.01);
         Assert.All(shown, value => Assert.Equal(Math.Round(value, 3), value));
+        var rates = ReadPublic().Groups[0].Curves.Rates.Where(rate => rate.Counts is not null);
+        Assert.All(rates, rate =>
+        {
+            var counts = rate.Counts!.Value;
+            var sensitivity = counts.TruePositives / (counts.TruePositives + counts.FalseNegatives);
+            Assert.Equal(Math.Round(sensitivity, 2, MidpointRounding.AwayFromZero), rate.Sensitivity!.Mean);
+        });
         Assert.Equal([70, 50, 40, 3], members.Groups[0].CharacteristicsByHospital!.Value.Select(hospital => hospital.Patients));
         Assert.Equal(3, members.AllFigures.OverOwn!.Hospitals);
         Assert.NotNull(members.AllFigures.FindShortcut(ArmKind.HospitalShortcut));

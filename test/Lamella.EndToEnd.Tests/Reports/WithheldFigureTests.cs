@@ -3,6 +3,8 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>A drafted study that cannot give a figure ends in a report that says so, and prints no figure made of noise.</summary>
 public sealed class WithheldFigureTests : DraftTests
 {
+    private string? reportFile;
+
     [Fact]
     public async Task A_rare_class_leaves_the_figure_within_hospitals()
     {
@@ -27,6 +29,15 @@ public sealed class WithheldFigureTests : DraftTests
         var own = Figure(findings, "hospital");
         Assert.Equal("h3", own.GetProperty("sites")[0].GetString());
         Assert.Equal(own.GetProperty("value").GetDouble(), Figure(findings, "external").GetProperty("value").GetDouble());
+    }
+
+    [Fact]
+    public async Task The_first_page_says_that_a_small_external_hospital_has_no_figure()
+    {
+        var findings = await SimulateAsync([40, 40, 40, 12], "response", (_, _, age) => Respond(age), "--external", "h3");
+
+        Assert.Contains("that trained", Text(findings.GetProperty("accuracy"), "headline"));
+        Assert.Contains("There is no overall figure at the external hospitals. For research only.", File.ReadAllText(reportFile!));
     }
 
     private static string Respond(double age) => age > 60 ? "yes" : "no";
@@ -55,6 +66,7 @@ public sealed class WithheldFigureTests : DraftTests
         var study = Create();
         study.Draft(["--table", PathOf("patients.csv"), "--site", "hospital", "--outcome", heads.Split(',')[0], .. options]);
         var outcome = await SimulateAsync(study);
+        reportFile = outcome.ReportFile;
         return JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(outcome.Folder, "findings.json")));
     }
 }

@@ -29,6 +29,7 @@ public sealed class LatestPilotTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task It_gives_a_question_and_a_contract_and_takes_a_rival_although_its_result_chose_the_primary_model()
     {
         var protocol = PathOf("pilot", "study.yaml");

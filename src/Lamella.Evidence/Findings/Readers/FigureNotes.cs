@@ -66,6 +66,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
             FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {Pooling}.",
             FigureKind.SlidesAlone => $"{Metric} of a ridge regression on the slides alone, {Pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
+            FigureKind.Hospital when protocol.IsEvaluation => $"{Metric} of the hospital's tested patients.",
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
                 $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",

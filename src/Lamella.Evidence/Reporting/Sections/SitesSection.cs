@@ -57,6 +57,8 @@ internal static class SitesSection
         var names = string.Join("; ", small.Select(hospital => hospital.Head));
         if (view.Findings.Clearance is not { } clearance)
         {
+            if (view.IsLocal && view.Setting.IsTest)
+                return El("p", $"These hospitals have no result, because they lack patients with one of the outcomes: {names}.");
             if (view.IsLocal)
                 return El("p", $"These hospitals have no result, because the patients of a fold never differ in outcome: {names}.");
 

@@ -82,6 +82,10 @@ internal static class SummarySection
     {
         var untested = HospitalLimits.WasTestedElsewhere(view) ? null : "No external validation. ";
         var noise = view.Protocol.IsPrivate ? "Figures and counts have the noise of differential privacy. " : null;
-        return El("p", Class("caveat"), noise, untested, "For research only. ", El("a", At("href", "#limits"), "All limits"));
+
+        // The headline is then that of a weaker test, which must not pass for the validation.
+        var withheld = GroupWords.ListHeldOut(view.Protocol).Where(group => view.Findings.Figures.FindAbsence(group.Kind) is not null);
+        var lacking = withheld.Select(group => $"There is no overall figure {group.Place}. ");
+        return El("p", Class("caveat"), noise, untested, lacking, "For research only. ", El("a", At("href", "#limits"), "All limits"));
     }
 }
