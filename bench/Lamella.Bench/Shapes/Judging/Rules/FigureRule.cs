@@ -26,6 +26,8 @@ internal sealed class FigureRule : IShapeRule
         var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Group) : AllowedError.Rounding;
         if (isNoisy && shape.Has(Trait.Privacy))
             allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows), shape, figure.Group, overSeeds ?? 0);
+        if (shape.Has(Trait.Processes) && results.IsOfExternalHospital(figure))
+            allowed = AllowedError.OfNoisyFigure(results.CountInformative(rows), StatedFigure.External);
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
         var isOpenlyUncertain = isNoisy && AdmitsError(figure, overSeeds, results, shape);
         if (!Agrees(overSeeds) && !isOpenlyUncertain && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))

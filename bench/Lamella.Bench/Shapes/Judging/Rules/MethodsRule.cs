@@ -17,7 +17,7 @@ internal sealed class MethodsRule : IShapeRule
     public static IEnumerable<Course> ListCourses(StudyTrail trail)
     {
         // A hospital without an eligible patient takes no part.
-        var eligible = trail.Patients.Where(patient => patient.IsEligible);
+        var eligible = trail.Patients.Where(patient => patient.IsEligible && !IsSaidToBeLeftOut(patient, trail));
         var all = eligible.Select(patient => patient.Hospital).Distinct().Except([ShapedHospital.Unwanted]).ToList();
         var ofStudy = trail.Shape.Has(Trait.LaterValidation) ? all.Count - Validating : all.Count;
         var isReal = trail.Shape.Has(Trait.Processes);
@@ -30,6 +30,13 @@ internal sealed class MethodsRule : IShapeRule
             new(trail.EditedPilot, Hospitals: null, IsReal: false, IsFirst: false) { IsEdited = true },
         ];
         return courses.Where(course => File.Exists(Path.Combine(course.Folder, "tripod-ai.md")));
+    }
+
+    /// <summary>A hospital that is too small to train can only test, and only with the patients whom its table marks for that.</summary>
+    private static bool IsSaidToBeLeftOut(KnownPatient patient, StudyTrail trail)
+    {
+        var notice = $@"marked for training at [^.]*\b{patient.Hospital}\b[^.]* are left out";
+        return patient.Mark != "test" && trail.Commands.Any(command => command.Is("study new") && Regex.IsMatch(command.Output, notice));
     }
 
     private static IEnumerable<string> Judge(Course course, StudyTrail trail)
