@@ -38,9 +38,9 @@ internal sealed class EncoderFetcher(EncoderRegistry registry, TextWriter said)
 
         if (HuggingFaceCache.IsOffline)
         {
-            var origin = known is null ? "--license TEXT" : $"--like {known.Name}";
+            var add = known is null ? "./lamella encoder add FOLDER --license TEXT" : $"./lamella encoder add FOLDER --like {known.Name}";
             throw new LamellaException(ErrorCodes.DownloadFailed, $"{repository} cannot be downloaded, because HF_HUB_OFFLINE is set.",
-                $"Repeat the command after: unset HF_HUB_OFFLINE\nIf you have its weights: ./lamella encoder add FOLDER {origin}");
+                $"Repeat the command after: unset HF_HUB_OFFLINE\nIf you have its weights: {add}");
         }
 
         using var mirror = new MirrorClient(Endpoint, said) { IsOpenToAll = named is { IsGated: false } };

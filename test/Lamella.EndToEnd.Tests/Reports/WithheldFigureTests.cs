@@ -32,9 +32,9 @@ public sealed class WithheldFigureTests : DraftTests
     }
 
     [Fact]
-    public async Task The_first_page_says_that_a_small_external_hospital_has_no_figure()
+    public async Task The_first_page_says_that_small_external_hospitals_have_no_figure()
     {
-        var findings = await SimulateAsync([40, 40, 40, 12], "response", (_, _, age) => Respond(age), "--external", "h3");
+        var findings = await SimulateAsync([40, 40, 40, 9, 9], "response", (_, _, age) => Respond(age), "--external", "h3", "h4");
 
         Assert.Contains("that trained", Text(findings.GetProperty("accuracy"), "headline"));
         Assert.Contains("There is no overall figure at the external hospitals. For research only.", File.ReadAllText(reportFile!));
