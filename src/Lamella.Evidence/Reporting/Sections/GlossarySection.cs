@@ -5,16 +5,26 @@ internal static class GlossarySection
 {
     private const string Within = "A figure that compares only patients of the same hospital. Larger hospitals weigh more.";
 
-    private static readonly (string Term, string Meaning)[] Pooling =
-    [
-        ("Pooled", "One model trained on the patients of all training hospitals, in one place."),
-        ("Own model", "A model trained on one hospital's patients only. The ensemble is the average of the own models' predictions."),
-        ("Within hospitals", Within),
-    ];
-
     public static XElement Build(ReportView view) =>
         Section("glossary", "Terms",
             El("dl", Class("glossary"), Terms(view).SelectMany(t => new[] { El("dt", t.Term), El("dd", t.Meaning) })));
+
+    private static IEnumerable<(string Term, string Meaning)> OfHospitals(ReportView view)
+    {
+        if (view.IsOneCohort)
+            return [];
+        if (!view.IsLocal)
+            return OfFederation(view);
+        if (view.Setting.IsTest)
+            return [("Within hospitals", Within)];
+
+        return
+        [
+            ("Pooled", "One model trained on the patients of all training hospitals, in one place."),
+            ("Own model", "A model trained on one hospital's patients only. The ensemble is the average of the own models' predictions."),
+            ("Within hospitals", Within),
+        ];
+    }
 
     private static IEnumerable<(string Term, string Meaning)> OfFederation(ReportView view)
     {
@@ -39,8 +49,7 @@ internal static class GlossarySection
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
         var source = view.IsOneCohort ? "source" : "hospitals";
-        var ofPooling = view.Setting.IsTest ? Pooling[^1..] : Pooling;
-        foreach (var term in view.IsOneCohort ? [] : view.IsLocal ? ofPooling : OfFederation(view))
+        foreach (var term in OfHospitals(view))
             yield return term;
 
         yield return ("Seed", "The number that fixes all random choices, such as starting weights and the order of batches. Results that "
