@@ -78,7 +78,7 @@ internal static class PolicyObjections
 
         if (patients > 0 && CheckPatients(policy, protocol, patients) is { } tooFew)
             yield return new(tooFew, patients < (CountsSum(policy, protocol) ? policy.MinOwnPatients : policy.MinPatients) ? testOnly
-                : AdviseMorePatients(protocol));
+                : AdviseLargerBatches(policy, protocol, patients));
     }
 
     /// <summary>Gets the reason why a hospital has too few training patients for any of a study's models; null if it has enough.</summary>
@@ -155,9 +155,28 @@ internal static class PolicyObjections
 
     private static bool ForgetsSteps(StudyProtocol protocol) => protocol.Plan.Methods.Any(m => ForgottenShare(m) > MaxForgottenShare);
 
-    private static string AdviseMorePatients(StudyProtocol protocol) => ForgetsSteps(protocol)
-        ? "Raise the batch, or lower the learningRate: with this weightDecay or mu, only the last step of a round counts."
-        : "Raise the batch, or the steps of a round.";
+    private static string AdviseLargerBatches(SitePolicy policy, StudyProtocol protocol, long patients)
+    {
+        bool IsRefused(StudyProtocol model) =>
+            CheckSeen(policy, protocol, PatientsOf(model, model.Training.RoundSteps, patients)) is not null;
+
+        var refused = protocol.Plan.Methods.Select(method => method.Model).Where(IsRefused).ToList();
+        var settings = refused.Select(model => GetBatchSetting(policy, model, protocol.PathOf(model.Strategies[0].Name)));
+        var reason = refused.Exists(ForgetsSteps) ? "With this weightDecay or mu, only the last step of a round counts. " : "";
+        return $"{reason}Set {string.Join(' ', settings.Distinct())}";
+    }
+
+    /// <summary>Gets the setting of a batch that is large enough at every hospital, so that all hospitals advise the same.</summary>
+    private static string GetBatchSetting(SitePolicy policy, StudyProtocol model, string path)
+    {
+        var steps = ForgetsSteps(model) ? 1L : model.Training.RoundSteps;
+
+        // At worst, batches are half full, and half of them repeat the patients of the others (BatchSchedule.GetMinRows).
+        var differentBatches = ((steps * model.Training.Accumulate) + 1) / 2;
+        var patients = Math.Max(policy.MinPatients, policy.MinOwnPatients ?? 0);
+        var needed = steps == 0 ? 0 : 2 * (long)Math.Ceiling(patients / (double)differentBatches);
+        return $"{path}training.batch={Math.Max(needed, policy.MinBatchSize ?? 0)}";
+    }
 
     /// <summary>Gets the share of earlier steps that a step undoes, through weight decay and through FedProx.</summary>
     private static double ForgottenShare(TrainingMethod method) =>
@@ -180,8 +199,7 @@ internal static class PolicyObjections
     {
         var training = model.Training;
         var batch = (long)training.Batch * training.Accumulate;
-        var perStep = training.RoundSteps > 0 ? ((policy.MinPatients - 1) / training.RoundSteps) + 1 : 0;
-        var largerBatch = $"Set {path}training.batch={Math.Max(perStep, policy.MinBatchSize ?? 0)}";
+        var largerBatch = $"Set {GetBatchSetting(policy, model, path)}";
         if (training.RoundSteps > 0 && (Int128)batch * training.RoundSteps is var seen && seen < policy.MinPatients)
             yield return new(
                 CheckMin("updates.minimumPatients", "an update can be based on at most", (long)seen, policy.MinPatients, "patients"),
