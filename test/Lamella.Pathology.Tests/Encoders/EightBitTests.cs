@@ -172,9 +172,9 @@ public sealed class EightBitTests : FolderTests
         foreach (var x in Enumerable.Range(-120, 241).Select(step => step / 10f).Concat([-1e6f, 1e6f]))
         {
             var gelu = TorchSharp.torch.nn.functional.gelu(TorchSharp.torch.tensor(x)).item<float>();
-            Assert.Equal(gelu, LaneMath<T>.Greatest(LaneMath<T>.Gelu(T.Repeat(x))), 2e-4);
-            Assert.Equal(x / (1 + Math.Exp(-x)), LaneMath<T>.Greatest(LaneMath<T>.Silu(T.Repeat(x))), 2e-4);
-            Assert.Equal(Math.Pow(2, -Math.Abs(x)), LaneMath<T>.Greatest(LaneMath<T>.Exp2(T.Repeat(-Math.Abs(x)))), 2e-4);
+            Assert.Equal(gelu, LaneMath<T>.Gelu(T.Repeat(x)).Greatest(), 2e-4);
+            Assert.Equal(x / (1 + Math.Exp(-x)), LaneMath<T>.Silu(T.Repeat(x)).Greatest(), 2e-4);
+            Assert.Equal(Math.Pow(2, -Math.Abs(x)), LaneMath<T>.Exp2(T.Repeat(-Math.Abs(x))).Greatest(), 2e-4);
         }
     }
 

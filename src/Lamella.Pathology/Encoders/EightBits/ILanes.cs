@@ -38,6 +38,12 @@ internal unsafe interface ILanes<T>
     /// <summary>Reads each lane as two integers of 16 bits, and gives the sum of both products as an integer.</summary>
     static abstract T MultiplyPairs(T a, T b);
 
+    /// <summary>Adds up the lanes.</summary>
+    float Sum();
+
+    /// <summary>Gets the greatest lane.</summary>
+    float Greatest();
+
     T ToFloats();
 
     void Store(float* target);

@@ -62,22 +62,4 @@ internal static class LaneMath<T>
         var first = T.MultiplyAdd(lower, factor, T.Repeat(Rounder)) & RepeatBits(ushort.MaxValue);
         return T.AddIntegers(first, T.MultiplyAdd(upper, factor, T.Repeat(Rounder)) << 16);
     }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static float Sum(T x)
-    {
-        var sum = 0f;
-        for (var lane = 0; lane < T.Count; lane++)
-            sum += Unsafe.Add(ref Unsafe.As<T, float>(ref x), lane);
-        return sum;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static float Greatest(T x)
-    {
-        var greatest = float.MinValue;
-        for (var lane = 0; lane < T.Count; lane++)
-            greatest = float.MaxNative(greatest, Unsafe.Add(ref Unsafe.As<T, float>(ref x), lane));
-        return greatest;
-    }
 }

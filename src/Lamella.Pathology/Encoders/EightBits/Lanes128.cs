@@ -46,6 +46,15 @@ internal readonly unsafe struct Lanes128(Vector128<float> value) : ILanes<Lanes1
         return new((lower + upper).AsSingle());
     }
 
+    public float Sum() => Vector128.Sum(value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public float Greatest()
+    {
+        var ofHalves = Vector128.MaxNative(value, Vector128.Shuffle(value, Vector128.Create(2, 3, 0, 1)));
+        return float.MaxNative(ofHalves[0], ofHalves[1]);
+    }
+
     public Lanes128 ToFloats() => new(Vector128.ConvertToSingle(value.AsInt32()));
 
     public void Store(float* target) => value.Store(target);

@@ -46,6 +46,12 @@ internal readonly unsafe struct Lanes256(Vector256<float> value) : ILanes<Lanes2
         return new((lower + upper).AsSingle());
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public float Sum() => new Lanes128(value.GetLower() + value.GetUpper()).Sum();
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public float Greatest() => new Lanes128(Vector128.MaxNative(value.GetLower(), value.GetUpper())).Greatest();
+
     public Lanes256 ToFloats() => new(Vector256.ConvertToSingle(value.AsInt32()));
 
     public void Store(float* target) => value.Store(target);

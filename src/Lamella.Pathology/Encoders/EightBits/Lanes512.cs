@@ -46,6 +46,12 @@ internal readonly unsafe struct Lanes512(Vector512<float> value) : ILanes<Lanes5
         return new((lower + upper).AsSingle());
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public float Sum() => new Lanes256(value.GetLower() + value.GetUpper()).Sum();
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public float Greatest() => new Lanes256(Vector256.MaxNative(value.GetLower(), value.GetUpper())).Greatest();
+
     public Lanes512 ToFloats() => new(Vector512.ConvertToSingle(value.AsInt32()));
 
     public void Store(float* target) => value.Store(target);

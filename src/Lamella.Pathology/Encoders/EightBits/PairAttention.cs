@@ -4,14 +4,18 @@ using System.Runtime.Intrinsics.X86;
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Computes attention with pairs of 16-bit integers, of which a processor multiplies twice as many as floats. A pair joins a value with
-/// the one that is half a row further on. It takes one head and four queries at a time, so that their scores stay in the nearest cache.
+/// Computes attention with pairs of 16-bit integers, of which a processor multiplies twice as many as floats. A channel is paired with the
+/// one that is half a head further on, and a key with the one that is a vector further on. It takes one head and a few queries at a time,
+/// so that their scores stay in the nearest cache.
 /// </summary>
 internal sealed unsafe class PairAttention<T>
     where T : struct, ILanes<T>
 {
     /// <summary>The rows that share each loaded vector in a product.</summary>
-    public const int Rows = 4;
+    private const int Rows = 4;
+
+    /// <summary>The queries that share each strip of keys or values, while it is in the nearest cache.</summary>
+    private const int Queries = 4 * Rows;
 
     /// <summary>The rows of sums that are fetched into the cache before they are read.</summary>
     private const int RowsAhead = 8;
@@ -19,7 +23,7 @@ internal sealed unsafe class PairAttention<T>
     /// <summary>The weights of a query add up to this, so their products with values of the same size fit into 32 bits.</summary>
     private const float Levels = short.MaxValue;
 
-    private readonly int tokens, headWidth, channels, keys;
+    private readonly int tokens, headWidth, channels, keys, filledPairs;
     private readonly float* plain, queries, keyPairs, valuePairs, scores, weights, mixed, edge;
 
     /// <summary>The largest query and key whose sum of products fits into 32 bits.</summary>
@@ -31,14 +35,18 @@ internal sealed unsafe class PairAttention<T>
         this.headWidth = headWidth;
         channels = AlignedMemory.RoundUp(headWidth, 2 * T.Count);
         keys = AlignedMemory.RoundUp(tokens, 2 * T.Count);
+
+        // The last strip of keys is often nearly empty, because the class token adds one to a square number.
+        var beforeLastStrip = keys - (2 * T.Count);
+        filledPairs = (beforeLastStrip / 2) + Math.Min(tokens - beforeLastStrip, T.Count);
         scoreLevels = MathF.Floor(MathF.Sqrt(int.MaxValue / (float)headWidth)) - 1;
         plain = memory.Allocate(keys * channels);
         queries = memory.Allocate(keys * channels / 2);
         keyPairs = memory.Allocate(keys * channels / 2);
         valuePairs = memory.Allocate(keys * channels / 2);
-        scores = memory.Allocate(Rows * keys);
-        weights = memory.Allocate(Rows * keys / 2);
-        mixed = memory.Allocate(Rows * channels);
+        scores = memory.Allocate(Queries * keys);
+        weights = memory.Allocate(Queries * keys / 2);
+        mixed = memory.Allocate(Queries * channels);
         edge = memory.Allocate(2 * channels);
     }
 
@@ -61,41 +69,50 @@ internal sealed unsafe class PairAttention<T>
             PairChannels(queryStep, count);
 
             var toExponent = queryStep * keyStep * LaneMath<T>.Log2OfE / MathF.Sqrt(headWidth);
-            for (var query = 0; query < count; query += Rows)
+            for (var query = 0; query < count; query += Queries)
             {
-                var rows = Math.Min(Rows, count - query);
-                Multiply(queries + (query * channels / 2), keyPairs, channels / 2, keys, scores);
+                var rows = Math.Min(Queries, count - query);
+                Multiply(queries + (query * channels / 2), rows, channels / 2, keyPairs, channels / 2, keys, scores);
                 for (var row = 0; row < rows; row++)
                     Softmax(scores + (row * keys), toExponent, weights + (row * keys / 2));
-                Multiply(weights, valuePairs, keys / 2, channels, mixed);
+                Multiply(weights, rows, keys / 2, valuePairs, filledPairs, channels, mixed);
                 Write(rows, valueStep / Levels, seen + (query * stride) + first, stride);
             }
         }
     }
 
-    /// <summary>Multiplies [4, pairs] by [pairs, columns], which is stored in strips of two vectors, into floats [4, columns].</summary>
+    /// <summary>Multiplies [rows, pairs] by [pairs, columns], which is stored in strips of two vectors, into [rows, columns].</summary>
+    /// <param name="stride">The distance between the rows on the left.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Multiply(float* left, float* right, nint pairs, nint columns, float* result)
+    private static void Multiply(float* left, nint rows, nint stride, float* right, nint pairs, nint columns, float* result)
     {
-        for (var target = result; target < result + columns; target += 2 * T.Count)
+        for (nint column = 0; column < columns; column += 2 * T.Count)
         {
-            T a0 = default, a1 = default, b0 = default, b1 = default, c0 = default, c1 = default, d0 = default, d1 = default;
-            var lower = left + (2 * pairs);
-            for (var upper = left; upper < left + pairs; upper++, lower++, right += 2 * T.Count)
-            {
-                var first = T.Load(right);
-                var second = T.Load(right + T.Count);
-                Accumulate(T.Repeat(*upper), first, second, ref a0, ref a1);
-                Accumulate(T.Repeat(upper[pairs]), first, second, ref b0, ref b1);
-                Accumulate(T.Repeat(*lower), first, second, ref c0, ref c1);
-                Accumulate(T.Repeat(lower[pairs]), first, second, ref d0, ref d1);
-            }
-
-            Store(a0, a1, target);
-            Store(b0, b1, target + columns);
-            Store(c0, c1, target + (2 * columns));
-            Store(d0, d1, target + (3 * columns));
+            for (nint row = 0; row < rows; row += Rows)
+                MultiplyStrip(left + (row * stride), stride, right + (column * pairs), pairs, result + (row * columns) + column, columns);
         }
+    }
+
+    /// <summary>Multiplies four rows by one strip, and stores the sums as floats.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void MultiplyStrip(float* left, nint stride, float* strip, nint pairs, float* target, nint columns)
+    {
+        T a0 = default, a1 = default, b0 = default, b1 = default, c0 = default, c1 = default, d0 = default, d1 = default;
+        var lower = left + (2 * stride);
+        for (var upper = left; upper < left + pairs; upper++, lower++, strip += 2 * T.Count)
+        {
+            var first = T.Load(strip);
+            var second = T.Load(strip + T.Count);
+            Accumulate(T.Repeat(*upper), first, second, ref a0, ref a1);
+            Accumulate(T.Repeat(upper[stride]), first, second, ref b0, ref b1);
+            Accumulate(T.Repeat(*lower), first, second, ref c0, ref c1);
+            Accumulate(T.Repeat(lower[stride]), first, second, ref d0, ref d1);
+        }
+
+        Store(a0, a1, target);
+        Store(b0, b1, target + columns);
+        Store(c0, c1, target + (2 * columns));
+        Store(d0, d1, target + (3 * columns));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -142,7 +159,7 @@ internal sealed unsafe class PairAttention<T>
             }
         }
 
-        return LaneMath<T>.Greatest(largest);
+        return largest.Greatest();
     }
 
     /// <summary>Rounds the first rows of <see cref="plain"/> into <see cref="queries"/>.</summary>
@@ -176,15 +193,17 @@ internal sealed unsafe class PairAttention<T>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void PairValues(float step)
     {
-        var half = keys / 2 * channels;
+        var partner = T.Count * channels;
         var inverse = T.Repeat(1 / step);
         var target = valuePairs;
         for (var strip = plain; strip < plain + channels; strip += 2 * T.Count)
         {
-            for (var at = strip; at < strip + half; at += channels, target += 2 * T.Count)
+            for (var pair = 0; pair < filledPairs; pair++, target += 2 * T.Count)
             {
-                LaneMath<T>.Pair(T.Load(at), T.Load(at + half), inverse).Store(target);
-                LaneMath<T>.Pair(T.Load(at + T.Count), T.Load(at + half + T.Count), inverse).Store(target + T.Count);
+                var key = (2 * pair) - (pair % T.Count);
+                var at = strip + (key * channels);
+                LaneMath<T>.Pair(T.Load(at), T.Load(at + partner), inverse).Store(target);
+                LaneMath<T>.Pair(T.Load(at + T.Count), T.Load(at + partner + T.Count), inverse).Store(target + T.Count);
             }
         }
     }
@@ -200,7 +219,7 @@ internal sealed unsafe class PairAttention<T>
             largest = T.Max(largest, T.Max(T.Load(at), T.Load(at + half)));
 
         var factor = T.Repeat(MathF.Max(toExponent, RoundedLayer.Tiny));
-        var shift = T.Repeat(LaneMath<T>.Greatest(largest));
+        var shift = T.Repeat(largest.Greatest());
         var sum = T.Repeat(0);
         for (var at = row; at < row + (2 * half); at += T.Count)
         {
@@ -209,9 +228,9 @@ internal sealed unsafe class PairAttention<T>
             power.Store(at);
         }
 
-        var inverse = T.Repeat(Levels / LaneMath<T>.Sum(sum));
+        var inverse = T.Repeat(Levels / sum.Sum());
         for (nint at = 0; at < half; at += T.Count)
-            LaneMath<T>.Pair(T.Load(row + at), T.Load(row + half + at), inverse).Store(pairs + at);
+            LaneMath<T>.Pair(T.Load(row + (2 * at)), T.Load(row + (2 * at) + T.Count), inverse).Store(pairs + at);
     }
 
     /// <summary>The padding of a head is 0, and the next head overwrites it.</summary>

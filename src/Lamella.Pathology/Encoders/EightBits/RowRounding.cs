@@ -19,7 +19,7 @@ internal static unsafe class RowRounding<T>
         else if (layer.Inputs == 32 * layer.Distance)
             largest = SpreadQuarters(row, quarter);
 
-        var step = (LaneMath<T>.Greatest(largest) / levels) + RoundedLayer.Tiny;
+        var step = (largest.Greatest() / levels) + RoundedLayer.Tiny;
         var inverse = T.Repeat(1 / step);
         var rounder = T.Repeat(LaneMath<T>.Rounder + RoundedLayer.Zero);
         for (var at = row; at < row + quarter; at += T.Count, bytes += T.Count)

@@ -36,7 +36,7 @@ internal static unsafe class TokenSteps<T>
 
         // The signs leave out the padding.
         var signs = next.Signs;
-        var mean = T.Repeat(LaneMath<T>.Sum(sum) / norm.Width);
+        var mean = T.Repeat(sum.Sum() / norm.Width);
         var squares = T.Repeat(0);
         for (nint at = 0; at < end; at += T.Count)
         {
@@ -46,7 +46,7 @@ internal static unsafe class TokenSteps<T>
 
         var factors = norm.Factors;
         var shifts = norm.Shifts;
-        var inverse = T.Repeat(1 / MathF.Sqrt((LaneMath<T>.Sum(squares) / norm.Width) + norm.Epsilon));
+        var inverse = T.Repeat(1 / MathF.Sqrt((squares.Sum() / norm.Width) + norm.Epsilon));
         for (nint at = 0; at < end; at += T.Count)
             T.MultiplyAdd((T.Load(token + at) - mean) * inverse, T.Load(factors + at), T.Load(shifts + at)).Store(row + at);
     }
