@@ -100,24 +100,33 @@ def measure_encoding(way: Way, slide: Path, places: np.ndarray) -> float:
         return sum(pool.map(partial(measure_process, way, slide), np.array_split(places, way.processes)))
 
 
-def find_fastest_way(model: str, slide: Path, places: np.ndarray) -> Way:
-    """Finds the fastest precision on a few tiles, and then its fastest batch and use of the cores."""
-    precisions = [Way(model, precision) for precision in TYPES]
-    plain = max(precisions, key=lambda way: measure_encoding(way, slide, places[: way.batch]))
-    ways = [replace(plain, batch=batch, readers=readers) for batch in (4, 16) for readers in (0, 1)]
-    ways += [replace(plain, batch=batch, processes=CORES) for batch in (1, 4)]
-    return max(ways, key=lambda way: measure_encoding(way, slide, places[:TRIAL_TILES]))
+def list_ways(plain: Way) -> list[Way]:
+    """Lists the batches and uses of the cores for one precision."""
+    with_threads = [replace(plain, batch=batch, readers=readers) for batch in (4, 16) for readers in (0, 1)]
+    return with_threads + [replace(plain, batch=batch, processes=CORES) for batch in (1, 4)]
+
+
+def list_fastest_ways(model: str, slide: Path, places: np.ndarray) -> list[Way]:
+    """Finds each precision's fastest way. A few tiles cannot tell the best two apart, so they only rule out the slowest."""
+    rates: dict[Way, float] = {}
+    fastest: list[Way] = []
+    for precision in TYPES:
+        ways = list_ways(Way(model, precision))
+        rates |= {way: measure_encoding(way, slide, places[:TRIAL_TILES]) for way in ways}
+        fastest.append(max(ways, key=lambda way: rates[way]))
+    return sorted(fastest, key=lambda way: rates[way])[1:]
 
 
 def measure_fastest_encoding(model: str, slide: Path, places: np.ndarray) -> float:
-    """The first turn of a benchmark chooses the way for the later ones."""
-    chosen = slide.parents[1] / f"{model}-way.json"
+    """The first turn of a benchmark chooses the ways for the later ones."""
+    chosen = slide.parents[1] / f"{model}-ways.json"
     if not chosen.exists():
-        chosen.write_text(json.dumps(asdict(find_fastest_way(model, slide, places))))
-    fastest = Way(**json.loads(chosen.read_text()))
-    rate = measure_encoding(fastest, slide, places)
-    print(f"PyTorch encodes {rate:.1f} tiles a second with {fastest}.", file=sys.stderr)
-    return rate
+        chosen.write_text(json.dumps([asdict(way) for way in list_fastest_ways(model, slide, places)]))
+    ways = [Way(**fields) for fields in json.loads(chosen.read_text())]
+    rates = {way: measure_encoding(way, slide, places) for way in ways}
+    for way, rate in rates.items():
+        print(f"PyTorch encodes {rate:.1f} tiles a second with {way}.", file=sys.stderr)
+    return max(rates.values())
 
 
 def main() -> None:
