@@ -81,7 +81,10 @@ public sealed class UpdateTests : ConsoleTests
         Assert.Matches("(?s)in its own study.*?, 120 patients.*?on the new patients.*?, 102 patients.*?New model.*?, 190 patients", page);
         Assert.Equal([110, 40, 40, 70], CountUsed("first-update"));
         Assert.Equal([70, 0, 2, 30], CountUsed("first-new-patients"));
-        Assert.Matches($"(?s){kind}, over all patients.*?The patients differ", await researcher.ReadAsync(AddressOfComparison()));
+
+        // Because of these two, the totals are not exact, and their noise can leave only the C-index within hospitals.
+        var scope = hasSlides ? "over all patients" : "(over all patients|within hospitals)";
+        Assert.Matches($"(?s){kind}, {scope}.*?The patients differ", await researcher.ReadAsync(AddressOfComparison()));
     }
 
     [Fact(Explicit = true)]

@@ -58,7 +58,12 @@ public class VerdictTests
             Hospitals = regions,
             Set = ["training.rounds=8", "seeds=[42, 43]"]
         };
-        await consortium.BeginAsync();
+        await consortium.ProposeAsync();
+
+        // With so few deaths, some noise would withhold the difference.
+        await consortium.FixSecretsAsync();
+        foreach (var region in regions)
+            await consortium.ApproveAsync(region);
         var models = await consortium.FetchAsync();
         Assert.Equal(await consortium.SimulateAsync(table), models);
         Assert.NotEmpty(AssertSameAnswers(consortium));
