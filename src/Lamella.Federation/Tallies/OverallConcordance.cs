@@ -47,15 +47,20 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         var classSizes = new List<(double With, double Without)>();
         var value = 0.0;
         var noiseVariance = 0.0;
+        var secondTermVariance = 0.0;
         var summedWeights = 0.0;
         foreach (var (output, training) in ReadReferences(reference).Index())
         {
-            var table = ReadTable(totals, reference, output);
-            if (table.HasSmallClass(minimumCell, countNoise))
+            var counted = ReadTable(totals, reference, output);
+            if (counted.HasSmallClass(minimumCell, countNoise))
+                return null;
+            var isShifted = counted.IsSurvival && patientsByClass is not null;
+            var table = isShifted ? counted.ShiftTo(events: patientsByClass![1], others: patientsByClass[0]) : counted;
+            if (isShifted && table.HasSmallClass(minimumCell, countNoise: 0))
                 return null;
             classSizes.Add(table.GetClassSizes());
 
-            var byOutcome = patientsByClass is null ? table : CreateOutcomeTable(patientsByClass, output);
+            var byOutcome = patientsByClass is null || isShifted ? table : CreateOutcomeTable(patientsByClass, output);
             var pairs = byOutcome.CountPairs().Comparable;
             var difference = table.Subtract(training.Table, k);
             var secondTerm = training.GetResidual(difference.CountPairs()) / pairs;
@@ -64,7 +69,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
             var weight = k * training.MaxResidual / pairs / classes;
             value += ((training.Concordance + secondTerm) / classes) + (weight * totals[ResidualsName][output]);
             // The residuals grow with the noisy counts of the bins, so their spread is measured against the pairs of these.
-            summedWeights += k * training.MaxResidual / table.CountPairs().Comparable / classes;
+            summedWeights += k * training.MaxResidual / counted.CountPairs().Comparable / classes;
 
             // Delta method: the sum of the residuals has noise, and so has each count in the second term.
             var fromCounts = 0.0;
@@ -76,8 +81,13 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
             // The step from c is divided by a noisy number of pairs. That matters where events are few, so that c is far off.
             var step = (secondTerm / classes) + (weight * totals[ResidualsName][output]);
-            var fromPairs = Math.Pow(step * byOutcome.GetNoiseOfPairs(countNoise) / pairs, 2);
+            var ofPairs = isShifted ? table.GetNoiseOfShiftedPairs(countNoise, totals.CountNoise) : byOutcome.GetNoiseOfPairs(countNoise);
+            var fromPairs = Math.Pow(step * ofPairs / pairs, 2);
             noiseVariance += Math.Pow(weight * totals.GetNoise(OutcomeSum.Figure, totals.FineNoise), 2) + fromCounts + fromPairs;
+
+            // The true second term is Q of the noise. It grows with the noise's square, and so matters where outcomes are hidden.
+            if (isShifted)
+                secondTermVariance = Math.Pow(training.GetResidualOfNoise(countNoise) / pairs, 2);
         }
 
         if (IsTooNoisy(noiseVariance, totals))
@@ -85,7 +95,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
         // DeLong et al. (1988): the variance is the sum of the patients' squared influences.
         var samplingVariance = summedWeights * summedWeights * Math.Max(0, totals[SquaresName][0]);
-        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance)
+        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance + secondTermVariance)
         {
             ClassSizes = [.. classSizes],
             VarianceNoise = summedWeights * summedWeights * totals.GetNoise(OutcomeSum.Curve, totals.SlightNoise),

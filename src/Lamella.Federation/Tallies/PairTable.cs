@@ -31,7 +31,7 @@ internal sealed class PairTable(double[] counts, int times, int bins)
 
     public IEnumerable<(PairPoint Middle, double Count)> Cells => counts.Select((count, cell) => (GetMiddle(cell), count));
 
-    private bool IsSurvival => times > 1;
+    public bool IsSurvival => times > 1;
 
     private ImmutableArray<TiedPatientCounts> Ties { get; init; } = [];
 
@@ -71,7 +71,8 @@ internal sealed class PairTable(double[] counts, int times, int bins)
     {
         var eventShift = (events - Count(isEvent: true)) / (times * bins);
         var otherShift = (others - Count(isEvent: false)) / (times * bins);
-        return new([.. Cells.Select(cell => cell.Count + (cell.Middle.IsEvent ? eventShift : otherShift))], times, bins);
+        var shifted = Cells.Select(cell => cell.Count + (cell.Middle.IsEvent ? eventShift : otherShift));
+        return new([.. shifted], times, bins) { Ties = Ties };
     }
 
     /// <summary>Gets the same table, in which some groups of patients each share a time.</summary>
@@ -88,13 +89,9 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         var comparable = 0.0;
         for (var cell = 0; cell < counts.Length; cell++)
         {
-            var other = GetMiddle(cell);
-            var count = counts[cell];
-            var shouldBeHigher = GetChanceOfEarlierEvent(patient, other);
-            var shouldBeLower = GetChanceOfEarlierEvent(other, patient);
-            var isHigher = GetChanceAbove(patient.Score - other.Score);
-            concordant += count * ((shouldBeHigher * isHigher) + (shouldBeLower * (1 - isHigher)));
-            comparable += count * (shouldBeHigher + shouldBeLower);
+            var pair = Compare(patient, GetMiddle(cell));
+            concordant += counts[cell] * pair.Concordant;
+            comparable += counts[cell] * pair.Comparable;
         }
 
         var pairs = new PairCounts(concordant, comparable);
@@ -122,6 +119,27 @@ internal sealed class PairTable(double[] counts, int times, int bins)
     {
         var squaredDerivatives = Cells.Sum(cell => Math.Pow(CountPairsWith(cell.Middle).Comparable, 2));
         return countNoise * Math.Sqrt(squaredDerivatives);
+    }
+
+    /// <summary>Gets the same for a table that <see cref="ShiftTo"/> has given.</summary>
+    /// <param name="eventNoise">The standard deviation of the events to which it was shifted.</param>
+    public double GetNoiseOfShiftedPairs(double countNoise, double eventNoise)
+    {
+        var derivatives = Cells.ToLookup(cell => cell.Middle.IsEvent, cell => CountPairsWith(cell.Middle).Comparable);
+
+        // The shift removes the mean noise of each outcome's cells. An event more is another patient fewer.
+        var spread = derivatives.Sum(own => own.Sum(derivative => Math.Pow(derivative - own.Average(), 2)));
+        var perEvent = derivatives[true].Average() - derivatives[false].Average();
+        return double.Hypot(countNoise * Math.Sqrt(spread), eventNoise * perEvent);
+    }
+
+    /// <summary>Gets the chances that two patients are concordant, and comparable.</summary>
+    public PairCounts Compare(PairPoint patient, PairPoint other)
+    {
+        var shouldBeHigher = GetChanceOfEarlierEvent(patient, other);
+        var shouldBeLower = GetChanceOfEarlierEvent(other, patient);
+        var isHigher = GetChanceAbove(patient.Score - other.Score);
+        return new PairCounts((shouldBeHigher * isHigher) + (shouldBeLower * (1 - isHigher)), shouldBeHigher + shouldBeLower);
     }
 
     /// <summary>Gets the chance that a value lies above one that is uniform in a cell of width 1.</summary>

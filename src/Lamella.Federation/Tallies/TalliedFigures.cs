@@ -179,7 +179,10 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     {
         if (HasRareOutcome() || HasFewEventsForBins())
             return null;
-        if (model.Task is not SurvivalTask && Plan.Overall is OverallConcordance auc)
+
+        // The bins that hide outcomes of survival have so much noise that they miscount the events.
+        var usesOutcomes = model.Task is not SurvivalTask || Totals is { Hidden: not null, IsExact: false };
+        if (usesOutcomes && Plan.Overall is OverallConcordance auc)
             return WithVarianceFactor(auc.Read(Totals, reference: Totals, model.Reporting.MinimumCell, Outcomes));
         return WithVarianceFactor(Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell));
     }

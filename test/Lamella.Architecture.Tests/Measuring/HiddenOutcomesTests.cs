@@ -60,6 +60,23 @@ public sealed class HiddenOutcomesTests
     }
 
     [Fact]
+    public void Without_exact_totals_the_C_index_has_no_bias_and_knows_its_noise()
+    {
+        var errors = new List<(double Value, double Noise)>();
+        foreach (var seed in Enumerable.Range(9001, 200))
+        {
+            var study = new HeldOutStudy(SmallStudy.Survival, 100, hospitals: 2, seed);
+            var exact = PatientMetric.Measure(SmallStudy.Survival, study.Describe(study.Patients, Primary).Scored)!.Value;
+            if (study.ReadFigures(Primary, consents: false).Overall is { } figure)
+                errors.Add((figure.Value - exact, Math.Sqrt(figure.NoiseVariance)));
+        }
+
+        Assert.InRange(errors.Count, 80, 200);
+        Assert.InRange(errors.Average(error => error.Value), -0.02, 0.02);
+        Assert.InRange(errors.Average(error => Math.Abs(error.Value) <= Interval.Z95 * error.Noise ? 1 : 0), 0.9, 1);
+    }
+
+    [Fact]
     public void A_new_attempt_repeats_the_noise_and_another_secret_does_not()
     {
         var study = new HeldOutStudy(SmallStudy.Binary, 90, hospitals: 2, seed: 1);

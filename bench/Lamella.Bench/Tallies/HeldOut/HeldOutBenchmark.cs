@@ -12,16 +12,20 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
     public string Summary => "the errors and intervals of external hospitals' figures, whose sums have noise";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch) =>
-        [.. HeldOutStudy.Tasks.Keys.SelectMany(task => Sizes.SelectMany(size => Measure(task, size.Patients, size.Hospitals)))];
+    [
+        .. HeldOutStudy.Tasks.Keys.SelectMany(task => Sizes.SelectMany(size => Measure(task, size.Patients, size.Hospitals))),
+        .. Measure("survival", size: 100, hospitals: 2, consents: false),
+        .. Measure("survival", size: 200, hospitals: 2, consents: false),
+    ];
 
     private static double? Covers(Interval? interval, double truth) =>
         interval is { } known ? (known.Low <= truth && truth <= known.High ? 100 : 0) : null;
 
     /// <summary>The primary model has the true risks, so its calibration is perfect. Other truths come from more patients.</summary>
-    private static Dictionary<string, double?> Try(HeldOutStudy study)
+    private static Dictionary<string, double?> Try(HeldOutStudy study, bool consents)
     {
         var task = study.Protocol.Task;
-        var figures = study.ReadFigures(HeldOutStudy.Primary, consents: true);
+        var figures = study.ReadFigures(HeldOutStudy.Primary, consents);
         var own = study.Describe(study.Patients, HeldOutStudy.Primary);
         var population = study.Describe(study.Draw(Population, hospitals: 1), HeldOutStudy.Primary);
         var truth = PatientMetric.Measure(task, population.Scored)!.Value;
@@ -73,12 +77,13 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
         return Covers(new Interval(point.Low, point.High), groups.ReadPredicted(figures.Totals, group: 1, point.Time)!.Value);
     }
 
-    private IEnumerable<BenchmarkRow> Measure(string task, int size, int hospitals)
+    /// <param name="consents">Whether the hospitals allow exact totals.</param>
+    private IEnumerable<BenchmarkRow> Measure(string task, int size, int hospitals, bool consents = true)
     {
-        var trials = TallyTrial.Repeat(studies, seed => Try(new HeldOutStudy(HeldOutStudy.Tasks[task], size, hospitals, seed)));
+        var trials = TallyTrial.Repeat(studies, seed => Try(new HeldOutStudy(HeldOutStudy.Tasks[task], size, hospitals, seed), consents));
         foreach (var figure in trials[0].Keys)
         {
-            var name = $"{Name}/{task}/{size}/{figure}";
+            var name = $"{Name}/{task}{(consents ? "" : " without exact totals")}/{size}/{figure}";
             var values = trials.Select(trial => trial[figure]).OfType<double>().Where(double.IsFinite).Order().ToList();
             yield return figure == "error"
                 ? BenchmarkRow.Plain(name, values[(int)(0.95 * values.Count)], "in 95 %")
