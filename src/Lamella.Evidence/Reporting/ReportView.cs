@@ -85,6 +85,24 @@ internal sealed class ReportView
 
     public ArmFigure? FindMain(PatientScope scope) => Figures.Find(MainArm, scope);
 
+    /// <summary>Finds the figure that stands for a group. In survival, noise may leave only the one within hospitals.</summary>
+    public ReportedFigure? FindAccuracy(FigureKind group)
+    {
+        if (Findings.Figures.FindAbsence(group) is null)
+            return Findings.Figures.Find(group);
+        return Protocol.Task is SurvivalTask && FindWithin(group) is { } within ? within with { Kind = group } : null;
+    }
+
+    /// <summary>Finds a group's figure within hospitals.</summary>
+    public ReportedFigure? FindWithin(FigureKind group)
+    {
+        var candidates = group == FigureKind.Overall ? Findings.Figures : FindGroup(group)?.Figures;
+        return candidates?.Find(FigureKind.WithinHospitals);
+    }
+
+    public GroupFindings? FindGroup(FigureKind kind) =>
+        Findings.Groups.FirstOrDefault(group => kind == FigureKind.Overall || GroupWords.Of(group).Kind == kind);
+
     /// <summary>Gets what the ids of a group's figures, and so the names of their files, begin with.</summary>
     public string GetIdPrefix(PatientGroup group) => group == Protocol.Plan.Groups.Main ? "" : $"{GroupWords.Of(group).Key}-";
 

@@ -47,7 +47,6 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         var classSizes = new List<(double With, double Without)>();
         var value = 0.0;
         var noiseVariance = 0.0;
-        var secondTermVariance = 0.0;
         var summedWeights = 0.0;
         foreach (var (output, training) in ReadReferences(reference).Index())
         {
@@ -87,7 +86,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
             // The true second term is Q of the noise. It grows with the noise's square, and so matters where outcomes are hidden.
             if (isShifted)
-                secondTermVariance = Math.Pow(training.GetResidualOfNoise(countNoise) / pairs, 2);
+                noiseVariance += Math.Pow(training.GetResidualOfNoise(countNoise) / pairs, 2);
         }
 
         if (IsTooNoisy(noiseVariance, totals))
@@ -95,7 +94,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
         // DeLong et al. (1988): the variance is the sum of the patients' squared influences.
         var samplingVariance = summedWeights * summedWeights * Math.Max(0, totals[SquaresName][0]);
-        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance + secondTermVariance)
+        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance)
         {
             ClassSizes = [.. classSizes],
             VarianceNoise = summedWeights * summedWeights * totals.GetNoise(OutcomeSum.Curve, totals.SlightNoise),

@@ -68,6 +68,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     protected StudyProtocol Model => model;
 
+    /// <summary>Gets whether many bins of time and score have the noise that hides outcomes. They then even miscount the events.</summary>
+    private bool HasNoisyHiddenBins => model.Task is SurvivalTask && Totals is { Hidden: not null, IsExact: false };
+
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
     public static double GetVarianceFactor(StudyProtocol model, PatientGroup group) =>
         model.Split is CrossValidation && group == PatientGroup.Development ? 2 : 1;
@@ -130,6 +133,8 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         // The other figures would describe the same few patients, unless only a rare class or the noise of the bins is in the way.
         if (Overall is not null || HasTwoCommonClasses() || HasEnoughHeldOutEvents())
             ReadComparisons();
+        if (HasNoisyHiddenBins && Within is not null)
+            PreferWithin(Within.Figure);
     }
 
     protected void ReadComparisons()
@@ -175,14 +180,19 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
         return (int)Math.Round(ScoreBins.CountPatients(Totals));
     }
 
+    /// <summary>The figure within hospitals needs no bins, and so has less noise. At one hospital, it is the overall figure.</summary>
+    private void PreferWithin(Estimate within)
+    {
+        var isPrecise = Overall is not null && Math.Sqrt(Overall.NoiseVariance) <= OverallConcordance.MaxNoise;
+        if (!isPrecise)
+            Overall = Hospitals == 1 ? within : null;
+    }
+
     private Estimate? ReadOverall()
     {
         if (HasRareOutcome() || HasFewEventsForBins())
             return null;
-
-        // The bins that hide outcomes of survival have so much noise that they miscount the events.
-        var usesOutcomes = model.Task is not SurvivalTask || Totals is { Hidden: not null, IsExact: false };
-        if (usesOutcomes && Plan.Overall is OverallConcordance auc)
+        if ((model.Task is not SurvivalTask || HasNoisyHiddenBins) && Plan.Overall is OverallConcordance auc)
             return WithVarianceFactor(auc.Read(Totals, reference: Totals, model.Reporting.MinimumCell, Outcomes));
         return WithVarianceFactor(Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell));
     }

@@ -40,6 +40,21 @@ public sealed class WithheldFigureTests : DraftTests
         Assert.Contains("There is no overall figure at the external hospitals. For research only.", File.ReadAllText(reportFile!));
     }
 
+    [Fact]
+    public async Task Where_noise_spoils_the_overall_C_index_of_external_hospitals_the_one_within_them_leads()
+    {
+        // The hospital of three prevents exact totals.
+        var findings = await SimulateAsync([50, 50, 50, 45, 3], "death,months",
+            (_, i, age) => $"{Math.Min(1, i % 3)},{40 * Math.Exp((60 - age) / 20):0.0}", "--external", "h2", "h3", "h4");
+
+        Assert.Matches("^Within hospitals, on the 98 patients of 3 hospitals that did not train, .* reached C-index 0.[678]",
+            Text(findings.GetProperty("accuracy"), "headline"));
+        Assert.Equal(JsonValueKind.Null, Figure(findings, "external").GetProperty("value").ValueKind);
+        var page = File.ReadAllText(reportFile!);
+        Assert.Contains("There is no overall figure at the external hospitals.", page);
+        Assert.DoesNotContain("No external validation", page);
+    }
+
     private static string Respond(double age) => age > 60 ? "yes" : "no";
 
     private static string? Text(JsonElement parent, string key) => parent.GetProperty(key).GetString();
@@ -64,7 +79,8 @@ public sealed class WithheldFigureTests : DraftTests
 
         await File.WriteAllLinesAsync(PathOf("patients.csv"), rows);
         var study = Create();
-        study.Draft(["--table", PathOf("patients.csv"), "--site", "hospital", "--outcome", heads.Split(',')[0], .. options]);
+        string[] outcomes = heads.Split(',') is [var happened, var time] ? ["--event", happened, "--time", time] : ["--outcome", heads];
+        study.Draft(["--table", PathOf("patients.csv"), "--site", "hospital", .. outcomes, .. options]);
         var outcome = await SimulateAsync(study);
         reportFile = outcome.ReportFile;
         return JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(outcome.Folder, "findings.json")));

@@ -14,6 +14,7 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
     public IReadOnlyList<BenchmarkRow> Run(string scratch) =>
     [
         .. HeldOutStudy.Tasks.Keys.SelectMany(task => Sizes.SelectMany(size => Measure(task, size.Patients, size.Hospitals))),
+        .. Measure("survival", size: 60, hospitals: 1, consents: false),
         .. Measure("survival", size: 100, hospitals: 2, consents: false),
         .. Measure("survival", size: 200, hospitals: 2, consents: false),
     ];
@@ -30,10 +31,14 @@ internal sealed class HeldOutBenchmark(int studies) : IBenchmark
         var population = study.Describe(study.Draw(Population, hospitals: 1), HeldOutStudy.Primary);
         var truth = PatientMetric.Measure(task, population.Scored)!.Value;
         var exact = PatientMetric.Measure(task, own.Scored);
+
+        // These hospitals are alike, so the figure within them has the same truth.
+        var shown = figures.Overall ?? figures.Within?.Figure;
         var found = new Dictionary<string, double?>
         {
-            ["error"] = Math.Abs(figures.Overall?.Value - exact?.Value ?? double.NaN),
-            ["figure is covered"] = Covers(figures.Overall?.GetMetricInterval(), truth),
+            ["error"] = Math.Abs(shown?.Value - exact?.Value ?? double.NaN),
+            ["figure is covered"] = Covers(shown?.GetMetricInterval(), truth),
+            ["figure is overall"] = figures.Overall is null ? 0 : 100,
             ["gain is covered"] = Covers(figures.OverClinical?.Figure.GetInterval(), GetGain(figures, population)),
             ["signed figure is covered"] = Covers(Sign(study), truth),
         };

@@ -18,18 +18,17 @@ internal sealed class AccuracyAnswer(ReportView view)
 
     private readonly StudyProtocol protocol = view.Protocol;
     private readonly ImmutableArray<ReportedFigure> figures = view.Findings.Figures;
-    private readonly ImmutableArray<GroupFindings> groups = view.Findings.Groups;
     private readonly double chance = ReportFormat.Chance(view.Metric);
 
     public ReportAnswer Read()
     {
-        var known = Kinds.Select(kind => figures.Find(kind)).OfType<ReportedFigure>().ToList();
+        var known = Kinds.Select(view.FindAccuracy).OfType<ReportedFigure>().ToList();
         var paragraphs = new List<IEnumerable<string>>();
         var headline = $"This study has no {view.MetricName} over all patients.";
         if (known is [var lead, ..])
         {
             headline = DescribeFigure(lead);
-            var group = FindGroup(lead.Kind);
+            var group = view.FindGroup(lead.Kind);
             var meaning = Explain(lead.Value!.Value);
             if (IsMostlyNoise(lead))
             {
@@ -56,22 +55,30 @@ internal sealed class AccuracyAnswer(ReportView view)
         return new ReportAnswer(Question, headline, [.. texts], Verdict: null);
     }
 
+    private bool IsOnlyWithin(ReportedFigure figure) => figures.Find(figure.Kind) is null;
+
     private string DescribeFigure(ReportedFigure figure)
+    {
+        var sentence = StateFigure(figure);
+        return IsOnlyWithin(figure) ? $"Within hospitals, {sentence}" : ReportFormat.Capital(sentence);
+    }
+
+    private string StateFigure(ReportedFigure figure)
     {
         var patients = (protocol.IsPrivate ? "roughly " : "") + ReportFormat.Count(figure.Patients, "patient");
         var reached = $"reached {view.MetricName} {ReportFormat.ValueWithInterval(figure)}";
         var result = $"{ModelWords.NameByInputs(protocol)} {reached}{DescribeClasses(figure)}{DescribeDoubt(figure)}.";
         var whose = protocol.Setting.IfSeveral($" of {ReportFormat.Count(figure.Hospitals, "hospital")}");
         if (figure.Kind == FigureKind.TestSet)
-            return $"On the test set of {patients}{whose}, the released {result}";
+            return $"on the test set of {patients}{whose}, the released {result}";
         if (figure.Kind == FigureKind.External && !protocol.AddedCohorts.IsEmpty)
-            return $"On the {patients} of the external cohort, the released {result}";
+            return $"on the {patients} of the external cohort, the released {result}";
         if (figure.Kind == FigureKind.External)
-            return $"On the {patients} of {new HospitalShare(figure.Hospitals, CountExternal())} that did not train, the released {result}";
+            return $"on the {patients} of {new HospitalShare(figure.Hospitals, CountExternal())} that did not train, the released {result}";
 
         var hospitals = new HospitalShare(figure.Hospitals, view);
         var article = hospitals.IsPart ? "the" : "all";
-        return $"Over {article} {DescribeMainPatients(figure.Patients, hospitals)}, the {result}";
+        return $"over {article} {DescribeMainPatients(figure.Patients, hospitals)}, the {result}";
     }
 
     private IEnumerable<string> DescribeLeftOut()
@@ -135,7 +142,7 @@ internal sealed class AccuracyAnswer(ReportView view)
     /// <summary>Gets a clause if the patients lack some of the model's classes, which the figure then does not test.</summary>
     private string DescribeClasses(ReportedFigure figure)
     {
-        var tested = FindGroup(figure.Kind)?.Curves.Classes.Length ?? 0;
+        var tested = view.FindGroup(figure.Kind)?.Curves.Classes.Length ?? 0;
         if (protocol.Task is not MulticlassTask task || tested == 0 || tested == task.Classes.Length)
             return "";
         return $" for the {tested} of its {task.Classes.Length} classes that these patients have";
@@ -144,7 +151,7 @@ internal sealed class AccuracyAnswer(ReportView view)
     /// <summary>Gets a clause if a figure does not beat chance, or if hospitals differ enough to change it.</summary>
     private string DescribeDoubt(ReportedFigure figure)
     {
-        var within = figure.Hospitals < 2 ? null : FindWithin(figure.Kind);
+        var within = figure.Hospitals < 2 ? null : view.FindWithin(figure.Kind);
         var isForecast = within is not null && IsBetterForecast(within, figure);
         var clause = $"within hospitals it is {ReportFormat.Value(within?.Value)}";
 
@@ -168,7 +175,7 @@ internal sealed class AccuracyAnswer(ReportView view)
     private bool IsBetterForecast(ReportedFigure within, ReportedFigure figure)
     {
         var isCrossValidated = figure.Kind == FigureKind.Overall && protocol.Plan.Groups.Main == PatientGroup.Development;
-        if (!isCrossValidated || GroupWords.HeldOut.Any(words => figures.Find(words.Kind) is not null))
+        if (!isCrossValidated || GroupWords.HeldOut.Any(words => view.FindAccuracy(words.Kind) is not null))
             return false;
 
         // R squared within hospitals forgives the mean error, which a new hospital would have. So only a lower one is a forecast.
@@ -188,11 +195,11 @@ internal sealed class AccuracyAnswer(ReportView view)
 
     private IEnumerable<string> DescribeWithin(ReportedFigure figure)
     {
-        if (figure.Hospitals < 2)
+        if (figure.Hospitals < 2 || IsOnlyWithin(figure))
             yield break;
-        if (FindWithin(figure.Kind) is not { } within)
+        if (view.FindWithin(figure.Kind) is not { } within)
         {
-            if (FindGroup(figure.Kind) is not null && !protocol.IsPrivate)
+            if (view.FindGroup(figure.Kind) is not null && !protocol.IsPrivate)
                 yield return "A figure within hospitals would need more patients of the same hospital who differ in outcome.";
             yield break;
         }
@@ -211,7 +218,7 @@ internal sealed class AccuracyAnswer(ReportView view)
         if (figures.FindAbsence(kind) is not { } absence)
             yield break;
         yield return absence;
-        if (FindWithin(kind) is not { } within)
+        if (view.FindAccuracy(kind) is not null || view.FindWithin(kind) is not { } within)
             yield break;
         var reason = protocol.Task is MulticlassTask ? "rare classes weigh little" : "the noise is smaller";
         yield return $"Within hospitals, where {reason}, the model reached {view.MetricName} "
@@ -224,18 +231,5 @@ internal sealed class AccuracyAnswer(ReportView view)
     {
         if (figures.Find(FigureKind.Hospital) is not null)
             yield return "Some hospitals have a figure of their own, under \u201CResults at each hospital\u201D.";
-    }
-
-    private GroupFindings? FindGroup(FigureKind kind)
-    {
-        if (kind == FigureKind.Overall)
-            return groups.FirstOrDefault();
-        return groups.FirstOrDefault(group => GroupWords.Of(group).Kind == kind);
-    }
-
-    private ReportedFigure? FindWithin(FigureKind kind)
-    {
-        var candidates = kind == FigureKind.Overall ? figures : FindGroup(kind)?.Figures;
-        return candidates?.Find(FigureKind.WithinHospitals);
     }
 }

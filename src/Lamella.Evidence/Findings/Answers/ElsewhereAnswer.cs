@@ -53,7 +53,7 @@ internal static class ElsewhereAnswer
         if (view.Figures.Elsewhere is not { Value: not null } difference)
             return view.Figures.Elsewhere;
 
-        var low = IsLeftOut(view) ? view.Figures.LeftOut?.Low : view.Findings.Figures.Find(FigureKind.External)?.Low;
+        var low = IsLeftOut(view) ? view.Figures.LeftOut?.Low : view.FindAccuracy(FigureKind.External)?.Low;
         var beatsChance = low > ReportFormat.Chance(view.Metric);
         return VerdictRule.ApplyExceptions(difference, view.Figures.OverOwn?.IsUnfinished is true, isAtChance: !beatsChance);
     }

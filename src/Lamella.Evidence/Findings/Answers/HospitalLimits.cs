@@ -39,10 +39,10 @@ internal static class HospitalLimits
 
     public static bool WasTestedElsewhere(ReportView view)
     {
-        if (view.Setting.IsTest || view.FindMain(PatientScope.External)?.Value is not null)
+        if (view.Setting.IsTest || view.FindAccuracy(FigureKind.External) is not null)
             return true;
         // With a split by hospital, the test set has exactly the hospitals that did not train.
-        var testSet = view.FindMain(PatientScope.TestSet);
+        var testSet = view.FindAccuracy(FigureKind.TestSet);
         var testers = view.Protocol.Plan.Groups.ListSites(PatientGroup.TestSet).Except(view.Protocol.MainSites);
         if (testSet?.Hospitals == testers.Count())
             return true;

@@ -65,7 +65,7 @@ internal static class StudyWarnings
         var figures = view.Findings.Figures;
 
         // A model that was trained on reversed codes learns them, so only other patients can show a reversal.
-        var tested = figures.Find(FigureKind.External) ?? figures.Find(FigureKind.Overall);
+        var tested = view.FindAccuracy(FigureKind.External) ?? view.FindAccuracy(FigureKind.Overall);
         if (view.Protocol.Task is not RegressionTask && tested?.High < 0.5 && HospitalLimits.WasTestedElsewhere(view))
         {
             const string Reversed = "The model is worse than guessing, so check whether the codes of the outcome are reversed.";

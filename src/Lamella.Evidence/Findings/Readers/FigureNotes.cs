@@ -135,7 +135,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, bool isLocal)
         var group = isHeldOut ? protocol.Plan.Groups.HeldOut[0] : PatientGroup.Development;
         var needed = protocol.Plan.Methods[0].Tally!.CountNeeded(group);
         var inAll = isHeldOut ? $", and {Tally.MinGroup} patients in all" : "";
-        return $"The figure needs at least {cell} of them{inAll}. Totals with noise need about {needed}.";
+        var withNoise = isHeldOut && protocol.Task is SurvivalTask ? $"{needed} or more" : $"about {needed}";
+        return $"The figure needs at least {cell} of them{inAll}. Totals with noise need {withNoise}.";
     }
 
     private string DescribeAbsentOwnModels(bool hasOverall)

@@ -88,11 +88,11 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 
     private double? CountRarest()
     {
-        if (totals.Overall is null)
-            return null;
         if (totals.Outcomes is not { } outcomes)
-            return totals.Overall.ClassSizes.Min(size => (double?)Math.Min(size.With, size.Without));
-        return protocol.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
+            return totals.Overall?.ClassSizes.Min(size => (double?)Math.Min(size.With, size.Without));
+        if (protocol.Task is SurvivalTask)
+            return totals is { Overall: null, Within: null } ? null : outcomes[1];
+        return totals.Overall is null ? null : outcomes.Min();
     }
 
     private IEnumerable<ReportedFigure?> DescribeDetails()

@@ -13,7 +13,7 @@ internal sealed class SummaryPictures(ReportView view)
     {
         get
         {
-            var heldOut = GroupWords.HeldOut.FirstOrDefault(words => figures.Find(words.Kind) is not null);
+            var heldOut = GroupWords.HeldOut.FirstOrDefault(words => view.FindAccuracy(words.Kind) is not null);
             return findings.Groups.FirstOrDefault(group => heldOut is null || group.Group == heldOut.Group);
         }
     }
@@ -166,7 +166,7 @@ internal sealed class SummaryPictures(ReportView view)
         var asked = GroupWords.ListHeldOut(view.Protocol).Append(main)
             .Where(words => figures.Any(figure => figure.Kind == words.Kind))
             .ToList();
-        var leading = asked.Find(words => figures.Find(words.Kind) is not null) ?? main;
+        var leading = asked.Find(words => view.FindAccuracy(words.Kind) is not null) ?? main;
         foreach (var words in asked)
         {
             // The patients of a study with one group need no name, so its bar is named by what the model reads.

@@ -83,7 +83,7 @@ internal static class SummarySection
         var untested = HospitalLimits.WasTestedElsewhere(view) ? null : "No external validation. ";
         var noise = view.Protocol.IsPrivate ? "Figures and counts have the noise of differential privacy. " : null;
 
-        // The headline is then that of a weaker test, which must not pass for the validation.
+        // The headline is then another figure, which must not pass for that one.
         var withheld = GroupWords.ListHeldOut(view.Protocol).Where(group => view.Findings.Figures.FindAbsence(group.Kind) is not null);
         var lacking = withheld.Select(group => $"There is no overall figure {group.Place}. ");
         return El("p", Class("caveat"), noise, untested, lacking, "For research only. ", El("a", At("href", "#limits"), "All limits"));

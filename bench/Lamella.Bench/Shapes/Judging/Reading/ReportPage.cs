@@ -84,7 +84,14 @@ internal sealed class ReportPage(string file)
         };
     }
 
-    /// <summary>A figure within hospitals is about the group before it.</summary>
+    private static string NameGroup(string patients)
+    {
+        if (patients.Contains("did not train"))
+            return StatedFigure.External;
+        return patients.Contains("the test set") ? StatedFigure.TestSet : StatedFigure.Overall;
+    }
+
+    /// <summary>A figure within hospitals is about the group before it, unless it names its own.</summary>
     private IEnumerable<StatedFigure> ReadFigures()
     {
         var group = StatedFigure.Overall;
@@ -96,6 +103,8 @@ internal sealed class ReportPage(string file)
                 group = StatedFigure.Overall;
             else if (passage.StartsWith("The hospitals that did not train have no figure", StringComparison.Ordinal))
                 group = StatedFigure.External;
+            else if (Regex.Match(passage, "^Within hospitals, (on|over) (.*?), the ") is { Success: true } lead)
+                group = NameGroup(lead.Value);
             if (ReadFigure(passage) is not { } figure)
                 continue;
             if (figure.Scope != StatedFigure.Within)

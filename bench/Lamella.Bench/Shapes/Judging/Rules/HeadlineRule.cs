@@ -17,6 +17,10 @@ internal sealed class HeadlineRule : IShapeRule
 
             // Without totals, the figure of the training hospitals may be their mean.
             var shown = figures.ConvertAll(figure => figure.Scope == StatedFigure.MeanOfHospitals ? StatedFigure.Overall : figure.Scope);
+
+            // Without exact totals, the C-index within hospitals stands for a held-out group.
+            if (trail.Shape.Has(Trait.Survival))
+                shown = [.. figures.Zip(shown, (figure, scope) => scope == StatedFigure.Within ? figure.Group : scope)];
             foreach (var group in StatedFigure.Groups.Except(shown))
             {
                 if (group == StatedFigure.TestSet && WasTestSetWithheld(trail, results))

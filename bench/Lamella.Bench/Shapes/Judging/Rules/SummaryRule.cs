@@ -36,7 +36,7 @@ internal sealed class SummaryRule : IShapeRule
         foreach (var warning in summary.Warnings.Where(warning => !KnownWarnings.IsKnown(warning)))
             yield return $"No rule judges the warning: {warning}";
 
-        var isExternal = results.Report.Figures.Exists(figure => figure.Scope == StatedFigure.External);
+        var isExternal = results.Report.Figures.Exists(figure => figure.Group == StatedFigure.External);
         var hasOnlyTraining = results.Tested.Count > 0 && results.Tested.TrueForAll(row => results.Trains[row.Hospital]);
         var deniesValidation = summary.Caveat.Contains("No external validation");
         if (deniesValidation ? isExternal : hasOnlyTraining)
