@@ -274,6 +274,7 @@ internal sealed class OnnxEncoder : ITileEncoder
     /// <summary>Runs the model on the first tiles of the planes.</summary>
     private IDisposableReadOnlyCollection<OrtValue> Run(Memory<float> planes, int tiles)
     {
+        SignalStack.Enlarge();
         var numbers = planes[..(tiles * 3 * ModelSide * ModelSide)];
         long[] shape = [tiles, 3, ModelSide, ModelSide];
         using var tensor = !takesHalves ? OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, numbers, shape)

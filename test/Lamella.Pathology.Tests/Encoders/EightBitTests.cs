@@ -50,6 +50,18 @@ public sealed class EightBitTests : FolderTests
         Assert.Equal(alone, last);
     }
 
+    /// <summary>Only a processor with AMX can fail this, and the process then ends.</summary>
+    [Fact]
+    public void A_thread_that_has_encoded_still_catches_a_null_reference()
+    {
+        var added = Registry.Add(Create("timm").Save(PathOf("model")), "MIT").Encoder;
+        var nothing = new string[1];
+
+        Encode(added, threads: 1, ReferenceTile.Pixels(32));
+
+        Assert.Throws<NullReferenceException>(() => nothing[0].Length);
+    }
+
     [Fact]
     public void The_functions_of_each_width_are_those_of_their_formulas()
     {

@@ -66,6 +66,7 @@ internal sealed unsafe class RoundedLayer : IDisposable
     /// <summary>Multiplies rounded tokens [rows, inputs] into integer sums [rows, outputs].</summary>
     public void Multiply(float* tokens, int rows, float* sums)
     {
+        SignalStack.Enlarge();
         using var input = Wrap(TensorElementType.UInt8, tokens, rows, Inputs, sizeof(byte));
         using var output = Wrap(TensorElementType.Int32, sums, rows, Outputs, sizeof(int));
         session.Run(run, InputNames, [input], OutputNames, [output]);
