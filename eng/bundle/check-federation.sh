@@ -27,7 +27,7 @@ check_federation() {
   section install hub "Check and unpack"
   give_web_certificate
   start_mail_server
-  set_up_coordinator
+  set_up_coordinator install
   inside hub root chown lamella /srv/data
   prove_lines
 

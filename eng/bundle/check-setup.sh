@@ -35,10 +35,11 @@ start_mail_server() {
 
 has_mail() { grep -qs "X-Recipients: $1" "$check"/mail/*.eml; }
 
+# Argument: the phase in which its command is counted.
 set_up_coordinator() {
   will_answer lung lamella.example.org "" chain.pem key.pem \
     "127.0.0.1:$mail_port" lamella@example.org lamella "$mail_password" mail-authority.pem operator@example.org alder
-  section install hub "Set up"
+  section "$1" hub "Set up"
   has_mail operator@example.org || web_fault "The set-up has sent no test message."
   code=$(read_code <<<"${said:?}")
   enter_console hub "$said"
@@ -130,7 +131,7 @@ install_released() {
   tar -C "$1" -c lamella-coordinator.tar.gz{,.sig,.pub.pem} | inside hub admin bash -c 'tar -C ~ -x'
   tar -C "$1" -c lamella-site.tar.gz{,.sig,.pub.pem} | inside alder admin bash -c 'tar -C ~ -x'
   for name in hub alder; do section released "$name" "Check and unpack"; done
-  set_up_coordinator
+  set_up_coordinator released
 
   # That release asks for no agreement.
   will_answer "$code" "" "" steward@alder.test "" "" site.example.org ""
