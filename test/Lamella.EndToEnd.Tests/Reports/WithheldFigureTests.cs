@@ -55,6 +55,22 @@ public sealed class WithheldFigureTests : DraftTests
         Assert.DoesNotContain("No external validation", page);
     }
 
+    [Fact]
+    public async Task External_hospitals_with_only_a_figure_within_them_are_a_validation()
+    {
+        var findings = await SimulateAsync([70, 70, 38, 38], "stage", (hospital, i, age) => (i, age) switch
+        {
+            _ when i < (hospital < 2 ? 12 : 1) => "rare",
+            (_, > 60) => "late",
+            _ => "early",
+        }, "--external", "h2", "h3");
+
+        Assert.Equal(JsonValueKind.Null, Figure(findings, "external").GetProperty("value").ValueKind);
+        var page = File.ReadAllText(reportFile!);
+        Assert.Contains("Within hospitals, where rare classes weigh little", page);
+        Assert.DoesNotContain("No external validation", page);
+    }
+
     private static string Respond(double age) => age > 60 ? "yes" : "no";
 
     private static string? Text(JsonElement parent, string key) => parent.GetProperty(key).GetString();

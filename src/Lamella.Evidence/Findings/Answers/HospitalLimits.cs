@@ -39,10 +39,12 @@ internal static class HospitalLimits
 
     public static bool WasTestedElsewhere(ReportView view)
     {
-        if (view.Setting.IsTest || view.FindAccuracy(FigureKind.External) is not null)
+        ReportedFigure? FindAny(FigureKind group) => view.Findings.Figures.Find(group) ?? view.FindWithin(group);
+
+        if (view.Setting.IsTest || FindAny(FigureKind.External) is not null)
             return true;
         // With a split by hospital, the test set has exactly the hospitals that did not train.
-        var testSet = view.FindAccuracy(FigureKind.TestSet);
+        var testSet = FindAny(FigureKind.TestSet);
         var testers = view.Protocol.Plan.Groups.ListSites(PatientGroup.TestSet).Except(view.Protocol.MainSites);
         if (testSet?.Hospitals == testers.Count())
             return true;
