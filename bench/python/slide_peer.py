@@ -29,6 +29,7 @@ from timm.layers.mlp import SwiGLUPacked
 READ_SIDE = 448
 TILE_SIDE = 224
 TRIAL_TILES = 32
+MAX_SLOWDOWN = 5
 CORES = len(os.sched_getaffinity(0))
 
 # The type of the pixels for each precision. Layers in 8 bits take floats.
@@ -106,15 +107,21 @@ def list_ways(plain: Way) -> list[Way]:
     return with_threads + [replace(plain, batch=batch, processes=CORES) for batch in (1, 4)]
 
 
+def list_precisions(model: str, slide: Path, places: np.ndarray) -> list[str]:
+    """Leaves out a precision that the processor only imitates, whose trials would take an hour."""
+    rates = {precision: measure_encoding(Way(model, precision, processes=CORES), slide, places[: 2 * CORES]) for precision in TYPES}
+    return [precision for precision, rate in rates.items() if rate > max(rates.values()) / MAX_SLOWDOWN]
+
+
 def list_fastest_ways(model: str, slide: Path, places: np.ndarray) -> list[Way]:
     """Finds each precision's fastest way. A few tiles cannot tell the best two apart, so they only rule out the slowest."""
     rates: dict[Way, float] = {}
     fastest: list[Way] = []
-    for precision in TYPES:
+    for precision in list_precisions(model, slide, places):
         ways = list_ways(Way(model, precision))
         rates |= {way: measure_encoding(way, slide, places[:TRIAL_TILES]) for way in ways}
         fastest.append(max(ways, key=lambda way: rates[way]))
-    return sorted(fastest, key=lambda way: rates[way])[1:]
+    return sorted(fastest, key=lambda way: rates[way])[-2:]
 
 
 def measure_fastest_encoding(model: str, slide: Path, places: np.ndarray) -> float:
