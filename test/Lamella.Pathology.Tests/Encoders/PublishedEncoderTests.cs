@@ -92,6 +92,39 @@ public sealed class PublishedEncoderTests : FolderTests
     }
 
     [Theory]
+    [InlineData("backbone.", "head.P")]
+    [InlineData("backbone.", "head.mix.0.weight")]
+    [InlineData("backbone.", "adapter.fc.weight")]
+    [InlineData("visual.trunk.", "visual.head.proj.weight")]
+    [InlineData("", "head.shift.0.weight")]
+    [InlineData("", "head.mlp.0.weight")]
+    public void A_further_head_is_refused(string prefix, string tensor)
+    {
+        var model = PublishedModel.Timm().Rename(name => prefix + name);
+        model.Tensors[tensor] = [64, 64];
+
+        var fault = Assert.Throws<LamellaException>(() => Registry.Add(model.Save(PathOf("model")), "MIT"));
+
+        Assert.Equal(ErrorCodes.EncoderRefused, fault.Code);
+        Assert.Contains($"{tensor} is no part", fault.Fault);
+        Assert.Contains("ONNX", fault.Remedy);
+    }
+
+    [Theory]
+    [InlineData("vit.", "classifier.weight vit.pooler.dense.weight vit.mask_token")]
+    [InlineData("teacher.backbone.", "teacher.head.mlp.0.weight teacher.head.last_layer.weight_v dino_loss.center")]
+    [InlineData("model.backbone.", "model.ibot_head.mlp.2.bias model.ibot_head.last_layer.weight_g optimizer.state.0.exp_avg")]
+    public void A_classifier_and_what_only_training_needs_are_left_out(string prefix, string further)
+    {
+        var model = PublishedModel.Timm().Rename(name => prefix + name);
+        var bare = Convert(model, "bare");
+        foreach (var tensor in further.Split(' '))
+            model.Tensors[tensor] = [64];
+
+        Assert.Equal(bare, Convert(model, "whole"));
+    }
+
+    [Theory]
     [InlineData("""{"architecture": "swin_tiny_patch4_window7_224"}""", "swin_tiny")]
     [InlineData("""{"architecture": "vit_small_patch16_224", "model_args": {"act_layer": "relu"}}""", "act_layer")]
     [InlineData("""{"model_type": "vit", "hidden_act": "quick_gelu"}""", "quick_gelu")]
@@ -121,6 +154,14 @@ public sealed class PublishedEncoderTests : FolderTests
         Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Registry.Add(source, "MIT", null,
             folder => EncoderImport.Run(source, folder, null, null) with { WeightFiles = ["../../model/model.safetensors"] }));
         Assert.Empty(Registry.List());
+    }
+
+    /// <summary>Gets the hash of the converted weights.</summary>
+    private string Convert(PublishedModel model, string folder)
+    {
+        var source = model.Save(PathOf(folder));
+        PublishedEncoder.Write(PublishedFiles.Find(source), new(null, null), source);
+        return FileDigest.Sha256(Path.Combine(source, "weights.bin"));
     }
 
     private static float[] Encode(string file, InputScaling scaling, byte[] tiles)

@@ -5,7 +5,10 @@ namespace Lamella.Testing;
 /// <summary>Writes small models as timm and transformers save them. A value follows from its tensor's name and its place.</summary>
 internal sealed class PublishedModel
 {
-    public Dictionary<string, int[]> Tensors { get; } = [];
+    /// <summary>The first name of each renamed tensor.</summary>
+    private readonly Dictionary<string, string> origins = [];
+
+    public Dictionary<string, int[]> Tensors { get; private set; } = [];
 
     /// <summary>Gets the text of its <c>config.json</c>; null for none.</summary>
     public string? Config { get; set; }
@@ -85,6 +88,15 @@ internal sealed class PublishedModel
         return model;
     }
 
+    /// <summary>Renames the tensors, which keep their values.</summary>
+    public PublishedModel Rename(Func<string, string> rename)
+    {
+        foreach (var name in Tensors.Keys)
+            origins[rename(name)] = origins.GetValueOrDefault(name, name);
+        Tensors = Tensors.ToDictionary(tensor => rename(tensor.Key), tensor => tensor.Value);
+        return this;
+    }
+
     /// <summary>Writes <c>model.safetensors</c> and the configuration; returns the folder.</summary>
     /// <param name="prefix">What stands before each name in the file.</param>
     public string Save(string folder, string prefix = "")
@@ -117,7 +129,7 @@ internal sealed class PublishedModel
 
     private float[] ValuesOf(string name)
     {
-        var (shape, phase) = (Tensors[name], name.Sum(letter => letter));
+        var (shape, phase) = (Tensors[name], origins.GetValueOrDefault(name, name).Sum(letter => letter));
         var values = new float[shape.Aggregate(1, (a, b) => a * b)];
         var isFactor = shape.Length == 1 && !name.EndsWith("bias", StringComparison.Ordinal)
             && !name.EndsWith("mean", StringComparison.Ordinal);

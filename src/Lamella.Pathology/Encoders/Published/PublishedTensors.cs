@@ -76,11 +76,17 @@ internal sealed partial class PublishedTensors : IDisposable
         taken.UnionWith(tensors.Keys.Where(key => key.StartsWith(prefix + start, StringComparison.Ordinal)));
 
     /// <summary>Checks that the graph uses every tensor, apart from classifiers and what only training needs.</summary>
+    /// <remarks>Tensors beside the model count too: METTLE has <c>backbone.</c>, and a <c>head.</c> that changes the features.</remarks>
     public void RequireAllTaken()
     {
-        if (tensors.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal) && !taken.Contains(key)
-            && !Unused().IsMatch(key[prefix.Length..])).Order(StringComparer.Ordinal).FirstOrDefault() is { } unknown)
-            throw Refused($"its tensor {PrintableText.Of(unknown)} is no part of this architecture");
+        var left = tensors.Keys.Where(key => !taken.Contains(key) && !IsUnused(key));
+        if (left.Min(StringComparer.Ordinal) is not { } unknown)
+            return;
+
+        throw Refused(
+            $"its tensor {PrintableText.Of(unknown)} is no part of this architecture, and may belong to a head that changes the features",
+            "Check --like. If the model has a further head, export the whole model as an ONNX file "
+                + "(docs/guides/researcher/encoders.md#other-models).");
     }
 
     public LamellaException Refused(string reason, string? remedy = null) =>
@@ -89,6 +95,34 @@ internal sealed partial class PublishedTensors : IDisposable
             + "(docs/guides/researcher/encoders.md#other-models).");
 
     public void Dispose() => files.ForEach(file => file.Dispose());
+
+    /// <summary>Gets whether a tensor is known to have no part in the features. It may be in the model, or in a module around it.</summary>
+    private bool IsUnused(string key)
+    {
+        if (TrainingState().IsMatch(key))
+            return true;
+
+        var modules = prefix.Split('.', StringSplitOptions.RemoveEmptyEntries);
+        for (var depth = 0; depth <= modules.Length; depth++)
+        {
+            var owner = string.Concat(modules.Take(depth).Select(module => module + "."));
+            if (key.StartsWith(owner, StringComparison.Ordinal) && IsUnusedHead(owner, key[owner.Length..]))
+                return true;
+        }
+
+        return false;
+    }
+
+    private bool IsUnusedHead(string owner, string name)
+    {
+        if (Classifier().IsMatch(name))
+            return true;
+
+        // Only its last layer tells the head of DINO's training from a projection of the features.
+        var head = DinoHead().Match(name);
+        var lastLayer = $"{owner}{head.Groups["head"].Value}.last_layer";
+        return head.Success && tensors.Keys.Any(key => key.StartsWith(lastLayer, StringComparison.Ordinal));
+    }
 
     private (long[] Shape, Action<float[]> Read) Find(string name) =>
         tensors.TryGetValue(prefix + name, out var tensor) ? tensor : throw Refused($"it lacks the tensor {prefix}{name}");
@@ -129,6 +163,12 @@ internal sealed partial class PublishedTensors : IDisposable
     [GeneratedRegex(@"(^|\.)(embeddings|layer[0-9]\.[0-9]+)\.\z")]
     private static partial Regex Inner();
 
-    [GeneratedRegex(@"^(head|fc|pooler|classifier)\.|(^|\.)(mask_token|num_batches_tracked)\z")]
-    private static partial Regex Unused();
+    [GeneratedRegex(@"^(head|head\.fc|fc|classifier|classifier\.1|pooler\.dense)\.(weight|bias)\z")]
+    private static partial Regex Classifier();
+
+    [GeneratedRegex(@"^(?<head>(dino_|ibot_)?head)\.(mlp|last_layer2?)\.")]
+    private static partial Regex DinoHead();
+
+    [GeneratedRegex(@"^optimizer\.|(^|\.)(mask_token|num_batches_tracked|\w+_loss\.center)\z")]
+    private static partial Regex TrainingState();
 }
