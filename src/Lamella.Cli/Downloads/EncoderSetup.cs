@@ -20,7 +20,6 @@ internal static class EncoderSetup
                 Like = request.Choices.Like?.Name,
                 Scaling = request.Choices.Scaling?.ToString(),
                 InputSide = request.Choices.InputSide,
-                IsLegacy = request.Choices.IsLegacy,
                 Precision = request.Choices.Precision?.ToString(),
             },
             WorkerAnswers.Encoder, "tensors converted", request.IsUnconfined, cancellation).GetAwaiter().GetResult());

@@ -20,12 +20,11 @@ internal static class EncoderAddVerb
         };
         var scaling = CreateScalingOption();
         var side = CreateSideOption();
-        var legacy = new Option<bool>("--legacy") { Description = "Convert the weights as release 0.2 did, for a contract that it wrote." };
         var precision = CreatePrecisionOption();
         var (json, unconfined) = (EncoderVerb.Json(), ConfinedWorker.CreateOption());
         var command = new Command("add", "Check an encoder, run it once, and store a copy with its licence.")
         {
-            file, licence, name, like, scaling, side, precision, legacy, json, unconfined,
+            file, licence, name, like, scaling, side, precision, json, unconfined,
         };
         command.Validators.Add(result =>
         {
@@ -40,7 +39,6 @@ internal static class EncoderAddVerb
                 parsed.GetValue(name), new EncoderChoices(parsed.GetValue(scaling), known)
                 {
                     InputSide = parsed.GetValue(side),
-                    IsLegacy = parsed.GetValue(legacy),
                     Precision = parsed.GetValue(precision),
                 },
                 parsed.GetValue(unconfined));
@@ -71,6 +69,7 @@ internal static class EncoderAddVerb
         var outcome = addition switch
         {
             { GainedEightBits: true } => "Already registered; added the precision fast8.",
+            { GainedEarlier: true } => "Already registered; it now also serves the contracts of release 0.2.",
             { WasVerified: true } => "Already registered; verified its weights.",
             { WasThere: true } => "Already registered; nothing changed.",
             _ => "Added.",

@@ -23,9 +23,6 @@ internal sealed record EncoderJob : JobSpec
     /// <summary>Gets the side of the model's input in pixels; null: as it is published.</summary>
     public int? InputSide { get; init; }
 
-    /// <summary>Gets whether published weights are converted as release 0.2 did it.</summary>
-    public bool IsLegacy { get; init; }
-
     /// <summary>Gets the name of the only precision that is built besides float32; null for all.</summary>
     public string? Precision { get; init; }
 

@@ -27,7 +27,7 @@ internal static class StoreExtraction
         var file = GetSharedFile(registry, extraction);
         if (File.Exists(file) && ProtocolEncoding.DecodeExactly<StudyExtraction>(File.ReadAllText(file)) is { } shared)
             return extraction with { Encoder = shared.Encoder, Licence = shared.Licence, Weights = shared.Weights };
-        if (registry.List().FirstOrDefault(encoder => encoder.Sha256 == extraction.EncoderSha256) is not { } registered)
+        if (registry.FindByHash(extraction.EncoderSha256) is not { } registered)
             return extraction;
         return extraction with { Encoder = registered.Like ?? registered.Name, Licence = registered.Licence };
     }

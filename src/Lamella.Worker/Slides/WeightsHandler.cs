@@ -6,8 +6,9 @@ internal static class WeightsHandler
     /// <summary>Builds the encoder that a command adds.</summary>
     public static RegisteredEncoder Import(EncoderJob job, Action<JobProgress> progress)
     {
-        var choices = ReadChoices(job.Scaling, job.Like, job.Precision) with { InputSide = job.InputSide, IsLegacy = job.IsLegacy };
-        return EncoderImport.Build(job.Source, job.Output, choices, progress);
+        var choices = ReadChoices(job.Scaling, job.Like, job.Precision) with { InputSide = job.InputSide };
+        var made = EncoderImport.Build(job.Source, job.Output, choices, progress);
+        return made with { Earlier = EarlierEncoder.Write(job.Source, job.Output, choices, made) };
     }
 
     /// <summary>Builds the encoder of a study, in its precision, from the weights that a data steward has accepted.</summary>

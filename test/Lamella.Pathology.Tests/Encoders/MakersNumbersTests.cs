@@ -36,7 +36,6 @@ public sealed class MakersNumbersTests : FolderTests
         Assert.Contains("ImageNet's figures are assumed", Assert.Single(bare.ListWarnings()));
         Assert.Equal((64, 32, chosen.Sha256, chosen.Scaling), (bare.InputSide, stated.InputSide, stated.Sha256, stated.Scaling));
         Assert.Empty(stated.ListWarnings());
-        Assert.Equal(64, Import(source, new(null, null) { IsLegacy = true }).InputSide);
         Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Import(source, new(null, null) { InputSide = 40 }), "no multiple");
     }
 
@@ -54,14 +53,63 @@ public sealed class MakersNumbersTests : FolderTests
         }
 
         var (named, described) = (Import(Save(1e-12), new(null, phikon)), Import(Save(1e-6), new(null, null)));
-        var earlier = Import(Save(1e-6), new(null, phikon) { IsLegacy = true });
+        var added = Add(Save(1e-6), like: "Phikon").Encoder;
+        var earlier = Registry.Find(Import(Save(1e-12), new(null, null)).Sha256);
 
         Assert.Equal(described.Sha256, named.Sha256);
         Assert.Contains(named.ListWarnings(), warning => warning.Contains("states the epsilon 1E-12"));
         Assert.NotEqual(named.Sha256, earlier.Sha256);
-        Assert.All([earlier, earlier with { Notes = null }], e =>
-            Assert.Contains(e.ListWarnings(), w => w.Contains("makers of Phikon use 1E-06")));
+        Assert.Equal((named.Sha256, named.Sha256), (added.Sha256, Registry.Find("Phikon").Sha256));
+        Assert.Contains(earlier.ListWarnings(), warning => warning.Contains("makers of Phikon use 1E-06"));
         Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Import(Save(1e-6, heads: 8), new(null, phikon)), "8 attention heads");
+    }
+
+    [Theory]
+    [InlineData(EncoderPrecision.Float32)]
+    [InlineData(EncoderPrecision.Int8)]
+    internal void A_contract_of_release_0_2_opens_once_the_weights_are_added(EncoderPrecision precision)
+    {
+        // That release did not read the crop size.
+        var source = PublishedModel.Dinov2(patches: 16).Save(PathOf("model"));
+        var ofRelease = new EncoderRegistry(PathOf("release"));
+        var old = ofRelease.Add(source, "MIT").Encoder;
+        var usual = ExtractionContract.Usual with { Encoder = old.Sha256, Scaling = old.Scaling, Precision = precision };
+        var contract = Worker.ContractEncoder.AddReference(usual, ofRelease.Folder);
+        StateCropSize(source);
+
+        var added = Add(source).Encoder;
+
+        using var encoder = Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder);
+        Assert.Equal(old.Sha256, encoder.Contract.EncoderSha256);
+        Assert.Equal((32, added.Sha256), (added.InputSide, Assert.Single(Registry.List()).Sha256));
+        Assert.Equal(added.Sha256, Registry.Find("model").Sha256);
+        Assert.Equal("MIT", Worker.StoreExtraction.AddEncoder(contract.ToStudy(old.Dimension), Registry).Licence);
+    }
+
+    [Fact]
+    public void Adding_the_weights_again_completes_stored_records_of_both_conversions()
+    {
+        var source = PublishedModel.Dinov2(patches: 16).Save(PathOf("model"));
+        var exact = new EncoderChoices(null, null) { Precision = EncoderPrecision.Float32 };
+        var old = Registry.Add(source, "MIT", "old", folder => EncoderImport.Run(source, folder, exact)).Encoder;
+        StateCropSize(source);
+        Registry.Add(source, "MIT");
+
+        Assert.True(Add(source).GainedEarlier);
+
+        Assert.False(Add(source).GainedEarlier);
+        Assert.Equal(old.Sha256, Registry.Find("old").Sha256);
+        Assert.NotNull(Registry.Find(old.Sha256).EightBits);
+    }
+
+    [Fact]
+    public void Weights_that_release_0_2_converted_alike_are_stored_once()
+    {
+        var source = PublishedModel.Dinov2(patches: 4).Save(PathOf("model"));
+        StateCropSize(source);
+
+        Assert.Null(Add(source).Encoder.Earlier);
+        Assert.Single(Directory.GetDirectories(Registry.Folder));
     }
 
     [Fact]
@@ -93,6 +141,13 @@ public sealed class MakersNumbersTests : FolderTests
             .Fault);
         Assert.Contains(Registry.ListWarnings(contract), warning => warning.Contains("cosine of only"));
     }
+
+    private static void StateCropSize(string source) =>
+        File.WriteAllText(Path.Combine(source, "preprocessor_config.json"), """{"crop_size": {"height": 32, "width": 32}}""");
+
+    /// <summary>Adds weights as the command does.</summary>
+    private EncoderAddition Add(string source, string? like = null) => Registry.Add(source, "MIT", null, folder =>
+        Worker.WeightsHandler.Import(new EncoderJob { Source = source, Files = [], Output = folder, Like = like }, _ => { }));
 
     private RegisteredEncoder Import(string source, EncoderChoices choices) =>
         EncoderImport.Run(source, Directory.CreateDirectory(PathOf($"import{Directory.GetDirectories(Folder).Length}")).FullName, choices);

@@ -30,8 +30,6 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         var settings = like is null ? ModelConfig.Read(files, tensors)
             : like.Settings is { } known ? known with { Scale = PixelScale.Of(like.Scaling) }
             : throw tensors.Refused($"{like.Name} can only be added as an ONNX file");
-        if (choices.IsLegacy)
-            settings = settings with { Epsilon = like?.LegacyEpsilon ?? settings.Epsilon, Side = like is null ? null : settings.Side };
         List<string> notes = like is null ? [] : [.. ModelConfig.Compare(files, like, settings, tensors)];
         settings = settings with { Side = choices.InputSide ?? settings.Side };
         resNet?.Stages = settings.Stages;
@@ -48,8 +46,6 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
             notes.Add(doubt);
         if (like is null && settings.Side is null && vit?.Side == KnownEncoder.Dinov2Side)
             notes.Add(KnownEncoder.Dinov2Note);
-        if (choices.IsLegacy && like?.LegacyEpsilon is not null)
-            notes.Add(like.LegacyNote);
         var features = vit?.Apply(tiles) ?? resNet!.Apply(tiles);
         tensors.RequireAllTaken();
         weights.Flush(flushToDisk: true);

@@ -9,4 +9,7 @@ internal sealed record EncoderAddition(RegisteredEncoder Encoder, bool WasThere)
 
     /// <summary>Gets whether an encoder that was already registered has now been found to have published weights.</summary>
     internal bool WasVerified { get; init; }
+
+    /// <summary>Gets whether an encoder that was already registered now has its <see cref="EarlierEncoder"/>.</summary>
+    internal bool GainedEarlier { get; init; }
 }

@@ -8,9 +8,6 @@ internal sealed record EncoderChoices(InputScaling? Scaling, KnownEncoder? Like)
     /// <summary>Gets the side of the input of a vision transformer from published weights, in pixels; null: as it is published.</summary>
     public int? InputSide { get; init; }
 
-    /// <summary>Gets whether published weights are converted as release 0.2 did it, for a contract that was written with that.</summary>
-    public bool IsLegacy { get; init; }
-
     /// <summary>Gets the precision that contracts need; null for all. With float32, it is not tried in 8 bits.</summary>
     internal EncoderPrecision? Precision { get; init; }
 }

@@ -88,6 +88,18 @@ internal sealed class EncoderRegistry
         return found;
     }
 
+    /// <summary>Finds the encoder that a contract names, also an <see cref="EarlierEncoder"/>, without verifying its files.</summary>
+    /// <returns>Null if none has that hash.</returns>
+    public RegisteredEncoder? FindByHash(string sha256)
+    {
+        var known = List();
+        var earlier = known.Select(encoder => encoder.DescribeEarlier(folder)).OfType<RegisteredEncoder>();
+        var found = known.Concat(earlier).Where(encoder => encoder.Sha256 == sha256).ToList();
+
+        // An earlier encoder may also have a record of its own, which lacks the check of 8 bits.
+        return found.Find(encoder => encoder.EightBits is not null) ?? found.FirstOrDefault();
+    }
+
     /// <summary>Gets how a registered encoder did in 8 bits.</summary>
     /// <exception cref="LamellaException">It was not tried, or cannot run so.</exception>
     public static EightBitCheck RequireEightBits(RegisteredEncoder encoder) =>
@@ -96,7 +108,7 @@ internal sealed class EncoderRegistry
     /// <summary>Lists what differs between a contract's encoder and the model as its makers use it, each as a sentence.</summary>
     public IEnumerable<string> ListWarnings(ExtractionContract contract)
     {
-        if (List().FirstOrDefault(other => other.Sha256 == contract.Encoder) is not { } encoder)
+        if (FindByHash(contract.Encoder) is not { } encoder)
             return [];
         var warnings = encoder.ListWarnings().ToList();
         if (contract.Precision != EncoderPrecision.Float32 && encoder.EightBits is { IsUsable: false } check)
@@ -109,16 +121,17 @@ internal sealed class EncoderRegistry
         if (encoder.Blocks is null)
             return "Add a vision transformer from its published weights, or use the precision float32.";
 
-        // Only the records of release 0.2 have no notes.
-        var legacy = encoder.Notes is null ? " --legacy" : "";
         var like = encoder.Like is null ? "" : $" --like {encoder.Like}";
-        return "Use the precision float32. Or, for a vision transformer, add its weights again, with --scaling or --legacy if it was "
-            + "added so; it keeps its name and hash: ./lamella encoder add WEIGHTS "
-            + $"--license {ShellWord.Quote(encoder.Licence)} --input-size {encoder.InputSide}{like}{legacy}";
+        return "Use the precision float32. Or, for a vision transformer, add its weights again, with --scaling if it was "
+            + "added so; its contracts stay valid: ./lamella encoder add WEIGHTS "
+            + $"--license {ShellWord.Quote(encoder.Licence)} --input-size {encoder.InputSide}{like}";
     }
 
     private RegisteredEncoder FindRecord(string wanted)
     {
+        if (FindByHash(wanted) is { } exact)
+            return exact;
+
         var known = List();
         var found = known.Where(encoder => encoder.Name == wanted).ToArray();
         if (found.Length == 0)
@@ -132,8 +145,7 @@ internal sealed class EncoderRegistry
             throw new LamellaException(
                 ErrorCodes.EncoderUnknown,
                 found.Length == 0 ? $"The encoder '{wanted}' is not registered." : $"'{wanted}' matches {found.Length} encoders.",
-                "To list all encoders: ./lamella encoder list. To add one: ./lamella encoder add FILE --license TEXT"
-                + (IsSha256(wanted) ? ". If release 0.2 wrote the contract for Phikon or a DINOv2 model, also give --legacy" : ""));
+                "To list all encoders: ./lamella encoder list. To add one: ./lamella encoder add FILE --license TEXT");
         }
 
         return found[0];
@@ -156,10 +168,12 @@ internal sealed class EncoderRegistry
     /// <summary>Moves the files into the registry, also to restore those of an encoder that is already registered.</summary>
     private EncoderAddition Register(RegisteredEncoder made, string imported, string? name, string defaultName)
     {
-        if (!IsSha256(made.Sha256) || !made.FileNames.All(file => OnnxWeights.IsPlain(file)
-            && new FileInfo(Path.Combine(imported, file)) is { Exists: true, LinkTarget: null, Length: > 0 }))
-            throw new LamellaException(ErrorCodes.EncoderRefused, "The encoder's files were not written.", "Try again.");
-        RequireUnchanged(made with { File = Path.Combine(imported, made.FileNames.First()) });
+        var earlier = made.DescribeEarlier(folder);
+        var importedEarlier = Path.Combine(imported, EarlierEncoder.FolderName);
+        RequireWritten(made, imported);
+        if (earlier is not null)
+            RequireWritten(earlier, importedEarlier);
+
         var known = List();
         var there = known.FirstOrDefault(other => other.Sha256 == made.Sha256);
         var added = there ?? made with { Name = name ?? defaultName, File = GetFile(folder, made) };
@@ -167,9 +181,12 @@ internal sealed class EncoderRegistry
             RequireSame(there, made, name);
         else if (known.FirstOrDefault(other => other.Name == added.Name) is { } taken)
             throw Usage($"The name '{added.Name}' is already used by the encoder {Readable.Hash(taken.Sha256)}.", "Choose another --name.");
-        DurableFile.CreateFolder(OnnxWeights.FolderOf(added.File));
-        foreach (var file in made.FileNames)
-            File.Move(Path.Combine(imported, file), Path.Combine(OnnxWeights.FolderOf(added.File), file), overwrite: true);
+        MoveFiles(made, imported, OnnxWeights.FolderOf(added.File));
+        if (earlier is not null)
+        {
+            MoveFiles(earlier, importedEarlier, OnnxWeights.FolderOf(earlier.File));
+            added = added with { Earlier = made.Earlier };
+        }
 
         // An earlier check may be of an earlier arithmetic.
         added = added with { EightBits = made.EightBits ?? added.EightBits };
@@ -187,7 +204,25 @@ internal sealed class EncoderRegistry
         {
             GainedEightBits = there.EightBits is null && added.EightBits is not null,
             WasVerified = added.SourceSha256 != there.SourceSha256,
+            GainedEarlier = added.Earlier != there.Earlier,
         };
+    }
+
+    /// <summary>Checks that an import has written ordinary files with the hash that it states.</summary>
+    private static void RequireWritten(RegisteredEncoder made, string imported)
+    {
+        bool IsWritten(string file) =>
+            OnnxWeights.IsPlain(file) && new FileInfo(Path.Combine(imported, file)) is { Exists: true, LinkTarget: null, Length: > 0 };
+        if (!IsSha256(made.Sha256) || new DirectoryInfo(imported).LinkTarget is not null || !made.FileNames.All(IsWritten))
+            throw new LamellaException(ErrorCodes.EncoderRefused, "The encoder's files were not written.", "Try again.");
+        RequireUnchanged(made with { File = Path.Combine(imported, made.FileNames.First()) });
+    }
+
+    private static void MoveFiles(RegisteredEncoder made, string imported, string target)
+    {
+        DurableFile.CreateFolder(target);
+        foreach (var file in made.FileNames)
+            File.Move(Path.Combine(imported, file), Path.Combine(target, file), overwrite: true);
     }
 
     private string RecordOf(RegisteredEncoder encoder) => Path.Combine(folder, encoder.Sha256 + RecordExtension);

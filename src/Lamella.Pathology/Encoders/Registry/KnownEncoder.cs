@@ -151,6 +151,10 @@ internal sealed record KnownEncoder(string Name, int InputSide, int Dimension, I
             ?? throw new LamellaException(ErrorCodes.UsageWrong, $"Unknown model: '{name}'.",
                 $"Use one of these: {string.Join(", ", All.Select(known => known.Name))}. For another model, leave out --like.");
 
+    /// <summary>Gets this model as release 0.2 built it; null if it has no <see cref="LegacyEpsilon"/>.</summary>
+    internal KnownEncoder? WithLegacyEpsilon() =>
+        LegacyEpsilon is { } epsilon ? this with { Settings = Settings! with { Epsilon = epsilon } } : null;
+
     /// <summary>Refuses the published file of another model, which can have the same shapes but another scaling or licence.</summary>
     /// <exception cref="LamellaException">The file is another model's.</exception>
     internal void RequireNoOtherModel(string? sha256, string path)

@@ -57,6 +57,10 @@ internal sealed record RegisteredEncoder
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public EightBitCheck? EightBits { get => field is { IsUsable: true } ? field : Int8 ?? field; init; }
 
+    /// <summary>Gets the other encoder that release 0.2 made from the same weights; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public EarlierEncoder? Earlier { get; init; }
+
     /// <summary>Gets when the encoder was added.</summary>
     public required DateTimeOffset AddedAt { get; init; }
 
@@ -84,6 +88,26 @@ internal sealed record RegisteredEncoder
         foreach (var note in Notes ?? (Blocks is null ? [] : known?.LegacyEpsilon is not null ? [known.LegacyNote]
             : known is null && InputSide == KnownEncoder.Dinov2Side ? [KnownEncoder.Dinov2Note] : []))
             yield return PrintableText.Of(note);
+    }
+
+    /// <summary>Describes <see cref="Earlier"/> as release 0.2 did, so without notes. It shares the name and the check of 8 bits.</summary>
+    /// <param name="registry">The registry's folder.</param>
+    internal RegisteredEncoder? DescribeEarlier(string registry)
+    {
+        if (Earlier is not { } earlier)
+            return null;
+
+        var described = this with
+        {
+            Sha256 = earlier.Sha256,
+            Bytes = earlier.Bytes,
+            InputSide = earlier.InputSide,
+            Scaling = earlier.Scaling,
+            Like = earlier.Like,
+            Notes = null,
+            Earlier = null,
+        };
+        return described with { File = EncoderRegistry.GetFile(registry, described) };
     }
 
     public string ToJson() => EncoderRecordFile.Text(this);
