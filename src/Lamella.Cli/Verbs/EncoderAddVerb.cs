@@ -51,7 +51,7 @@ internal static class EncoderAddVerb
     public static Option<InputScaling?> CreateScalingOption() => new("--scaling")
     {
         Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus, clip, "
-            + "lunit or half (0.5). Default: as the known model needs it or config.json says, else raw.",
+            + "lunit, hibou or half (0.5). Default: as the known model needs it or config.json says, else raw.",
     };
 
     public static Option<int?> CreateSideOption() => new("--input-size")

@@ -13,6 +13,7 @@ internal static class ContractWords
         ["clip"] = "clip",
         ["half"] = "half",
         ["lunit"] = "lunit",
+        ["hibou"] = "hibou",
     };
 
     public static string[] Precisions { get; } = [StudyExtraction.Float32, "int8", "fast8"];

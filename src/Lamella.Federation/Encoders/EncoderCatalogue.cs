@@ -14,6 +14,8 @@ internal static class EncoderCatalogue
     private static readonly EncoderLicence ApacheForResearch = new("Apache-2.0; its model card says research only");
     private static readonly EncoderLicence NoDerivatives = new("CC-BY-NC-ND-4.0; its terms also cover models trained on its features");
     private static readonly EncoderLicence Owkin = new("Owkin non-commercial licence");
+    private static readonly EncoderLicence Kaiko = new("Kaiko Non-Commercial Public License");
+    private static readonly EncoderLicence Waiv = new("Waiv non-commercial licence");
 
     /// <summary>Gets those that are offered for computers without a GPU, the recommended one first.</summary>
     public static IReadOnlyList<NamedEncoder> Small { get; } =
@@ -51,7 +53,7 @@ internal static class EncoderCatalogue
             Publisher = "kaiko.ai",
             Repository = "1aurent/vit_small_patch16_224.kaiko_ai_towards_large_pathology_fms",
             Revision = "48560ea39969fe44b7b2ab057de01484243a7d43",
-            Licence = new("Kaiko Non-Commercial Public License"),
+            Licence = Kaiko,
             Gflop = 8.5,
             PublishedQuality = "eva .756, THUNDER 81.7, nanopath .662",
             Advice = "The download is a third party's copy of vits16.pth from github.com/kaiko-ai/towards_large_pathology_fms.",
@@ -205,9 +207,97 @@ internal static class EncoderCatalogue
             Name = "OpenMidnight",
             Publisher = "Sophont",
             Repository = "SophontAI/OpenMidnight",
+            Revision = "87189e6674d397a14a5cd342c97b1a1615a185aa",
+            WeightsSha256 = "b57121fc10e2b04c9e85514fa5e4c23b75329301e05bfc756c3bca57312505be",
             Licence = Apache,
             Gflop = 592,
+            PublishedQuality = "THUNDER 84.7",
             IsGated = true,
+        },
+        new()
+        {
+            Name = "GPFM",
+            Publisher = "HKUST",
+            Repository = "majiabo/GPFM",
+            Revision = "c2e0c6c7cea4d7ae67151c3375d780712f82254e",
+            WeightsSha256 = "ebde1a9d7d9098848034bcff30f8771034c8d0b69e32846fa266940f2fd4604c",
+            Licence = new("CC-BY-NC-ND-4.0 in its makers' repository, although its model card says MIT"),
+            Gflop = 156,
+        },
+        new()
+        {
+            Name = "Phaet",
+            Publisher = "Waiv",
+            Repository = "wearewaiv/phaet",
+            Revision = "e0ce6e0ee248470bd8604823e412ca64048a2495",
+            Licence = Waiv,
+            Gflop = 119,
+            IsGated = true,
+        },
+        new()
+        {
+            Name = "Mascaret",
+            Publisher = "Waiv",
+            Repository = "wearewaiv/mascaret",
+            Revision = "e95e7ea15e039e78d74def101415e19d9a67ba80",
+            Licence = Waiv,
+            Gflop = 583,
+            IsGated = true,
+        },
+        new()
+        {
+            Name = "Hibou-B",
+            Publisher = "HistAI",
+            Repository = "histai/hibou-b",
+            Revision = "7fdc8cce365ebfd9e7e60ee6ee9a8d4d59388f3c",
+            WeightsSha256 = "2121db3cac83bc9abf13a458a37b0740e2ce725609ff8d4b8e6b6c56c30c3ab6",
+            Licence = Apache,
+            Gflop = 45,
+            PublishedQuality = "THUNDER 81.2",
+            IsGated = true,
+        },
+        new()
+        {
+            Name = "Hibou-L",
+            Publisher = "HistAI",
+            Repository = "histai/hibou-L",
+            Revision = "31a3b9fee16554c8552cb643d311733bce8faf7c",
+            WeightsSha256 = "a63d1699448143ceccf2b7e1c4bf35b995c51f86ef8a6efb471af2eee210b79c",
+            Licence = Apache,
+            Gflop = 158,
+            PublishedQuality = "THUNDER 83.7",
+            IsGated = true,
+        },
+        new()
+        {
+            Name = "Kaiko-B16",
+            Publisher = "kaiko.ai",
+            Repository = "1aurent/vit_base_patch16_224.kaiko_ai_towards_large_pathology_fms",
+            Licence = Kaiko,
+            Gflop = 34,
+            PublishedQuality = "THUNDER 81.4",
+            Advice = "The download is a third party's copy of vitb16.pth from github.com/kaiko-ai/towards_large_pathology_fms.",
+        },
+        new()
+        {
+            Name = "Kaiko-B8",
+            Publisher = "kaiko.ai",
+            Repository = "1aurent/vit_base_patch8_224.kaiko_ai_towards_large_pathology_fms",
+            Licence = Kaiko,
+            Gflop = 134,
+            PublishedQuality = "PathoROB .602",
+            Advice = "The download is a third party's copy of vitb8.pth from github.com/kaiko-ai/towards_large_pathology_fms.",
+        },
+        new()
+        {
+            Name = "Kaiko-L14",
+            Publisher = "kaiko.ai",
+            Repository = "1aurent/vit_large_patch14_reg4_224.kaiko_ai_towards_large_pathology_fms",
+            Revision = "fb802e347d2c59f05207b70ad75f7df30019c188",
+            WeightsSha256 = "149c8b21c60a7115a17572073b09ef142411c91b5194c84a99ebba8b83f20e69",
+            Licence = Kaiko,
+            Gflop = 158,
+            Advice = "The download is a third party's copy of vitl14.pth from github.com/kaiko-ai/towards_large_pathology_fms.",
         },
         new()
         {

@@ -23,4 +23,7 @@ internal enum InputScaling
 
     /// <summary>As <see cref="ImageNet"/>, with Lunit's figures (.70322989 .53606487 .66096631; .21716536 .26081574 .20723464).</summary>
     Lunit,
+
+    /// <summary>As <see cref="ImageNet"/>, with Hibou's figures (.7068 .5755 .722; .195 .2316 .1816).</summary>
+    Hibou,
 }

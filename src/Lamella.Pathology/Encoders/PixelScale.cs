@@ -15,6 +15,7 @@ internal sealed record PixelScale(string Name, float Range, float[] Mean, float[
         InputScaling.Clip => new("clip", 255, [0.48145466f, 0.4578275f, 0.40821073f], [0.26862954f, 0.26130258f, 0.27577711f]),
         InputScaling.Half => new("half", 255, [0.5f, 0.5f, 0.5f], [0.5f, 0.5f, 0.5f]),
         InputScaling.Lunit => new("lunit", 255, [0.70322989f, 0.53606487f, 0.66096631f], [0.21716536f, 0.26081574f, 0.20723464f]),
+        InputScaling.Hibou => new("hibou", 255, [0.7068f, 0.5755f, 0.722f], [0.195f, 0.2316f, 0.1816f]),
         _ => throw new ArgumentOutOfRangeException(nameof(scaling)),
     };
 

@@ -1,9 +1,11 @@
 namespace Lamella.Pathology.Tests;
 
-/// <summary>The small named encoders give the features of their makers' libraries.</summary>
+/// <summary>The named encoders give the features of their makers' libraries.</summary>
 public sealed class NamedEncoderTests : FolderTests
 {
     private const int Side = 224;
+
+    private static readonly byte[] Tile = [.. Enumerable.Range(0, Side * Side * 3).Select(i => (byte)((long)i * i % 251))];
 
     /// <summary>The expected features are those of timm 1.0, with one block and the publisher's scaling.</summary>
     [Theory]
@@ -16,11 +18,71 @@ public sealed class NamedEncoderTests : FolderTests
         var model = name == "H0-mini" ? PublishedModel.TimmBlock(768, patch: 14, registers: 4, isGated: true)
             : PublishedModel.TimmBlock(384, patch: 16, registers: 0, isGated: name == "GigaPath-Flash");
         model.Config = """{"architecture": "unknown", "pretrained_cfg": {"mean": [0.5, 0.5, 0.5], "std": [0.5, 0.5, 0.5]}}""";
-        byte[] tile = [.. Enumerable.Range(0, Side * Side * 3).Select(i => (byte)((long)i * i % 251))];
 
-        var features = Encode(model.Save(PathOf("model")), name, EncoderPrecision.Float32, [tile])[0];
+        var features = Encode(model.Save(PathOf("model")), name, EncoderPrecision.Float32, [Tile])[0];
 
         Assert.Equal([first, second, last], [features[0], features[1], features[^1]], (one, other) => Math.Abs(one - other) < 1e-4);
+    }
+
+    /// <summary>The expected features are those of timm 1.0 and transformers 5, with one block and the publisher's scaling.</summary>
+    [Theory]
+    [Trait("Tier", "long")]
+    [InlineData("Kaiko-B16", 0.12776, 0.35261, -0.14685)]
+    [InlineData("Kaiko-B8", -0.04529, 0.24823, -0.24522)]
+    [InlineData("Kaiko-L14", -1.25264, 1.52236, 0.83816)]
+    [InlineData("GPFM", -1.58571, 0.57994, 1.23385)]
+    [InlineData("Hibou-B", 1.54469, -0.30782, -1.64063)]
+    [InlineData("Hibou-L", -1.15363, -0.54257, -0.30660)]
+    [InlineData("Phaet", 0.79390, 0.44105, -0.02773)]
+    [InlineData("Mascaret", 0.25540, 1.66419, -1.57138)]
+    public void A_larger_model_gives_the_features_of_its_library(string name, double first, double second, double last)
+    {
+        var model = name switch
+        {
+            "Kaiko-B16" => PublishedModel.TimmBlock(768, patch: 16, registers: 0, isGated: false),
+            "Kaiko-B8" => PublishedModel.TimmBlock(768, patch: 8, registers: 0, isGated: false),
+            "Kaiko-L14" => PublishedModel.TimmBlock(1024, patch: 14, registers: 4, isGated: false, hasScale: true, side: 518),
+            "GPFM" => PublishedModel.TimmBlock(1024, patch: 14, registers: 0, isGated: false, hasScale: true),
+            "Hibou-B" => CreateHibou(768),
+            "Hibou-L" => CreateHibou(1024),
+            "Phaet" => PublishedModel.Dinov2(1024, blocks: 1, patches: 14 * 14),
+            _ => PublishedModel.Dinov2(1536, blocks: 1, patches: 37 * 37, patch: 14, isGated: true),
+        };
+        model.Config = null;
+
+        // The code of these two wraps the model in a module.
+        var source = model.Save(PathOf("model"), prefix: name is "Phaet" or "Mascaret" ? "encoder." : "");
+        var features = Encode(source, name, EncoderPrecision.Float32, [Tile])[0];
+
+        Assert.Equal([first, second, last], [features[0], features[1], features[^1]], (one, other) => Math.Abs(one - other) < 1e-4);
+    }
+
+    [Fact]
+    public void A_checkpoint_of_training_with_chunked_blocks_gives_the_same_encoder_as_GPFMs_plain_file()
+    {
+        var registry = new EncoderRegistry(PathOf("encoders"));
+        var model = PublishedModel.Timm();
+        var plain = model.Save(PathOf("plain"));
+        File.Delete(Path.Combine(plain, "model.safetensors"));
+        File.Move(model.SaveTorch(plain), Path.Combine(plain, "GPFM.pth"));
+        registry.Add(plain, "MIT");
+        model.Rename(name => "teacher.backbone." + name.Replace("blocks.0.", "blocks.0.0.").Replace("blocks.1.", "blocks.1.1."));
+        model.Tensors["teacher.dino_head.mlp.0.weight"] = model.Tensors["teacher.dino_head.last_layer.weight_v"] = [8, 64];
+
+        Assert.True(registry.Add(model.SaveTorch(plain), "MIT").WasThere);
+
+        model.Rename(name => name.Replace("blocks.1.1.", "blocks.1.0."));
+        Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => registry.Add(model.SaveTorch(plain), "MIT"), "a block that it has twice");
+    }
+
+    [Fact]
+    public void The_figures_of_Hibou_stay_in_the_graph_of_a_model_whose_files_state_them()
+    {
+        var source = PublishedModel.Dinov2().Save(PathOf("model"));
+        File.WriteAllText(Path.Combine(source, "preprocessor_config.json"),
+            """{"image_mean": [0.7068, 0.5755, 0.722], "image_std": [0.195, 0.2316, 0.1816]}""");
+
+        Assert.Equal(InputScaling.Unit, PublishedEncoder.Write(PublishedFiles.Find(source), new(null, null), Folder).Scaling);
     }
 
     [Theory]
@@ -88,11 +150,18 @@ public sealed class NamedEncoderTests : FolderTests
         var ofMakers = Directory.CreateDirectory(PathOf("makers")).FullName;
         byte[] renamed = [.. BitConverter.GetBytes((long)header.Length), .. header, .. content.AsSpan(end)];
         File.WriteAllBytes(Path.Combine(ofMakers, "model.safetensors"), renamed);
-        byte[] tile = [.. Enumerable.Range(0, Side * Side * 3).Select(i => (byte)((long)i * i % 251))];
 
-        var features = Encode(ofMakers, "OpenMidnight", EncoderPrecision.Float32, [tile]);
+        var features = Encode(ofMakers, "OpenMidnight", EncoderPrecision.Float32, [Tile]);
 
-        Assert.Equal(Encode(ofTimm, "OpenMidnight", EncoderPrecision.Float32, [tile]), features);
+        Assert.Equal(Encode(ofTimm, "OpenMidnight", EncoderPrecision.Float32, [Tile]), features);
+    }
+
+    private static PublishedModel CreateHibou(int width)
+    {
+        var model = PublishedModel.Dinov2(width, blocks: 1, patches: 16 * 16, patch: 14, isGated: true);
+        model.Tensors["embeddings.register_tokens"] = [1, 4, width];
+        model.Tensors["embeddings.mask_token"] = [1, width];
+        return model;
     }
 
     private static byte[] ReadTile(string file)

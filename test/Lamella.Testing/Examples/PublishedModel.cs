@@ -39,15 +39,17 @@ internal sealed class PublishedModel
 
     /// <summary>Creates a vision transformer of timm for 224 px, with one block and without a configuration.</summary>
     /// <param name="isGated">Whether it has SwiGLU and LayerScale.</param>
-    public static PublishedModel TimmBlock(int width, int patch, int registers, bool isGated)
+    /// <param name="hasScale">Whether it has LayerScale even without SwiGLU.</param>
+    /// <param name="side">The side in pixels that its position embeddings are stored for.</param>
+    public static PublishedModel TimmBlock(int width, int patch, int registers, bool isGated, bool hasScale = false, int side = 224)
     {
         var model = new PublishedModel();
-        var grid = 224 / patch;
+        var grid = side / patch;
         model.Tensors["cls_token"] = [1, 1, width];
         model.Tensors["pos_embed"] = [1, (grid * grid) + (registers == 0 ? 1 : 0), width];
         if (registers > 0)
             model.Tensors["reg_token"] = [1, registers, width];
-        if (isGated)
+        if (isGated || hasScale)
             model.Tensors["blocks.0.ls1.gamma"] = model.Tensors["blocks.0.ls2.gamma"] = [width];
         return model.Layer("patch_embed.proj", width, 3, patch, patch).Layer("norm", width).Layer("blocks.0.norm1", width)
             .Layer("blocks.0.attn.qkv", 3 * width, width).Layer("blocks.0.attn.proj", width, width).Layer("blocks.0.norm2", width)
@@ -55,18 +57,22 @@ internal sealed class PublishedModel
     }
 
     /// <summary>Creates a DINOv2 of transformers.</summary>
-    public static PublishedModel Dinov2(int width = 64, int blocks = 2, int patches = 4)
+    /// <param name="isGated">Whether it has SwiGLU.</param>
+    public static PublishedModel Dinov2(int width = 64, int blocks = 2, int patches = 4, int patch = 16, bool isGated = false)
     {
         var model = new PublishedModel { Config = """{"model_type": "dinov2", "num_attention_heads": 2, "num_hidden_layers": 2}""" };
         model.Tensors["embeddings.cls_token"] = [1, 1, width];
         model.Tensors["embeddings.position_embeddings"] = [1, 1 + patches, width];
-        model.Layer("embeddings.patch_embeddings.projection", width, 3, 16, 16).Layer("layernorm", width);
+        model.Layer("embeddings.patch_embeddings.projection", width, 3, patch, patch).Layer("layernorm", width);
         foreach (var block in Enumerable.Range(0, blocks).Select(i => $"encoder.layer.{i}."))
         {
             foreach (var layer in new[] { "attention.query", "attention.key", "attention.value", "output.dense" })
                 model.Layer($"{block}attention.{layer}", width, width);
-            model.Layer(block + "norm1", width).Layer(block + "norm2", width).Layer(block + "mlp.fc1", 256, width)
-                .Layer(block + "mlp.fc2", width, 256);
+            model.Layer(block + "norm1", width).Layer(block + "norm2", width);
+            if (isGated)
+                model.Layer(block + "mlp.weights_in", 512, width).Layer(block + "mlp.weights_out", width, 256);
+            else
+                model.Layer(block + "mlp.fc1", 256, width).Layer(block + "mlp.fc2", width, 256);
             model.Tensors[block + "layer_scale1.lambda1"] = model.Tensors[block + "layer_scale2.lambda1"] = [width];
         }
 

@@ -50,8 +50,10 @@ internal static partial class ModelConfig
             if ((int?)(config["num_attention_heads"] ?? config["model_args"]?["num_heads"]) is { } heads && known.Heads is { } own
                 && heads != own)
                 throw tensors.Refused($"its configuration states {heads} attention heads, and {like.Name} has {own}");
-            var (mean, deviation) = (prepared["image_mean"] ?? config["pretrained_cfg"]?["mean"],
-                prepared["image_std"] ?? config["pretrained_cfg"]?["std"]);
+
+            // The names are those of transformers, of timm, and of Phaet and Mascaret.
+            var mean = prepared["image_mean"] ?? config["pretrained_cfg"]?["mean"] ?? config["pixel_mean"];
+            var deviation = prepared["image_std"] ?? config["pretrained_cfg"]?["std"] ?? config["pixel_std"];
             return [.. new[]
             {
                 (float?)config["layer_norm_eps"] is { } epsilon && epsilon != known.Epsilon ? Differs("the epsilon", epsilon, known.Epsilon)

@@ -70,12 +70,12 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         return null;
     }
 
-    /// <summary>Figures that have no name become part of the graph, and so do two named ones, whose encoders keep their hashes.</summary>
+    /// <summary>Figures that have no name become part of the graph, and so do three named ones, whose encoders keep their hashes.</summary>
     private static (OnnxValue Tiles, InputScaling Scaling) AddInput(EncoderGraph encoder, int side, PixelScale scale)
     {
         var tiles = encoder.Graph.AddInput("tiles", null, 3, side, side);
-        foreach (var scaling in Enum.GetValues<InputScaling>()
-            .Where(named => named is not (InputScaling.Half or InputScaling.Lunit) && PixelScale.Of(named).Matches(scale)))
+        var outsideGraph = Enum.GetValues<InputScaling>().Except([InputScaling.Half, InputScaling.Lunit, InputScaling.Hibou]);
+        foreach (var scaling in outsideGraph.Where(named => PixelScale.Of(named).Matches(scale)))
             return (tiles, scaling);
 
         return ((tiles - encoder.Add(scale.Mean, 3, 1, 1)) / encoder.Add(scale.Deviation, 3, 1, 1), InputScaling.Unit);

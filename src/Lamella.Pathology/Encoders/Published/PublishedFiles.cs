@@ -36,8 +36,9 @@ internal sealed record PublishedFiles(IReadOnlyList<string> Weights, string? Con
             "pytorch_model.bin" => 2,
             var name when IsPart(name, "pytorch_model", ".bin") => 3,
 
-            // OpenMidnight is published as a checkpoint of its training.
+            // OpenMidnight and GPFM are published under names of their own.
             "teacher_checkpoint_load.pt" => 4,
+            "GPFM.pth" => 5,
             _ => -1,
         }).Where(kind => kind.Key >= 0).MinBy(kind => kind.Key)?.ToArray() ?? [];
 

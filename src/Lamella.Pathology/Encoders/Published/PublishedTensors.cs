@@ -24,6 +24,7 @@ internal sealed partial class PublishedTensors : IDisposable
         {
             foreach (var path in paths)
                 opened.Add(path);
+            opened.JoinChunks();
             return opened;
         }
         catch
@@ -153,6 +154,17 @@ internal sealed partial class PublishedTensors : IDisposable
             tensors[name] = (tensor.Shape, into => file.Read(tensor, into));
     }
 
+    /// <summary>DINOv2's training groups the blocks in chunks, but numbers them throughout: blocks.1.6 is blocks.6.</summary>
+    private void JoinChunks()
+    {
+        foreach (var name in tensors.Keys.Where(key => Chunk().IsMatch(key)).ToList())
+        {
+            tensors.Remove(name, out var tensor);
+            if (!tensors.TryAdd(Chunk().Replace(name, "", 1), tensor))
+                throw Refused($"its tensor {PrintableText.Of(name)} belongs to a block that it has twice");
+        }
+    }
+
     private void Read(Stream stream, long start, TensorEntry entry, float[] into)
     {
         var type = TensorType.OfSafetensors(entry.Dtype) ?? throw Refused($"its tensor {entry.Name} has the type {entry.Dtype}");
@@ -162,6 +174,9 @@ internal sealed partial class PublishedTensors : IDisposable
 
     [GeneratedRegex(@"(^|\.)(embeddings|layer[0-9]\.[0-9]+)\.\z")]
     private static partial Regex Inner();
+
+    [GeneratedRegex(@"(?<=(^|\.)blocks\.)[0-9]+\.(?=[0-9]+\.)")]
+    private static partial Regex Chunk();
 
     [GeneratedRegex(@"^(head|head\.fc|fc|classifier|classifier\.1|pooler\.dense)\.(weight|bias)\z")]
     private static partial Regex Classifier();

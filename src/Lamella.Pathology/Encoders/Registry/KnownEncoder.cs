@@ -18,16 +18,24 @@ internal sealed record KnownEncoder(string Name, int InputSide, int Dimension, I
 
     private const string ClassToken = "class token", ClassAndMean = "class token, then the mean of the patch tokens";
 
+    private const string UnscaledClassToken = "class token, not scaled to length 1";
+
     private static readonly ModelSettings Optimus = Vit(24, new(1536, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true));
 
     private static readonly ModelSettings SmallVit = Vit(6, new(384, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false));
+
+    private static readonly ModelSettings LargeVit = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true));
+
+    private static readonly ModelSettings Midnight = Vit(24, new(1536, Patch: 14, Registers: 0, IsGated: true, HasLayerScale: true))
+        with
+    { Side = 224, SmoothsPositions = false };
 
     public static IReadOnlyList<KnownEncoder> All { get; } =
     [
         new("UNI", 224, 1024, InputScaling.ImageNet, 256, ClassToken)
         {
             Blocks = 24,
-            Settings = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true)),
+            Settings = LargeVit,
         },
         new("UNI2-h", 224, 1536, InputScaling.ImageNet, 256, ClassToken)
         {
@@ -63,8 +71,7 @@ internal sealed record KnownEncoder(string Name, int InputSide, int Dimension, I
         new("Phikon-v2", 224, 1024, InputScaling.ImageNet, 224, ClassToken)
         {
             Blocks = 24,
-            Settings = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true))
-                with { Resize = TileFilter.Bicubic },
+            Settings = LargeVit with { Resize = TileFilter.Bicubic },
         },
         new("Prov-GigaPath", 224, 1536, InputScaling.ImageNet, 224, ClassToken)
         {
@@ -75,8 +82,7 @@ internal sealed record KnownEncoder(string Name, int InputSide, int Dimension, I
         new("Midnight", 224, 1536, InputScaling.Half, 224, ClassToken)
         {
             Blocks = 40,
-            Settings = Vit(24, new(1536, Patch: 14, Registers: 0, IsGated: true, HasLayerScale: true))
-                with { Side = 224, SmoothsPositions = false },
+            Settings = Midnight,
         },
         new("OpenMidnight", 224, 1536, InputScaling.ImageNet, 224, ClassToken)
         {
@@ -121,6 +127,51 @@ internal sealed record KnownEncoder(string Name, int InputSide, int Dimension, I
             Blocks = 12,
             Settings = Vit(6, new(384, Patch: 14, Registers: 0, IsGated: false, HasLayerScale: true))
                 with { Side = 224, SmoothsPositions = false, Resize = TileFilter.Bicubic },
+        },
+
+        // Its makers prefer 512 px at 40x, which show the same area.
+        new("GPFM", 224, 1024, InputScaling.ImageNet, 256, ClassToken)
+        {
+            Blocks = 24,
+            Settings = Vit(16, new(1024, Patch: 14, Registers: 0, IsGated: false, HasLayerScale: true))
+                with { Resize = TileFilter.Bicubic },
+        },
+        new("Phaet", 224, 1024, InputScaling.ImageNet, 224, UnscaledClassToken)
+        {
+            Blocks = 24,
+            Settings = LargeVit,
+        },
+        new("Mascaret", 224, 1536, InputScaling.Half, 224, UnscaledClassToken)
+        {
+            Blocks = 40,
+            Settings = Midnight,
+        },
+        new("Hibou-B", 224, 768, InputScaling.Hibou, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = Vit(12, new(768, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true))
+                with { Resize = TileFilter.Bicubic },
+        },
+        new("Hibou-L", 224, 1024, InputScaling.Hibou, 224, ClassToken)
+        {
+            Blocks = 24,
+            Settings = Vit(16, new(1024, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true))
+                with { Resize = TileFilter.Bicubic },
+        },
+        new("Kaiko-B16", 224, 768, InputScaling.Half, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = Vit(12, new(768, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false)),
+        },
+        new("Kaiko-B8", 224, 768, InputScaling.Half, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = Vit(12, new(768, Patch: 8, Registers: 0, IsGated: false, HasLayerScale: false)),
+        },
+        new("Kaiko-L14", 224, 1024, InputScaling.Half, 224, ClassToken)
+        {
+            Blocks = 24,
+            Settings = Vit(16, new(1024, Patch: 14, Registers: 4, IsGated: false, HasLayerScale: true)) with { Side = 224 },
         },
     ];
 
