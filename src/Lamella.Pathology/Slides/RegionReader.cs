@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -21,7 +23,6 @@ internal sealed class RegionReader
     private readonly int levels;
     private readonly double oversampling;
     private readonly Resampler resampler = new();
-    private byte[] buffer = [];
     private (double Start, double Step, int Count, int Inputs) acrossKey, downKey;
     private AxisWeights? across, down;
 
@@ -65,12 +66,14 @@ internal sealed class RegionReader
         var (x, w) = Window(left, width, level.ScaleX, level.Width);
         var (y, h) = Window(top, height, level.ScaleY, level.Height);
         var bytes = checked(w * h * 4);
-        if (buffer.Length < bytes)
-            buffer = GC.AllocateUninitializedArray<byte>(bytes);
+
+        // A reader lives for one slide, but the pool gives a thread the same memory again.
+        var buffer = ArrayPool<byte>.Shared.Rent(bytes);
         var (realX, realY) = slide.Read(index, x, y, w, h, buffer.AsSpan(0, bytes));
         Weights(ref across, ref acrossKey, (left / level.ScaleX) - realX, width / level.ScaleX / columns, columns, w);
         Weights(ref down, ref downKey, (top / level.ScaleY) - realY, height / level.ScaleY / rows, rows, h);
         resampler.Run(buffer.AsSpan(0, bytes), w, across!, down!, rgb);
+        ArrayPool<byte>.Shared.Return(buffer);
     }
 
     /// <summary>Gets the pixels of a level that are needed for a range, including those that the weights reach.</summary>

@@ -31,7 +31,7 @@ public sealed class DirectJpegSlideTests : FolderTests
             }
         }
 
-        Assert.True(direct.IsDirect);
+        Assert.True(direct.IsDirect(level: 0));
     }
 
     private static DirectJpegSlide Open(string path) => LibTiffReader.IsAvailable

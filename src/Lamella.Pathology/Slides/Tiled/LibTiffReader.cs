@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Decodes the JPEG tiles of a TIFF file's first image with the libtiff that OpenSlide has loaded, and so with OpenSlide's JPEG decoder.
+/// Decodes the JPEG tiles of one image of a TIFF file with the libtiff that OpenSlide has loaded, and so with OpenSlide's JPEG decoder.
 /// Not thread-safe.
 /// </summary>
 internal sealed unsafe class LibTiffReader : IDisposable
@@ -12,12 +12,14 @@ internal sealed unsafe class LibTiffReader : IDisposable
     private const int ConvertToRgb = 1;
 
     private readonly nint handle;
+    private readonly bool isOpen;
 
     /// <summary>Counts what the library warns of. It keeps the address.</summary>
     private readonly int[] complaints = GC.AllocateArray<int>(1, pinned: true);
 
     /// <summary>Opens a file; if that fails, no tile is read.</summary>
-    public LibTiffReader(string path)
+    /// <param name="place">The image's place in the file.</param>
+    public LibTiffReader(string path, long place)
     {
         var options = ((delegate* unmanaged<nint>)Find("TIFFOpenOptionsAlloc"))();
         foreach (var kind in new[] { "Warning", "Error" })
@@ -26,11 +28,12 @@ internal sealed unsafe class LibTiffReader : IDisposable
                 Find($"TIFFOpenOptionsSet{kind}HandlerExtR"))(options, &Complain, Marshal.UnsafeAddrOfPinnedArrayElement(complaints, 0));
         }
 
-        // The file is not mapped, because a share that goes away would end the process.
-        fixed (byte* name = Encoding.UTF8.GetBytes(path + '\0'), mode = "rm\0"u8)
+        // The file is not mapped, because a share that goes away would end the process. The list of tiles is read on demand.
+        fixed (byte* name = Encoding.UTF8.GetBytes(path + '\0'), mode = "rmO\0"u8)
             handle = ((delegate* unmanaged<byte*, byte*, nint, nint>)Find("TIFFOpenExt"))(name, mode, options);
         ((delegate* unmanaged<nint, void>)Find("TIFFOpenOptionsFree"))(options);
-        if (handle != 0)
+        isOpen = handle != 0 && ((delegate* unmanaged<nint, long, int>)Find("TIFFSetSubDirectory"))(handle, place) == 1;
+        if (isOpen)
             ((delegate* unmanaged<nint, uint, int, int>)Find("TIFFSetField"))(handle, JpegColourMode, ConvertToRgb);
     }
 
@@ -45,7 +48,7 @@ internal sealed unsafe class LibTiffReader : IDisposable
         complaints[0] = 0;
         fixed (byte* pixels = rgb)
         {
-            return handle != 0 && ((delegate* unmanaged<nint, uint, byte*, nint, nint>)ReadTile)(handle, (uint)tile, pixels, rgb.Length)
+            return isOpen && ((delegate* unmanaged<nint, uint, byte*, nint, nint>)ReadTile)(handle, (uint)tile, pixels, rgb.Length)
                 == rgb.Length && complaints[0] == 0;
         }
     }

@@ -6,12 +6,15 @@ namespace Lamella.Pathology;
 /// <summary>Reads the images that a TIFF file lists, classic or large, and their tags. It accepts what it does not know.</summary>
 internal sealed class TiffFile : IDisposable
 {
+    /// <summary>The most images of a file whose tags are read together.</summary>
+    public const int MaxImages = 256;
+
     /// <summary>Tags that <see cref="TiffImage"/> uses.</summary>
     private static readonly FrozenSet<int> Used =
         [254, 256, 257, 258, 259, 262, 270, 273, 277, 278, 279, 282, 283, 284, 296, 317, 322, 323, 324, 325, 330, 339, 347];
 
     /// <summary>Bounds what a broken file can make us read.</summary>
-    private const int MaxEntries = 4096, MaxImages = 256, MaxPages = 1 << 14, MaxBytes = 64 * 1024 * 1024;
+    private const int MaxEntries = 4096, MaxPages = 1 << 14, MaxBytes = 64 * 1024 * 1024;
 
     private const int Rational = 5;
 
@@ -90,7 +93,8 @@ internal sealed class TiffFile : IDisposable
         if (at < 0 || at >= file.Length)
             return [];
         var bytes = new byte[Math.Min(Math.Min(count, MaxBytes), file.Length - at)];
-        return bytes[..RandomAccess.Read(file.SafeFileHandle, bytes, at)];
+        var read = RandomAccess.Read(file.SafeFileHandle, bytes, at);
+        return read == bytes.Length ? bytes : bytes[..read];
     }
 
     private TiffImage ReadImage(long at)
@@ -125,8 +129,19 @@ internal sealed class TiffFile : IDisposable
         return (countBytes, entryBytes, (int)Math.Clamp(Number(Read(at, countBytes)), 0, MaxEntries));
     }
 
-    private double[] NumbersIn(int type, byte[] value) => [.. value.Chunk(SizeOf(type)).Select(bytes =>
-        type == Rational && bytes.Length == 8 ? Number(bytes.AsSpan(0, 4)) / (double)Number(bytes.AsSpan(4)) : Number(bytes))];
+    private double[] NumbersIn(int type, byte[] value)
+    {
+        var size = SizeOf(type);
+        var numbers = new double[(value.Length + size - 1) / size];
+        for (var i = 0; i < numbers.Length; i++)
+        {
+            // The end of the file may cut off the last number.
+            var bytes = value.AsSpan(i * size, Math.Min(size, value.Length - (i * size)));
+            numbers[i] = type == Rational && bytes.Length == 8 ? Number(bytes[..4]) / (double)Number(bytes[4..]) : Number(bytes);
+        }
+
+        return numbers;
+    }
 
     private static int SizeOf(int type) => type switch
     {

@@ -74,6 +74,7 @@ internal sealed class TiledSlide : ISlide
     /// <summary>Copies the part of a tile that is inside the rectangle.</summary>
     /// <param name="left">Place of the tile in the rectangle.</param>
     /// <param name="top">Place of the tile in the rectangle.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Copy(RgbImage tile, long left, long top, int width, int height, Span<byte> bgrx)
     {
         var (from, to) = ((int)Math.Max(0, -left), (int)Math.Min(tile.Width, width - left));
