@@ -30,8 +30,11 @@ internal sealed class AxisWeights
     /// <summary>Weights per output pixel.</summary>
     public int Taps { get; }
 
-    /// <summary>Gets the same weights in the form that resamples fastest.</summary>
+    /// <summary>Gets the same weights in the form that combines rows fastest.</summary>
     public WeightPairs Pairs => field ??= new(First, Weights, Taps);
+
+    /// <summary>Gets the same weights in the form that combines the pixels of a row fastest.</summary>
+    public WeightQuads Quads => field ??= new(Pairs);
 
     /// <summary>Whether every output pixel is one input pixel, in order.</summary>
     public bool IsCopy { get; private init; }

@@ -10,7 +10,7 @@ namespace Lamella.Pathology;
 /// </summary>
 internal sealed class Resampler
 {
-    private const int HeldBits = 6;
+    private const int HeldBits = 6, AcrossShift = 14 + HeldBits;
     private static readonly Vector128<byte> RgbOfBgrx = Vector128.Create((byte)2, 1, 0, 6, 5, 4, 10, 9, 8, 14, 13, 12, 255, 255, 255, 255);
     private short[] columns = [];
 
@@ -20,6 +20,7 @@ internal sealed class Resampler
     /// <param name="across">Weights of columns.</param>
     /// <param name="down">Weights of rows.</param>
     /// <param name="rgb">Receives across.count * down.count * 3 bytes.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Run(ReadOnlySpan<byte> bgrx, int width, AxisWeights across, AxisWeights down, Span<byte> rgb)
     {
         int columnsOut = across.First.Length, rowsOut = down.First.Length, stride = width * 4;
@@ -39,7 +40,7 @@ internal sealed class Resampler
 
             var pairs = down.Pairs;
             Down(bgrx[(pairs.First[row] * stride)..], stride, pairs.Values.AsSpan(row * pairs.Count, pairs.Count).TrimEnd(0));
-            Across(across.Pairs, target);
+            Across(across.Quads, target);
         }
     }
 
@@ -97,33 +98,59 @@ internal sealed class Resampler
     private static Vector256<int> LoadWide(ref byte first, int at) =>
         Vector256.WidenLower(Vector128.LoadUnsafe(ref first, (nuint)at).ToVector256Unsafe()).AsInt32();
 
+    /// <summary>Sums along the row that <see cref="Down"/> has left, four output pixels at a time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Across(WeightPairs across, Span<byte> rgb)
+    private void Across(WeightQuads across, Span<byte> rgb)
     {
-        const int Shift = 14 + HeldBits;
         ref var channels = ref MemoryMarshal.GetArrayDataReference(columns);
-        var half = Vector128.Create(1 << (Shift - 1));
-        var white = Vector128.Create(255);
-        var firsts = across.First;
-        var pairs = across.Values;
+        var half = Vector256.Create(1 << (AcrossShift - 1));
+        var weights = across.Values;
         var count = across.Count;
-        for (int i = 0, pair = 0; i < firsts.Length; i++)
+        var next = 0;
+        foreach (var (first, second, third, fourth) in across.Starts)
         {
-            var sum = half;
-            for (int end = pair + count, at = 4 * firsts[i]; pair < end; pair++, at += 8)
+            var even = half;
+            var odd = half;
+            for (var at = 0; at < 8 * count; at += 8, next += 2)
             {
-                // Each channel of a pixel goes beside that of its neighbour, red first.
-                var neighbours = Vector128.LoadUnsafe(ref channels, (nuint)at).AsByte();
-                var paired = Vector128.Shuffle(neighbours, Vector128.Create((byte)4, 5, 12, 13, 2, 3, 10, 11, 0, 1, 8, 9, 6, 7, 14, 15));
-                sum += WeightPairs.Multiply(paired.AsInt32(), Vector128.Create(pairs[pair]));
+                even += WeightPairs.Multiply(LoadNeighbours(ref channels, first + at, third + at), weights[next]);
+                odd += WeightPairs.Multiply(LoadNeighbours(ref channels, second + at, fourth + at), weights[next + 1]);
             }
 
-            var levels = Vector128.Min(Vector128.Max(sum >> Shift, Vector128<int>.Zero), white).AsByte();
-            var pixel = Vector128.Shuffle(levels, Vector128.Create((byte)0, 4, 8, 12, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
-            var colour = pixel.AsInt32().ToScalar();
-            var target = rgb.Slice(3 * i, 3);
-            MemoryMarshal.Write(target, (ushort)colour);
-            target[2] = (byte)(colour >> 16);
+            // Each number gets one channel of all four pixels.
+            var merged = ToLevels(even) | (ToLevels(odd) << 8);
+            var planes = (merged.GetLower() | (merged.GetUpper() << 16)).AsByte();
+            var pixels = Vector128.Shuffle(planes, Vector128.Create((byte)0, 4, 8, 1, 5, 9, 2, 6, 10, 3, 7, 11, 0, 0, 0, 0));
+            if (pixels.TryCopyTo(rgb))
+            {
+                // The next store overwrites the last four bytes.
+                rgb = rgb[12..];
+                continue;
+            }
+
+            rgb = CopyLast(pixels, rgb);
         }
     }
+
+    /// <summary>Writes up to four pixels at the end of a row, and returns what is left of it.</summary>
+    private static Span<byte> CopyLast(Vector128<byte> pixels, Span<byte> rgb)
+    {
+        var count = Math.Min(12, rgb.Length);
+        MemoryMarshal.AsBytes(new Span<Vector128<byte>>(ref pixels))[..count].CopyTo(rgb);
+        return rgb[count..];
+    }
+
+    /// <summary>Loads two pixels into each half. Each channel of a pixel goes beside that of its neighbour, red first.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<int> LoadNeighbours(ref short channels, int lowerAt, int upperAt)
+    {
+        var order = Vector128.Create((byte)4, 5, 12, 13, 2, 3, 10, 11, 0, 1, 8, 9, 6, 7, 14, 15);
+        var lower = Vector128.LoadUnsafe(ref channels, (uint)lowerAt).AsByte();
+        var upper = Vector128.LoadUnsafe(ref channels, (uint)upperAt).AsByte();
+        return Vector256.Create(Vector128.Shuffle(lower, order), Vector128.Shuffle(upper, order)).AsInt32();
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<int> ToLevels(Vector256<int> sums) =>
+        Vector256.Min(Vector256.Max(sums >> AcrossShift, Vector256<int>.Zero), Vector256.Create(255));
 }
