@@ -26,28 +26,19 @@ internal sealed class CoarseOverview
     /// <summary>Gets the side of a cell in micrometres.</summary>
     public double Microns { get; }
 
-    /// <summary>Gets a cell's mean red, green and blue; null if it contains ink, or a pixel that is excluded or was not scanned.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Vector3? ColourOf(int column, int row, PixelKind[] kinds)
+    /// <summary>Reads the mean colours of a square of cells. It skips those with an inked, excluded or unscanned pixel.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Read(int left, int top, int squareSide, PixelKind[] kinds, CellBlock block)
     {
-        var pixels = overview.Pixels;
-        var width = overview.Width;
-        var right = Math.Min(width, (column + 1) * side);
-        var bottom = Math.Min(overview.Height, (row + 1) * side);
-        int red = 0, green = 0, blue = 0, count = 0;
-        for (var y = row * side; y < bottom; y++)
+        block.Clear();
+        var right = Math.Min(Width, left + squareSide);
+        for (var row = top; row < Math.Min(Height, top + squareSide); row++)
         {
-            for (var i = (y * width) + (column * side); i < (y * width) + right; i++, count++)
-            {
-                if (kinds[i] is not (PixelKind.Usable or PixelKind.White))
-                    return null;
-                red += pixels[3 * i];
-                green += pixels[(3 * i) + 1];
-                blue += pixels[(3 * i) + 2];
-            }
+            if (side == 1)
+                ReadPixels((row * Width) + left, right - left, kinds, block);
+            else
+                ReadCells(row, left, right, kinds, block);
         }
-
-        return new Vector3(red, green, blue) / count;
     }
 
     /// <summary>Gets the mean colour of every cell.</summary>
@@ -152,6 +143,50 @@ internal sealed class CoarseOverview
         PixelMasks.Invert(mask);
         PixelMasks.Invert(Grow(mask, radius));
         return mask;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void ReadPixels(int first, int count, PixelKind[] kinds, CellBlock block)
+    {
+        var pixels = overview.Pixels;
+        for (var i = first; i < first + count; i++)
+        {
+            if (kinds[i] is PixelKind.Usable or PixelKind.White)
+                block.Add(i, pixels[3 * i], pixels[(3 * i) + 1], pixels[(3 * i) + 2]);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void ReadCells(int row, int left, int right, PixelKind[] kinds, CellBlock block)
+    {
+        for (var column = left; column < right; column++)
+        {
+            if (ColourOf(column, row, kinds) is { } colour)
+                block.Add((row * Width) + column, colour.X, colour.Y, colour.Z);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vector3? ColourOf(int column, int row, PixelKind[] kinds)
+    {
+        var pixels = overview.Pixels;
+        var width = overview.Width;
+        var right = Math.Min(width, (column + 1) * side);
+        var bottom = Math.Min(overview.Height, (row + 1) * side);
+        int red = 0, green = 0, blue = 0, count = 0;
+        for (var y = row * side; y < bottom; y++)
+        {
+            for (var i = (y * width) + (column * side); i < (y * width) + right; i++, count++)
+            {
+                if (kinds[i] is not (PixelKind.Usable or PixelKind.White))
+                    return null;
+                red += pixels[3 * i];
+                green += pixels[(3 * i) + 1];
+                blue += pixels[(3 * i) + 2];
+            }
+        }
+
+        return new Vector3(red, green, blue) / count;
     }
 
     private int GetWidth(int column) => Math.Min(side, overview.Width - (column * side));

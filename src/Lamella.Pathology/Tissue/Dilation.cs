@@ -8,12 +8,14 @@ internal static class Dilation
     {
         if (radius <= 0)
             return;
-        var source = (bool[])mask.Clone();
+        using var copy = new Scratch<bool>(mask.Length);
+        var source = copy.Span;
+        mask.CopyTo(source);
         for (var dy = -radius; dy <= radius; dy++)
         {
             var reach = (int)Math.Sqrt((radius * radius) - (dy * dy));
             for (var y = Math.Max(0, -dy); y < Math.Min(height, height - dy); y++)
-                Spread(source.AsSpan((y + dy) * width, width), mask.AsSpan(y * width, width), reach);
+                Spread(source.Slice((y + dy) * width, width), mask.AsSpan(y * width, width), reach);
         }
     }
 
@@ -23,13 +25,15 @@ internal static class Dilation
         if (!mask.Contains(true))
             return;
 
-        var across = new bool[mask.Length];
+        using var memory = new Scratch<bool>(mask.Length);
+        var across = memory.Span;
+        across.Clear();
         for (var y = 0; y < height; y++)
-            Spread(mask.AsSpan(y * width, width), across.AsSpan(y * width, width), radius);
+            Spread(mask.AsSpan(y * width, width), across.Slice(y * width, width), radius);
         for (var y = 0; y < height; y++)
         {
             for (var near = Math.Max(0, y - radius); near <= Math.Min(height - 1, y + radius); near++)
-                PixelMasks.Unite(mask.AsSpan(y * width, width), across.AsSpan(near * width, width));
+                PixelMasks.Unite(mask.AsSpan(y * width, width), across.Slice(near * width, width));
         }
     }
 

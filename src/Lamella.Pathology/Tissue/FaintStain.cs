@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Lamella.Pathology;
 
@@ -31,72 +32,109 @@ internal static class FaintStain
         var glass = blocks.Select(block => block.Background).OrderByDescending(Grey).ElementAt(rank);
         var darkness = Math.Clamp(NoiseFactor * blocks.Select(block => block.Noise).Order().ElementAt(rank), MinDarkness, MaxDarkness);
         foreach (var (block, (background, _)) in ReadBlocks(cells, kinds).Zip(blocks))
-        {
-            foreach (var (cell, colour) in block)
-                stained[cell] = (IsPink(colour) && IsPinker(Absorbed(colour, glass))) || IsDetail(Absorbed(colour, background), darkness);
-        }
-
+            Mark(block, glass, background, darkness, stained);
         return stained;
     }
 
-    private static bool IsPink(Vector3 colour) => colour.Y < Math.Min(colour.X, colour.Z);
-
-    private static bool IsPinker(Vector3 absorbed) => absorbed.Y - Math.Min(absorbed.X, absorbed.Z) >= MinPink;
-
-    // Faint yellow is old mounting medium; only strong brown is an immunostain.
-    private static bool IsDetail(Vector3 absorbed, float minDarkness)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Mark(CellBlock block, Vector3 glass, Vector3 background, float minDarkness, bool[] stained)
     {
-        var (darkness, most) = (Grey(absorbed), Math.Max(absorbed.X, Math.Max(absorbed.Y, absorbed.Z)));
-        var hue = most - Math.Min(absorbed.X, Math.Min(absorbed.Y, absorbed.Z));
-        return darkness >= (absorbed.Z == most ? MinBrownDarkness : minDarkness) && hue >= Math.Max(MinHue, MinHueShare * darkness);
+        for (var first = 0; first < block.Count; first += Vector<float>.Count)
+        {
+            var colour = Colours.Load(block, first);
+            var isStained = IsDetail(colour.GetAbsorbed(background), minDarkness) | (IsPink(colour) & IsPinker(colour.GetAbsorbed(glass)));
+            if (isStained == Vector<int>.Zero)
+                continue;
+
+            for (var lane = 0; lane < Math.Min(Vector<float>.Count, block.Count - first); lane++)
+                stained[block.Cells[first + lane]] = isStained[lane] != 0;
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector<int> IsPink(Colours colour) => Vector.LessThan(colour.Green, Vector.MinNative(colour.Red, colour.Blue));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector<int> IsPinker(Colours absorbed) =>
+        Vector.GreaterThanOrEqual(absorbed.Green - Vector.MinNative(absorbed.Red, absorbed.Blue), Vector.Create(MinPink));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector<int> IsDetail(Colours absorbed, float minDarkness)
+    {
+        var darkness = absorbed.GetGrey();
+        var most = Vector.MaxNative(absorbed.Red, Vector.MaxNative(absorbed.Green, absorbed.Blue));
+        var hue = most - Vector.MinNative(absorbed.Red, Vector.MinNative(absorbed.Green, absorbed.Blue));
+
+        // Faint yellow is old mounting medium; only strong brown is an immunostain.
+        var isBrown = Vector.Equals(absorbed.Blue, most);
+        var neededDarkness = Vector.ConditionalSelect(isBrown, Vector.Create(MinBrownDarkness), Vector.Create(minDarkness));
+        var neededHue = Vector.MaxNative(Vector.Create(MinHue), MinHueShare * darkness);
+        return Vector.GreaterThanOrEqual(darkness, neededDarkness) & Vector.GreaterThanOrEqual(hue, neededHue);
     }
 
     /// <summary>Gets the mean colour of a block's brighter cells, and how much brighter than the whole block they are.</summary>
-    private static (Vector3 Background, float Noise) Describe(List<(int Cell, Vector3 Colour)> block)
+    /// <remarks>Contracts rely on the rounding, so each sum adds the cells in their order.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static (Vector3 Background, float Noise) Describe(CellBlock block)
     {
-        var (mean, sum, count) = (0f, Vector3.Zero, 0);
-        foreach (var (_, colour) in block)
-            mean += Grey(colour) / block.Count;
-        foreach (var (_, colour) in block)
+        Span<float> greys = stackalloc float[block.Red.Length];
+        for (var first = 0; first < block.Count; first += Vector<float>.Count)
+            Colours.Load(block, first).GetGrey().CopyTo(greys[first..]);
+        greys = greys[..block.Count];
+
+        var mean = 0f;
+        foreach (var grey in greys)
+            mean += grey / greys.Length;
+
+        float red = 0, green = 0, blue = 0, count = 0;
+        for (var i = 0; i < greys.Length; i++)
         {
-            // The margin keeps all cells of a flat block, whatever the rounding.
-            if (Grey(colour) >= mean - 0.1f)
-                (sum, count) = (sum + colour, count + 1);
+            // The margin keeps all cells of a flat block, whatever the rounding. A factor avoids a branch that noise makes unpredictable.
+            float weight = Unsafe.BitCast<bool, byte>(greys[i] >= mean - 0.1f);
+            red += weight * block.Red[i];
+            green += weight * block.Green[i];
+            blue += weight * block.Blue[i];
+            count += weight;
         }
 
-        return (sum / count, Grey(sum / count) - mean);
+        var background = new Vector3(red, green, blue) / count;
+        return (background, Grey(background) - mean);
     }
 
-    /// <summary>Reads the usable cells of each block that has some, always into the same list.</summary>
-    private static IEnumerable<List<(int Cell, Vector3 Colour)>> ReadBlocks(CoarseOverview cells, PixelKind[] kinds)
+    /// <summary>Reads the usable cells of each block that has some, always into the same object.</summary>
+    private static IEnumerable<CellBlock> ReadBlocks(CoarseOverview cells, PixelKind[] kinds)
     {
         var side = (int)Math.Clamp(Math.Round(BlockMicrons / cells.Microns), MinBlockCells, 4 * MinBlockCells);
-        var block = new List<(int, Vector3)>();
+        var block = new CellBlock(side * side);
         for (var top = 0; top < cells.Height; top += side)
         {
             for (var left = 0; left < cells.Width; left += side)
             {
-                Read(left, top);
+                cells.Read(left, top, side, kinds, block);
                 if (block.Count > 0)
                     yield return block;
             }
         }
-
-        void Read(int left, int top)
-        {
-            block.Clear();
-            for (var y = top; y < Math.Min(cells.Height, top + side); y++)
-            {
-                for (var x = left; x < Math.Min(cells.Width, left + side); x++)
-                {
-                    if (cells.ColourOf(x, y, kinds) is { } colour)
-                        block.Add(((y * cells.Width) + x, colour));
-                }
-            }
-        }
     }
 
-    private static Vector3 Absorbed(Vector3 colour, Vector3 background) => 255 * (background - colour) / (background + Vector3.One);
-
     private static float Grey(Vector3 colour) => (colour.X + colour.Y + colour.Z) / 3;
+
+    /// <summary>The colours of one vector of cells.</summary>
+    private readonly record struct Colours(Vector<float> Red, Vector<float> Green, Vector<float> Blue)
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public static Colours Load(CellBlock block, int first) =>
+            new(new(block.Red, first), new(block.Green, first), new(block.Blue, first));
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public Vector<float> GetGrey() => (Red + Green + Blue) / 3;
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public Colours GetAbsorbed(Vector3 background) =>
+            new(GetAbsorbed(Red, background.X), GetAbsorbed(Green, background.Y), GetAbsorbed(Blue, background.Z));
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        private static Vector<float> GetAbsorbed(Vector<float> light, float background) =>
+            255 * (Vector.Create(background) - light) / (background + 1);
+    }
 }
