@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 
 namespace Lamella.Pathology;
 
@@ -11,8 +12,9 @@ namespace Lamella.Pathology;
 internal sealed class Resampler
 {
     private const int HeldBits = 6, AcrossShift = 14 + HeldBits;
-    private static readonly Vector128<byte> RgbOfBgrx = Vector128.Create((byte)2, 1, 0, 6, 5, 4, 10, 9, 8, 14, 13, 12, 255, 255, 255, 255);
     private short[] columns = [];
+
+    private static Vector128<byte> RgbOfBgrx => Vector128.Create((byte)2, 1, 0, 6, 5, 4, 10, 9, 8, 14, 13, 12, 0, 0, 0, 0);
 
     /// <summary>Resamples.</summary>
     /// <param name="bgrx">Pixels, 4 bytes each: blue, green, red, unused.</param>
@@ -39,11 +41,19 @@ internal sealed class Resampler
             }
 
             var pairs = down.Pairs;
+            if (pairs.IsHalving && across.Pairs.IsHalving)
+            {
+                var corner = bgrx[((pairs.First[row] * stride) + (across.Pairs.First[0] * 4))..];
+                Halve(corner[..(columnsOut * 8)], corner.Slice(stride, columnsOut * 8), target);
+                continue;
+            }
+
             Down(bgrx[(pairs.First[row] * stride)..], stride, pairs.Values.AsSpan(row * pairs.Count, pairs.Count).TrimEnd(0));
             Across(across.Quads, target);
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Copy(ReadOnlySpan<byte> bgrx, Span<byte> rgb)
     {
         var (from, to) = (0, 0);
@@ -53,6 +63,41 @@ internal sealed class Resampler
         for (; to < rgb.Length; from += 4, to += 3)
             (rgb[to], rgb[to + 1], rgb[to + 2]) = (bgrx[from + 2], bgrx[from + 1], bgrx[from]);
     }
+
+    /// <summary>Takes the rounded means of 2 x 2 pixels, which is what the weights give for a step of exactly two.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Halve(ReadOnlySpan<byte> above, ReadOnlySpan<byte> below, Span<byte> rgb)
+    {
+        var lowBytes = Vector256.Create((ushort)0xFF);
+        var half = Vector256.Create((ushort)2);
+        var from = 0;
+        var to = 0;
+
+        // Four output pixels at a time; the next store overwrites the last four bytes.
+        for (; to + Vector128<byte>.Count <= rgb.Length; from += 32, to += 12)
+        {
+            var upper = Vector256.Create(above.Slice(from, 32)).AsUInt16();
+            var lower = Vector256.Create(below.Slice(from, 32)).AsUInt16();
+            var blueAndRed = (AddNeighbours((upper & lowBytes) + (lower & lowBytes)) + half) >>> 2;
+            var green = (AddNeighbours((upper >>> 8) + (lower >>> 8)) + half) >>> 2;
+            var means = (blueAndRed | (green << 8)).AsUInt64();
+            var pixels = Vector128.Narrow(means.GetLower(), means.GetUpper()).AsByte();
+            Vector128.Shuffle(pixels, RgbOfBgrx).CopyTo(rgb.Slice(to, 16));
+        }
+
+        for (; to < rgb.Length; from += 8, to += 3)
+        {
+            for (var channel = 0; channel < 3; channel++)
+            {
+                var at = from + 2 - channel;
+                rgb[to + channel] = (byte)((above[at] + above[at + 4] + below[at] + below[at + 4] + 2) >> 2);
+            }
+        }
+    }
+
+    /// <summary>Adds every second pixel to the one before it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<ushort> AddNeighbours(Vector256<ushort> pixels) => pixels + (pixels.AsUInt64() >>> 32).AsUInt16();
 
     /// <summary>One row of weighted sums, held with 6 bits behind the point.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -66,22 +111,29 @@ internal sealed class Resampler
         ref var first = ref MemoryMarshal.GetReference(rows[..(lastRow + stride)]);
         ref var into = ref MemoryMarshal.GetArrayDataReference(columns);
         var lowHalves = Vector256.Create(0xFFFF);
+        var lowBytes = Vector256.Create(0x00FF00FF);
         var at = 0;
-        for (; at + 16 <= stride; at += 16)
+        for (; at + 32 <= stride; at += 32)
         {
-            var even = Vector256.Create(Half);
-            var odd = even;
+            var blue = Vector256.Create(Half);
+            var green = blue;
+            var red = blue;
             for (int pair = 0, row = 0; pair < pairs.Length; pair++, row += 2 * stride)
             {
-                var upper = LoadWide(ref first, row + at);
-                var lower = LoadWide(ref first, Math.Min(row + stride, lastRow) + at);
+                // Each number is a pixel. Each channel goes beside that of the pixel below.
+                var upper = Vector256.LoadUnsafe(ref first, (uint)(row + at)).AsInt32();
+                var lower = Vector256.LoadUnsafe(ref first, (uint)(Math.Min(row + stride, lastRow) + at)).AsInt32();
+                var bluesAndGreens = (upper & lowHalves) | (lower << 16);
+                var reds = (upper >>> 16) | Vector256.AndNot(lower, lowHalves);
                 var weights = Vector256.Create(pairs[pair]);
-                even += WeightPairs.Multiply((upper & lowHalves) | (lower << 16), weights);
-                odd += WeightPairs.Multiply((upper >>> 16) | Vector256.AndNot(lower, lowHalves), weights);
+                blue += WeightPairs.Multiply(bluesAndGreens & lowBytes, weights);
+                green += WeightPairs.Multiply((bluesAndGreens.AsUInt16() >>> 8).AsInt32(), weights);
+                red += WeightPairs.Multiply(reds & lowBytes, weights);
             }
 
-            var sums = ((even >> Shift) & lowHalves) | ((odd >> Shift) << 16);
-            sums.AsInt16().StoreUnsafe(ref into, (nuint)at);
+            var blueAndGreen = ((blue >> Shift) & lowHalves) | ((green >> Shift) << 16);
+            Vector256.ZipLower(blueAndGreen, red >> Shift).AsInt16().StoreUnsafe(ref into, (nuint)at);
+            Vector256.ZipUpper(blueAndGreen, red >> Shift).AsInt16().StoreUnsafe(ref into, (nuint)at + 16);
         }
 
         for (; at < stride; at++)
@@ -92,11 +144,6 @@ internal sealed class Resampler
             columns[at] = (short)(sum >> Shift);
         }
     }
-
-    /// <summary>Reads 16 bytes into 16 bits each.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector256<int> LoadWide(ref byte first, int at) =>
-        Vector256.WidenLower(Vector128.LoadUnsafe(ref first, (nuint)at).ToVector256Unsafe()).AsInt32();
 
     /// <summary>Sums along the row that <see cref="Down"/> has left, four output pixels at a time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -147,6 +194,8 @@ internal sealed class Resampler
         var order = Vector128.Create((byte)4, 5, 12, 13, 2, 3, 10, 11, 0, 1, 8, 9, 6, 7, 14, 15);
         var lower = Vector128.LoadUnsafe(ref channels, (uint)lowerAt).AsByte();
         var upper = Vector128.LoadUnsafe(ref channels, (uint)upperAt).AsByte();
+        if (Avx2.IsSupported)
+            return Avx2.Shuffle(Vector256.Create(lower, upper), Vector256.Create(order)).AsInt32();
         return Vector256.Create(Vector128.Shuffle(lower, order), Vector128.Shuffle(upper, order)).AsInt32();
     }
 

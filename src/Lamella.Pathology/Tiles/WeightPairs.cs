@@ -28,7 +28,14 @@ internal sealed class WeightPairs
             for (var tap = 0; tap < used.Length; tap++)
                 Values[(output * Count) + (tap / 2)] |= (ushort)used[tap] << (16 * (tap % 2));
         }
+
+        const int Halves = ((AxisWeights.One / 2) << 16) | (AxisWeights.One / 2);
+        IsHalving = Count == 1 && !Values.ContainsAnyExcept(Halves)
+            && First.SequenceEqual(First.Select((_, output) => First[0] + (2 * output)));
     }
+
+    /// <summary>Gets whether each output pixel is the mean of the next two input pixels.</summary>
+    public bool IsHalving { get; }
 
     /// <summary>Gets the pairs of each output pixel. Its last weights may be zeros for pixels beyond the input.</summary>
     public int Count { get; }
@@ -50,6 +57,10 @@ internal sealed class WeightPairs
     public static Vector256<int> Multiply(Vector256<int> a, Vector256<int> b) => Avx2.IsSupported
         ? Avx2.MultiplyAddAdjacent(a.AsInt16(), b.AsInt16())
         : Vector256.Create(Multiply(a.GetLower(), b.GetLower()), Multiply(a.GetUpper(), b.GetUpper()));
+
+    /// <summary>Adds every two neighbouring numbers.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Vector256<int> Add(Vector256<short> values) => Multiply(values.AsInt32(), Vector256<short>.One.AsInt32());
 
     /// <summary>Multiplies on a processor without that instruction.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -35,7 +35,7 @@ internal sealed class CoarseOverview
         for (var row = top; row < Math.Min(Height, top + squareSide); row++)
         {
             if (side == 1)
-                ReadPixels((row * Width) + left, right - left, kinds, block);
+                block.AddPixels((row * Width) + left, right - left, overview.Pixels, kinds);
             else
                 ReadCells(row, left, right, kinds, block);
         }
@@ -145,17 +145,6 @@ internal sealed class CoarseOverview
         return mask;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void ReadPixels(int first, int count, PixelKind[] kinds, CellBlock block)
-    {
-        var pixels = overview.Pixels;
-        for (var i = first; i < first + count; i++)
-        {
-            if (kinds[i] is PixelKind.Usable or PixelKind.White)
-                block.Add(i, pixels[3 * i], pixels[(3 * i) + 1], pixels[(3 * i) + 2]);
-        }
-    }
-
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void ReadCells(int row, int left, int right, PixelKind[] kinds, CellBlock block)
     {
@@ -178,7 +167,7 @@ internal sealed class CoarseOverview
         {
             for (var i = (y * width) + (column * side); i < (y * width) + right; i++, count++)
             {
-                if (kinds[i] is not (PixelKind.Usable or PixelKind.White))
+                if (!CellBlock.IsJudged(kinds[i]))
                     return null;
                 red += pixels[3 * i];
                 green += pixels[(3 * i) + 1];

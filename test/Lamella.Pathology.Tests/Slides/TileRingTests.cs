@@ -2,7 +2,7 @@ namespace Lamella.Pathology.Tests;
 
 public sealed class TileRingTests
 {
-    /// <summary>So large that the ring keeps only 16 tiles.</summary>
+    /// <summary>So large that the ring keeps at most 16 tiles.</summary>
     private const int Side = 1280;
 
     private const int Damaged = 7;
@@ -10,7 +10,7 @@ public sealed class TileRingTests
     [Fact]
     public void Threads_that_take_each_others_slots_get_their_own_tiles()
     {
-        var ring = new TileRing(Side, Side, Decode);
+        using var ring = new TileRing(Side, Side, Decode);
 
         Parallel.For(0, 20_000, new ParallelOptions { MaxDegreeOfParallelism = 8 }, turn =>
         {
@@ -25,7 +25,7 @@ public sealed class TileRingTests
     public void A_kept_tile_is_decoded_once_and_a_damaged_one_leaves_no_pixels()
     {
         var decoded = new List<long>();
-        var ring = new TileRing(Side, Side, (tile, image) =>
+        using var ring = new TileRing(Side, Side, (tile, image) =>
         {
             decoded.Add(tile);
             return Decode(tile, image);

@@ -13,8 +13,9 @@ public sealed class ResamplerTests
         {
             var width = random.Next(1, 50);
             var height = random.Next(1, 50);
-            var across = Draw(random, width);
-            var down = Draw(random, height);
+            var isHalved = trial % 8 == 0;
+            var across = isHalved ? Halve(width) : Draw(random, width);
+            var down = isHalved ? Halve(height) : Draw(random, height);
 
             // Black beside white makes the weights overshoot.
             var bgrx = random.GetItems<byte>([0, 255, (byte)random.Next(256)], width * height * 4);
@@ -34,6 +35,8 @@ public sealed class ResamplerTests
 
         Assert.Equal(Vector128.Create(4174848, 340840000, -25, -9), WeightPairs.MultiplyAnywhere(pixels, weights));
     }
+
+    private static AxisWeights Halve(int inputs) => AxisWeights.Make(start: inputs % 2, step: 2, Math.Max(1, inputs / 2), inputs);
 
     private static AxisWeights Draw(Random random, int inputs)
     {
