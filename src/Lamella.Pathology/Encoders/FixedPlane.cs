@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -32,5 +34,6 @@ internal sealed class FixedPlane
     public ReadOnlySpan<short> Padded => Values.AsSpan(0, Side * Stride);
 
     /// <summary>Row <paramref name="y"/> without padding.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Span<short> Row(int y) => Values.AsSpan(y * Stride, Side);
 }

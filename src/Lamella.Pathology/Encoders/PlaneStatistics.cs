@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace Lamella.Pathology;
@@ -8,12 +9,21 @@ internal sealed class PlaneStatistics
 {
     private const int BinBits = 2, Bins = 768;
     private const int Low = -FixedPlane.One / 2;
+
+    /// <summary>Vectors that are added in 32 bits. Magnitudes are below 2^13, so 16 pairs of products stay below 2^31.</summary>
+    private const int RunLength = 16;
+
     private const double Flat = 1e-6;
     private static readonly double[] Levels = [0.05, 0.25, 0.5, 0.75, 0.95];
     private readonly int[] counts = new int[Bins];
     private readonly int[] blocks;
+    private readonly short[] row;
 
-    public PlaneStatistics(int side) => blocks = new int[side / 4 * (side / 4)];
+    public PlaneStatistics(int side)
+    {
+        blocks = new int[side / 4 * (side / 4)];
+        row = new short[side + FixedPlane.Lanes];
+    }
 
     /// <summary>Calculates mean and standard deviation.</summary>
     public static (double Mean, double Deviation) Moments(FixedPlane plane)
@@ -38,6 +48,7 @@ internal sealed class PlaneStatistics
     /// from a histogram with bins of 1/256 over [-.5, 2.5), which what lies outside enters at its nearer end; within a bin a quantile is
     /// interpolated.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Distribution(FixedPlane plane, Span<double> into)
     {
         Count(plane);
@@ -68,31 +79,35 @@ internal sealed class PlaneStatistics
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static long Sum(ReadOnlySpan<short> values)
     {
-        var sum = Vector256<long>.Zero;
-        for (var i = 0; i < values.Length; i += FixedPlane.Lanes)
+        var vectors = MemoryMarshal.Cast<short, Vector256<short>>(values);
+        var total = Vector256<long>.Zero;
+        for (var start = 0; start < vectors.Length; start += RunLength)
         {
-            var (lower, upper) = Vector256.Widen(Vector256.Create(values[i..]));
-            lower += upper;
-            sum += Vector256.WidenLower(lower) + Vector256.WidenUpper(lower);
+            var sum = Vector256<int>.Zero;
+            foreach (var vector in vectors.Slice(start, Math.Min(RunLength, vectors.Length - start)))
+                sum += WeightPairs.Add(vector);
+            total += Vector256.WidenLower(sum) + Vector256.WidenUpper(sum);
         }
 
-        return Vector256.Sum(sum);
+        return Vector256.Sum(total);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static long Product(ReadOnlySpan<short> a, ReadOnlySpan<short> b)
     {
-        var sum = Vector256<long>.Zero;
-        for (var i = 0; i < a.Length; i += FixedPlane.Lanes)
+        var first = MemoryMarshal.Cast<short, Vector256<int>>(a);
+        var second = MemoryMarshal.Cast<short, Vector256<int>>(b);
+        var total = Vector256<long>.Zero;
+        for (var start = 0; start < first.Length; start += RunLength)
         {
-            Vector256<short> first = Vector256.Create(a[i..]), second = Vector256.Create(b[i..]);
-            // Magnitudes below 2^13: two products together stay below 2^27.
-            var pairs = (Vector256.WidenLower(first) * Vector256.WidenLower(second))
-                + (Vector256.WidenUpper(first) * Vector256.WidenUpper(second));
-            sum += Vector256.WidenLower(pairs) + Vector256.WidenUpper(pairs);
+            var sum = Vector256<int>.Zero;
+            var end = Math.Min(start + RunLength, first.Length);
+            for (var i = start; i < end; i++)
+                sum += WeightPairs.Multiply(first[i], second[i]);
+            total += Vector256.WidenLower(sum) + Vector256.WidenUpper(sum);
         }
 
-        return Vector256.Sum(sum);
+        return Vector256.Sum(total);
     }
 
     private static double Spread(double mean, double meanSquare) => Math.Sqrt(Math.Max(0, meanSquare - (mean * mean)));
@@ -100,15 +115,23 @@ internal sealed class PlaneStatistics
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Count(FixedPlane plane)
     {
-        var bins = counts;
-        Array.Clear(bins);
+        var bins = counts.AsSpan(0, Bins);
+        bins.Clear();
         for (var y = 0; y < plane.Side; y++)
         {
-            foreach (var value in plane.Row(y))
-                bins[Math.Clamp((value - Low) >> BinBits, 0, Bins - 1)]++;
+            for (var x = 0; x < plane.Side; x += FixedPlane.Lanes)
+            {
+                var values = Vector256.Create(plane.Values, (y * plane.Stride) + x);
+                var found = (values - Vector256.Create((short)Low)) >> BinBits;
+                Vector256.Clamp(found, Vector256<short>.Zero, Vector256.Create((short)(Bins - 1))).CopyTo(row, x);
+            }
+
+            foreach (var bin in row.AsSpan(0, plane.Side))
+                bins[bin]++;
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private double Skewness(double n)
     {
         long sum = 0, squares = 0, cubes = 0;
@@ -132,20 +155,29 @@ internal sealed class PlaneStatistics
     private void AddFours(FixedPlane plane)
     {
         var across = plane.Side / 4;
-        for (var row = 0; row < across; row++)
+        var values = plane.Values;
+        var stride = plane.Stride;
+        Span<short> columns = row;
+        for (var y = 0; y < across; y++)
         {
-            ReadOnlySpan<short> first = plane.Row(4 * row), second = plane.Row((4 * row) + 1), third = plane.Row((4 * row) + 2),
-                fourth = plane.Row((4 * row) + 3);
-            for (int block = 0, x = 0; block < across; block++, x += 4)
+            // Four magnitudes below 2^13 fit into 16 bits.
+            for (int x = 0, at = 4 * y * stride; x < stride; x += FixedPlane.Lanes, at += FixedPlane.Lanes)
             {
-                blocks[(row * across) + block] = first[x] + first[x + 1] + first[x + 2] + first[x + 3] + second[x] + second[x + 1]
-                    + second[x + 2] + second[x + 3]
-                    + third[x] + third[x + 1] + third[x + 2] + third[x + 3] + fourth[x] + fourth[x + 1] + fourth[x + 2] + fourth[x + 3];
+                var upper = Vector256.Create(values, at) + Vector256.Create(values, at + stride);
+                var lower = Vector256.Create(values, at + (2 * stride)) + Vector256.Create(values, at + (3 * stride));
+                (upper + lower).CopyTo(columns[x..]);
+            }
+
+            for (var block = 0; block < across; block++)
+            {
+                var four = columns.Slice(4 * block, 4);
+                blocks[(y * across) + block] = four[0] + four[1] + four[2] + four[3];
             }
         }
     }
 
     /// <summary>Adds four neighbours into one, in place: what is written was read before.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Pool(int from, int to)
     {
         for (var y = 0; y < to; y++)
@@ -158,6 +190,7 @@ internal sealed class PlaneStatistics
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private double BlockDeviation(int across, int block)
     {
         long sum = 0, squares = 0;

@@ -100,6 +100,7 @@ internal sealed class PlaneTexture
     /// <param name="side">Side of the plane that <see cref="ToGreys"/> was given.</param>
     /// <param name="distance">Pixels.</param>
     /// <param name="into">Receives the four.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void CoOccurrence(int side, int stride, int distance, Span<double> into)
     {
         Array.Clear(pairs);
@@ -121,7 +122,7 @@ internal sealed class PlaneTexture
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector256<short> Load(ReadOnlySpan<short> values, int at) => Vector256.Create(values[at..]);
+    private static Vector256<short> Load(ReadOnlySpan<short> values, int at) => Vector256.Create(values.Slice(at, FixedPlane.Lanes));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Add(Vector256<int> dx, Vector256<int> dy, ref Vector256<long> lengths, ref Vector256<long> squares)
@@ -166,19 +167,23 @@ internal sealed class PlaneTexture
     private void Count(ReadOnlySpan<byte> here, ReadOnlySpan<byte> there)
     {
         // Four tables in turn: neighbours are often alike, and adding to one number again and again waits for the last addition.
-        var table = pairs;
+        var table = pairs.AsSpan(0, Tables * Codes);
         var i = 0;
         for (; i <= here.Length - 8; i += 8)
         {
-            var codes = (BinaryPrimitives.ReadUInt64LittleEndian(here[i..]) << 3) | BinaryPrimitives.ReadUInt64LittleEndian(there[i..]);
-            table[(int)(codes & 63)]++;
-            table[Codes + (int)((codes >> 8) & 63)]++;
-            table[(2 * Codes) + (int)((codes >> 16) & 63)]++;
-            table[(3 * Codes) + (int)((codes >> 24) & 63)]++;
-            table[(int)((codes >> 32) & 63)]++;
-            table[Codes + (int)((codes >> 40) & 63)]++;
-            table[(2 * Codes) + (int)((codes >> 48) & 63)]++;
-            table[(3 * Codes) + (int)((codes >> 56) & 63)]++;
+            var first = BinaryPrimitives.ReadUInt64LittleEndian(here.Slice(i, 8));
+            var codes = (first << 3) | BinaryPrimitives.ReadUInt64LittleEndian(there.Slice(i, 8));
+
+            // Each byte becomes an index into its table.
+            codes |= 0xC0804000_C0804000;
+            table[(byte)codes]++;
+            table[(byte)(codes >> 8)]++;
+            table[(byte)(codes >> 16)]++;
+            table[(byte)(codes >> 24)]++;
+            table[(byte)(codes >> 32)]++;
+            table[(byte)(codes >> 40)]++;
+            table[(byte)(codes >> 48)]++;
+            table[(byte)(codes >> 56)]++;
         }
 
         for (; i < here.Length; i++)

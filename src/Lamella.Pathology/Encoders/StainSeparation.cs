@@ -37,6 +37,7 @@ internal sealed class StainSeparation
 
     public FixedPlane Residual { get; }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Separate(ReadOnlySpan<byte> rgb)
     {
         for (var y = 0; y < Side; y++)
@@ -78,12 +79,16 @@ internal sealed class StainSeparation
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void ToDensity(ReadOnlySpan<byte> rgb, Span<short> red, Span<short> green, Span<short> blue)
     {
-        var density = Density;
-        for (int x = 0, at = 0; x < red.Length && x < green.Length && x < blue.Length; x++, at += 3)
+        // Spans of a known length need no check of their index.
+        var density = Density.AsSpan(0, 256);
+        green = green[..red.Length];
+        blue = blue[..red.Length];
+        for (var x = 0; x < red.Length; x++)
         {
-            red[x] = density[rgb[at]];
-            green[x] = density[rgb[at + 1]];
-            blue[x] = density[rgb[at + 2]];
+            var pixel = rgb.Slice(3 * x, 3);
+            red[x] = density[pixel[0]];
+            green[x] = density[pixel[1]];
+            blue[x] = density[pixel[2]];
         }
     }
 

@@ -1,5 +1,5 @@
-using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace Lamella.Pathology;
@@ -13,10 +13,10 @@ internal sealed class TileReduction
     /// <summary>Minimum side of the reduced tile.</summary>
     public const int MinSide = 32;
 
-    private const int MaxFactor = 128, Shift = 40;
+    private const int MaxFactor = 128, Shift = 40, Lanes = 16;
     private readonly int tileSize;
     private readonly ushort[] column;
-    private readonly byte[] reduced;
+    private readonly byte[] means, reduced;
     private readonly ulong reciprocal;
 
     /// <summary>Creates a reduction to about 1 um/px.</summary>
@@ -27,8 +27,12 @@ internal sealed class TileReduction
         this.tileSize = tileSize;
         Factor = FactorOf(tileSize, micronsPerPixel);
         Side = tileSize / Factor;
-        column = new ushort[tileSize * 3];
+
+        // Vectors may reach beyond a row by their own length, and that of a square.
+        column = new ushort[(tileSize * 3) + Lanes + (Factor * 3)];
+        means = new byte[column.Length];
         reduced = new byte[Factor == 1 ? 0 : Side * Side * 3];
+
         // Sums are below 2^23 and squares of k at most 2^14, so multiplying by the rounded-up reciprocal of 40 bits divides exactly.
         reciprocal = ((1UL << Shift) / (ulong)(Factor * Factor)) + ((Factor & (Factor - 1)) == 0 ? 0UL : 1);
     }
@@ -47,6 +51,7 @@ internal sealed class TileReduction
     }
 
     /// <summary>Reduces a tile. The result is valid until the next call; for k = 1 it is the tile itself.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public ReadOnlySpan<byte> Reduce(ReadOnlySpan<byte> rgb)
     {
         if (Factor == 1)
@@ -55,14 +60,11 @@ internal sealed class TileReduction
         {
             var rows = rgb.Slice(y * Factor * tileSize * 3, Factor * tileSize * 3);
             var into = reduced.AsSpan(y * Side * 3, Side * 3);
-            if (Factor == 2)
-            {
-                Halve(rows[..(tileSize * 3)], rows[(tileSize * 3)..], into);
-                continue;
-            }
-
             AddRows(rows);
-            Average(into);
+            if (Factor is 2 or 4 or 8 or 16)
+                AverageByShift(into);
+            else
+                Average(into);
         }
 
         return reduced;
@@ -72,43 +74,43 @@ internal sealed class TileReduction
     private void AddRows(ReadOnlySpan<byte> rows)
     {
         Span<ushort> sums = column;
-        sums.Clear();
-        for (var row = 0; row < Factor; row++)
+        var rowBytes = tileSize * 3;
+        ref var first = ref MemoryMarshal.GetReference(rows);
+        for (var next = 0; next < rowBytes; next += Lanes)
         {
-            var from = rows.Slice(row * sums.Length, sums.Length);
-            var i = 0;
-            for (; i <= from.Length - 16; i += 16)
-            {
-                var sum = Vector256.Create<ushort>(sums[i..]) + Vector256.WidenLower(Vector128.Create(from[i..]).ToVector256Unsafe());
-                sum.CopyTo(sums[i..]);
-            }
-
-            for (; i < from.Length; i++)
-                sums[i] += from[i];
+            // The last vector overlaps the one before, so that it ends with the row.
+            var start = Math.Min(next, rowBytes - Lanes);
+            var sum = Vector256<ushort>.Zero;
+            for (var at = start; at < rows.Length; at += rowBytes)
+                sum += Vector256.WidenLower(Vector128.LoadUnsafe(ref first, (uint)at).ToVector256Unsafe());
+            sum.CopyTo(sums.Slice(start, Lanes));
         }
     }
 
+    /// <summary>Averages the square at every pixel of the row, and keeps every k-th. Up to k = 16, the sums fit into 16 bits.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Halve(ReadOnlySpan<byte> above, ReadOnlySpan<byte> below, Span<byte> into)
+    private void AverageByShift(Span<byte> into)
     {
-        var (i, half, beside) = (0, Vector128.Create((ushort)2), Vector128.Create((ushort)3, 4, 5, 3, 4, 5, 3, 4));
-        // A pixel and the one beside it lie three numbers apart; the fourth byte of each store is overwritten by the next.
-        for (; i + 4 <= into.Length && (2 * i) + 8 <= above.Length; i += 3)
+        Span<byte> all = means;
+        ref var sums = ref MemoryMarshal.GetArrayDataReference(column);
+        var step = 3 * Factor;
+        var shift = int.Log2(Factor * Factor);
+        var half = Vector256.Create((ushort)(Factor * Factor / 2));
+        var length = Side * step;
+        for (var start = 0; start < length; start += Lanes)
         {
-            var sum = Vector128.WidenLower(Vector64.Create(above[(2 * i)..]).ToVector128Unsafe())
-                + Vector128.WidenLower(Vector64.Create(below[(2 * i)..]).ToVector128Unsafe());
-            var mean = (sum + Vector128.Shuffle(sum, beside) + half) >>> 2;
-            BinaryPrimitives.WriteUInt32LittleEndian(into[i..], Vector128.Narrow(mean, mean).AsUInt32()[0]);
+            var sum = half;
+            for (var at = start; at < start + step; at += 3)
+                sum += Vector256.LoadUnsafe(ref sums, (uint)at);
+            var mean = sum >>> shift;
+            Vector128.Narrow(mean.GetLower(), mean.GetUpper()).CopyTo(all.Slice(start, Lanes));
         }
 
-        for (; i + 2 < into.Length; i += 3)
-        {
-            for (var channel = 0; channel < 3; channel++)
-            {
-                var at = (2 * i) + channel;
-                into[i + channel] = (byte)((above[at] + above[at + 3] + below[at] + below[at + 3] + 2) >> 2);
-            }
-        }
+        // The next pixel overwrites the fourth byte.
+        var from = 0;
+        for (var to = 0; to + 4 <= into.Length; from += step, to += 3)
+            MemoryMarshal.Write(into.Slice(to, 4), MemoryMarshal.Read<int>(all.Slice(from, 4)));
+        all.Slice(from, 3).CopyTo(into[^3..]);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

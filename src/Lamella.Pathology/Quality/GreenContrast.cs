@@ -28,13 +28,12 @@ internal static class GreenContrast
         var i = 0;
         for (; i <= green.Length - 16; i += 16)
         {
-            var from = pixels[(3 * i)..];
+            var from = pixels.Slice(3 * i, 48);
             var (a, b, c) = (Vector128.Create(from), Vector128.Create(from[16..]), Vector128.Create(from[32..]));
             var sixteen = Vector128.Shuffle(a, Vector128.Create(1, 4, 7, 10, 13, N, N, N, N, N, N, N, N, N, N, N))
                 | Vector128.Shuffle(b, Vector128.Create(N, N, N, N, N, 0, 3, 6, 9, 12, 15, N, N, N, N, N))
                 | Vector128.Shuffle(c, Vector128.Create(N, N, N, N, N, N, N, N, N, N, N, 2, 5, 8, 11, 14));
-            Vector128.WidenLower(sixteen).AsInt16().CopyTo(green, i);
-            Vector128.WidenUpper(sixteen).AsInt16().CopyTo(green, i + 8);
+            Vector256.WidenLower(sixteen.ToVector256Unsafe()).AsInt16().CopyTo(green, i);
         }
 
         for (; i < green.Length; i++)
@@ -52,7 +51,7 @@ internal static class GreenContrast
             {
                 var left = Vector256.Create(green, above + x) + Vector256.Create(green, below + x);
                 var right = Vector256.Create(green, above + x + 16) + Vector256.Create(green, below + x + 16);
-                Vector256.Narrow(AddPairs(left), AddPairs(right)).CopyTo(half, to);
+                Vector256.Narrow(WeightPairs.Add(left), WeightPairs.Add(right)).CopyTo(half, to);
             }
 
             for (; x < side - 1; x += 2, to++)
@@ -60,23 +59,28 @@ internal static class GreenContrast
         }
     }
 
-    private static Vector256<int> AddPairs(Vector256<short> values) =>
-        (values.AsInt32() & Vector256.Create(0xFFFF)) + (values.AsInt32() >>> 16);
-
     /// <summary>Calculates the mean squared difference between neighbours.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static double Contrast(ReadOnlySpan<short> plane, int side)
     {
+        const int Lanes = 16;
         var sum = 0L;
         for (var y = 0; y < side - 1; y++)
         {
             var row = plane.Slice(y * side, side);
             var below = plane.Slice((y + 1) * side, side);
-            var (x, sums) = (0, Vector256<int>.Zero);
-            for (; x <= row.Length - 17; x += 16)
+            var sums = Vector256<int>.Zero;
+            var x = 0;
+            for (; x + Lanes < side; x += Lanes)
+                sums += SquareSteps(row, below, x, Vector256<short>.AllBitsSet);
+
+            // The last vector overlaps the one before, whose pixels it skips.
+            if (x > 0)
             {
-                var here = Vector256.Create(row[x..]);
-                sums += Squares(Vector256.Create(row[(x + 1)..]) - here) + Squares(Vector256.Create(below[x..]) - here);
+                var start = side - 1 - Lanes;
+                var isNew = Vector256.GreaterThanOrEqual(Vector256<short>.Indices, Vector256.Create((short)(x - start)));
+                sums += SquareSteps(row, below, start, isNew);
+                x = side - 1;
             }
 
             sum += Vector256.Sum(Vector256.WidenLower(sums) + Vector256.WidenUpper(sums));
@@ -90,9 +94,14 @@ internal static class GreenContrast
         return sum / ((side - 1.0) * (side - 1));
     }
 
-    private static Vector256<int> Squares(Vector256<short> values)
+    /// <summary>Squares the differences to the right and below for 16 pixels, and adds them for every two pixels.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static Vector256<int> SquareSteps(ReadOnlySpan<short> row, ReadOnlySpan<short> below, int x, Vector256<short> isCounted)
     {
-        var (lower, upper) = Vector256.Widen(values);
-        return (lower * lower) + (upper * upper);
+        var part = row.Slice(x, 17);
+        var here = Vector256.Create(part);
+        var right = ((Vector256.Create(part[1..]) - here) & isCounted).AsInt32();
+        var down = ((Vector256.Create(below.Slice(x, 16)) - here) & isCounted).AsInt32();
+        return WeightPairs.Multiply(right, right) + WeightPairs.Multiply(down, down);
     }
 }

@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -52,6 +55,7 @@ internal sealed class TileScorer
         return Inspector?.Amend(score, rgb) ?? score;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private (float Ink, float Fold) Overlays(ReadOnlySpan<byte> pixels, int side)
     {
         var (ink, fold, blocks) = (0, 0, side / Block);
@@ -82,20 +86,26 @@ internal sealed class TileScorer
     private static int Light(int sum, int ofGlass) => sum * 256 / (Spot * Spot * ofGlass);
 
     /// <summary>Finds the spot of a block with the most green light. Returns its first pixel and the sum of its green.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private (int At, int Light) LightestSpot(int left, int top, int side)
     {
-        var (best, light, width) = (0, -1, side / 2);
-        for (var y = top; y < top + Block; y += Spot)
+        // A key is a spot's light, and below it the number of spots after it, so that the first of equal spots is the largest.
+        const int SpotsInRow = Block / Spot, Last = (SpotsInRow * SpotsInRow) - 1, PlaceBits = 6;
+        var width = side / 2;
+        var keys = Vector256<int>.Zero;
+        for (var row = 0; row < SpotsInRow; row++)
         {
-            for (var x = left; x < left + Block; x += Spot)
-            {
-                var at = (y / 2 * width) + (x / 2);
-                var sum = half[at] + half[at + 1] + half[at + width] + half[at + width + 1];
-                if (sum > light)
-                    (best, light) = ((y * side) + x, sum);
-            }
+            var at = ((top + (row * Spot)) / 2 * width) + (left / 2);
+            var lights = WeightPairs.Add(Vector256.Create(half, at) + Vector256.Create(half, at + width));
+            var later = Vector256.Create(Last - (row * SpotsInRow)) - Vector256<int>.Indices;
+            keys = Vector256.Max(keys, (lights << PlaceBits) | later);
         }
 
-        return (best, light);
+        var best = 0;
+        for (var lane = 0; lane < SpotsInRow; lane++)
+            best = Math.Max(best, keys[lane]);
+
+        var (y, x) = Math.DivRem(Last - (best & Last), SpotsInRow);
+        return (((top + (y * Spot)) * side) + left + (x * Spot), best >> PlaceBits);
     }
 }

@@ -129,6 +129,8 @@ public sealed class BuiltInEncoderTests
     [Theory]
     [InlineData(66, 0.5)]
     [InlineData(101, 0.33)]
+    [InlineData(131, 0.25)]
+    [InlineData(515, 0.0625)]
     [InlineData(300, 0.14)]
     public void Averaging_is_the_rounded_mean_of_each_square(int side, double mpp)
     {
