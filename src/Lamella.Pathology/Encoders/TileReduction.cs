@@ -100,16 +100,16 @@ internal sealed class TileReduction
         for (var start = 0; start < length; start += Lanes)
         {
             var sum = half;
-            for (var at = start; at < start + step; at += 3)
-                sum += Vector256.LoadUnsafe(ref sums, (uint)at);
+            for (var at = start; at < start + step; at += 6)
+                sum += Vector256.LoadUnsafe(ref sums, (uint)at) + Vector256.LoadUnsafe(ref sums, (uint)at + 3);
             var mean = sum >>> shift;
             Vector128.Narrow(mean.GetLower(), mean.GetUpper()).CopyTo(all.Slice(start, Lanes));
         }
 
         // The next pixel overwrites the fourth byte.
         var from = 0;
-        for (var to = 0; to + 4 <= into.Length; from += step, to += 3)
-            MemoryMarshal.Write(into.Slice(to, 4), MemoryMarshal.Read<int>(all.Slice(from, 4)));
+        for (var to = 0; to < into.Length - 3; from += step, to += 3)
+            Unsafe.CopyBlockUnaligned(ref into[to], ref all[from], 4);
         all.Slice(from, 3).CopyTo(into[^3..]);
     }
 

@@ -22,9 +22,9 @@ internal sealed class TileResizer
     public const string Key = "lamella.resize";
 
     /// <summary>Binary places of the weights.</summary>
-    private const int Places = 22, Half = 1 << (Places - 1);
+    private const int Places = 22;
 
-    /// <summary>Bytes that are handled at once. The rows in between have this much room after their end.</summary>
+    /// <summary>Bytes that are summed at once.</summary>
     private const int Lanes = 16;
 
     private readonly int from, to;
@@ -51,106 +51,46 @@ internal sealed class TileResizer
 
     public void Resize(ReadOnlySpan<byte> rgb, Span<byte> resized)
     {
-        var rowBytes = to * 3;
-        using var narrowed = new Scratch<byte>((from * rowBytes) + Lanes);
-        using var levels = new Scratch<int>((from * 3) + Lanes);
-        using var sums = new Scratch<int>(rowBytes + Lanes);
-        for (var y = 0; y < from; y++)
-        {
-            Widen(rgb.Slice(y * from * 3, from * 3), levels.Span);
-            SumAcross(levels.Span, sums.Span);
-            Round(sums.Span, narrowed.Span.Slice(y * rowBytes, rowBytes));
-        }
-
-        for (var y = 0; y < to; y++)
-        {
-            var (first, weights) = taps[y];
-            SumDown(narrowed.Span[(first * rowBytes)..], weights, sums.Span);
-            Round(sums.Span, resized.Slice(y * rowBytes, rowBytes));
-        }
+        // Vectors can only sum whole rows, so the tile is transposed for the first step: each row is then one colour of one column.
+        var bytes = (from * Math.Max(from, to) * 3) + Lanes;
+        using var inputs = new Scratch<byte>(bytes);
+        using var narrowed = new Scratch<byte>(bytes);
+        ByteShuffles.Transpose(rgb, rows: from, columns: from * 3, inputs.Span);
+        SumRows(inputs.Span, from * 3, narrowed.Span);
+        ByteShuffles.Transpose(narrowed.Span, rows: to * 3, columns: from, inputs.Span);
+        SumRows(inputs.Span, to * 3, resized);
     }
 
+    /// <summary>Changes the number of rows.</summary>
+    /// <param name="rows">The given rows, and room for a vector after them.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Widen(ReadOnlySpan<byte> row, Span<int> levels)
+    private void SumRows(ReadOnlySpan<byte> rows, int rowBytes, Span<byte> target)
     {
-        var at = 0;
-        for (; at + Lanes <= row.Length; at += Lanes)
-        {
-            var (lower, upper) = Widen(Vector128.Create(row.Slice(at, Lanes)));
-            Store(lower, upper, levels.Slice(at, Lanes));
-        }
-
-        for (; at < row.Length; at++)
-            levels[at] = row[at];
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static (Vector256<int> Lower, Vector256<int> Upper) Widen(Vector128<byte> bytes) =>
-        Vector256.Widen(Vector256.WidenLower(bytes.ToVector256Unsafe()).AsInt16());
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void Store(Vector256<int> lower, Vector256<int> upper, Span<int> target)
-    {
-        lower.CopyTo(target);
-        upper.CopyTo(target[(Lanes / 2)..]);
-    }
-
-    /// <summary>Converts sums into bytes. They already contain the half that rounds them.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Round(ReadOnlySpan<int> sums, Span<byte> row)
-    {
-        var at = 0;
-        for (; at + Lanes <= row.Length; at += Lanes)
-        {
-            var part = sums.Slice(at, Lanes);
-            var levels = Vector256.Narrow(Vector256.Create(part) >> Places, Vector256.Create(part[(Lanes / 2)..]) >> Places);
-            var clamped = Vector256.Clamp(levels, Vector256<short>.Zero, Vector256.Create((short)255)).AsUInt16();
-            Vector128.Narrow(clamped.GetLower(), clamped.GetUpper()).CopyTo(row.Slice(at, Lanes));
-        }
-
-        for (; at < row.Length; at++)
-            row[at] = (byte)Math.Clamp(sums[at] >> Places, 0, 255);
-    }
-
-    /// <summary>Sums the three colours of a pixel at once. The next pixel overwrites the fourth sum.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void SumAcross(ReadOnlySpan<int> levels, Span<int> sums)
-    {
-        // No tap lies beyond the row.
-        ref var row = ref MemoryMarshal.GetReference(levels[..((from * 3) + 1)]);
+        ref var source = ref MemoryMarshal.GetReference(rows[..((from * rowBytes) + Lanes)]);
+        target = target[..(to * rowBytes)];
+        var half = Vector256.Create(1 << (Places - 1));
+        var white = Vector256.Create((short)255);
+        var lowHalves = Vector256.Create(0xFFFF);
         foreach (var (first, weights) in taps)
         {
-            var sum = Vector128.Create(Half);
-            var at = (nuint)(3 * first);
-            foreach (var weight in weights)
+            for (var column = 0; column < rowBytes; column += Lanes)
             {
-                sum += Vector128.LoadUnsafe(ref row, at) * weight;
-                at += 3;
+                var even = half;
+                var odd = half;
+                var at = (first * rowBytes) + column;
+                foreach (var weight in weights)
+                {
+                    var pairs = Vector256.WidenLower(Vector128.LoadUnsafe(ref source, (uint)at).ToVector256Unsafe()).AsInt32();
+                    even += (pairs & lowHalves) * weight;
+                    odd += (pairs >>> 16) * weight;
+                    at += rowBytes;
+                }
+
+                var levels = (((even >> Places) & lowHalves) | ((odd >> Places) << 16)).AsInt16();
+                var clamped = Vector256.Clamp(levels, Vector256<short>.Zero, white).AsUInt16();
+                var sums = Vector128.Narrow(clamped.GetLower(), clamped.GetUpper());
+                target = ByteShuffles.Append(sums, Math.Min(Lanes, rowBytes - column), target);
             }
-
-            sum.CopyTo(sums);
-            sums = sums[3..];
-        }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void SumDown(ReadOnlySpan<byte> rows, int[] weights, Span<int> sums)
-    {
-        var rowBytes = to * 3;
-        for (var column = 0; column < rowBytes; column += Lanes)
-        {
-            var lowerSum = Vector256.Create(Half);
-            var upperSum = lowerSum;
-            var at = column;
-            foreach (var weight in weights)
-            {
-                var (lower, upper) = Widen(Vector128.Create(rows.Slice(at, Lanes)));
-                lowerSum += lower * weight;
-                upperSum += upper * weight;
-                at += rowBytes;
-            }
-
-            Store(lowerSum, upperSum, sums.Slice(column, Lanes));
         }
     }
 

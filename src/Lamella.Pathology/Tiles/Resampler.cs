@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using System.Runtime.Intrinsics.X86;
 
 namespace Lamella.Pathology;
 
@@ -44,7 +43,7 @@ internal sealed class Resampler
             if (pairs.IsHalving && across.Pairs.IsHalving)
             {
                 var corner = bgrx[((pairs.First[row] * stride) + (across.Pairs.First[0] * 4))..];
-                Halve(corner[..(columnsOut * 8)], corner.Slice(stride, columnsOut * 8), target);
+                Halve(corner, corner[stride..], target);
                 continue;
             }
 
@@ -68,6 +67,8 @@ internal sealed class Resampler
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Halve(ReadOnlySpan<byte> above, ReadOnlySpan<byte> below, Span<byte> rgb)
     {
+        ref var firstAbove = ref MemoryMarshal.GetReference(above[..(rgb.Length / 3 * 8)]);
+        ref var firstBelow = ref MemoryMarshal.GetReference(below[..(rgb.Length / 3 * 8)]);
         var lowBytes = Vector256.Create((ushort)0xFF);
         var half = Vector256.Create((ushort)2);
         var from = 0;
@@ -76,13 +77,16 @@ internal sealed class Resampler
         // Four output pixels at a time; the next store overwrites the last four bytes.
         for (; to + Vector128<byte>.Count <= rgb.Length; from += 32, to += 12)
         {
-            var upper = Vector256.Create(above.Slice(from, 32)).AsUInt16();
-            var lower = Vector256.Create(below.Slice(from, 32)).AsUInt16();
+            var upper = Vector256.LoadUnsafe(ref firstAbove, (uint)from).AsUInt16();
+            var lower = Vector256.LoadUnsafe(ref firstBelow, (uint)from).AsUInt16();
             var blueAndRed = (AddNeighbours((upper & lowBytes) + (lower & lowBytes)) + half) >>> 2;
             var green = (AddNeighbours((upper >>> 8) + (lower >>> 8)) + half) >>> 2;
+
+            // The means are in every second pixel, so those of the upper half can go between those of the lower.
             var means = (blueAndRed | (green << 8)).AsUInt64();
-            var pixels = Vector128.Narrow(means.GetLower(), means.GetUpper()).AsByte();
-            Vector128.Shuffle(pixels, RgbOfBgrx).CopyTo(rgb.Slice(to, 16));
+            var pixels = ((means.GetLower() & Vector128.Create(0xFFFFFFFFUL)) | (means.GetUpper() << 32)).AsByte();
+            var ordered = Vector128.Shuffle(pixels, Vector128.Create((byte)2, 1, 0, 10, 9, 8, 6, 5, 4, 14, 13, 12, 0, 0, 0, 0));
+            ordered.StoreUnsafe(ref MemoryMarshal.GetReference(rgb), (uint)to);
         }
 
         for (; to < rgb.Length; from += 8, to += 3)
@@ -168,23 +172,8 @@ internal sealed class Resampler
             var merged = ToLevels(even) | (ToLevels(odd) << 8);
             var planes = (merged.GetLower() | (merged.GetUpper() << 16)).AsByte();
             var pixels = Vector128.Shuffle(planes, Vector128.Create((byte)0, 4, 8, 1, 5, 9, 2, 6, 10, 3, 7, 11, 0, 0, 0, 0));
-            if (pixels.TryCopyTo(rgb))
-            {
-                // The next store overwrites the last four bytes.
-                rgb = rgb[12..];
-                continue;
-            }
-
-            rgb = CopyLast(pixels, rgb);
+            rgb = ByteShuffles.Append(pixels, 12, rgb);
         }
-    }
-
-    /// <summary>Writes up to four pixels at the end of a row, and returns what is left of it.</summary>
-    private static Span<byte> CopyLast(Vector128<byte> pixels, Span<byte> rgb)
-    {
-        var count = Math.Min(12, rgb.Length);
-        MemoryMarshal.AsBytes(new Span<Vector128<byte>>(ref pixels))[..count].CopyTo(rgb);
-        return rgb[count..];
     }
 
     /// <summary>Loads two pixels into each half. Each channel of a pixel goes beside that of its neighbour, red first.</summary>
@@ -194,9 +183,7 @@ internal sealed class Resampler
         var order = Vector128.Create((byte)4, 5, 12, 13, 2, 3, 10, 11, 0, 1, 8, 9, 6, 7, 14, 15);
         var lower = Vector128.LoadUnsafe(ref channels, (uint)lowerAt).AsByte();
         var upper = Vector128.LoadUnsafe(ref channels, (uint)upperAt).AsByte();
-        if (Avx2.IsSupported)
-            return Avx2.Shuffle(Vector256.Create(lower, upper), Vector256.Create(order)).AsInt32();
-        return Vector256.Create(Vector128.Shuffle(lower, order), Vector128.Shuffle(upper, order)).AsInt32();
+        return ByteShuffles.ShuffleBoth(lower, upper, Vector256.Create(order)).AsInt32();
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -85,20 +85,24 @@ internal sealed class TiledSlide : ISlide
         }
     }
 
-    /// <summary>Converts RGB to opaque BGRX, four pixels at a time.</summary>
+    /// <summary>Converts RGB to opaque BGRX, eight pixels at a time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Widen(ReadOnlySpan<byte> rgb, Span<byte> bgrx)
     {
-        var opaque = Vector128.Create(0xFF000000).AsByte();
+        var opaque = Vector256.Create(0xFF000000).AsByte();
         var order = Vector128.Create((byte)2, 1, 0, 0, 5, 4, 3, 0, 8, 7, 6, 0, 11, 10, 9, 0);
+        var orders = Vector256.Create(order, order + Vector128.Create((byte)4));
         ref var source = ref MemoryMarshal.GetReference(rgb);
         ref var target = ref MemoryMarshal.GetReference(bgrx[..(rgb.Length / 3 * 4)]);
         var from = 0;
         var to = 0;
-        for (; from + Vector128<byte>.Count <= rgb.Length; from += 12, to += 16)
+        for (; from <= rgb.Length - 24; from += 24, to += 32)
         {
-            var pixels = Vector128.LoadUnsafe(ref source, (nuint)from);
-            (Vector128.Shuffle(pixels, order) | opaque).StoreUnsafe(ref target, (nuint)to);
+            // The second four pixels are loaded with the four bytes before them, so that no load reaches beyond the row.
+            var lower = Vector128.LoadUnsafe(ref source, (uint)from);
+            var upper = Vector128.LoadUnsafe(ref source, (uint)from + 8);
+            var pixels = ByteShuffles.ShuffleBoth(lower, upper, orders);
+            (pixels | opaque).StoreUnsafe(ref target, (uint)to);
         }
 
         for (; from < rgb.Length; from += 3, to += 4)
