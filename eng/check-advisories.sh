@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Fails if NuGet knows an advisory on any package of the solution. Exit code 77 means that the advisories could not be fetched.
+# Fails if NuGet knows an advisory on any package of the solution, or on the bundles' runtime.
+# Exit code 77 means that the advisories could not be fetched.
 set -euo pipefail
 cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.."
 scratch=$(mktemp -d)
@@ -9,9 +10,9 @@ trap 'rm -rf -- "$scratch"' EXIT
 source_line=$(grep -F 'protocolVersion=' nuget.config)
 sed "s#</configuration>#<auditSources>$source_line</auditSources>&#" nuget.config >"$scratch/nuget.config"
 
-# In an empty folder, NuGet cannot repeat the result of an earlier audit.
+# In an empty folder, NuGet cannot repeat the result of an earlier audit. IsBundle selects the runtime that bundles get.
 MSBUILDDISABLENODEREUSE=1 "${DOTNET_HOST_PATH:-dotnet}" restore Lamella.slnx --configfile "$scratch/nuget.config" --no-http-cache \
-  "-p:ArtifactsPath=$scratch" -p:NuGetAudit=true | tee "$scratch/log"
+  "-p:ArtifactsPath=$scratch" -p:NuGetAudit=true -p:IsBundle=true | tee "$scratch/log"
 
 if grep -q 'NU190[1-4]' "$scratch/log"; then
   echo "These packages have advisories. Raise their versions in Directory.Packages.props."
