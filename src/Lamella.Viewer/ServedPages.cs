@@ -19,7 +19,7 @@ internal static partial class ServedPages
         // OpenSeadragon decodes pictures in a worker that it builds from its own text.
         SecurityHeaders.SetPolicy(call.Response, LibraryStyle, "; worker-src blob:");
         var home = $"<link rel=\"index\" href=\"{call.GetHome()}\" title=\"{call.GetSource().HomeName}\">";
-        return Results.Text(page.Replace("</head>", $"{home}\n</head>"), "text/html", Encoding.UTF8);
+        return Results.Text(page.Replace("</head>", $"{home}\n{SessionWatch.CreateScript(call)}</head>"), "text/html", Encoding.UTF8);
     }
 
     private static string Read(string name, string data, params string[] scripts)

@@ -11,6 +11,7 @@ internal sealed class TablePage(string title, XElement main) : IResult
         var head = Head(title);
         head.Element("style")!.ReplaceWith(
             Link("icon", "icon.svg"), Link("stylesheet", StyleSheet.Name), Link("stylesheet", "console.css"));
+        head.Add(SessionWatch.CreateScript(httpContext));
         var home = El("a", At("href", httpContext.GetHome()), httpContext.GetSource().HomeName);
         var bar = El("div", Class("bar"), El("span", Class("brand"), El("b", "Lamella"), El("span", "Viewer")), home);
         using var page = new MemoryStream();

@@ -31,6 +31,7 @@ internal sealed class DocumentResult(XElement page, string back) : IResult
         }
 
         style.AddAfterSelf(Html.El("link", Html.At("rel", "icon"), Html.At("href", "/assets/icon.svg")));
+        style.AddAfterSelf(SessionWatch.CreateScript(httpContext));
         style.Value += "@media print{.back{display:none}}";
         page.Element("body")!.Element("header")?.AddFirst(
             Html.El("p", Html.Class("back small"), Html.El("a", Html.At("href", back), $"\u2190 Back to {BackTo}")));

@@ -91,6 +91,7 @@ internal static class WebProgram
         app.UseProxies().Use(Problems.CatchAsync).Use(SecurityHeaders.ApplyAsync).Use(entrance)
             .UseRouting().UseRateLimiter().UseAuthentication().UseAuthorization();
         app.MapGet("/assets/{name}", (string name) => Assets.Open(name, assets)).AllowAnonymous();
+        app.MapSession();
         app.MapFallback("{**path}", call => FormAddresses.FindPage(call) is { } page ? Results.LocalRedirect(page).ExecuteAsync(call)
             : Problems.ShowAsync(call, 404, Problems.NotFound)).AllowAnonymous();
         return app;
