@@ -14,7 +14,7 @@ internal static class Benchmarks
         new InventoryBenchmark(), new TinyHospitalsBenchmark(), new ScaleLeakBenchmark(), new PassportLeakBenchmark(),
         new TallyBenchmark(), new TiedTimesBenchmark(100), new AnalysesBenchmark(), new ClaimsBenchmark(),
         new ExactBenchmark(800), new TotalsAttackBenchmark(), new HeldOutBenchmark(400),
-        new DisclosureBenchmark(200), new MapsBenchmark(),
+        new DisclosureBenchmark(consortia: 200, pilots: 20), new MapsBenchmark(),
         new TissueBenchmark(),
         new GuaranteeBenchmark(),
         new CoverageBenchmark(),

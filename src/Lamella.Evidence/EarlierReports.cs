@@ -10,6 +10,7 @@ internal static class EarlierReports
         ReportWriter.FileName, ResultsFile.ResultsName, ComparisonsImport.FileName, ProtocolYaml.FileName, TripodChecklist.FileName,
         StudyTables.SummaryName, ComparisonsImport.TableName, StudyTables.CurvesName, CharacteristicsTable.FileName,
         CoefficientTable.FileName, ReportFindings.FileName, EffectTables.EffectsName, EffectTables.SubgroupsName, EffectTables.SurvivalName,
+        FileAudiences.MembersReport, FileAudiences.MembersFindings,
     ];
 
     /// <summary>

@@ -27,7 +27,7 @@ internal static class StudyFiles
     /// <returns>False if an earlier release wrote them, and they do not suffice for a report.</returns>
     public static bool Revise(string folder, StudyProtocol study, Func<StudyCourse, StudyCourse> change)
     {
-        if (ReportFindings.Read(folder, study).Course.Version.Length == 0)
+        if (ReportFindings.Read(folder, study).Course.Version.Length == 0 || SharingNote.OffersUnclearedFiles(folder))
             return false;
 
         ReportView Read(string file)
@@ -83,7 +83,7 @@ internal static class StudyFiles
             EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model, shown, members));
         else
             WriteFiles(folder, model, shown, members);
-        return new StudyOutcome(folder, model.Results) { Written = shown.Findings };
+        return new StudyOutcome(folder, model.Results) { Written = model.IsLocal ? members.Findings : shown.Findings };
     }
 
     private static void WriteFiles(string folder, ReportModel model, ReportView shown, ReportView members)

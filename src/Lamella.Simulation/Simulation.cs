@@ -61,6 +61,13 @@ public static class Simulation
             && models.Select(m => m.CreateWriter(folder).ReadFinished()).FirstOrDefault(outcome => outcome is not null) is { } finished)
         {
             writers.Append(models[0].CreateWriter(folder)).ToList().ForEach(writer => writer.WriteMaps());
+            if (SharingNote.OffersUnclearedFiles(folder.FullName))
+            {
+                options.Progress.WriteNote("The public files in this folder can describe single patients, and are written again. "
+                    + "Replace every copy that you gave away, and do not share those in 'earlier'.");
+                return reporting.Write(reporting.Describe(models, content.Sha256), keepsEarlier: true);
+            }
+
             options.Progress.WriteNote(
                 $"The study in this folder is already finished, with the seeds {string.Join(", ", seeds)}. Nothing was changed.");
             return finished;

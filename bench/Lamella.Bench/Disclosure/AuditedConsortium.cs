@@ -11,16 +11,18 @@ internal sealed class AuditedConsortium
     private RandomStream random;
 
     /// <param name="isPooled">Whether its data are on one computer. It is then not retrained.</param>
-    public AuditedConsortium(int seed, bool isPooled = false)
+    /// <param name="isAlone">Whether only its first hospital exists, which runs a pilot on its own computer.</param>
+    public AuditedConsortium(int seed, bool isPooled = false, bool isAlone = false)
     {
         random = new RandomStream((ulong)seed, "audited-consortium", Purposes.Synthetic, 0);
-        IsPooled = isPooled;
-        IsRetrained = seed % 2 == 1 && !isPooled;
+        IsLocal = isPooled || isAlone;
+        IsRetrained = seed % 2 == 1 && !IsLocal;
         IsSurvival = seed % 5 == 3;
         Outcomes = IsSurvival ? ["censored", "event"] : ["no", "yes"];
         if (seed % 5 == 4)
             Outcomes = ["no", "partly", "yes"];
-        Hospitals = Names[..(2 + random.NextInt(5))];
+        var hospitalCount = isAlone ? 1 : 2 + random.NextInt(5);
+        Hospitals = Names[..hospitalCount];
         var external = Hospitals.Length > 3 ? random.NextInt(Hospitals.Length - 2) : 0;
         External = Hospitals[^external..];
 
@@ -36,7 +38,10 @@ internal sealed class AuditedConsortium
             AddNewPatients(rates);
     }
 
-    public bool IsPooled { get; }
+    /// <summary>Gets whether all data are on one computer.</summary>
+    public bool IsLocal { get; }
+
+    public bool IsAlone => Hospitals.Length == 1;
 
     public bool IsRetrained { get; }
 
@@ -66,9 +71,25 @@ internal sealed class AuditedConsortium
         File.WriteAllLines(file, lines);
     }
 
+    /// <summary>Gives each patient a bag of features that are only noise.</summary>
+    public void WriteFeatures(string folder)
+    {
+        const int Tiles = 4, Features = 4;
+        Directory.CreateDirectory(folder);
+        for (var number = 0; number < Patients.Count; number++)
+        {
+            var values = Enumerable.Range(0, Tiles * Features).Select(_ => (float)random.NextGaussian()).ToList();
+            File.WriteAllBytes(Path.Combine(folder, $"P{number:000}.npy"), TinyFiles.MakeBag(values, Features));
+        }
+    }
+
     private (int Size, double Rate) DrawHospital(int place)
     {
         var usual = 0.25 + (0.25 * random.NextDouble());
+
+        // A small pilot has more rare grades and missing values.
+        if (IsAlone)
+            return (25 + random.NextInt(60), usual);
         if (place == 0)
             return (45 + random.NextInt(40), usual);
         if (place == 1)

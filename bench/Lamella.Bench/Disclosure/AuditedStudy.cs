@@ -5,12 +5,14 @@ namespace Lamella.Bench;
 /// <summary>Drafts and runs a consortium's study as its users would, and audits what they may publish.</summary>
 internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
 {
-    /// <summary>Gets whether the report is public. That of a pooled study is not if a whole group is small.</summary>
+    /// <summary>Gets whether the report is public. That of a local study is not if a whole group is small.</summary>
     public bool IsCleared => File.ReadAllText(Path.Combine(Results, "SHARING.md")).Split("## ")[1].Contains("- `report.html`");
 
-    public string Results => Path.Combine(folder, "results");
+    public string Results => Path.Combine(consortium.IsAlone ? Pilot : folder, "results");
 
     public string Retrained => Path.Combine(folder, "retrained");
+
+    private string Pilot => Path.Combine(folder, "pilot");
 
     private string Data => Path.Combine(folder, "data");
 
@@ -18,8 +20,18 @@ internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
 
     private string Protocol => Path.Combine(Data, "first.yaml");
 
+    private string[] TaskOptions => consortium.IsSurvival ? ["--time", "months", "--event", "outcome"] : ["--outcome", "outcome"];
+
     public async Task RunAsync()
     {
+        Directory.CreateDirectory(Data);
+        consortium.WriteTable(Table, withNew: false);
+        if (consortium.IsAlone)
+        {
+            await RunPilotAsync();
+            return;
+        }
+
         await DraftAsync();
         if (!consortium.IsRetrained)
         {
@@ -53,17 +65,22 @@ internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
         return [.. cells, .. studies.SelectMany(study => study.Sentences)];
     }
 
+    private async Task RunPilotAsync()
+    {
+        var features = Path.Combine(Data, "features");
+        consortium.WriteFeatures(features);
+        string[] options = ["--predictors", "age", "grade", "marker", "--out", Pilot, "--yes", "--open", "false"];
+        await AuditedFederation.TypeAsync(["pilot", features, Table, .. TaskOptions, .. options]);
+    }
+
     private async Task DraftAsync()
     {
-        Directory.CreateDirectory(Data);
-        consortium.WriteTable(Table, withNew: false);
-        string[] task = consortium.IsSurvival ? ["--time", "months", "--event", "outcome"] : ["--outcome", "outcome"];
-        await AuditedFederation.TypeAsync(["study", "new", "--table", Table, "--site", "hospital", "--out", Protocol, .. task]);
+        await AuditedFederation.TypeAsync(["study", "new", "--table", Table, "--site", "hospital", "--out", Protocol, .. TaskOptions]);
 
         var text = Regex.Replace(await File.ReadAllTextAsync(Protocol), "(?m)^(title|question):.*", "$1: An audited study");
         foreach (var hospital in consortium.External)
             text = text.Replace($"id: {hospital}, role: train", $"id: {hospital}, role: external");
-        if (consortium.IsPooled)
+        if (consortium.IsLocal)
             text += "oneComputer: true\n";
         await File.WriteAllTextAsync(Protocol, Regex.Replace(text, "(?m)^quorum:.*", ""));
     }

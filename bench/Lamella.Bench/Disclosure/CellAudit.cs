@@ -6,7 +6,7 @@ namespace Lamella.Bench;
 /// </summary>
 internal sealed class CellAudit
 {
-    private const int MinCell = 5;
+    public const int MinCell = 5;
 
     private readonly AuditedConsortium truth;
     private readonly string variable;

@@ -2,17 +2,18 @@ using System.Text.Json.Nodes;
 
 namespace Lamella.Bench;
 
-/// <summary>Audits the public files of made-up consortia, and measures how much they still show.</summary>
-internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
+/// <summary>Audits the public files of made-up consortia and pilots, and measures how much they still show.</summary>
+internal sealed class DisclosureBenchmark(int consortia, int pilots) : IBenchmark
 {
     public string Name => "disclosure";
 
-    public string Summary => "the small groups that public files determine, in lopsided consortia and their retrainings";
+    public string Summary => "the small groups that public files determine, in lopsided consortia, their retrainings and pilots";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
         var audits = Enumerable.Range(0, consortia).Select(seed => Audit(seed, Path.Combine(scratch, $"{seed}"))).ToList();
-        var pooled = Enumerable.Range(0, consortia).Select(seed => AuditPooled(seed, Path.Combine(scratch, $"pooled-{seed}"))).ToList();
+        var pooled = AuditLocal(scratch, "pooled", consortia, seed => new AuditedConsortium(seed, isPooled: true));
+        var alone = AuditLocal(scratch, "pilot", pilots, seed => new AuditedConsortium(seed, isAlone: true));
         var retrainings = audits.FindAll(audit => audit.RetrainingHasOutcomes is not null);
         var shownShare = 100.0 * audits.Sum(audit => audit.PublicFigures) / audits.Sum(audit => audit.MembersFigures);
         return
@@ -20,6 +21,8 @@ internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
             BenchmarkRow.AtMost($"{Name}/consortia with a fault", audits.Count(audit => audit.HasFault), $"of {consortia}", 0),
             BenchmarkRow.AtMost($"{Name}/pooled studies with a fault", pooled.Count(hasFault => hasFault is true), $"of {consortia}", 0),
             BenchmarkRow.Plain($"{Name}/pooled studies without a public report", pooled.Count(one => one is null), $"of {consortia}"),
+            BenchmarkRow.AtMost($"{Name}/pilots with a fault", alone.Count(hasFault => hasFault is true), $"of {pilots}", 0),
+            BenchmarkRow.Plain($"{Name}/pilots without a public report", alone.Count(one => one is null), $"of {pilots}"),
             BenchmarkRow.Plain($"{Name}/hospitals' figures that are public", shownShare, "%"),
             BenchmarkRow.Plain($"{Name}/retrainings with public outcomes", retrainings.Count(audit => audit.RetrainingHasOutcomes is true),
                 $"of {retrainings.Count}"),
@@ -43,17 +46,20 @@ internal sealed class DisclosureBenchmark(int consortia) : IBenchmark
         return result with { RetrainingHasOutcomes = outcomes.Count > 0 };
     }
 
+    private static List<bool?> AuditLocal(string scratch, string kind, int count, Func<int, AuditedConsortium> create) =>
+        [.. Enumerable.Range(0, count).Select(seed => AuditLocal(create(seed), Path.Combine(scratch, $"{kind}-{seed}")))];
+
     /// <returns>Whether its public files have a fault; null if it has none.</returns>
-    private static bool? AuditPooled(int seed, string folder)
+    private static bool? AuditLocal(AuditedConsortium consortium, string folder)
     {
-        var study = new AuditedStudy(new AuditedConsortium(seed, isPooled: true), folder);
+        var study = new AuditedStudy(consortium, folder);
         study.RunAsync().GetAwaiter().GetResult();
         if (!study.IsCleared)
             return null;
 
         var faults = study.FindFaults(study.ReadPublicFiles());
         if (faults.Count > 0)
-            Console.Error.WriteLine($"Seed {seed}, pooled: {string.Join(' ', faults.Take(3))}");
+            Console.Error.WriteLine($"{Path.GetFileName(folder)}: {string.Join(' ', faults.Take(3))}");
         return faults.Count > 0;
     }
 

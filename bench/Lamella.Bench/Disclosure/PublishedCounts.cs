@@ -42,9 +42,11 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
         foreach (var row in PlainCsv.Read(Path.Combine(folder, "patients.csv")))
         {
             foreach (var (head, cell) in row.Skip(1))
-                AddTableRow(SelectGroup(head), row[""], cell);
+                AddTableRow(SelectColumn(head), row[""], cell);
         }
 
+        if (consortium is { IsLocal: true, IsSurvival: true })
+            ReadSurvival(Path.Combine(folder, "survival.csv"));
         return this;
     }
 
@@ -60,7 +62,7 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
                 Add(Select(consortium.Hospitals), cell);
             else if (head.Replace(" (external)", "") is var hospital && consortium.Hospitals.Contains(hospital))
                 AddColumnCell(Select([hospital]), label, cell);
-            else if (head is "All hospitals" or "Training patients" or "External hospitals")
+            else if (head is "All hospitals" or "All patients" or "Training patients" or "External hospitals")
                 AddTableRow(SelectGroup(head), label, cell);
         }
 
@@ -93,13 +95,17 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
     {
         var isExternal = name.StartsWith("external", StringComparison.OrdinalIgnoreCase);
         var hospitals = consortium.ListGroup(isExternal);
-        if (!isExternal || hospitals.Length != 2 || consortium.IsPooled)
+        if (!isExternal || hospitals.Length != 2 || consortium.IsLocal)
             return Select(hospitals);
 
         // The report says that the totals of two external hospitals leave out a tiny one.
         var analysed = consortium.Patients.Where(one => one.Outcome != AuditedPatient.Excluded && (isRetraining || !one.IsNew));
         return Select([.. hospitals.Where(hospital => analysed.Count(one => one.Hospital == hospital) >= 5)]);
     }
+
+    /// <summary>A column of the table of patients has a group, or the patients with one outcome.</summary>
+    private PatientCell SelectColumn(string head) =>
+        head.Split(": ") is ["outcome", var outcome] ? SelectGroup("") with { Outcome = outcome } : SelectGroup(head);
 
     /// <summary>Adds a value that reads like "12", "12 (8 %)" or "1 to 4". Anything else states no count.</summary>
     private void Add(PatientCell cell, object? value)
@@ -136,7 +142,7 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
 
     private void AddTableRow(PatientCell all, string label, object? count)
     {
-        if (label.Replace(", missing", ": missing").TrimEnd(' ', '\u2020').Split(": ") is [var variable, var level])
+        if (label.Replace(", missing", ": missing").Split(": ") is [var variable, var level])
             Add(variable == "outcome" ? all with { Outcome = level } : SelectLevel(all, variable, level), count);
     }
 
@@ -190,6 +196,18 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
             Add(SelectLevel(all, "months", $"{points.Key + 1e-4}"), points.Sum(point => (double)point["atRisk"]!));
     }
 
+    /// <summary>Finds the steps of a curve at which only a few patients leave. Such a step dates their events.</summary>
+    private void ReadSurvival(string file)
+    {
+        var rows = PlainCsv.Read(file).ToList();
+        foreach (var (before, after) in rows.Zip(rows.Skip(1)).Where(pair => pair.First["group"] == pair.Second["group"]))
+        {
+            var leaving = double.Parse(before["atRisk"]) - double.Parse(after["atRisk"]);
+            if (leaving is > 0 and < CellAudit.MinCell)
+                Sentences.Add($"In survival.csv: {leaving} of {after["group"]} leave at {after["time"]}.");
+        }
+    }
+
     private void ReadPassport(JsonNode passport)
     {
         foreach (var result in List(passport["results"]).Where(result => $"{result["name"]}" is "auc" or "cindex"))
@@ -216,7 +234,7 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
             return;
         var auc = (double)figure[valueKey]!;
         var low = (double)figure["low"]!;
-        var positives = InvertedInterval.ListPositives(auc, low, (double)figure["high"]!, patients, consortium.IsPooled);
+        var positives = InvertedInterval.ListPositives(auc, low, (double)figure["high"]!, patients, consortium.IsLocal);
         if (positives.Count > 0)
             Counts.Add(new StatedCount(cell with { Outcome = Positive }, positives[0], positives[^1]));
     }

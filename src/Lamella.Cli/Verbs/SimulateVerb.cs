@@ -70,9 +70,10 @@ internal static class SimulateVerb
                 terminal.WriteLine($"{run.Status}: {run.Strategy}, seed {run.Seed}: a site missed at least one round. "
                     + "See the report for details.");
             terminal.WriteLine();
-            ResultText.Write(terminal, loaded.Protocol, ReportFindings.Read(report.Folder, loaded.Protocol));
+            ResultText.Write(terminal, loaded.Protocol, ReportFindings.ReadOwn(report.Folder, loaded.Protocol));
             terminal.WriteLine();
-            terminal.WriteLine($"Report: {report.ReportFile}");
+            foreach (var line in SharingNote.ListReports(report.Folder, loaded.Protocol, "Report"))
+                terminal.WriteLine(line);
             terminal.WriteLine($"Results: {report.ResultsFile}");
             terminal.WriteLine(SharingNote.PointTo(report.Folder));
             if (!loaded.Protocol.IsEvaluation)

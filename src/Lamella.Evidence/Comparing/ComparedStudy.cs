@@ -13,12 +13,12 @@ internal sealed record ComparedStudy(string Name, StudyProtocol Protocol, string
     /// <exception cref="LamellaException">A file is missing or damaged.</exception>
     public static ComparedStudy Read(string name, string folder, StudyProtocol protocol)
     {
-        var primary = ReportFindings.Read(folder, protocol);
+        var primary = ReportFindings.ReadOwn(folder, protocol);
         var others = (protocol.Models ?? [])
             .Where(model => model.Name != primary.AllFigures.Model)
             .Select(model => Path.Combine(folder, StudyFiles.ByModelName, model.Name))
             .Where(Directory.Exists)
-            .Select(own => ReportFindings.Read(own, protocol));
+            .Select(own => ReportFindings.ReadOwn(own, protocol));
         var models = others.Prepend(primary).Select(findings => ComparedModel.Of(protocol, findings));
         return new ComparedStudy(name, protocol, primary.Metric, [.. models]) { Folder = folder };
     }

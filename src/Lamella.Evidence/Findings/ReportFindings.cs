@@ -121,11 +121,15 @@ public sealed record ReportFindings
         return ResultsFile.Read<ReportFindings>(path);
     }
 
-    /// <summary>Reads the findings for whoever has the data: of a pooled study, those of the members.</summary>
-    internal static ReportFindings ReadOwn(string folder, StudyProtocol protocol)
+    /// <summary>Reads the findings for whoever has the data: of a local study, those of the members.</summary>
+    internal static ReportFindings ReadOwn(string folder, StudyProtocol protocol) => ReadOwn(folder, Read(folder, protocol));
+
+    /// <inheritdoc cref="ReadOwn(string, StudyProtocol)"/>
+    /// <param name="shown">What the folder has in <c>findings.json</c>.</param>
+    internal static ReportFindings ReadOwn(string folder, ReportFindings shown)
     {
         var path = Path.Combine(folder, FileAudiences.MembersFindings);
-        return protocol.IsPooled && File.Exists(path) ? ResultsFile.Read<ReportFindings>(path) : Read(folder, protocol);
+        return shown.IsLocal && File.Exists(path) ? ResultsFile.Read<ReportFindings>(path) : shown;
     }
 
     internal EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);

@@ -131,7 +131,7 @@ internal sealed record ModelPassport
             Rounds = [.. run.Rounds.Where(r => r.Round > 0).Select(r => new PassportRound(r.Round,
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
                     .ToImmutableSortedDictionary(s => s.Site.Value, CountPatients, StringComparer.Ordinal)))],
-            Results = [.. results.Select(result => Hide(result, protocol, withheld))],
+            Results = [.. results.Select(result => Hide(result, view, withheld))],
             Answer = AnswerOf(findings),
             Privacy = [$"In training, {Disclosure.Describe(protocol)}.", .. protocol.Texts.ListPassportTerms(view)],
             Limits = findings.Limits,
@@ -196,11 +196,11 @@ internal sealed record ModelPassport
         };
     }
 
-    private static MetricResult Hide(MetricResult result, StudyProtocol protocol, Withholding withheld)
+    private static MetricResult Hide(MetricResult result, ReportView view, Withholding withheld)
     {
-        double? Round(double? value) => protocol.IsPooled && value is { } exact ? RoundedRecord.Round(exact) : value;
+        double? Round(double? value) => view.IsLocal && value is { } exact ? RoundedRecord.Round(exact) : value;
         result = result with { Value = Round(result.Value), Low = Round(result.Low), High = Round(result.High) };
-        if (result.Scope == ScopeNames.MeanOfSites && withheld.HidesMean(protocol))
+        if (result.Scope == ScopeNames.MeanOfSites && withheld.HidesMean(view.Protocol))
             return result with { Low = null, High = null, N = withheld.Sizes.IsEmpty ? result.N : 0 };
         if (RowNames.ReadScope(result.Scope).Site is not { } site)
             return result;

@@ -33,7 +33,7 @@ internal static class FileAudiences
     public static Audience Of(string name, ReportView view)
     {
         if (OfReport.Contains(name))
-            return view.IsCheckedByAuthor || IsCleared(view) ? Audience.Public : Audience.Members;
+            return IsCleared(view) ? Audience.Public : Audience.Members;
 
         // A simulation also has each hospital's own model, which never leaves a real one.
         if (name == ResultsModels.FolderName)
@@ -50,7 +50,7 @@ internal static class FileAudiences
         var protocol = view.Protocol;
         if (view.Course.IsOfPilot)
             return "the pilot\u2019s report is the one to publish, and the difference between the two could describe a few patients";
-        if ((protocol.IsPooled ? view.Study : protocol).Reporting.MinimumCell <= 1)
+        if ((view.IsLocal ? view.Study : protocol).Reporting.MinimumCell <= 1)
             return "its protocol sets no smallest cell";
         if (!view.HasResults)
             return "it has no masked totals over all hospitals";
@@ -62,15 +62,18 @@ internal static class FileAudiences
         if (view.Course.Cohorts.FirstOrDefault(cohort => cohort.IsSmall) is { } small)
             return $"its cohort {ReportFormat.Quote(small.Name.Value)} has only a few patients, in all or with an outcome";
 
-        var localGroups = view.Findings.Groups.Where(group => protocol.IsPooled || group.IsOfAddedCohorts);
+        var localGroups = view.Findings.Groups.Where(group => view.IsLocal || group.IsOfAddedCohorts);
         if (localGroups.Any(group => IsSmall(view, group)))
             return "one of its groups has only a few patients in all, with an outcome or in a risk group";
         return null;
     }
 
-    /// <summary>Says which report is for whoever has the data: of a pooled study, that of the members.</summary>
-    public static string NameOwnReport(string folder, StudyProtocol study) =>
-        study.IsPooled && File.Exists(Path.Combine(folder, MembersReport)) ? MembersReport : ReportWriter.FileName;
+    /// <summary>Says which report is for whoever has the data: of a local study, that of the members.</summary>
+    public static string NameOwnReport(string folder, StudyProtocol study)
+    {
+        var hasMembersReport = File.Exists(Path.Combine(folder, MembersReport));
+        return hasMembersReport && ReportFindings.Read(folder, study).IsLocal ? MembersReport : ReportWriter.FileName;
+    }
 
     /// <summary>Says who may have a model; null if differential privacy protects it. Anybody can repeat a simulation's noise.</summary>
     public static string? WarnOfModel(StudyProtocol model, bool isSimulated)

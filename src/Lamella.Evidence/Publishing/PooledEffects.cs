@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Takes from a pooled study's ratios and survival curves what would describe a few of a group's patients.</summary>
+/// <summary>Takes from a local study's ratios and survival curves what would describe a few of a group's patients.</summary>
 internal sealed class PooledEffects(int patients, int smallestCell)
 {
     /// <summary>The points of a curve between two of the protocol's times.</summary>

@@ -15,12 +15,11 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         if (!FileAudiences.IsCleared(members))
             return members;
 
-        // Totals between hospitals never had the steps of single patients. A pooled study must first be read without them.
-        var isPooled = model.Protocol.IsPooled;
-        var source = isPooled ? FindingsReader.Read(model.WithSmallestCell()) : members;
+        // Totals between hospitals never had the steps of single patients. A local study must first be read without them.
+        var source = model.IsLocal ? FindingsReader.Read(model.WithSmallestCell()) : members;
         var withheld = model.ToWithhold with { HidesCohortFits = model.HasSmallCohortHospital };
         var cleared = new PublicRecord(source, withheld).Create();
-        return Conclusions.Draw(members.Study, isPooled ? RoundedRecord.Round(cleared) : cleared);
+        return Conclusions.Draw(members.Study, model.IsLocal ? RoundedRecord.Round(cleared) : cleared);
     }
 
     private static bool IsIn(ImmutableHashSet<SiteId> sites, PatientScope scope) => scope.Site is { } site && sites.Contains(site);
@@ -44,7 +43,7 @@ internal sealed class PublicRecord(ReportView members, Withholding withheld)
         };
         var groups = record.Groups.Select(group => new PublicGroup(protocol, withheld, group)).ToList();
         var effects = groups.Join(record.Effects, group => group.Group, one => one.Group, (group, one) => group.Hide(one)).ToList();
-        var hasMembersReport = !withheld.IsEmpty || protocol.IsPooled || !record.Course.Cohorts.IsEmpty;
+        var hasMembersReport = !withheld.IsEmpty || record.IsLocal || !record.Course.Cohorts.IsEmpty;
         return record with
         {
             Clearance = new Clearance(hasMembersReport, HidesCounts: !withheld.Counts.IsEmpty),

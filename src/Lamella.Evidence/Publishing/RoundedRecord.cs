@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Lamella.Evidence;
 
 /// <summary>
-/// Rounds the figures of a pooled study's public record as its report prints them. All digits of an exact AUC are a fraction, which can
+/// Rounds the figures of a local study's public record as its report prints them. All digits of an exact AUC are a fraction, which can
 /// be solved for the patients and outcomes of a withheld hospital.
 /// </summary>
 internal static class RoundedRecord

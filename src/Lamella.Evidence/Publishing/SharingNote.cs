@@ -5,12 +5,12 @@ internal static class SharingNote
 {
     public const string FileName = "SHARING.md";
 
-    /// <summary>Says who may have a report, and which of its parts describe single patients.</summary>
+    /// <summary>Up to 0.7.0, the note of one cohort listed its exact files under this heading.</summary>
+    private const string UnclearedHeading = "## For the public, after your own check";
+
+    /// <summary>Says who may have a report.</summary>
     public static string DescribeReport(ReportView view)
     {
-        const string Exact = "This report has your exact figures, and some of them describe single patients.";
-        if (view.IsCheckedByAuthor)
-            return string.Join(' ', SinglePatients.List(view).Prepend(Exact));
         var members = NameMembers(view);
         if (FileAudiences.FindObstacle(view) is { } obstacle)
             return $"This report is for {members}. Lamella has not cleared it of small groups, because {obstacle}.";
@@ -21,11 +21,12 @@ internal static class SharingNote
             return "This report may be published. Differential privacy covers its figures and counts.";
 
         var cell = view.Protocol.Reporting.MinimumCell;
-        return $"This report may be published. It withholds what would count fewer than {cell} patients of a hospital, an outcome or a "
-            + $"characteristic. Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
+        var groups = view.IsOneCohort ? "an outcome or a characteristic" : "a hospital, an outcome or a characteristic";
+        return $"This report may be published. It withholds what would count fewer than {cell} patients of {groups}. "
+            + $"Its curves and two-by-two tables count outcomes among at least {cell} patients with similar scores.";
     }
 
-    /// <summary>Lists a local study's reports for the terminal, and says why if none of them may be published.</summary>
+    /// <summary>Lists a study's reports for the terminal, and says why if a local study has none that may be published.</summary>
     public static IEnumerable<string> ListReports(string folder, StudyProtocol study, string label)
     {
         yield return $"{label}: {Path.Combine(folder, ReportWriter.FileName)}";
@@ -36,12 +37,12 @@ internal static class SharingNote
         }
 
         var view = new ReportView(study, ReportFindings.Read(folder, study));
-        if (!study.IsPooled || view.Course.IsOfPilot || FileAudiences.IsCleared(view))
+        if (!view.IsLocal || view.Course.IsOfPilot || FileAudiences.IsCleared(view))
             yield break;
 
         yield return DescribeReport(view);
         if (view.Course.Cohorts.Any(cohort => cohort.IsSmall))
-            yield return "To get a public report without that cohort: docs/explanations/publishing.md#a-pooled-study";
+            yield return "To get a public report without that cohort: docs/explanations/publishing.md#a-study-on-one-computer";
     }
 
     /// <summary>Points to the note of a results folder, or says how one of an earlier release gets one.</summary>
@@ -52,6 +53,13 @@ internal static class SharingNote
             return $"Who may have each file: {path}";
         return "An earlier release wrote this report, which can describe small groups. Before you publish it, delete "
             + $"{Path.Combine(folder, ReportFindings.FileName)} and repeat the command.";
+    }
+
+    /// <summary>Gets whether an earlier release has offered files for publication that can describe single patients.</summary>
+    public static bool OffersUnclearedFiles(string folder)
+    {
+        var path = Path.Combine(folder, FileName);
+        return File.Exists(path) && File.ReadLines(path).Contains(UnclearedHeading);
     }
 
     public static void Write(string folder, ReportView view)
@@ -89,7 +97,7 @@ internal static class SharingNote
 
     private static IEnumerable<string> IntroducePublic(ReportView view)
     {
-        yield return view.IsCheckedByAuthor ? "## For the public, after your own check" : "## For the public";
+        yield return "## For the public";
         yield return MarkdownText.Escape(DescribeReport(view));
         if (FileAudiences.IsCleared(view))
             yield return "Publish only the final version. Of other studies on these patients, only those that it retrains were compared.";

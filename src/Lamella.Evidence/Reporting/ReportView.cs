@@ -10,7 +10,10 @@ internal sealed class ReportView
         var cohorts = findings.Groups.Any(group => group.IsOfAddedCohorts) ? Course.Cohorts : [];
         Study = study with { AddedCohorts = [.. cohorts.Select(cohort => cohort.Name)] };
         var model = Figures.Model is { } name ? Study.ForModel(name) : Study;
-        Protocol = IsExact ? model.WithoutWithholding() : model;
+        var read = IsLocal ? model.WithoutWithholding() : model;
+
+        // The public record of a local study has the same wording as the exact one, and the protocol's smallest cell.
+        Protocol = Findings.Clearance is null ? read : read with { Reporting = model.Reporting };
     }
 
     public ReportFindings Findings { get; }
@@ -44,14 +47,11 @@ internal sealed class ReportView
     /// <summary>Gets whether it is local, and not divided by hospital.</summary>
     public bool IsOneCohort => IsLocal && !Study.IsPooled;
 
-    /// <summary>Gets whether the researcher herself checks the report for small groups, and may then publish it.</summary>
-    public bool IsCheckedByAuthor => IsOneCohort && !Course.IsOfPilot;
-
     /// <summary>Gets whether it is local, and nothing is withheld.</summary>
     public bool IsExact => IsLocal && Findings.Clearance is null;
 
-    /// <summary>Gets whether it is the members' record of a pooled study that also has a public one.</summary>
-    public bool HasPublicTwin => Study.IsPooled && IsExact && FileAudiences.IsCleared(this);
+    /// <summary>Gets whether it is the members' record of a local study that also has a public one.</summary>
+    public bool HasPublicTwin => IsExact && FileAudiences.IsCleared(this);
 
     /// <summary>Gets whether one computer had the data of all hospitals.</summary>
     public bool IsSimulated => Course.Deployment is null;

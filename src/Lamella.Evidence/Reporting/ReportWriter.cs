@@ -125,7 +125,7 @@ internal static class ReportWriter
             yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
         if (view.Course.Written.Length > 0)
             yield return view.Course.Written;
-        if (!view.IsCheckedByAuthor && view.Findings.Clearance is null)
+        if (view.Findings.Clearance is null)
             yield return "for members only, not for publication";
     }
 }

@@ -83,7 +83,7 @@ internal sealed record ReportModel
     /// <summary>Gets the runs with rounds; a simulation also lists models that were derived from them.</summary>
     private IEnumerable<FederatedRun> Trained => Runs.Where(run => run.Rounds.Count > 0);
 
-    /// <summary>Gets the evidence of a pooled study as the public may read it: under the smallest cell of its protocol.</summary>
+    /// <summary>Gets the evidence of a local study as the public may read it: under the smallest cell of its protocol.</summary>
     public ReportModel WithSmallestCell() =>
         this with { Protocol = Protocol with { Reporting = Study.Reporting }, Clinical = Clinical?.WithSmallestCell() };
 

@@ -3,12 +3,12 @@ namespace Lamella.Simulation;
 /// <summary>Brings the report of a finished simulation up to date. Nothing is trained.</summary>
 internal static class FinishedSimulation
 {
-    /// <summary>Writes the report again if a cohort or a tissue answer has changed since.</summary>
+    /// <summary>Writes the report again if a cohort or a tissue answer has changed since, or if it was never cleared.</summary>
     /// <param name="findData">Finds the folder at which the paths of its maps start.</param>
     /// <exception cref="LamellaException">The data have changed, or another run uses the results.</exception>
     public static void ReportAdditions(string results, Func<string> findData)
     {
-        if (!SimulatedReports.HasAdditions(results))
+        if (IsOutdated(results))
             WriteReport(results, findData(), tried: null);
     }
 
@@ -24,6 +24,8 @@ internal static class FinishedSimulation
         else
             WriteReport(results, findData(), tried);
     }
+
+    private static bool IsOutdated(string results) => !SimulatedReports.HasAdditions(results) || SharingNote.OffersUnclearedFiles(results);
 
     /// <param name="tried">The number of studies that its project has tried; null for the number that the report has.</param>
     private static void WriteReport(string results, string data, int? tried)
@@ -41,7 +43,7 @@ internal static class FinishedSimulation
         var reports = new SimulatedReports(protocol, folder);
 
         // The report of an earlier release may have other figures.
-        var keepsEarlier = !SimulatedReports.HasAdditions(results) || OutputFolder.ReadIdentity(results)!.ContentSha256 is null;
+        var keepsEarlier = IsOutdated(results) || OutputFolder.ReadIdentity(results)!.ContentSha256 is null;
         reports.Write(reports.Describe(models, content.Sha256), keepsEarlier);
         SimulatedReports.Remember(options);
     }

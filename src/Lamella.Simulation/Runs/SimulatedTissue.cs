@@ -19,8 +19,7 @@ internal static class SimulatedTissue
         var protocol = ResultsProtocol.Read(results);
         var reading = tiles.Read();
         RequireSameModel(source, reading.Key, review);
-        var isOneCohort = OutputFolder.ReadIdentity(results)!.IsLocal && !protocol.IsPooled;
-        if (reading.Count(isOneCohort ? 1 : protocol.Reporting.MinimumCell) is not { } counts)
+        if (reading.Count(protocol.Reporting.MinimumCell) is not { } counts)
             return null;
 
         // A review keeps its place among the others, so that counting it again changes nothing.

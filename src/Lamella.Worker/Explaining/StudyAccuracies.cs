@@ -8,7 +8,7 @@ internal sealed class StudyAccuracies(StudyProtocol protocol, ReportFindings fin
     public static StudyAccuracies Read(StudyProtocol protocol, string results, ulong seed)
     {
         var runs = ResultsFile.ReadResults(results).Runs.Where(run => run.Seed == seed);
-        return new StudyAccuracies(protocol, ReportFindings.Read(Path.GetDirectoryName(results)!, protocol), [.. runs]);
+        return new StudyAccuracies(protocol, ReportFindings.ReadOwn(Path.GetDirectoryName(results)!, protocol), [.. runs]);
     }
 
     /// <summary>Gets the AUC or C-index of an arm's model; null if it has none, or only a mean over classes.</summary>

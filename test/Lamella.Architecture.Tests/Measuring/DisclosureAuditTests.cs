@@ -50,6 +50,15 @@ public sealed class DisclosureAuditTests : FolderTests
         AuditAsync(new AuditedConsortium(seed, isPooled: true), cell);
 
     [Fact]
+    [Trait("Tier", "long")]
+    public Task Only_the_members_report_of_a_pilot_with_one_hospital_counts_a_few_patients()
+    {
+        var hospital = new AuditedConsortium(3, isAlone: true);
+        var missing = hospital.Patients.Count(patient => patient is { Marker: null, Outcome: not AuditedPatient.Excluded });
+        return AuditAsync(hospital, $"first patients of alder [] marker missing = {missing}");
+    }
+
+    [Fact]
     public void Bounds_alone_can_determine_a_count()
     {
         // Two counts of at most 4 add up to 8. A third is free.

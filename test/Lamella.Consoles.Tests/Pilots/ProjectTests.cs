@@ -28,11 +28,18 @@ public abstract class ProjectTests : FolderTests
 
     protected static JsonElement ReadFigure(string folder, string kind)
     {
-        var findings = JsonElement.Parse(File.ReadAllText(Path.Combine(folder, "results", "findings.json")));
+        var findings = JsonElement.Parse(ReadExact(folder, "findings.json"));
         return findings.GetProperty("figures").EnumerateArray().First(figure => $"{figure.GetProperty("kind")}" == kind);
     }
 
-    protected static string ReadReport(string folder) => File.ReadAllText(Path.Combine(folder, "results", "report.html"));
+    protected static string ReadReport(string folder) => ReadExact(folder, "report.html");
+
+    /// <summary>Reads the members' version of a file of the results. A study without public files has only one version.</summary>
+    protected static string ReadExact(string folder, string name)
+    {
+        var ofMembers = Path.Combine(folder, "results", $"members-{name}");
+        return File.ReadAllText(File.Exists(ofMembers) ? ofMembers : Path.Combine(folder, "results", name));
+    }
 
     /// <param name="typed">The answers of a person, one on each line; null for a script.</param>
     /// <returns>What it printed, and its error.</returns>

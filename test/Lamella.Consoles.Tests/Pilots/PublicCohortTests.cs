@@ -1,6 +1,6 @@
 namespace Lamella.Consoles.Tests;
 
-/// <summary>The public report of a pilot with several hospitals describes no small group of a cohort that was added to it.</summary>
+/// <summary>The public report of a pilot describes no small group of a cohort that was added to it.</summary>
 [Trait("Tier", "long")]
 public sealed class PublicCohortTests : ProjectTests
 {
@@ -8,13 +8,15 @@ public sealed class PublicCohortTests : ProjectTests
 
     private string Results => Path.Combine(Pilot, "results");
 
-    [Fact]
-    public async Task A_cohort_is_cleared_like_the_training_patients_and_a_small_one_leaves_no_public_report()
+    [Theory]
+    [InlineData("birch", "hospital")]
+    [InlineData("alder", "none")]
+    public async Task A_cohort_is_cleared_like_the_training_patients_and_a_small_one_leaves_no_public_report(string last, string site)
     {
         var own = Enumerable.Range(0, 80).ToList();
-        WriteTable(Table, Header, own, i => Describe(i, isHighGrade: i % 3 == 0, hospital: i < 40 ? "alder" : "birch"));
+        WriteTable(Table, Header, own, i => Describe(i, isHighGrade: i % 3 == 0, hospital: i < 40 ? "alder" : last));
         WriteBags("features", own);
-        await RunPilotAsync("features", "--outcome", "response", "--site", "hospital");
+        await RunPilotAsync("features", "--outcome", "response", "--site", site);
 
         // Two of these patients have a high grade, and three are at the last hospital.
         await ValidateAsync("second", Enumerable.Range(100, 63), i => Describe(i, isHighGrade: i < 102, hospital: $"h{(i - 100) / 30}"),

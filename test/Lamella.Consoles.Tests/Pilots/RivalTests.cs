@@ -99,5 +99,5 @@ public sealed class RivalTests : ProjectTests
     private StudyProtocol ReadProtocol() => Lamella.Simulation.ResultsProtocol.Read(Results);
 
     private JsonElement ReadRival() =>
-        JsonElement.Parse(File.ReadAllText(Path.Combine(Results, "findings.json"))).GetProperty("comparisons").GetProperty("rival");
+        JsonElement.Parse(ReadExact(Pilot, "findings.json")).GetProperty("comparisons").GetProperty("rival");
 }

@@ -55,7 +55,7 @@ public sealed class ValidationTests : ProjectTests
         await ValidateAsync(typed: null, Pilot, Second, "--site", "hospital");
 
         var results = Path.Combine(Pilot, "results");
-        var findings = ReportFindings.Read(results, Simulation.ResultsProtocol.Read(results));
+        var findings = ReportFindings.ReadOwn(results, Simulation.ResultsProtocol.Read(results));
         Assert.True(findings.Figures.Find(FigureKind.External)!.Low > 0.6);
         Assert.True(findings.Groups[1].Figures.Find(FigureKind.WithinHospitals)!.Low < 0.5);
         Assert.NotEqual(VerdictKind.Better, findings.Slides!.Verdict);

@@ -38,9 +38,9 @@ public sealed class LocalStudyTests : DraftTests
         Simulate(DraftTable("--outcome response"));
 
         var responders = File.ReadLines(PathOf("table.csv")).Count(row => row.Contains(",yes,"));
-        var table = File.ReadAllLines(Path.Combine(Results, "patients.csv"));
-        Assert.EndsWith(",response: no,response: yes", table[0]);
-        Assert.Contains(table, row => row.StartsWith("response: yes,") && row.EndsWith($",0,{responders} (100 %)"));
+        var report = ReadPage(FileAudiences.MembersReport);
+        Assert.Contains("All patientsresponse: noresponse: yes", report);
+        Assert.Contains($"0{responders} (100 %)", report);
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class LocalStudyTests : DraftTests
         var scored = PredictionTable.Score(tested);
         Assert.Equal(16, tested.Count);
         Assert.Equal(RocAuc.Of(scored.Scores, scored.Outcome)!.Value, ReadFindings().Figures.Find(FigureKind.TestSet)!.Value!.Value, 1e-9);
-        AssertNamesNoFederation(ReadPage(ReportWriter.FileName));
+        AssertNamesNoFederation(ReadPage(FileAudiences.NameOwnReport(Results, ResultsProtocol.Read(Results))));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class LocalStudyTests : DraftTests
 
     private static void AssertNamesNoFederation(string text)
     {
-        var found = Regex.Matches(text, @"(?i).{0,60}(hospital(?!')|federat|aggregation|coordinator|withheld|Gaussian).{0,40}");
+        var found = Regex.Matches(text, @"(?i).{0,60}(hospital(?!')|federat|aggregation|coordinator|Gaussian).{0,40}");
         Assert.True(found.Count == 0, string.Join('\n', found));
     }
 
@@ -117,10 +117,12 @@ public sealed class LocalStudyTests : DraftTests
         StoredRecord.AssertSuffices(Results);
         Assert.Empty(JsonSchemaCheck.FindFaults("findings.schema.json", Path.Combine(Results, ReportFindings.FileName)));
         Assert.Contains(findings.SampleSize!.Answer.Headline, terminal);
-        AssertNamesNoFederation(terminal + ReadPage(ReportWriter.FileName) + ReadPage("passport/card.html"));
+        Assert.DoesNotMatch("(?i)withheld", terminal + ReadPage(FileAudiences.MembersReport));
+        string[] pages = [FileAudiences.MembersReport, ReportWriter.FileName, "passport/card.html"];
+        AssertNamesNoFederation(terminal + string.Concat(pages.Select(ReadPage)));
     }
 
-    private ReportFindings ReadFindings() => ReportFindings.Read(Results, ResultsProtocol.Read(Results));
+    private ReportFindings ReadFindings() => ReportFindings.ReadOwn(Results, ResultsProtocol.Read(Results));
 
     private PredictionTable ReadPredictions(ReportFindings findings) => PredictionsCsv.Read(
         Path.Combine(Results, PredictionsCsv.FolderName, PredictionsCsv.FileName(ArmNames.Federated, findings.Model, seed: 42)));

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.EndToEnd.Tests;
 
 public sealed class SharingTests : FolderTests
@@ -5,16 +7,48 @@ public sealed class SharingTests : FolderTests
     private static readonly string[] Hospitals = ["ash", "oak", "yew"];
 
     [Fact]
-    public void An_own_study_keeps_its_small_counts_and_marks_them()
+    public void An_own_study_keeps_its_small_counts_for_its_members()
     {
         var rows = Enumerable.Range(0, 60).Select(i => $"P{i},{(i < 2 ? "" : $"{40 + (i * 7 % 37)}")},{i % 3 / 2}");
 
         var report = Simulate(rows.Prepend("patient,age,response"));
 
-        Assert.Contains("age, missing \u2020", report);
-        Assert.Contains("\"age, missing\",2 (3 %)", File.ReadAllText(PathOf("results", "patients.csv")));
-        Assert.Contains("the row \u201Cage, missing\u201D", File.ReadAllText(PathOf("results", SharingNote.FileName)));
+        Assert.DoesNotContain("2 (3 %)", report);
+        Assert.Contains("\"age, missing\",1 to 4", File.ReadAllText(PathOf("results", "patients.csv")));
+        Assert.Contains("2 (3 %)", File.ReadAllText(PathOf("results", FileAudiences.MembersReport)));
         Assert.Contains(ModelRiskTexts.OnlyMembers, File.ReadAllText(PathOf("results", "passport", PassportFolder.Card)));
+    }
+
+    [Fact]
+    public void No_public_file_of_an_own_study_has_the_day_of_a_death()
+    {
+        // Each day has five digits, and so is no other number of the report.
+        var days = Enumerable.Range(0, 70).Select(i => 10_007 + (i * 29 % 70 * 131)).ToList();
+        var rows = days.Select((day, i) => $"P{i},{40 + (day % 37)},{day},{(i % 4 == 0 ? 0 : 1)}");
+        File.WriteAllLines(PathOf("table.csv"), rows.Prepend("patient,age,days,death"));
+        var deaths = days.Where((_, i) => i % 4 != 0).Select(day => $"{day}").ToList();
+        IEnumerable<string> ListDeaths(string file) => Regex.Split(File.ReadAllText(file), @"[^\w.]").Intersect(deaths);
+
+        SimulateTable("--time", "days", "--event", "death");
+
+        var offered = File.ReadAllText(PathOf("results", SharingNote.FileName)).Split("## ")[1];
+        var names = Regex.Matches(offered, "(?m)^- `(.+)`").Select(item => item.Groups[1].Value).ToList();
+        var files = names.Except(["figures"]).Select(name => PathOf("results", name));
+        Assert.Contains("survival.csv", names);
+        Assert.All(files.Concat(Directory.GetFiles(PathOf("results", "figures"), "*.svg")), file => Assert.Empty(ListDeaths(file)));
+        Assert.True(File.ReadLines(PathOf("results", "survival.csv")).Count() > 6);
+        Assert.Equal(deaths.Order(), ListDeaths(PathOf("results", FileAudiences.MembersFindings)).Order());
+    }
+
+    [Fact]
+    public void An_own_study_with_a_rare_outcome_has_no_public_file()
+    {
+        var rows = Enumerable.Range(0, 60).Select(i => $"P{i},{40 + (i * 7 % 37)},{(i % 15 == 0 ? 1 : 0)}");
+
+        var report = Simulate(rows.Prepend("patient,age,response"));
+
+        Assert.Contains("for members only", report);
+        Assert.DoesNotContain("- `", File.ReadAllText(PathOf("results", SharingNote.FileName)).Split("## ")[1]);
     }
 
     [Fact]
@@ -22,11 +56,11 @@ public sealed class SharingTests : FolderTests
     {
         var rows = Enumerable.Range(0, 60).Select(i => $"P{i},{40 + (i * 7 % 37)},{(i < 2 ? "" : $"{i % 7}.5")},{i % 3 / 2}");
 
-        Simulate(rows.Prepend("patient,age,<b>size</b> [a](b) *mm*,response"));
+        var report = Simulate(rows.Prepend("patient,age,<b>size</b> [a](b) *mm*,response"));
 
         var files = Directory.GetFiles(PathOf("results"), "*.md", SearchOption.AllDirectories);
         Assert.All(files, file => Assert.DoesNotMatch(@"<b>|\[a\]|\*mm\*", File.ReadAllText(file)));
-        Assert.Contains(@"&lt;b>size&lt;/b> \[a\](b) \*mm\*", File.ReadAllText(PathOf("results", SharingNote.FileName)));
+        Assert.Contains("&lt;b&gt;size&lt;/b&gt; [a](b) *mm*", report);
     }
 
     [Fact]
@@ -88,8 +122,13 @@ public sealed class SharingTests : FolderTests
     private string Simulate(IEnumerable<string> table, params string[] options)
     {
         File.WriteAllLines(PathOf("table.csv"), table);
+        return SimulateTable(["--outcome", "response", .. options]);
+    }
+
+    private string SimulateTable(params string[] options)
+    {
         var study = new DraftedStudy(Cli.Commands.All, PathOf("study.yaml"), Folder);
-        study.Draft(["--table", PathOf("table.csv"), "--outcome", "response", .. options]);
+        study.Draft(["--table", PathOf("table.csv"), .. options]);
         var run = study.Run("simulate", study.File, "--data", Folder, "--out", PathOf("results"), "--set", "reporting.bootstrap=20");
         Assert.True(run.Exit == 0, run.Output);
         return File.ReadAllText(PathOf("results", ReportWriter.FileName));

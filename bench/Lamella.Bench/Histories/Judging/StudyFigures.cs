@@ -56,7 +56,10 @@ internal sealed class StudyFigures
             throw new HistoryException(HistoryError.MissingFile, $"There is no {findings}.");
 
         AddTables(prefix, Path.Combine(folder, "results", "predictions"));
-        using var document = JsonDocument.Parse(File.ReadAllText(findings));
+
+        // The public findings are rounded, which would hide a small difference.
+        var exact = Path.Combine(folder, "results", "members-findings.json");
+        using var document = JsonDocument.Parse(File.ReadAllText(File.Exists(exact) ? exact : findings));
 
         // A fresh project has no answers, and no earlier studies for its course to name.
         foreach (var part in document.RootElement.EnumerateObject().Where(part => part.Name is not ("tissue" or "course")))

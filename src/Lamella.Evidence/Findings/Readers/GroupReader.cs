@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Reads the findings about one group of patients from its totals, in the same way for each group.</summary>
 internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 {
+    /// <summary>The smallest cell of a draft, which journals and registries commonly ask for.</summary>
+    private const int MinStatedPatients = 5;
+
     private readonly StudyProtocol protocol = report.Protocol;
     private readonly FigureNotes notes = new(report.Protocol, report.IsLocal);
 
@@ -67,7 +70,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var cell = protocol.Reporting.MinimumCell;
         var rarest = CountRarest();
         var isRare = rarest < StudyLimits.EnoughEvents;
-        var isHidden = SinglePatients.IsFew(rarest) || totals.Outcomes?.Min() < cell;
+        var isHidden = ShownCount.IsSmall(rarest ?? 0, MinStatedPatients) || totals.Outcomes?.Min() < cell;
         return new GroupTotals
         {
             Hospitals = totals.Hospitals,

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Describes the details of the methods, for the supplement of a paper.</summary>
 internal static class SupplementSection
 {
-    private const string Unprotected = "This report shows every count, however small. Check its tables and curves before you publish them.";
+    private const string Unprotected = "This report shows every count, however small. It is for the members of the project only.";
 
     private const string Imitated = "One computer had all data, so the protections below were only imitated, to show what they cost.";
 

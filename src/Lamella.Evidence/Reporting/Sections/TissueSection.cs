@@ -30,8 +30,7 @@ internal static class TissueSection
         var drawer = setting.IsJoint ? "each hospital" : "Lamella";
         var estimate = setting.IsJoint ? "was pooled with Mantel\u2013Haenszel weights" : "is its excess";
         var cell = view.Protocol.Reporting.MinimumCell;
-        var rounded = $" Counts that rested on fewer than {cell} patients were rounded, or counted as other tissue.";
-        var rounding = view.IsOneCohort ? "" : rounded;
+        var rounding = $" Counts that rested on fewer than {cell} patients were rounded, or counted as other tissue.";
         yield return $"For the tissue review, {drawer} drew the tiles that raised or lowered predictions most, from "
             + $"{setting.IfSeveral("its ")}tested patients, and random tiles of the same patients. A direction was left out if the other "
             + "made the difference between high and low predictions. Readers named the tissue without knowing which "

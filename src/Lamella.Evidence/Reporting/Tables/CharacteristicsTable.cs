@@ -24,7 +24,7 @@ internal sealed class CharacteristicsTable(ReportView view)
     public bool Exists => !view.Findings.Groups[0].Characteristics.IsEmpty;
 
     public XElement Build() => Exists
-        ? Table(GetCaption(), ListHeads(view.IsOneCohort ? "All patients" : OnlyHead), [.. ListShownRows()])
+        ? Table(GetCaption(), ListHeads(view.IsOneCohort ? "All patients" : OnlyHead), [.. ListRows()])
         : El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
 
     public void Write(string folder)
@@ -45,8 +45,6 @@ internal sealed class CharacteristicsTable(ReportView view)
             + $"fewer than {cell} patients, or the others would reveal one. patients.csv has the same table.";
     }
 
-    private bool IsMarked(CharacteristicRow? row) => view.IsExact && SinglePatients.IsFew(row?.Patients?.Value);
-
     private IEnumerable<string[]> ListRows()
     {
         var columns = heldOut.Prepend(view.Findings.Groups[0]).Select(group => group.Characteristics).ToList();
@@ -62,16 +60,6 @@ internal sealed class CharacteristicsTable(ReportView view)
             var quartiles = Counted.Select(rows => Find(rows, label)?.Quartiles).ToList();
             if (isWithheldNumber || quartiles.Exists(known => known is not null))
                 yield return [$"{label}, median (quartiles)", .. quartiles.Select(ShowQuartiles)];
-        }
-    }
-
-    /// <summary>Lists the rows on the page, where a researcher's own study marks those about single patients.</summary>
-    private IEnumerable<string[]> ListShownRows()
-    {
-        foreach (var row in ListRows())
-        {
-            var isFew = Counted.Any(column => IsMarked(Find(column, row[0])));
-            yield return isFew ? [$"{row[0]} {SinglePatients.Mark}", .. row[1..]] : row;
         }
     }
 
@@ -109,12 +97,10 @@ internal sealed class CharacteristicsTable(ReportView view)
             caption += $" A range hides a count below {smallestCell}, or one that would give it away.";
         if (HidesCounts)
             caption += $" {PublicGroup.Reason}";
-        if (rows.Exists(IsMarked))
-            caption += $" {SinglePatients.Mark} Fewer than {SinglePatients.MinPatients} patients: check this row before you publish it.";
         if (Counted.Any(column => column is null))
             caption += " A column without counts carries noise.";
 
-        // The file of a pooled study is the public one.
+        // The file of a local study is the public one.
         return view.HasPublicTwin ? caption : $"{caption} patients.csv has the same table.";
     }
 

@@ -9,6 +9,8 @@ internal sealed class FindingsJson(string file)
 
     private readonly JsonNode root = JsonNode.Parse(File.ReadAllText(file))!;
 
+    public bool IsLocal => root["isLocal"] is not null;
+
     public IEnumerable<JsonNode> Figures => root["figures"]!.AsArray().OfType<JsonNode>();
 
     /// <summary>Gets the study's figures and the further ones of each held-out group, each with the scope of its group.</summary>

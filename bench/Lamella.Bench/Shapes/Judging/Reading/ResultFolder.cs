@@ -8,7 +8,7 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
 {
     public string FullName => folder;
 
-    public ReportPage Report => field ??= new ReportPage(Path.Combine(folder, "report.html"));
+    public ReportPage Report => field ??= new ReportPage(FindJudgedFile("report.html"));
 
     public List<TestedPatient> Tested => field ??= TestedPatient.ReadAll(simulated, "federated");
 
@@ -65,7 +65,7 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
     /// <summary>Reads findings.json; null for results without that file.</summary>
     public FindingsJson? ReadFindings()
     {
-        var file = Path.Combine(folder, "findings.json");
+        var file = FindJudgedFile("findings.json");
         return File.Exists(file) ? new FindingsJson(file) : null;
     }
 
@@ -141,6 +141,14 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
         if (shape.Has(Trait.Number))
             return PlainMetrics.RSquared(strata, isWithinHospitals);
         return PlainMetrics.Concordance(strata, isWithinHospitals);
+    }
+
+    /// <summary>A study on one computer must be exact, and has its exact figures in the members' files.</summary>
+    private string FindJudgedFile(string name)
+    {
+        var ofMembers = Path.Combine(folder, $"members-{name}");
+        var isExact = File.Exists(ofMembers) && new FindingsJson(Path.Combine(folder, "findings.json")).IsLocal;
+        return isExact ? ofMembers : Path.Combine(folder, name);
     }
 
     /// <summary>A hospital that has both folds and test patients gives its own figure for the folds.</summary>
