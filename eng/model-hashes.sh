@@ -9,7 +9,7 @@ set -euo pipefail
 root=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.." && pwd)
 top=$(mkdir -p -- "$1" && cd -- "$1" && pwd)
 data=${LAMELLA_DATA:-$root/../shared/data}
-commit=${2:-e4f5d29d}
+commit=${2:-a071fa70}
 cd -- "$root"
 
 for part in tabular/flamby/fed_tcga_brca mil/musk1.csv idc backbone/squeezenet1_1_features.onnx; do
@@ -21,19 +21,14 @@ release=("$root/eng/run-commit.sh" "$commit")
 [[ -z ${LAMELLA_RELEASE-} ]] || release=($LAMELLA_RELEASE)
 "${release[@]}" --version >/dev/null
 
-# The release does not fill in these keys by itself.
-masks=(--set secureAggregation.attempts=3 analyses.version=2)
-
 run() { "${lamella[@]}" "$@" >>"$out/log" 2>&1 || { tail -n 5 "$out/log" >&2; exit 1; }; }
 
 simulate() {
   local name=$1 study=$2 from=$3
   shift 3
   [[ $study == /* ]] || study=samples/$study
-  run simulate "$study.yaml" --data "$from" --out "$out/$name" "${masks[@]}" "$@"
-  # The release computes SCAFFOLD's controls by an equivalent formula, which rounds differently.
-  local skipped=(-not -path '*/passport/*' -not -path 'guarantee/*L-BFGS*' -not -name '*-Scaffold-*')
-  (cd "$out" && find "$name" -name '*.safetensors' "${skipped[@]}" | LC_ALL=C sort | xargs -r sha256sum) | grep . ||
+  run simulate "$study.yaml" --data "$from" --out "$out/$name" "$@"
+  (cd "$out" && find "$name" -name '*.safetensors' -not -path '*/passport/*' | LC_ALL=C sort | xargs -r sha256sum) | grep . ||
     { echo "No model was written to $out/$name." >&2; exit 1; }
 }
 
@@ -41,7 +36,7 @@ simulate() {
 simulate_protected() {
   local name=$1 study=$2 hash map site
   set -- --set 'baselines={local: false, ensemble: false, pooled: false}' secureAggregation.commonCode=30 "${@:3}"
-  run study check "samples/$study.yaml" "${masks[@]}" "$@"
+  run study check "samples/$study.yaml" "$@"
   hash=$(awk '$1 == "sha256" { hash = $2 } END { print hash }' "$out/log")
   for map in samples/tcga-brca/*.map.yaml; do
     site=$(basename -- "$map" .map.yaml)
@@ -58,7 +53,7 @@ train() {
   rm -rf -- "$out"
   mkdir -- "$out"
 
-  # Both programs run the release's draft. A private model's copy under the name L-BFGS is not compared.
+  # Both programs run the release's draft.
   local draft=$top/release/draft words=(--set title=Response question=Who?)
   [[ -f $draft.yaml ]] || run study new --table samples/tutorial/{alder,birch,cedar}.csv --outcome response --out "$draft.yaml"
   simulate drafted "$draft" samples/tutorial "${words[@]}"

@@ -10,7 +10,4 @@ split: {kind: seeded, testShare: 0.5, seed: 1}
 model: {blocks: [layerNorm, {linear: 16}, {gatedAttention: {hidden: 16}}]}
 training: {rounds: 240, roundSteps: 8, batch: 16, optimiser: {kind: adam, learningRate: 0.003}}
 strategies: [{kind: fedavg}]
-# The last release proposes this study too, and needs these two keys for masks.
-secureAggregation: {}
-analyses: {version: 2}
 reporting: {bootstrap: 20, minimumCell: 5}

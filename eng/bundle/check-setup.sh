@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What check-federation.sh proves of the guided set-ups, on the machines hub and alder. Expects $root and $check.
 
-released_commit=e4f5d29d
+released_commit=a071fa70
 mail_port=2525
 hub_folder=/var/lib/lamella/hub
 site_folder=/var/lib/lamella/site
@@ -133,8 +133,7 @@ install_released() {
   for name in hub alder; do section released "$name" "Check and unpack"; done
   set_up_coordinator released
 
-  # That release asks for no agreement.
-  will_answer "$code" "" "" steward@alder.test "" "" site.example.org ""
+  will_answer "$code" "" "" "Agreement of the check" steward@alder.test "" "" site.example.org ""
   section released alder "Set up"
   trust_own_certificate
   enter_console alder "$said"

@@ -3,7 +3,7 @@ using System.Reflection;
 namespace Lamella.Transport;
 
 /// <summary>The version of a program. A site and its coordinator must have the same release: the same first two numbers.</summary>
-/// <param name="Text">The version as a program reports it, such as <c>0.7.0</c>.</param>
+/// <param name="Text">The version as a program reports it, such as <c>0.8.0</c>.</param>
 internal sealed record ProgramVersion(string Text)
 {
     /// <summary>What to do about two releases.</summary>

@@ -6,8 +6,11 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>The folders that a release wrote, unpacked for a test. <c>record.sh</c> makes the archives.</summary>
 internal sealed class ReleaseFolders : IDisposable
 {
-    /// <summary>Release 0.6.0.</summary>
-    public const string Latest = "e4f5d29d";
+    /// <summary>Release 0.7.0.</summary>
+    public const string Latest = "a071fa70";
+
+    /// <summary>Release 0.6.0, whose pilot lets its result choose the primary model.</summary>
+    public const string Sixth = "e4f5d29d";
 
     /// <summary>The archive of a federation from before the first release. It has no store and no results.</summary>
     public const string Earliest = "earlier-folders";
@@ -43,7 +46,7 @@ internal sealed class ReleaseFolders : IDisposable
     public static TheoryData<string> All => [.. ListReleases()];
 
     /// <summary>Gets the releases whose archives have a simulation of slides and fetched results, both with a retired recipe.</summary>
-    public static TheoryData<string> WithRetiredResults => [.. First, Second, "7c3b2f2e", Fourth, "d378ffa2", "e4f5d29d"];
+    public static TheoryData<string> WithRetiredResults => [.. First, Second, "7c3b2f2e", Fourth, "d378ffa2", Sixth];
 
     /// <summary>Gets the releases that have consoles: all but the two builds of 0.1.0.</summary>
     public static TheoryData<string> WithConsoles => [.. ListReleases().Except(First)];

@@ -8,6 +8,8 @@ public sealed class ReleasedDraftTests
     [Theory]
     [InlineData("b0a1f23c", "drafted")]
     [InlineData("d378ffa2", "drafted")]
+    [InlineData(ReleaseFolders.Sixth, "drafted", Traits = ["Tier", "long"])]
+    [InlineData(ReleaseFolders.Sixth, "private", Traits = ["Tier", "long"])]
     [InlineData(ReleaseFolders.Latest, "drafted")]
     [InlineData(ReleaseFolders.Latest, "private")]
     public async Task A_finished_study_keeps_its_totals_and_one_stopped_midway_ends_in_the_same_model(string release, string place)
@@ -38,6 +40,7 @@ public sealed class ReleasedDraftTests
     [Theory]
     [InlineData("b0a1f23c")]
     [InlineData("d378ffa2")]
+    [InlineData(ReleaseFolders.Sixth)]
     [InlineData(ReleaseFolders.Latest)]
     public async Task A_simulation_opens_and_keeps_its_models(string release)
     {
@@ -50,6 +53,25 @@ public sealed class ReleasedDraftTests
             "--out", results);
 
         Assert.Equal(before, folders.HashFiles("drafted", "simulated", "models"));
+    }
+
+    [Fact]
+    public async Task External_hospitals_keep_their_figures_and_their_agreement()
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        await using var federation = folders.Install("drafted");
+        string PathOf(params string[] parts) => federation.PathOf(parts);
+        ReportFindings Read(string results) => ReportFindings.Read(PathOf(results), ResultsProtocol.Read(PathOf(results)));
+        var ledger = PathOf("reported", "ledger.txt");
+
+        await DeployedConsortium.DoAsync("ledger", "report", ledger, "--study", "finished", "--out", PathOf("now"));
+        var policy = await DeployedConsortium.DoAsync("site", "policy", PathOf("east"));
+
+        var recorded = Read("reported").Figures.Find(FigureKind.External)!;
+        var now = Read("now").Figures.Find(FigureKind.External)!;
+        Assert.Equal(2, now.Hospitals);
+        Assert.Equal(recorded.Value!.Value, now.Value!.Value, 1e-9);
+        Assert.Contains("A made-up agreement", policy);
     }
 
     [Fact]

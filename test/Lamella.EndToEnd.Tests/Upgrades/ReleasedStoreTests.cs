@@ -30,9 +30,37 @@ public sealed class ReleasedStoreTests
         Assert.Equal((1, 5), await ExtractAsync(folders));
     }
 
-    private static async Task<(int Made, int Kept)> RunExtractionAsync(ReleaseFolders folders)
+    /// <summary>A made-up vision transformer, which the release has added to its registry, has encoded two slides in each store.</summary>
+    [Theory]
+    [InlineData("float32", Traits = ["Tier", "long"])]
+    [InlineData("fast8")]
+    [InlineData("int8", Traits = ["Tier", "long"])]
+    public async Task A_store_of_a_transformer_keeps_every_bag_and_takes_a_new_slide(string precision)
     {
-        var summary = JsonElement.Parse(await DeployedConsortium.DoAsync(folders.Extraction)).GetProperty("summary");
+        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        string PathOf(params string[] parts) => folders.PathOf(["encoded", .. parts]);
+        var before = folders.HashFiles("encoded", precision, "bags");
+        var contract = await File.ReadAllTextAsync(PathOf(precision, "contract.json"));
+        File.Copy(folders.PathOf("slides", "alder-003.tif"), PathOf("slides", "alder-003.tif"));
+
+        var (exit, output, errors) = await LamellaProcess.RunAsAsync(["env", $"{LamellaHome.Variable}={PathOf("home")}"],
+            ["slides", "extract", PathOf("slides"), "--contract", PathOf($"{precision}.json"), "--out", PathOf(precision),
+                LamellaCommand.Unconfined, "--json"]);
+
+        Assert.True(exit == 0, errors);
+        Assert.Equal((1, 2), ReadSummary(output));
+        var after = folders.HashFiles("encoded", precision, "bags");
+        Assert.Empty(before.Except(after));
+        Assert.Equal(3, after.Count);
+        Assert.Equal(contract, await File.ReadAllTextAsync(PathOf(precision, "contract.json")));
+    }
+
+    private static async Task<(int Made, int Kept)> RunExtractionAsync(ReleaseFolders folders) =>
+        ReadSummary(await DeployedConsortium.DoAsync(folders.Extraction));
+
+    private static (int Made, int Kept) ReadSummary(string output)
+    {
+        var summary = JsonElement.Parse(output).GetProperty("summary");
         return (summary.GetProperty("made").GetInt32(), summary.GetProperty("kept").GetInt32());
     }
 

@@ -18,8 +18,13 @@ fi
 
 # shellcheck source-path=SCRIPTDIR
 source "$here/record-consoles.sh"
+# shellcheck source-path=SCRIPTDIR
+source "$here/record-encoder.sh"
 
+export LAMELLA_HOME=/srv/home HF_HUB_OFFLINE=1
 sites=(north south west)
+external=()
+agreement=
 address=127.0.0.1:17443
 
 await() {
@@ -104,6 +109,7 @@ start_federation() {
   await grep -q "listens on" hub.log
   for site in "${sites[@]}"; do
     join_site "$site"
+    [[ -z $agreement ]] || "$program" site policy "$site" --agreement "$agreement"
     start site "$site"
   done
   for site in "${sites[@]}"; do
@@ -114,7 +120,7 @@ start_federation() {
 
 # Drafts a study, proposes it, and sets the variable study to its hash: NAME OPTIONS...
 propose() {
-  "$program" study new --table {north,south,west}.csv --outcome label --out "$1.yaml"
+  "$program" study new --table "${sites[@]/%/.csv}" --outcome label --out "$1.yaml" ${external[0]:+--external "${external[@]}"}
   sed -i 's/^title:.*/title: A default draft/; s/^question:.*/question: Do two numbers predict the label?/' "$1.yaml"
   "$program" study propose "$1.yaml" --at hub --purpose "a test" --by test "${@:2}"
   study=$("$program" study status "$1" --at hub --json | grep -oE '[0-9a-f]{64}' | sed -n 1p)
@@ -135,8 +141,9 @@ count_updates() { grep -c '"kind":"update"' north/egress.log || true; }
 
 has_sent() { (($(count_updates) >= $1)); }
 
-# Three hospitals with the starting policy have finished one drafted study, and are in the middle of another: FOLDER OPTIONS...
+# The hospitals have finished one drafted study, and are in the middle of another: FOLDER OPTIONS...
 write_federation() (
+  sites+=("${external[@]}")
   mkdir "$1"
   cd "$1"
   for i in "${!sites[@]}"; do write_table "$i"; done
@@ -170,6 +177,13 @@ write_federation() (
   tar -rf ../folders.tar -C packed "$1"
 )
 
+# Gives a new pilot its key and the small contract: FOLDER
+prepare_pilot() {
+  write_key pilot "$1/store/private/pseudonym.key"
+  cp /srv/contract.json "$1/store"
+  echo '{}' >"$1/lamella-pilot.json"
+}
+
 # A finished pilot with a further cohort, its adjustment and its predictions, and with a tissue review.
 write_pilot() (
   mkdir -p piloted/{slides,other}
@@ -185,9 +199,7 @@ write_pilot() (
   }' >../all.txt
   head -n 25 ../all.txt >patients.csv
   sed 2,25d ../all.txt >other.csv
-  write_key pilot pilot/store/private/pseudonym.key
-  cp ../contract.json pilot/store
-  echo '{}' >pilot/lamella-pilot.json
+  prepare_pilot pilot
   "$program" pilot slides patients.csv --outcome response --include consent=yes --yes
   "$program" validate pilot --slides other --table other.csv --adjust --yes
 
@@ -198,12 +210,33 @@ write_pilot() (
 
   "$program" predict pilot/cohorts/other --slides other --table other.csv --out ../predicted
   cp ../predicted/predictions.csv predicted.csv
-  tar -rf ../folders.tar -C .. --exclude={heatmaps,figures,earlier,slides.html,'*.jpg','*.png'} piloted
+)
+
+# A finished pilot of two hospitals, with a rival and a model to give away. Its slides are links, which take no room in the archive.
+write_pooled_pilot() (
+  mkdir -p pooled/slides
+  cd pooled
+  ln ../piloted/{slides,other}/* slides
+  awk 'BEGIN {
+    print "patient,hospital,age,score,response"
+    for (n = 1; n <= 48; n++)
+      printf "alder-%03d,%s,%d,%.2f,%s\n", n, n <= 24 ? "north" : "south", 40 + 7 * n % 19, n % 2 + sin(5 * n), n % 2 ? "yes" : "no"
+  }' >patients.csv
+  prepare_pilot pilot
+  "$program" pilot slides patients.csv --outcome response --site hospital --predictors age --rival score --yes
+  "$program" passport give pilot
+  "$program" predict pilot/give-away --slides slides --table patients.csv --out ../given
+  cp ../given/predictions.csv predicted.csv
 )
 
 write_store
-write_federation drafted
-write_federation private --set privacy.epsilon=3
+write_encoded_stores
 write_pilot
-tar -rf folders.tar slides store contract.json ./*.csv
+write_pooled_pilot
+tar -rf folders.tar --exclude={heatmaps,figures,earlier,slides.html,'*.jpg','*.png'} piloted pooled
+write_federation private --set privacy.epsilon=3
+external=(east coast)
+agreement="A made-up agreement"
+write_federation drafted
+tar -rf folders.tar slides store contract.json ./*.csv encoded
 gzip -9n <folders.tar >"$here/$release.tar.gz"

@@ -2,17 +2,20 @@ using static Lamella.EndToEnd.Tests.DeployedConsortium;
 
 namespace Lamella.EndToEnd.Tests;
 
-/// <summary>The last release's pilot opens with its added cohort, its adjustment and its tissue review.</summary>
-public sealed class LatestPilotTests : IDisposable
+/// <summary>A release's pilot of one hospital opens with its added cohort, its adjustment and its tissue review.</summary>
+public abstract class CohortPilotTests(string release) : IDisposable
 {
-    private readonly ReleaseFolders folders = new(ReleaseFolders.Latest);
+    private readonly ReleaseFolders folders = new(release);
 
     [Fact]
-    public async Task Repeating_it_encodes_and_trains_nothing_and_keeps_cohort_and_review()
+    public async Task Repeating_it_encodes_and_trains_nothing_and_keeps_cohort_and_review_and_clears_its_public_files()
     {
         string[][] kept =
             [["store", "bags"], ["results", "models"], ["cohorts", "other", "results", "predictions"], ["tissue", "readers"]];
         var before = kept.Select(HashFiles).ToList();
+        var results = PathOf("pilot", "results");
+        var headline = ReportFindings.Read(results, ResultsProtocol.Read(results)).Headline!.Value!.Value;
+        Assert.True(SharingNote.OffersUnclearedFiles(results));
 
         var output = await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--yes", "--out", PathOf("pilot"),
             LamellaCommand.Unconfined);
@@ -22,29 +25,13 @@ public sealed class LatestPilotTests : IDisposable
         Assert.False(Directory.Exists(PathOf("pilot", "earlier")));
         Assert.Equal(["consent=yes"], PilotProject.Open(PathOf("pilot")).Project.Read().Criteria);
         Assert.NotNull(ValidationFolder.Find(PathOf("pilot", "cohorts", "other"))!.ReadAdjustment());
-        var results = PathOf("pilot", "results");
         var findings = ReportFindings.Read(results, ResultsProtocol.Read(results));
         Assert.NotNull(findings.Tissue);
-        Assert.Contains("AUC 0.379", File.ReadAllText(Path.Combine(results, ReportWriter.FileName)));
-    }
-
-    [Fact]
-    [Trait("Tier", "long")]
-    public async Task It_gives_a_question_and_a_contract_and_takes_a_rival_although_its_result_chose_the_primary_model()
-    {
-        var protocol = PathOf("pilot", "study.yaml");
-        var text = await File.ReadAllTextAsync(protocol);
-        Assert.Contains("primary: result", text);
-
-        var question = PilotQuestion.Find(text, protocol, onNote: _ => { });
-        await DoAsync("encoder", "contract", protocol, "--out", PathOf("contract.json"));
-        await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--rival", "age", "--yes", "--out", PathOf("pilot"),
-            LamellaCommand.Unconfined);
-
-        Assert.Equal(["response"], question!.Task.OutcomeVariables);
-        Assert.Equal(32, Pathology.ExtractionContract.Read(PathOf("contract.json")).TileSize);
-        var results = PathOf("pilot", "results");
-        Assert.NotNull(ReportFindings.Read(results, ResultsProtocol.Read(results)).AllFigures.Rival);
+        Assert.NotNull(findings.Clearance);
+        Assert.False(SharingNote.OffersUnclearedFiles(results));
+        Assert.Contains("Replace every copy", output);
+        Assert.All([ReportWriter.FileName, FileAudiences.MembersReport],
+            report => Assert.Contains($"AUC {headline:0.000}", File.ReadAllText(Path.Combine(results, report))));
     }
 
     [Fact]
@@ -62,9 +49,15 @@ public sealed class LatestPilotTests : IDisposable
         ReleaseFolders.AssertSamePredictions(PathOf("predicted.csv"), now, column: ^1);
     }
 
-    public void Dispose() => folders.Dispose();
+    public void Dispose()
+    {
+        folders.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
-    private string PathOf(params string[] parts) => folders.PathOf(["piloted", .. parts]);
+    protected string PathOf(params string[] parts) => folders.PathOf(["piloted", .. parts]);
 
     private SortedDictionary<string, string> HashFiles(string[] parts) => folders.HashFiles(["piloted", "pilot", .. parts]);
 }
+
+public sealed class LatestPilotTests() : CohortPilotTests(ReleaseFolders.Latest);

@@ -1,0 +1,47 @@
+using static Lamella.EndToEnd.Tests.DeployedConsortium;
+
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>A pilot of 0.7.0 with two hospitals opens with its rival, its model to give away, and what that has spent.</summary>
+public sealed class PooledPilotTests : IDisposable
+{
+    private readonly ReleaseFolders folders = new(ReleaseFolders.Latest);
+
+    [Fact]
+    public async Task Repeating_it_changes_no_result_and_its_budget_stays_spent()
+    {
+        string[] kept = ["results", "give-away", Path.Combine("store", "bags")];
+        var before = kept.Select(HashFiles).ToList();
+        var booked = await File.ReadAllTextAsync(PathOf("pilot", "give-away.json"));
+
+        var output = await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--yes", "--out", PathOf("pilot"),
+            LamellaCommand.Unconfined);
+        var given = await DoAsync("passport", "give", PathOf("pilot"));
+        var (_, _, refusal) = await LamellaCommand.RunAsync("passport", "give", PathOf("pilot"), "--epsilon", "7");
+
+        Assert.Contains("Slides encoded: 0;", output);
+        Assert.All(kept.Zip(before), pair => Assert.Empty(pair.Second.Except(HashFiles(pair.First))));
+        var study = new PilotStudy(PilotProject.Open(PathOf("pilot")));
+        Assert.Equal(2, study.Hospitals.Count);
+        Assert.Contains(study.ReadFindings().Rival!.Headline, output.ReplaceLineEndings(" "));
+        Assert.Contains("epsilon 4.9", given);
+        Assert.Contains(ErrorCodes.BudgetSpent, refusal);
+        Assert.Equal(booked, await File.ReadAllTextAsync(PathOf("pilot", "give-away.json")));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task Its_model_to_give_away_predicts_the_same_risks()
+    {
+        await DoAsync("predict", PathOf("pilot", "give-away"), "--slides", PathOf("slides"), "--table", PathOf("patients.csv"),
+            "--out", PathOf("now"), LamellaCommand.Unconfined);
+
+        ReleaseFolders.AssertSamePredictions(PathOf("predicted.csv"), PathOf("now", ModelJob.Predictions), column: 1);
+    }
+
+    public void Dispose() => folders.Dispose();
+
+    private string PathOf(params string[] parts) => folders.PathOf(["pooled", .. parts]);
+
+    private SortedDictionary<string, string> HashFiles(string part) => folders.HashFiles("pooled", "pilot", part);
+}
