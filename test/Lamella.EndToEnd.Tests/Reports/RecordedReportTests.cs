@@ -13,7 +13,7 @@ public sealed class RecordedReportTests : FolderTests
     private const string Records = "test/Lamella.EndToEnd.Tests/Reports";
 
     /// <summary>The folder with the stored drafts, named after the release that wrote them.</summary>
-    private const string Latest = "d378ffa2";
+    private const string Latest = "a071fa70";
 
     private static readonly string[] TableStudies =
         ["external", "two-plus-two", "fixed-split", "private", "survival", "classes", "number", "validation"];

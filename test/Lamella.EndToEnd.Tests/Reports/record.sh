@@ -92,6 +92,7 @@ start_federation() {
     "$program" coordinator invite hub "$site" | sed -n 1p >code
     read -ra words <<<"$("$program" site join "sites/$site" --code-file code | grep '^  ')"
     "$program" coordinator admit hub "$site" "${words[@]}"
+    "$program" site policy "sites/$site" --agreement "A made-up agreement"
     "$program" site run "sites/$site" >"$site.log" 2>&1 &
     running+=($!)
     await grep -q "Connected to the coordinator" "$site.log"

@@ -3,6 +3,7 @@ using static Lamella.EndToEnd.Tests.DeployedConsortium;
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A pilot of 0.7.0 with two hospitals opens with its rival, its model to give away, and what that has spent.</summary>
+[Trait("Tier", "long")]
 public sealed class PooledPilotTests : IDisposable
 {
     private readonly ReleaseFolders folders = new(ReleaseFolders.Latest);
@@ -30,7 +31,6 @@ public sealed class PooledPilotTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "long")]
     public async Task Its_model_to_give_away_predicts_the_same_risks()
     {
         await DoAsync("predict", PathOf("pilot", "give-away"), "--slides", PathOf("slides"), "--table", PathOf("patients.csv"),

@@ -55,7 +55,7 @@ write_encoded_stores() (
   local precision
   write_weights
   mkdir -p encoded/slides
-  cd encoded
+  cd encoded || exit
   export LAMELLA_HOME=$PWD/home
   ln ../slides/alder-00{1,2}.tif slides
   "$program" encoder add ../weights --license MIT --name tiny

@@ -21,7 +21,7 @@ source "$here/record-consoles.sh"
 # shellcheck source-path=SCRIPTDIR
 source "$here/record-encoder.sh"
 
-export LAMELLA_HOME=/srv/home HF_HUB_OFFLINE=1
+export HF_HUB_OFFLINE=1
 sites=(north south west)
 external=()
 agreement=
