@@ -6,12 +6,15 @@ namespace Lamella.Bench;
 /// </summary>
 internal sealed class AuditedConsortium
 {
+    /// <summary>The name that a pilot gives to its only hospital.</summary>
+    private const string PilotSite = "site-1";
+
     private static readonly string[] Names = ["alder", "birch", "cedar", "elm", "fir", "hazel"];
 
     private RandomStream random;
 
     /// <param name="isPooled">Whether its data are on one computer. It is then not retrained.</param>
-    /// <param name="isAlone">Whether only its first hospital exists, which runs a pilot on its own computer.</param>
+    /// <param name="isAlone">Whether it is only one hospital, which runs a pilot on its own computer.</param>
     public AuditedConsortium(int seed, bool isPooled = false, bool isAlone = false)
     {
         random = new RandomStream((ulong)seed, "audited-consortium", Purposes.Synthetic, 0);
@@ -21,8 +24,7 @@ internal sealed class AuditedConsortium
         Outcomes = IsSurvival ? ["censored", "event"] : ["no", "yes"];
         if (seed % 5 == 4)
             Outcomes = ["no", "partly", "yes"];
-        var hospitalCount = isAlone ? 1 : 2 + random.NextInt(5);
-        Hospitals = Names[..hospitalCount];
+        Hospitals = isAlone ? [PilotSite] : Names[..(2 + random.NextInt(5))];
         var external = Hospitals.Length > 3 ? random.NextInt(Hospitals.Length - 2) : 0;
         External = Hospitals[^external..];
 

@@ -160,7 +160,8 @@ internal sealed class PublishedCounts(AuditedConsortium consortium, bool isRetra
         var hasNoise = group["totals"]!["hidesOutcomes"] is not null;
         if (!hasNoise && !$"{group["curves"]!["absence"]}".Contains("earlier study"))
             ownIntervals.Add($"{group["group"]}");
-        Add(all with { Outcome = AuditedPatient.Excluded }, group["flow"]!["excluded"]![0]!["patients"]);
+        var excluded = List(group["flow"]!["excluded"]).First(patients => $"{patients["reason"]}" == "no outcome");
+        Add(all with { Outcome = AuditedPatient.Excluded }, excluded["patients"]);
         foreach (var (outcome, count) in consortium.Outcomes.Zip(List(group["outcomes"])))
             Add(all with { Outcome = outcome }, count);
         foreach (var row in List(group["countedCharacteristics"]))

@@ -55,7 +55,7 @@ public sealed class DisclosureAuditTests : FolderTests
     {
         var hospital = new AuditedConsortium(3, isAlone: true);
         var missing = hospital.Patients.Count(patient => patient is { Marker: null, Outcome: not AuditedPatient.Excluded });
-        return AuditAsync(hospital, $"first patients of alder [] marker missing = {missing}");
+        return AuditAsync(hospital, $"first patients of site-1 [] marker missing = {missing}");
     }
 
     [Fact]
