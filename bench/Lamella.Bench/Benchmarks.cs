@@ -7,7 +7,8 @@ internal static class Benchmarks
     [
         new MachineBenchmark(), new LedgerBenchmark(), new DeepMilBenchmark(), new CoxStepBenchmark(), new EncodingBenchmark(),
         new SlidesBenchmark(), new WorkersBenchmark(), new SlideQueueBenchmark(), new SlurmBenchmark(), new VitBenchmark(),
-        new PrecisionBenchmark(), new ReadingBenchmark(), new OvernightBenchmark(), new ArchiveBenchmark(), new ArtefactsBenchmark(),
+        new PrecisionBenchmark(), new MixedArithmeticBenchmark(), new ReadingBenchmark(), new OvernightBenchmark(), new GpuBenchmark(),
+        new ArchiveBenchmark(), new ArtefactsBenchmark(),
         new TcgaStudyBenchmark(),
         new UnitsBenchmark(200), new AnswersBenchmark(), new LargeTableBenchmark(),
         new CopiesBenchmark(), new AdjustmentBenchmark(), new TenthStudyBenchmark(), new ShuffledBenchmark(),

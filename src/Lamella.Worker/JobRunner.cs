@@ -102,7 +102,7 @@ internal sealed class JobRunner : IDisposable
     private static GpuTrialPassed TryGpu(GpuTrialJob job)
     {
         ProbeEncoder.RequireCard(job.CudaRuntime!);
-        return new GpuTrialPassed();
+        return new GpuTrialPassed(CudaDriver.NameFirstCard());
     }
 
     private static SelfTest Test(SelfTestJob job)

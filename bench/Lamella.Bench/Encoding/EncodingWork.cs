@@ -11,7 +11,7 @@ internal sealed class EncodingWork : IDisposable
     private readonly TileIndex index;
     private readonly ITileEncoder encoder;
     private readonly string output;
-    private readonly float[] planes, features;
+    private readonly float[] features;
     private readonly byte[] pixels;
 
     public EncodingWork(string scratch, string? onnxFile)
@@ -23,7 +23,7 @@ internal sealed class EncodingWork : IDisposable
             : new OnnxEncoder(onnxFile, new OnnxEncoderOptions { TileSize = Side, MicronsPerPixel = SyntheticTiles.MicronsPerPixel });
         output = Path.Combine(scratch, "bags");
         features = new float[encoder.Batch * encoder.Dimension];
-        (pixels, planes) = Preload();
+        pixels = Preload();
     }
 
     /// <summary>The encoder's identity.</summary>
@@ -42,30 +42,22 @@ internal sealed class EncodingWork : IDisposable
     public double EncodePreloaded()
     {
         var count = index.Patients.Sum(patient => patient.Tiles.Count);
+        var feed = new EncoderFeed(encoder);
         for (var done = 0; done < count; done += encoder.Batch)
-        {
-            if (encoder is OnnxEncoder onnx)
-                onnx.EncodePlanes(planes, encoder.Batch, features);
-            else
-                encoder.Encode(pixels, features);
-        }
+            feed.Encode(pixels, features);
 
         return Math.Ceiling(count / (double)encoder.Batch) * encoder.Batch;
     }
 
     public void Dispose() => encoder.Dispose();
 
-    private (byte[] Pixels, float[] Planes) Preload()
+    private byte[] Preload()
     {
         var decoder = new TileDecoder(tiles, Side, encoder.InputSize);
         var rgb = new byte[encoder.Batch * decoder.TileBytes];
         var files = index.Patients.SelectMany(patient => patient.Tiles).Take(encoder.Batch).ToArray();
         for (var i = 0; i < files.Length; i++)
             decoder.Decode(files[i].File, rgb.AsSpan(i * decoder.TileBytes, decoder.TileBytes));
-        var area = Side * Side;
-        var floats = new float[rgb.Length];
-        for (var i = 0; i < rgb.Length; i++)
-            floats[(i / (3 * area) * 3 * area) + (i % 3 * area) + (i % (3 * area) / 3)] = rgb[i];
-        return (rgb, floats);
+        return rgb;
     }
 }

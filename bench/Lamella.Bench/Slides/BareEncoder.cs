@@ -3,7 +3,8 @@ namespace Lamella.Bench;
 /// <summary>A registered encoder that reads no slides.</summary>
 internal static class BareEncoder
 {
-    public static ITileEncoder Open(EncoderRegistry registry, RegisteredEncoder added, EncoderPrecision precision, int tileSize = 224)
+    public static ITileEncoder Open(EncoderRegistry registry, RegisteredEncoder added, EncoderPrecision precision, int tileSize = 224,
+        string? cudaRuntime = null)
     {
         var contract = new ExtractionContract
         {
@@ -12,7 +13,8 @@ internal static class BareEncoder
             Precision = precision,
             TileSize = tileSize,
         };
-        return ContractEncoder.Open(contract, threads: null, cardRuntime: null, registry.Folder);
+        var isEightBits = precision != EncoderPrecision.Float32 && cudaRuntime is null;
+        return ContractEncoder.Open(contract, threads: null, cudaRuntime, registry.Folder, isEightBits);
     }
 
     /// <summary>Resizes and encodes tiles on this thread.</summary>

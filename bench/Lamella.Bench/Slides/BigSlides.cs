@@ -9,6 +9,12 @@ internal sealed record ExtractionCost(double Seconds, double ProcessorSeconds, d
 {
     public long Tiles => (long)Result["summary"]!["tiles"]!;
 
+    /// <summary>Gets the time from the moment at which the extraction took up its first slide.</summary>
+    public double SecondsFromFirstSlide =>
+        (Ended - Result["slides"]!.AsArray().Min(slide => (DateTimeOffset)slide!["examined"]!)).TotalSeconds;
+
+    public DateTimeOffset Ended { get; init; }
+
     /// <summary>Gets the time of the extraction's own worker, from its start.</summary>
     public TimeSpan AfterTrial => TimeSpan.Parse((string)Result["summary"]!["elapsed"]!, CultureInfo.InvariantCulture);
 }
@@ -20,18 +26,18 @@ internal sealed class BigSlides
     public const int Turns = 3;
 
     private readonly string scratch;
-    private readonly List<string> files = [];
+    private readonly List<string> files;
 
     /// <param name="tiles">The folder of real tiles that the slides repeat.</param>
     public BigSlides(string scratch, string tiles, int count)
     {
         this.scratch = scratch;
         var folder = Directory.CreateDirectory(Path.Combine(scratch, "slides")).FullName;
-        for (var seed = 1; seed <= count; seed++)
-        {
-            files.Add(Path.Combine(folder, $"slide-{seed}.svs"));
-            RunPython("big_slide", tiles, files[^1], $"{seed}");
-        }
+        files = [.. Enumerable.Range(1, count).Select(seed => Path.Combine(folder, $"slide-{seed}.svs"))];
+
+        // The first run may install Python.
+        RunPython("big_slide", tiles, files[0], "1");
+        AllCores.ForEach([.. Enumerable.Range(2, count - 1)], seed => RunPython("big_slide", tiles, files[seed - 1], $"{seed}"));
     }
 
     /// <summary>Runs a command of Lamella that is not measured.</summary>
@@ -47,11 +53,13 @@ internal sealed class BigSlides
         using var meter = new ProcessorMeter();
         var start = Stopwatch.GetTimestamp();
         using var process = meter.Start(Describe(["slides", "extract", "slides", "--out", store, "--json", .. options]));
+        var output = Task.Run(() => ReadOutput(process));
         var peak = 0.0;
         while (!process.WaitForExit(TimeSpan.FromSeconds(0.25)))
             peak = Math.Max(peak, SumPeaks($"{process.Id}"));
         var seconds = Stopwatch.GetElapsedTime(start).TotalSeconds;
-        return new ExtractionCost(seconds, meter.ReadSeconds(), peak, JsonNode.Parse(ReadOutput(process))!);
+        var ended = TimeProvider.System.GetUtcNow();
+        return new ExtractionCost(seconds, meter.ReadSeconds(), peak, JsonNode.Parse(output.GetAwaiter().GetResult())!) { Ended = ended };
     }
 
     /// <summary>Gives Python one slide, and the tiles of one bag. All slides have their tissue in the same places.</summary>
@@ -62,7 +70,7 @@ internal sealed class BigSlides
         return double.Parse(RunPython("slide_peer", work, files[slide], bags[slide]), CultureInfo.InvariantCulture);
     }
 
-    private static string RunPython(string module, params string[] arguments)
+    public static string RunPython(string module, params string[] arguments)
     {
         var python = Path.Combine(RealData.RepositoryRoot, "bench", "python", "run.sh");
         using var process = Process.Start(new ProcessStartInfo(python, ["-m", module, .. arguments]) { RedirectStandardOutput = true })!;

@@ -15,38 +15,44 @@ internal static class LinearProbe
     /// <summary>Gets the mean AUC of repeated cross-validation. The folds depend only on the number of tiles.</summary>
     public static double CrossValidate(List<float[]> features, float[] labels)
     {
-        var stream = new RandomStream(1, "", Purposes.Synthetic, 0);
         var aucs = new List<double>();
-        for (var repeat = 0; repeat < Repeats; repeat++)
+        foreach (var (training, test) in Split(labels.Length))
         {
-            var order = Enumerable.Range(0, labels.Length).OrderBy(_ => stream.NextInt(int.MaxValue)).ToArray();
-            foreach (var test in order.Chunk((order.Length + Folds - 1) / Folds))
-            {
-                var training = order.Except(test).ToArray();
-                var inputs = Standardise(features, training);
-                var weights = Fit(inputs, labels, training);
-                var scores = Array.ConvertAll(test, i => TensorPrimitives.Dot(weights, inputs[i]));
-                aucs.Add(RocAuc.Of(scores, Array.ConvertAll(test, i => labels[i]))!.Value);
-            }
+            var model = Train(features, labels, training);
+            aucs.Add(RocAuc.Of(Array.ConvertAll(test, i => model(features[i])), Array.ConvertAll(test, i => labels[i]))!.Value);
         }
 
         return aucs.Average();
     }
 
-    /// <summary>Scales each feature by the training tiles, and appends a 1 for the intercept.</summary>
-    private static List<float[]> Standardise(List<float[]> features, int[] training)
+    /// <summary>Lists the folds of repeated cross-validation.</summary>
+    public static IEnumerable<(int[] Training, int[] Test)> Split(int count)
     {
-        var inputs = features.ConvertAll(row => row.Append(1).ToArray());
-        for (var column = 0; column < features[0].Length; column++)
+        var stream = new RandomStream(1, "", Purposes.Synthetic, 0);
+        for (var repeat = 0; repeat < Repeats; repeat++)
         {
-            var values = Array.ConvertAll(training, i => features[i][column]);
-            var mean = values.Average();
-            var deviation = MathF.Sqrt(values.Average(value => (value - mean) * (value - mean)));
-            foreach (var row in inputs)
-                row[column] = (row[column] - mean) / deviation;
+            var order = Enumerable.Range(0, count).OrderBy(_ => stream.NextInt(int.MaxValue)).ToArray();
+            foreach (var test in order.Chunk((order.Length + Folds - 1) / Folds))
+                yield return ([.. order.Except(test)], test);
         }
+    }
 
-        return inputs;
+    /// <summary>Trains on some rows.</summary>
+    /// <returns>What gives the log odds of a row.</returns>
+    public static Func<float[], float> Train(List<float[]> features, float[] labels, int[] training)
+    {
+        var standardise = FitScale(features, training);
+        var weights = Fit(features.ConvertAll(row => standardise(row)), labels, training);
+        return row => TensorPrimitives.Dot(weights, standardise(row));
+    }
+
+    /// <summary>Scales each feature by the training tiles, and appends a 1 for the intercept.</summary>
+    private static Func<float[], float[]> FitScale(List<float[]> features, int[] training)
+    {
+        var columns = features[0].Select((_, column) => Array.ConvertAll(training, i => features[i][column])).ToList();
+        var means = columns.ConvertAll(values => values.Average());
+        var deviations = columns.Zip(means, (values, mean) => MathF.Sqrt(values.Average(value => MathF.Pow(value - mean, 2)))).ToList();
+        return row => [.. row.Select((value, column) => (value - means[column]) / deviations[column]), 1];
     }
 
     /// <summary>Minimises the penalised loss by gradient descent with momentum.</summary>

@@ -4,7 +4,7 @@ namespace Lamella.Bench;
 internal sealed class ReadingBenchmark : IBenchmark
 {
     private const int SlideCount = 6;
-    private const double MaxOfPeer = 0.55;
+    private const double MaxOfPeer = 0.5;
 
     public string Name => "reading";
 
@@ -33,6 +33,7 @@ internal sealed class ReadingBenchmark : IBenchmark
             BenchmarkRow.Plain("reading/processor time a slide in Python", peerSeconds.Min(), "s"),
             BenchmarkRow.AtMost("reading/share of Python's time", seconds / peerSeconds.Min(), "", MaxOfPeer),
             BenchmarkRow.AtMost("reading/memory", runs.Max(run => run.Mebibytes), "MiB", 1024),
+            BenchmarkRow.AtMost("reading/serial share with a free encoder", 100 * SerialShare.Measure(scratch), "%", 3),
         ];
     }
 }

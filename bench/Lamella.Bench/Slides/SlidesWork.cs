@@ -11,7 +11,7 @@ internal sealed class SlidesWork : IDisposable
     private readonly ExtractionContract contract;
     private readonly ITileEncoder encoder;
     private readonly int tilesEncoded;
-    private readonly float[] planes, features;
+    private readonly float[] features;
     private readonly byte[] pixels;
     private readonly List<(string File, int[] Coordinates)> tiles = [];
 
@@ -28,7 +28,7 @@ internal sealed class SlidesWork : IDisposable
                 tiles.Add((Path.Combine(slides, slide.File), BagFile.Read(made.BagOf(slide.Slide)).Coordinates!));
         }
 
-        (pixels, planes) = Preload();
+        pixels = Preload();
     }
 
     /// <summary>Builds the slides once.</summary>
@@ -71,13 +71,9 @@ internal sealed class SlidesWork : IDisposable
     /// <summary>As many tiles through the encoder, from memory; returns how many.</summary>
     public double EncodeAlone()
     {
+        var feed = new EncoderFeed(encoder);
         for (var done = 0; done < tilesEncoded; done += encoder.Batch)
-        {
-            if (encoder is OnnxEncoder onnx)
-                onnx.EncodePlanes(planes, encoder.Batch, features);
-            else
-                encoder.Encode(pixels, features);
-        }
+            feed.Encode(pixels, features);
 
         return Math.Ceiling(tilesEncoded / (double)encoder.Batch) * encoder.Batch;
     }
@@ -111,7 +107,7 @@ internal sealed class SlidesWork : IDisposable
         return tiles.Sum(slide => slide.Coordinates.Length / 2);
     }
 
-    private (byte[] Rgb, float[] Planes) Preload()
+    private byte[] Preload()
     {
         var (side, area) = (encoder.InputSize, encoder.InputSize * encoder.InputSize);
         var rgb = new byte[encoder.Batch * area * 3];
@@ -127,10 +123,7 @@ internal sealed class SlidesWork : IDisposable
             }
         }
 
-        var floats = new float[rgb.Length];
-        for (var i = 0; i < rgb.Length; i++)
-            floats[(i / (3 * area) * 3 * area) + (i % 3 * area) + (i % (3 * area) / 3)] = rgb[i];
-        return (rgb, floats);
+        return rgb;
     }
 
     private static string PlainDigest(string file)

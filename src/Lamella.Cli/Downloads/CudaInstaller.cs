@@ -1,35 +1,40 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.IO.Enumeration;
 
 namespace Lamella.Cli;
 
 /// <summary>
 /// Collects ONNX Runtime's GPU package, CUDA and cuDNN in one folder. It copies the files, because a worker follows no link out of its
-/// sandbox. Files that are there already are kept.
+/// sandbox. It records their hashes, and replaces what is outdated or damaged.
 /// </summary>
 /// <param name="said">Where the user reads what happens.</param>
 internal sealed class CudaInstaller(string folder, TextWriter said)
 {
-    private const string Package = "Microsoft.ML.OnnxRuntime.Gpu.Linux@1.32.0";
+    private const string Package = $"Microsoft.ML.OnnxRuntime.Gpu.Linux@{CudaRuntime.Version}";
 
-    /// <summary>The last one marks the runtime as installed.</summary>
-    private static readonly string[] OfRuntime =
-        ["libonnxruntime_providers_shared.so", "libonnxruntime_providers_cuda.so", CardLibraries.CudaEncoders.Library];
+    /// <summary>Its last file marks the runtime as installed.</summary>
+    private static readonly Part Runtime =
+        new(Package, ["libonnxruntime_providers_shared.so", "libonnxruntime_providers_cuda.so", CardLibraries.CudaEncoders.Library], []);
 
-    private static readonly string[] OfCuda =
-        ["libcudart.so.13", "libcublasLt.so.13", "libcublas.so.13", "libcurand.so.10", "libnvrtc.so.13", "libcudnn.so.9"];
+    private static readonly Part Cuda = new("CUDA 13", ["libcudart.so.13", "libcublasLt.so.13", "libcublas.so.13", "libcurand.so.10"],
+        ["cuda-cudart", "libcublas", "libcurand"]);
 
-    /// <summary>Patterns of the libraries that those load later.</summary>
-    private static readonly string[] Parts = ["libcudnn_*.so.9", "libnvrtc-builtins.so.13.?"];
+    private static readonly Part Cudnn =
+        new("cuDNN 9", ["libnvrtc-builtins.so.13.?", "libnvrtc.so.13", "libcudnn_*.so.9", CudaRuntime.Cudnn], ["cuda-nvrtc", "libcudnn=9"]);
 
-    private static readonly string[] CondaPackages =
-        ["cuda-version=13", "cuda-cudart", "cuda-nvrtc", "libcublas", "libcurand", "libcudnn=9"];
+    /// <summary>Gets what fetches ONNX Runtime's package, and returns its folder. Default: NuGet.</summary>
+    public Func<CancellationToken, Task<string>> DownloadRuntime { get => field ?? DownloadRuntimeAsync; init; }
+
+    /// <summary>Gets the file with the hashes of each part's files.</summary>
+    private string RecordFile => Path.Combine(folder, "installed.json");
 
     private string Downloads => Path.Combine(folder, "downloads");
 
     /// <param name="environment">A folder below which CUDA and cuDNN lie; null to download them.</param>
+    /// <param name="needsCudnn">Whether an encoder has convolutions. Otherwise cuDNN is only kept, or taken from the environment.</param>
     /// <exception cref="LamellaException">A program is missing, a download fails, or the environment lacks a library.</exception>
-    public async Task InstallAsync(string? environment, CancellationToken cancellation)
+    public async Task InstallAsync(string? environment, bool needsCudnn, CancellationToken cancellation)
     {
         if (!OperatingSystem.IsLinux())
             throw new LamellaException(ErrorCodes.UsageWrong, "NVIDIA GPUs are used only on Linux.", "On Windows, run Lamella in WSL.");
@@ -37,10 +42,21 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{environment}' does not exist.", "Correct --from.");
 
         DurableFile.CreateFolder(Downloads);
-        if (environment is not null || !HasAll(OfCuda))
-            Copy([.. Parts, .. OfCuda], environment ?? await DownloadCudaAsync(cancellation));
-        if (!HasAll(OfRuntime))
-            Copy(OfRuntime, await DownloadRuntimeAsync(cancellation));
+        if (environment is null)
+        {
+            List<Part> wanted = needsCudnn || CudaRuntime.HasCudnn(folder) ? [Cuda, Cudnn] : [Cuda];
+            var missing = wanted.FindAll(part => !IsIntact(part));
+            if (missing.Count > 0)
+                Copy(missing, await DownloadCudaAsync(missing, cancellation));
+        }
+        else
+        {
+            var hasCudnn = Find(CudaRuntime.Cudnn, ListLibraries(environment)).Count > 0;
+            Copy(hasCudnn ? [Cuda, Cudnn] : [Cuda], environment);
+        }
+
+        if (!IsIntact(Runtime))
+            Copy([Runtime], await DownloadRuntime(cancellation));
         Directory.Delete(Downloads, recursive: true);
     }
 
@@ -64,19 +80,40 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
         }
     }
 
-    private bool HasAll(string[] names) => names.All(name => File.Exists(Path.Combine(folder, name)));
-
-    private async Task<string> DownloadCudaAsync(CancellationToken cancellation)
+    private static string[] ListLibraries(string source)
     {
-        said.WriteLine("Downloading CUDA and cuDNN from conda-forge, about 800 MB. NVIDIA's licence terms apply.");
+        var search = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 8 };
+        return [.. Directory.GetFiles(source, "lib*.so*", search).Where(file => !file.Contains("/stubs/") && !file.Contains("arm64"))];
+    }
+
+    private static List<string> Find(string pattern, string[] files) =>
+        [.. files.Where(file => FileSystemName.MatchesSimpleExpression(pattern, Path.GetFileName(file), ignoreCase: false))];
+
+    private Dictionary<string, Dictionary<string, string>> ReadRecord() =>
+        JsonFile.Read<Dictionary<string, Dictionary<string, string>>>(RecordFile, remedy: "Delete it, and repeat the command.") ?? [];
+
+    private bool IsIntact(Part part)
+    {
+        if (!ReadRecord().TryGetValue(part.Name, out var hashes))
+            return false;
+        return hashes.All(file => HasHash(Path.Combine(folder, file.Key), file.Value));
+
+        static bool HasHash(string path, string sha256) => File.Exists(path) && FileDigest.Sha256(path) == sha256;
+    }
+
+    private async Task<string> DownloadCudaAsync(List<Part> parts, CancellationToken cancellation)
+    {
+        var names = string.Join(" and ", parts.Select(part => part.Name));
+        said.WriteLine($"Downloading {names} from conda-forge. NVIDIA's licence terms apply.");
         var target = Path.Combine(Downloads, "cuda");
-        string[] words = ["create", "--quiet", "--yes", "--prefix", target, "--override-channels", "-c", "conda-forge", .. CondaPackages];
+        string[] packages = ["cuda-version=13", .. parts.SelectMany(part => part.CondaPackages)];
+        string[] words = ["create", "--quiet", "--yes", "--prefix", target, "--override-channels", "-c", "conda-forge", .. packages];
         var start = new ProcessStartInfo("micromamba", words);
 
         // A cluster's login node has no driver, and the cache is deleted with the downloads.
         start.Environment["CONDA_OVERRIDE_CUDA"] = "13";
         start.Environment["MAMBA_ROOT_PREFIX"] = Path.Combine(Downloads, "cache");
-        await RunAsync(start, "Install micromamba, or name an environment that has CUDA 13 and cuDNN 9: --from FOLDER", cancellation);
+        await RunAsync(start, "Install micromamba, or name an environment that has CUDA 13: --from FOLDER", cancellation);
         return target;
     }
 
@@ -92,25 +129,32 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
     }
 
     /// <summary>Finds all libraries before it copies one, in their order.</summary>
-    private void Copy(string[] patterns, string source)
+    private void Copy(List<Part> parts, string source)
     {
-        var search = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 8 };
-        var files = Directory.GetFiles(source, "lib*.so*", search).Where(file => !file.Contains("/stubs/") && !file.Contains("arm64"));
-        var found = patterns.Select(pattern => (Pattern: pattern, Files: files.Where(file => Matches(pattern, file)).ToList())).ToList();
-        if (found.FindAll(library => library.Files.Count == 0) is [_, ..] missing)
+        var files = ListLibraries(source);
+        var missing = parts.SelectMany(part => part.Patterns).Where(pattern => Find(pattern, files).Count == 0).ToList();
+        if (missing.Count > 0)
         {
-            var names = string.Join(", ", missing.Select(library => library.Pattern));
-            throw new LamellaException(ErrorCodes.FileMissing, $"'{source}' lacks these libraries: {names}.",
-                "Name an environment with CUDA 13 and cuDNN 9, or leave out --from.");
+            throw new LamellaException(ErrorCodes.FileMissing, $"'{source}' lacks these libraries: {string.Join(", ", missing)}.",
+                "Name an environment with CUDA 13, or leave out --from.");
         }
 
-        foreach (var file in found.SelectMany(library => library.Files).DistinctBy(Path.GetFileName))
+        var record = ReadRecord();
+        foreach (var part in parts)
         {
-            using var content = File.OpenRead(file);
-            DurableFile.Replace(Path.Combine(folder, Path.GetFileName(file)), content.CopyTo);
-        }
+            var chosen = part.Patterns.SelectMany(pattern => Find(pattern, files)).DistinctBy(Path.GetFileName).ToList();
+            foreach (var file in chosen)
+            {
+                using var content = File.OpenRead(file);
+                DurableFile.Replace(Path.Combine(folder, Path.GetFileName(file)), content.CopyTo);
+            }
 
-        static bool Matches(string pattern, string file) =>
-            System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern, Path.GetFileName(file), ignoreCase: false);
+            record[part.Name] = chosen.ToDictionary(file => Path.GetFileName(file), file => FileDigest.Sha256(file));
+            JsonFile.Replace(RecordFile, record);
+        }
     }
+
+    /// <param name="Name">Its name, with its version.</param>
+    /// <param name="Patterns">The names of its files, with wildcards.</param>
+    private sealed record Part(string Name, string[] Patterns, string[] CondaPackages);
 }

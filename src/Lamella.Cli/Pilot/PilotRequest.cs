@@ -16,7 +16,7 @@ internal sealed record PilotRequest(
     /// <summary>Gets the budget of <c>--budget</c>; null if it is not given.</summary>
     public TileBudget? Budget { get; init; }
 
-    /// <summary>Gets whether an encoder in float32 would run on a GPU.</summary>
+    /// <summary>Gets whether an encoder would run on a GPU.</summary>
     public bool HasGpu { get; init; }
 
     /// <inheritdoc cref="StudyEntry.SlidesOfFeatures"/>

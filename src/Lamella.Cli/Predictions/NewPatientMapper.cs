@@ -173,7 +173,13 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
     /// <returns>The store.</returns>
     private async Task<string> ExtractAsync(SlidesJob job, CancellationToken cancellation)
     {
-        var extraction = new SlideExtraction(workers, 1, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true };
+        var runtime = EncoderRuntime.Find(EncoderDevice.Auto);
+        job = DeviceOption.Apply(job, EncoderDevice.Auto, runtime, Console.Error.WriteLine, CardLibraries.HasNvidiaCard);
+        var extraction = new SlideExtraction(workers, count: null, cluster: null, TimeProvider.System)
+        {
+            OnProgress = progress,
+            SkipsTrial = true,
+        };
         var done = await extraction.ExtractAsync(job, cancellation);
         if (done.Summary.Made + done.Summary.Kept > 0)
             return job.Store!;

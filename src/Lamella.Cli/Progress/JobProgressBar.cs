@@ -43,7 +43,15 @@ internal static class JobProgressBar
         };
     }
 
-    private static string Words(string what, JobProgress step) =>
-        $"{step.Done} of {step.Steps} {what}{(step.TilesPerSecond > 0 ? $", {step.TilesPerSecond:F0} tiles/s" : "")}"
-            + $"{(step.SecondsLeft is { } left ? $", about {DurationText.Format(TimeSpan.FromSeconds(left))} left" : "")}";
+    internal static string Words(string what, JobProgress step)
+    {
+        var words = $"{step.Done} of {step.Steps} {what}";
+        if (step.TilesPerSecond > 0)
+            words += $", {step.TilesPerSecond:F0} tiles/s";
+        if (step.Pace is { } pace)
+            words += $" {pace.Describe()}";
+        if (step.SecondsLeft is { } left)
+            words += $", about {DurationText.Format(TimeSpan.FromSeconds(left))} left";
+        return words;
+    }
 }

@@ -23,6 +23,7 @@ internal static class BagsInspectVerb
                 : "unknown (usable for training, but not for heatmaps)";
             Console.WriteLine($"coordinates: {coordinates}; tile labels: {(header.HasTileLabels ? "yes" : "no")}");
             PrintContract(header);
+            PrintArithmetic([header]);
             return 0;
         }
 
@@ -54,6 +55,7 @@ internal static class BagsInspectVerb
                 + $"coordinates: {group.Count(header => header.HasPlaces)}, with tile labels: "
                 + $"{group.Count(header => header.HasTileLabels)}");
             PrintContract(group.First());
+            PrintArithmetic(group);
         }
 
         if (groups.Count > 1)
@@ -61,6 +63,13 @@ internal static class BagsInspectVerb
         foreach (var fault in faults)
             Console.WriteLine($"{fault.Code} {fault.Fault}");
         return faults.Count == 0 ? 0 : 1;
+    }
+
+    private static void PrintArithmetic(IEnumerable<BagHeader> headers)
+    {
+        var words = headers.Select(header => PrintableText.Of(header.Arithmetic)).Where(word => word.Length > 0).Distinct().ToList();
+        if (words.Count > 0)
+            Console.WriteLine($"computed in: {string.Join(", ", words)}");
     }
 
     private static void PrintContract(BagHeader header) => Console.WriteLine(header.Contract is not { } contract

@@ -83,8 +83,7 @@ internal static class BagsMakeVerb
                     Threads = parsed.GetValue(threads),
                 }),
                 PositiveShare = parsed.GetValue(share),
-                CudaRuntime = parsed.GetValue(device) == EncoderDevice.WebGpu ? null : runtime,
-                WebGpuRuntime = parsed.GetValue(device) == EncoderDevice.WebGpu ? runtime : null,
+                CudaRuntime = runtime,
             };
             var (result, made) = await ConfinedWorker.AskAsync(job, WorkerAnswers.Bags, "tiles", parsed.GetValue(unconfined), cancellation);
             Console.WriteLine($"{read.Patients.Count} patients, {read.Patients.Sum(patient => patient.Tiles.Count)} tiles of "

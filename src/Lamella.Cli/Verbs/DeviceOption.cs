@@ -5,8 +5,8 @@ internal static class DeviceOption
 {
     public static Option<EncoderDevice> Create() => new("--device")
     {
-        Description = "Where an ONNX encoder runs: cpu, cuda (an NVIDIA GPU), webgpu (a GPU of any maker), or auto: the NVIDIA GPU if "
-            + "its runtime is installed. See docs/guides/administrator/gpu.md."
+        Description = "Where an ONNX encoder runs: cpu, cuda (an NVIDIA GPU), or auto: the NVIDIA GPU if its runtime is installed. See "
+            + "docs/guides/administrator/gpu.md."
     };
 
     /// <summary>Gives a job its card, unless the contract's encoder would not run there. That is said.</summary>
@@ -18,27 +18,29 @@ internal static class DeviceOption
         if (runtime is null && !(hasNvidiaCard && device == EncoderDevice.Auto))
             return job;
 
-        var contract = job.ContractFile is { } file ? ExtractionContract.Read(file).ToStudy(dimension: 0) : StudyExtraction.BuiltIn;
+        var contract = job.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual;
+        if (runtime is null && contract.Encoder == BuiltInEncoder.Id)
+            return job;
+        if (FindObstacle(job, contract, runtime) is not { } obstacle)
+            return job with { CudaRuntime = runtime };
+
+        say($"The GPU is not used: {obstacle}");
+        return job;
+    }
+
+    private static string? FindObstacle(SlidesJob job, ExtractionContract contract, string? runtime)
+    {
+        var install = $"{CommandName.Current} encoder gpu";
+        if (contract.Encoder == BuiltInEncoder.Id)
+            return "the built-in encoder runs on the processor.";
+        if (StoreArithmetic.IsEightBits(job.Store) is true)
+            return "the store's bags are in 8 bits, which only processors compute. A new --out uses the GPU, and fits the same studies.";
         if (runtime is null)
-        {
-            if (!contract.IsBuiltIn)
-                say($"The GPU is not used, because its libraries are missing. To install them: {CommandName.Current} encoder gpu");
-            return job;
-        }
+            return $"its libraries are missing. To install them: {install}";
 
-        if (contract.IsBuiltIn)
-        {
-            say("The GPU is not used: the built-in encoder runs on the processor.");
-            return job;
-        }
-
-        if (!contract.CanUseGpu)
-        {
-            say("The GPU is not used: this contract's 8-bit arithmetic runs on the processor. For a GPU, the study needs a "
-                + "contract in float32, which all its hospitals must then use.");
-            return job;
-        }
-
-        return device == EncoderDevice.WebGpu ? job with { WebGpuRuntime = runtime } : job with { CudaRuntime = runtime };
+        var encoder = new EncoderRegistry(job.Encoders).FindByHash(contract.Encoder);
+        if (encoder is not null && !CudaRuntime.HasCudnn(runtime) && CudaRuntime.NeedsCudnn(encoder))
+            return $"this encoder needs cuDNN. To install it: {install}";
+        return null;
     }
 }

@@ -57,11 +57,7 @@ internal static class EncoderContractVerb
             Description = "Leave out the tissue inside outlines of these classes, such as Artifact.",
             AllowMultipleArgumentsPerToken = true,
         };
-        var precision = new Option<EncoderPrecision>("--precision")
-        {
-            Description = "fast8 is the fastest on processors, but leaves GPUs idle and changes features slightly; "
-                + "'encoder show' has the figures."
-        };
+        var precision = CreatePrecisionOption();
         var command = new Command("contract", "Write an extraction contract: the encoder and settings that all hospitals of a "
             + "study use.") { wanted, output, mpp, tileSize, tissue, minimum, most, budget, seed, normalise, leaveOut, precision };
         command.Add(outlines);
@@ -90,7 +86,7 @@ internal static class EncoderContractVerb
             var usual = EncoderSetup.CreateUsual(registered);
             var contract = usual with
             {
-                Precision = parsed.GetValue(precision),
+                Precision = parsed.GetValue(precision) ?? registered?.FastestPrecision ?? EncoderPrecision.Float32,
                 MicronsPerPixel = parsed.GetValue(mpp),
                 TileSize = parsed.GetValue(tileSize) ?? usual.TileSize,
                 Tissue = parsed.GetValue(tissue),
@@ -115,13 +111,16 @@ internal static class EncoderContractVerb
         return command;
     }
 
-    /// <summary>Prints what the author of a new contract should know about its encoder and its precision.</summary>
+    public static Option<EncoderPrecision?> CreatePrecisionOption() => new("--precision")
+    {
+        Description = "How close to float32 the features must be. With fast8, processors compute in 8 bits and GPUs in half precision. "
+            + "Default: fast8 for a vision transformer, otherwise float32.",
+    };
+
+    /// <summary>Prints what the author of a new contract should know about its encoder.</summary>
     public static void PrintWarnings(EncoderRegistry registry, ExtractionContract contract, TextWriter output)
     {
         foreach (var warning in registry.ListWarnings(contract))
             output.WriteLine(warning);
-        if (contract.Precision != EncoderPrecision.Float32)
-            output.WriteLine($"Note: {ExtractionContract.WordOf(contract.Precision)} runs only on processors, and leaves every hospital's "
-                + "GPUs idle. To use GPUs, choose --precision float32.");
     }
 }

@@ -7,7 +7,7 @@ internal static class EncoderGpuVerb
     {
         var source = new Option<string?>("--from")
         {
-            Description = "An environment of conda or Python that has CUDA 13 and cuDNN 9. Default: micromamba downloads them.",
+            Description = "An environment of conda or Python that has CUDA 13, and perhaps cuDNN 9. Default: micromamba downloads them.",
         };
         var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("gpu", "Install the libraries for encoding on an NVIDIA GPU, without root, and test them.")
@@ -18,12 +18,14 @@ internal static class EncoderGpuVerb
         {
             var output = parsed.InvocationConfiguration.Output;
             var folder = Path.Combine(LamellaHome.Folder(), CardLibraries.CudaEncoders.Folder);
-            await new CudaInstaller(folder, output).InstallAsync(parsed.GetValue(source), cancellation);
-            output.WriteLine($"The libraries are in {folder}. Encoding the reference tile on the GPU");
+            output.WriteLine(NvidiaCard.Supported);
+            var needsCudnn = new EncoderRegistry().List().Any(CudaRuntime.NeedsCudnn);
+            await new CudaInstaller(folder, output).InstallAsync(parsed.GetValue(source), needsCudnn, cancellation);
+            output.WriteLine($"The libraries are in {folder}. Encoding a test tile on the GPU");
 
             var job = new GpuTrialJob { CudaRuntime = folder };
-            await ConfinedWorker.AskAsync(job, GpuTrialJob.Answer, "tiles", parsed.GetValue(unconfined), cancellation);
-            output.WriteLine("The GPU gives the same features as the processor. Encoders in float32 now use it.");
+            var passed = await ConfinedWorker.AskAsync(job, GpuTrialJob.Answer, "tiles", parsed.GetValue(unconfined), cancellation);
+            output.WriteLine($"{PrintableText.Of(passed.Gpu)} gives the same features as the processor. Encoders now use it.");
         });
         return command;
     }

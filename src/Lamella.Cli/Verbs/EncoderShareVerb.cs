@@ -12,10 +12,7 @@ internal static class EncoderShareVerb
         var name = new Option<string?>("--name") { Description = "Its name in the console. Default: that of the model, or of the folder." };
         var scaling = new Option<InputScaling?>("--scaling") { Description = "How to scale pixels, as for 'encoder add'." };
         var side = new Option<int?>("--input-size") { Description = "Side of the model's input in pixels, as for 'encoder add'." };
-        var precision = new Option<EncoderPrecision?>("--precision")
-        {
-            Description = "The arithmetic at the hospitals; GPUs need float32. Default: the fastest on processors.",
-        };
+        var precision = EncoderContractVerb.CreatePrecisionOption();
         var download = new Option<string?>("--download-from")
         {
             Description = "Where each hospital downloads the weights, if you may not pass them on. With --like, Lamella knows this.",

@@ -63,7 +63,7 @@ internal sealed class SlideArguments(string folderName = "folder")
             command.Add(option);
     }
 
-    /// <summary>Gets whether an encoder in float32 would run on a GPU of this computer.</summary>
+    /// <summary>Gets whether an encoder would run on a GPU of this computer.</summary>
     /// <exception cref="LamellaException">A GPU is asked for, but its runtime is not installed.</exception>
     public bool HasGpu(ParseResult parsed) => EncoderRuntime.Find(parsed.GetValue(device)) is not null;
 
@@ -95,7 +95,7 @@ internal sealed class SlideArguments(string folderName = "folder")
     public SlidesJob ReadForProcessor(ParseResult parsed, string? store, string? policy = null)
     {
         RequireResolution(parsed.GetValue(mpp));
-        Bound("--readers", parsed.GetValue(readers), 1, 16);
+        Bound("--readers", parsed.GetValue(readers), 1, 64);
         Bound("--threads", parsed.GetValue(threads), 1, 64);
         var slides = FindSlides(parsed.GetRequiredValue(folder), policy);
         if (parsed.GetValue(regions) is { } missing && !Directory.Exists(missing))

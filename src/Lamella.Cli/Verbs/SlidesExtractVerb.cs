@@ -15,10 +15,9 @@ internal static class SlidesExtractVerb
             Description = "Folder for bags, thumbnails and catalogue: new, empty, or a store with the same contract.",
             Required = true
         };
-        var workers = new Option<int>("--workers")
+        var workers = new Option<int?>("--workers")
         {
-            Description = "Number of processes that share the slides, here or on the cluster. Default: 1.",
-            DefaultValueFactory = _ => 1,
+            Description = "Number of processes that share the slides, here or on the cluster. Default: 1, or one for each GPU here.",
         };
         var cluster = new Option<string?>("--cluster")
         {
@@ -112,6 +111,10 @@ internal static class SlidesExtractVerb
                 : "Normalised stains depend on the choice of tiles.";
             Console.Error.WriteLine($"Warning: the bags in '{folder}' cannot be reused. {reason}");
         }
+        else if (StoreArithmetic.IsEightBits(folder) != StoreArithmetic.ChooseEightBits(job))
+        {
+            Console.Error.WriteLine($"Warning: the bags in '{folder}' cannot be reused, because only one of the two stores is in 8 bits.");
+        }
 
         return Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
     }
@@ -135,6 +138,8 @@ internal static class SlidesExtractVerb
         Console.WriteLine(
             $"Bags created: {summary.Made}, kept: {summary.Kept}; slides refused: {summary.Refused}; {summary.Tiles:N0} tiles in "
                 + $"{DurationText.Format(summary.Elapsed)}.");
+        if (report.Pace is { } pace)
+            Console.WriteLine($"They were encoded {pace.Describe()}.");
         if (summary is { Made: > 0, Tiles: 0 })
             Console.WriteLine("No tile had to be encoded, because another store had them all.");
         if (slides.Where(slide => slide.TilesLeftOut > 0).ToList() is { Count: > 0 } drawn)

@@ -85,9 +85,6 @@ internal sealed record StudyExtraction
 
     internal bool IsBuiltIn => EncoderSha256 == BuiltInId;
 
-    /// <summary>Gets whether a GPU would do the work. ONNX Runtime hands every 8-bit layer back to the processor.</summary>
-    internal bool CanUseGpu => !IsBuiltIn && Precision == Float32;
-
     /// <summary>Gets the hash of the contract that its bags have.</summary>
     internal string ContractSha256 => ToFeatureContract().Hash();
 

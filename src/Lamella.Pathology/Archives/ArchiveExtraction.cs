@@ -48,7 +48,7 @@ internal sealed class ArchiveExtraction
         try
         {
             run.FollowArchive();
-            Extractor.Run(job, run.PrepareAll().Select(run.committer.Add), run.committer.Commit, tally, stop);
+            Extractor.Run(job, store, run.PrepareAll().Select(run.committer.Add), run.committer.Commit, tally, stop);
             run.ApplyCorrections([.. job.Patients!.Patients]);
             tally.Report();
         }

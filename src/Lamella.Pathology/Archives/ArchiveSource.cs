@@ -1,12 +1,14 @@
+using System.Collections.Concurrent;
+
 namespace Lamella.Pathology;
 
-/// <summary>Knows the slides of an extraction from an archive, and where those are that have been fetched.</summary>
+/// <summary>Knows the slides of an extraction from an archive, and where those are that have been fetched. Thread-safe.</summary>
 /// <param name="name">The archive's name in the policy.</param>
 /// <param name="table">The table with the identifiers; null if only known slides are read again.</param>
 internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatients? table)
 {
-    private readonly Dictionary<string, string> fetched = [];
-    private readonly Dictionary<string, FetchAnswer> searches = [];
+    private readonly ConcurrentDictionary<string, string> fetched = [];
+    private readonly ConcurrentDictionary<string, FetchAnswer> searches = [];
     private readonly HashSet<string> ids = [.. table?.Identifiers ?? []];
 
     public FetchFolder Folder => folder;

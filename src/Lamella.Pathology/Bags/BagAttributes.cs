@@ -7,6 +7,7 @@ internal static class BagAttributes
 {
     public const string Format = "lamella_format";
     public const string FormatValue = "feature-bag-1";
+    public const string Arithmetic = "arithmetic";
 
     public static void Write(H5File file, FeatureBag bag)
     {
@@ -23,6 +24,8 @@ internal static class BagAttributes
         attributes["declared"] = contract.Declared ? 1 : 0;
         attributes["coordinates"] = bag.Coordinates is null ? "unknown" : "level-0 pixels";
         attributes["source_sha256"] = bag.SourceSha256;
+        if (bag.Arithmetic.Length > 0)
+            attributes[Arithmetic] = bag.Arithmetic;
         if (bag.Slides.Count > 0)
             attributes["slides"] = bag.Slides.ToArray();
     }

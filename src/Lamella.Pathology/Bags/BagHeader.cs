@@ -23,6 +23,9 @@ internal sealed record BagHeader(
     /// <summary>Gets the encoder that a file of another program names; empty if it names none.</summary>
     public string Encoder { get; init; } = "";
 
+    /// <summary>Gets the arithmetic of the features. Empty if the contract allows only one, and from 0.7.0 and earlier.</summary>
+    public string Arithmetic { get; init; } = "";
+
     /// <summary>Gets whether the tiles can be drawn as a heatmap: their positions are known in some unit.</summary>
     public bool HasPlaces { get => field || HasCoordinates; init; }
 

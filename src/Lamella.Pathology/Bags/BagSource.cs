@@ -42,7 +42,12 @@ internal sealed class BagSource : IOpenBag
             HasCoordinates: places is not null && !isEmbedding && PixelsPerUnit(layout) is not null,
             HasTileLabels: layout is BagLayout.Lamella && file.LinkExists("tile_labels"),
             SourceSha256: layout is BagLayout.Lamella ? BagAttributes.Text(file, "source_sha256") : "")
-        { Encoder = stated?.Encoder ?? "", HasPlaces = places == 2UL * (ulong)count, Objection = stated?.FindObjection(options) };
+        {
+            Encoder = stated?.Encoder ?? "",
+            Arithmetic = layout is BagLayout.Lamella ? BagAttributes.Text(file, BagAttributes.Arithmetic) : "",
+            HasPlaces = places == 2UL * (ulong)count,
+            Objection = stated?.FindObjection(options),
+        };
     }
 
     public BagHeader Header { get; }
@@ -52,7 +57,10 @@ internal sealed class BagSource : IOpenBag
     public FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract) =>
         new(Header.PatientId, Header.Count, features, contract, ReadCoordinates(), ReadTileLabels(), ReadSlideIndex(), ReadSlides(),
             Header.SourceSha256)
-        { Places = Header is { HasPlaces: true, HasCoordinates: false } ? ReadCoordinates(scale: 1) : null };
+        {
+            Places = Header is { HasPlaces: true, HasCoordinates: false } ? ReadCoordinates(scale: 1) : null,
+            Arithmetic = Header.Arithmetic,
+        };
 
     public void ReadFeatures(Span<float> into)
     {

@@ -67,6 +67,9 @@ internal sealed class FeatureBag
     /// <summary>Gets the hash of the bag's source; empty if unknown.</summary>
     public string SourceSha256 { get; }
 
+    /// <inheritdoc cref="BagHeader.Arithmetic"/>
+    public string Arithmetic { get; init; } = "";
+
     /// <summary>Gets the d features of row <paramref name="tile"/>.</summary>
     public ReadOnlySpan<float> Row(int tile) => Features.Span.Slice(tile * Dimension, Dimension);
 }

@@ -121,9 +121,10 @@ internal sealed class SlideStore : IDisposable
     /// <param name="folder">A new or empty folder, or a store.</param>
     /// <param name="contract">The contract of its bags; must match that of an existing store.</param>
     /// <param name="wait">Waits a moment while another program writes to the store; null: that is a fault.</param>
+    /// <param name="arithmetic">That of the encoder which will add bags; null if none will, or the contract allows only one.</param>
     /// <exception cref="LamellaException">The folder contains other files or bags with another contract, or another program is writing to
     /// it.</exception>
-    public static SlideStore OpenForWriting(string folder, ExtractionContract contract, Action? wait = null)
+    public static SlideStore OpenForWriting(string folder, ExtractionContract contract, Action? wait = null, Arithmetic? arithmetic = null)
     {
         if (File.Exists(folder))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' is a file.", AskForOther("Choose a folder with --out."));
@@ -145,6 +146,8 @@ internal sealed class SlideStore : IDisposable
                 throw new LamellaException(ErrorCodes.ContractMismatch, $"The bags in '{folder}' have another contract. {difference}",
                     AskForOther("Choose another folder with --out. To copy the features that fit, add: "
                         + $"--reuse {ShellWord.Quote(folder)}"));
+            if (arithmetic is { } chosen)
+                StoreArithmetic.Settle(folder, chosen);
             var store = new SlideStore(folder, held);
             foreach (var half in store.CreateFolders().Append(store.PrivateFolder).Append(store.Folder)
                 .SelectMany(f => Directory.EnumerateFiles(f, "*" + DurableFile.TemporaryExtension)))

@@ -32,7 +32,7 @@ internal static class SingleExtraction
         string[] files = [file];
         var preparer = new SlidePreparer(job, store, files, stop.Token);
         var tally = new ExtractionTally(job, files.Length, preparer.Bytes, new Dictionary<string, SlideRecord>());
-        Extractor.Run(job, files.Select(preparer.Prepare), new BagCommitter(job, store).Commit, tally, stop);
+        Extractor.Run(job, store, files.Select(preparer.Prepare), new BagCommitter(job, store).Commit, tally, stop);
 
         // What table and archive say of the slide was not asked again.
         store.Catalogue.Save(store.Catalogue.Find(row.File)! with { Description = row.Description });

@@ -11,7 +11,4 @@ internal enum EncoderDevice
 
     /// <summary>An NVIDIA card.</summary>
     Cuda,
-
-    /// <summary>A card of any maker, through WebGPU.</summary>
-    WebGpu,
 }

@@ -1,14 +1,14 @@
 namespace Lamella.Pathology;
 
-/// <summary>The arithmetic of an encoder's linear layers.</summary>
+/// <summary>How close to float32 the features of a contract must be. Each hospital chooses an <see cref="Arithmetic"/> for that.</summary>
 internal enum EncoderPrecision
 {
-    /// <summary>As the encoder was added.</summary>
+    /// <summary>The features of float32 itself.</summary>
     Float32,
 
-    /// <summary>The arithmetic of <see cref="Fast8"/>. The word is part of stored contracts and bags.</summary>
+    /// <summary>The same as <see cref="Fast8"/>. The word is part of stored contracts and bags.</summary>
     Int8,
 
-    /// <summary>Whole numbers of 8 bits, with slightly different features.</summary>
+    /// <summary>At least as close as 8 bits come. A processor uses these, and a GPU half precision.</summary>
     Fast8,
 }

@@ -3,10 +3,6 @@ namespace Lamella.Pathology;
 /// <summary>Finds the runtime of ONNX encoders for a device.</summary>
 internal static class EncoderRuntime
 {
-    private static readonly CardLibraries WebGpu = new("The runtime for WebGPU", "webgpu", WebGpuRuntime.Library,
-        folder => $": dotnet package download {WebGpuRuntime.Package} --output /tmp/webgpu && install -Dt '{folder}' "
-            + "/tmp/webgpu/*/*/runtimes/linux-x64/native/*.so");
-
     /// <summary>Gets the runtime's folder if a device needs one; null for the processor.</summary>
     /// <exception cref="LamellaException">A card is asked for, but its runtime is not installed.</exception>
     public static string? Find(EncoderDevice device) => Find(device, LamellaHome.Folder(), CardLibraries.HasNvidiaCard);
@@ -16,7 +12,6 @@ internal static class EncoderRuntime
     internal static string? Find(EncoderDevice device, string home, bool hasNvidiaCard) => device switch
     {
         EncoderDevice.Cuda => CardLibraries.CudaEncoders.Require(home),
-        EncoderDevice.WebGpu => WebGpu.Require(home),
         EncoderDevice.Auto when hasNvidiaCard => CardLibraries.CudaEncoders.Find(home),
         _ => null,
     };

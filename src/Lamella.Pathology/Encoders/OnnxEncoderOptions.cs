@@ -24,14 +24,11 @@ internal sealed record OnnxEncoderOptions
     /// </summary>
     public int Threads { get; init; } = Math.Min(Environment.ProcessorCount, 64);
 
-    /// <summary>Gets the folder of the runtime for the card (<see cref="EncoderRuntime"/>); null: the processor.</summary>
-    public string? CardRuntime { get; init; }
+    /// <summary>Gets the folder of the runtime for the GPU (<see cref="EncoderRuntime"/>); null: the processor.</summary>
+    public string? CudaRuntime { get; init; }
 
-    /// <summary>Gets whether a vision transformer from published weights runs in 8 bits, which needs the processor.</summary>
-    internal bool UsesEightBits { get; init; }
-
-    /// <summary>Gets whether an NVIDIA card rounds the factors of its products to ten bits, which its tensor cores need.</summary>
-    internal bool UsesTf32 { get; init; }
+    /// <summary>Gets the arithmetic. Any other than float32 needs a vision transformer from published weights.</summary>
+    public Arithmetic Arithmetic { get; init; }
 
     /// <summary>
     /// Gets the memory limit for the tiles of one call in bytes. Default: 2 GiB. A tile is estimated at <see cref="ActivationFactor"/>

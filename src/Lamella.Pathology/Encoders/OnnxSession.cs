@@ -29,13 +29,13 @@ internal static class OnnxSession
     {
         try
         {
-            return Open(model, options.Threads, options.MemoryArena, options.CardRuntime, OnnxWeights.FolderOf(path), options.UsesTf32);
+            return Open(model, options.Threads, options.MemoryArena, options.CudaRuntime, OnnxWeights.FolderOf(path), usesCudnn: true);
         }
-        catch (OnnxRuntimeException fault) when (options.CardRuntime is { } folder)
+        catch (OnnxRuntimeException fault) when (options.CudaRuntime is { } folder)
         {
-            // If the processor accepts the model, the card is at fault.
-            Open(model, path, options with { CardRuntime = null }).Dispose();
-            throw ExplainCard(folder, fault);
+            // If the processor accepts the model, the GPU is at fault.
+            Open(model, path, options with { CudaRuntime = null }).Dispose();
+            throw CudaFault.Explain(folder, fault.Message, fault);
         }
         catch (Exception fault) when (fault is not (OutOfMemoryException or LamellaException))
         {
@@ -45,12 +45,11 @@ internal static class OnnxSession
     }
 
     /// <summary>Opens a model.</summary>
-    public static InferenceSession Open(byte[] model, int threads, bool memoryArena = true, string? cardRuntime = null,
-        string? weightFolder = null, bool usesTf32 = false)
+    public static InferenceSession Open(byte[] model, int threads, bool memoryArena = true, string? cudaRuntime = null,
+        string? weightFolder = null, bool usesCudnn = false)
     {
-        var isWebGpu = cardRuntime is not null && WebGpuRuntime.IsIn(cardRuntime);
-        if (cardRuntime is not null && !isWebGpu)
-            CudaRuntime.Load(cardRuntime);
+        if (cudaRuntime is not null)
+            CudaRuntime.Load(cudaRuntime);
         using var session = new SessionOptions
         {
             IntraOpNumThreads = threads,
@@ -67,17 +66,18 @@ internal static class OnnxSession
         session.AddSessionConfigEntry("session.load_model_format", "ONNX");
         if (weightFolder is not null)
             session.AddSessionConfigEntry("session.model_external_initializers_file_folder_path", weightFolder);
-        if (isWebGpu)
-            WebGpuRuntime.Use(cardRuntime!, session);
-        else if (cardRuntime is not null)
-            CudaRuntime.Use(cardRuntime, session, usesTf32);
+        if (cudaRuntime is not null)
+            CudaRuntime.Use(cudaRuntime, session, usesCudnn);
         return new InferenceSession(model, session);
     }
 
-    /// <param name="folder">The card's runtime.</param>
-    public static LamellaException ExplainCard(string folder, Exception fault) => WebGpuRuntime.IsIn(folder)
-        ? WebGpuRuntime.Unavailable(folder, "the GPU's driver is too old or refuses the model", fault)
-        : CudaFault.Explain(folder, fault.Message, fault);
+    /// <summary>Runs a model with one input, and gets its first output. Thread-safe.</summary>
+    public static IDisposableReadOnlyCollection<OrtValue> Run(InferenceSession session, OrtValue input)
+    {
+        SignalStack.Enlarge();
+        using var options = new RunOptions();
+        return session.Run(options, session.InputNames, [input], [session.OutputNames[0]]);
+    }
 
     public static LamellaException Refused(string path, string reason, Exception? inner = null) =>
         new(ErrorCodes.EncoderRefused, $"The encoder '{path}' {reason}{(inner is null ? "" : $" ({PrintableText.Of(inner.Message)})")}.",

@@ -1,26 +1,40 @@
 namespace Lamella.Pathology;
 
-/// <summary>
-/// A small made-up encoder with the operations that cost a vision transformer its time: a convolution into patches, and linear layers.
-/// It tests a GPU, and times a processor, before any weights are downloaded.
-/// </summary>
-internal static class ProbeEncoder
+/// <summary>A small vision transformer with random weights. It tests a GPU, and times a processor, before any download.</summary>
+internal sealed class ProbeEncoder : IDisposable
 {
-    private const int Side = 224, Patch = 16, Tokens = Side / Patch * (Side / Patch), Width = 384, Hidden = 4 * Width, Blocks = 4;
+    private const int Tokens = 197, Width = 384, Blocks = 4;
 
-    /// <summary>A multiplication and an addition for each weight and token.</summary>
-    private const double Gflop = 2e-9 * Tokens * Width * ((3 * Patch * Patch) + (2 * Hidden * Blocks));
+    /// <summary>
+    /// A multiplication and an addition for each weight and token. A block has 12 squares of weights and the attention's two products. The
+    /// last block needs only two squares, for keys and values, and so do the patches.
+    /// </summary>
+    private const double Gflop = 2e-9 * Tokens * Width * (((Blocks - 1) * ((12 * Width) + (2 * Tokens))) + (4 * Width));
 
-    /// <summary>Encodes the reference tile on a card, and compares it with the processor's features.</summary>
-    /// <param name="runtime">The folder of the card's runtime.</param>
-    /// <exception cref="LamellaException">The card does not work, or computes other features.</exception>
+    /// <summary>Half precision rounds each value by up to 0.0005.</summary>
+    private const double Tolerance = 0.01;
+
+    private readonly string folder = TemporarySpace.CreateFolder();
+    private readonly PublishedEncoder written;
+
+    private ProbeEncoder()
+    {
+        var source = Path.Combine(folder, "published");
+        new RandomVit("small", Width) { Blocks = Blocks }.Write(source);
+        written = PublishedEncoder.Write(PublishedFiles.Find(source), new EncoderChoices(null, null), folder);
+    }
+
+    /// <summary>Encodes the reference tile on a GPU in half precision, and compares it with the processor's features.</summary>
+    /// <param name="runtime">The folder of the GPU's runtime.</param>
+    /// <exception cref="LamellaException">The GPU does not work, or computes other features.</exception>
     public static void RequireCard(string runtime)
     {
-        // The card's runtime must be loaded first. It also serves the processor.
-        using var onCard = Open(runtime);
-        using var onProcessor = Open(runtime: null);
+        // The GPU's runtime must be loaded first. It also serves the processor.
+        using var probe = new ProbeEncoder();
+        using var onCard = probe.Open(runtime, Arithmetic.Float16);
+        using var onProcessor = probe.Open(runtime: null, Arithmetic.Float32);
         var distance = ReferenceCheck.Distance(ReferenceCheck.Features(onCard), ReferenceCheck.Features(onProcessor));
-        if (!(distance <= ReferenceCheck.DefaultTolerance))
+        if (!(distance <= Tolerance))
             throw CudaFault.Explain(runtime, $"the GPU's features differ from the processor's by {distance:G3}", inner: null);
     }
 
@@ -28,8 +42,9 @@ internal static class ProbeEncoder
     public static double MeasureGflops()
     {
         const int Passes = 3;
-        using var encoder = Open(runtime: null);
-        var tiles = new byte[encoder.Batch * Side * Side * 3];
+        using var probe = new ProbeEncoder();
+        using var encoder = probe.Open(runtime: null, Arithmetic.Float32);
+        var tiles = new byte[encoder.Batch * RandomVit.Side * RandomVit.Side * 3];
         var features = new float[encoder.Batch * Width];
         var fastest = TimeSpan.MaxValue;
         for (var pass = 0; pass < Passes; pass++)
@@ -43,38 +58,16 @@ internal static class ProbeEncoder
         return encoder.Batch * Gflop / fastest.TotalSeconds;
     }
 
-    private static OnnxEncoder Open(string? runtime) => new(Build(), "test encoder", new OnnxEncoderOptions
-    {
-        MicronsPerPixel = 0,
-        TileSize = Side,
-        Scaling = InputScaling.ImageNet,
-        Batch = 8,
-        CardRuntime = runtime,
-    });
+    public void Dispose() => Directory.Delete(folder, recursive: true);
 
-    private static byte[] Build()
-    {
-        const int FormatVersion = 8, OperatorVersion = 17;
-        var graph = new OnnxGraph();
-        var random = new RandomStream(1, "probe", Purposes.Synthetic, 0);
-        OnnxValue Draw(int inputs, params int[] shape)
+    private OnnxEncoder Open(string? runtime, Arithmetic arithmetic) =>
+        new(written.Model, Path.Combine(folder, "test encoder"), new OnnxEncoderOptions
         {
-            var values = Enumerable.Range(0, shape.Aggregate((count, side) => count * side)).Select(_ => random.NextDouble() - 0.5);
-            return graph.AddTensor<float>(shape, [.. values.Select(value => (float)(value / Math.Sqrt(inputs)))]);
-        }
-
-        var kernel = Draw(3 * Patch * Patch, Width, 3, Patch, Patch);
-        var planes = graph.Apply("Conv", [graph.AddInput("tiles", null, 3, Side, Side), kernel], ("strides", new long[] { Patch, Patch }));
-        var tokens = graph.Apply("Transpose", [planes.Reshape(0, Width, Tokens)], ("perm", new long[] { 0, 2, 1 }));
-        var widen = Draw(Width, Width, Hidden);
-        var narrow = Draw(Hidden, Hidden, Width);
-        for (var block = 0; block < Blocks; block++)
-            tokens += tokens.MatMul(widen).Apply("Relu").MatMul(narrow);
-
-        var mean = graph.Apply("ReduceMean", [tokens], ("axes", new long[] { 1 })).Reshape(-1, Width);
-        graph.AddOutput("features", mean, Width, rows: null);
-        using var bytes = new MemoryStream();
-        graph.ToModel("probe", FormatVersion, OperatorVersion, []).WriteTo(bytes);
-        return bytes.ToArray();
-    }
+            MicronsPerPixel = 0,
+            TileSize = RandomVit.Side,
+            Scaling = written.Scaling,
+            Batch = 8,
+            CudaRuntime = runtime,
+            Arithmetic = arithmetic,
+        });
 }

@@ -1,17 +1,13 @@
-using System.Runtime.ExceptionServices;
-
 namespace Lamella.Pathology;
 
-/// <summary>Writes the bag of an encoded slide and its row in the catalogue.</summary>
+/// <summary>Saves the rows of finished slides in the catalogue, and deletes the bags that they replace.</summary>
 internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
 {
-    /// <summary>Writes the bag first and then its row, so that every listed bag exists.</summary>
+    /// <summary>Saves the row of a slide whose bag is written, so that every listed bag exists.</summary>
     /// <returns>The row.</returns>
     public SlideRecord Commit(SlideWork slide)
     {
-        if (slide.Fault is not null and not (SlideException or LamellaException { Code: ErrorCodes.FeatureNotFinite }))
-            ExceptionDispatchInfo.Throw(slide.Fault);
-        var record = slide.IsKept ? Renamed(slide) : Bagged(slide);
+        var record = slide.IsKept ? Renamed(slide) : slide.Record;
         foreach (var old in slide.Replaces)
         {
             var replaced = store.Catalogue.Find(old);
@@ -48,8 +44,10 @@ internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
         if (inBag != slide.Owner)
         {
             var bag = BagFile.Read(path);
-            BagFile.Write(path, new FeatureBag(slide.Owner, bag.Count, bag.Features, bag.Contract, bag.Coordinates, bag.TileLabels,
-                bag.SlideIndex, [.. bag.Slides], bag.SourceSha256), BagFile.ReadScores(path));
+            var renamed = new FeatureBag(slide.Owner, bag.Count, bag.Features, bag.Contract, bag.Coordinates, bag.TileLabels,
+                bag.SlideIndex, [.. bag.Slides], bag.SourceSha256)
+            { Arithmetic = bag.Arithmetic };
+            BagFile.Write(path, renamed, BagFile.ReadScores(path));
         }
 
         // An interrupted run may have updated only the row or only the bag; this repairs it.
@@ -76,27 +74,4 @@ internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
     private bool IsAnothers(string slide, string file) =>
         (File.Exists(store.BagOf(slide)) || File.Exists(store.OverviewOf(slide)))
             && store.Catalogue.Slides().Any(other => other.Slide == slide && other.File != file && other.BagSha256.Length > 0);
-
-    private SlideRecord Bagged(SlideWork slide)
-    {
-        if (slide.Fault is { } fault)
-            return SlidePreparer.WithFault(slide.Record, fault);
-        if (slide.Tiles.Count == 0)
-            return slide.Record;
-        var leaveOut = job.Contract.LeaveOut ?? [];
-        var tiles = slide.ListScores();
-        var record = SlidePreparer.WithScores(slide.Record, tiles, leaveOut);
-        if (record.Verdict == SlideVerdict.Refused)
-            return record;
-        var path = store.BagOf(record.Slide);
-        var bag = slide.ToBag(job.Contract.ToFeatureContract(job.Encoder.Dimension));
-        BagFile.Write(path, bag, tiles);
-        return record with
-        {
-            Measures = record.Measures with { UsesTf32 = job.Encoder is OnnxEncoder { UsesTf32: true } ? true : null },
-            TilesInBag = bag.Count,
-            BagSha256 = FileDigest.Sha256(path),
-            Seconds = job.Time.GetElapsedTime(slide.Started).TotalSeconds,
-        };
-    }
 }

@@ -35,7 +35,7 @@ internal sealed record ExtractionJob
     /// <summary>Gets how long to wait for a network share.</summary>
     public ShareRetryOptions Retry { get; init; } = new();
 
-    /// <summary>Gets the number of threads that read tiles, 1 to 16. Default: one for each core.</summary>
+    /// <summary>Gets the number of threads that read tiles, 1 to 64. Default: one for each core.</summary>
     public int? Readers { get; init; }
 
     /// <summary>Gets the clock.</summary>
@@ -128,7 +128,20 @@ internal sealed record ExtractionJob
     }
 
     /// <summary>Gets the number of reading threads in use.</summary>
-    internal int ReaderCount => Math.Clamp(Readers ?? Environment.ProcessorCount, 1, 16);
+    internal int ReaderCount => Math.Clamp(Readers ?? Environment.ProcessorCount, 1, 64);
+
+    /// <summary>
+    /// Gets the number of slides that are under way at once. An ONNX encoder takes most of a processor's time, so a few slides keep it
+    /// busy, and the others stay free for further workers. With a faster encoder, every core must be able to examine one.
+    /// </summary>
+    internal int SlidesAtOnce =>
+        Encoder is OnnxEncoder { IsOnGpu: false } ? 3 + (ReaderCount / 8) : Math.Min(ReaderCount + 2, SlidesJob.MaxSlidesAtOnce);
+
+    /// <summary>Gets the encoder's arithmetic; null if the contract allows only float32.</summary>
+    internal Arithmetic? Arithmetic => Contract.Precision == EncoderPrecision.Float32 ? null : (Encoder as OnnxEncoder)?.Arithmetic;
+
+    /// <summary>Gets what the tiles are encoded on.</summary>
+    internal string Device => Encoder is BuiltInEncoder ? Readable.Counted(ReaderCount, "processor thread") : Encoder.Device;
 
     /// <summary>Gets the way in which tiles reach the encoder.</summary>
     internal EncoderFeed Feed => new(Encoder);
@@ -138,7 +151,11 @@ internal sealed record ExtractionJob
 /// <param name="TilesDone">Tiles encoded in this run.</param>
 /// <param name="TilesPerSecond">Average since the first tile.</param>
 /// <param name="Left">Estimated time left; null at the start.</param>
-internal readonly record struct ExtractionProgress(int SlidesDone, int SlidesTotal, long TilesDone, double TilesPerSecond, TimeSpan? Left);
+internal readonly record struct ExtractionProgress(int SlidesDone, int SlidesTotal, long TilesDone, double TilesPerSecond, TimeSpan? Left)
+{
+    /// <summary>Gets what encodes, and what limits the speed; null before the first tile.</summary>
+    public ExtractionPace? Pace { get; init; }
+}
 
 /// <summary>The result of an extraction.</summary>
 /// <param name="Made">Bags written.</param>
@@ -154,4 +171,8 @@ internal readonly record struct ExtractionProgress(int SlidesDone, int SlidesTot
 public sealed record ExtractionSummary(
     int Made, int Kept, int Refused, int Unreachable, long Tiles, TimeSpan Elapsed, int OtherFiles, IReadOnlyList<string> UnreadableFolders,
     IReadOnlyList<string> UnusedOverrides,
-    IReadOnlyList<string> UnusedRegions, int Gone);
+    IReadOnlyList<string> UnusedRegions, int Gone)
+{
+    /// <inheritdoc cref="ExtractionProgress.Pace"/>
+    internal ExtractionPace? Pace { get; init; }
+}

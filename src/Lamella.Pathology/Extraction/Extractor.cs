@@ -1,37 +1,40 @@
 using System.Collections.Concurrent;
-using System.Runtime.ExceptionServices;
 
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Extracts feature bags from a folder of slides, as a pipeline with bounded queues:
+/// Extracts feature bags from a folder of slides. A limited number of slides is under way at once:
 /// <list type="number">
-/// <item>the preparer opens the slides, at most two ahead, and determines verdict and tiles;</item>
-/// <item>readers read batches of tiles in parallel;</item>
-/// <item>the calling thread encodes the batches in order. After a slide's last batch it writes the bag, then the row of the
-/// catalogue.</item>
+/// <item>one thread goes through the slides, and starts a thread for each that has no bag yet;</item>
+/// <item>that thread examines its slide, waits until the <see cref="TilePipeline"/> has encoded the tiles, and writes the bag;</item>
+/// <item>the calling thread saves the rows of the catalogue, in the order of the slides.</item>
 /// </list>
-/// An interrupted run repeats at most one slide. A failed slide gets a verdict and does not stop the others; a full disk ends the run.
+/// An interrupted run repeats only the slides under way. A failed slide gets a verdict and does not stop the others; a full disk ends the
+/// run.
 /// </summary>
 internal sealed class Extractor : IDisposable
 {
-    private const int MaxBufferBytes = 32 << 20;
-
-    private readonly ExtractionJob job;
-    private readonly Func<SlideWork, SlideRecord> commit;
     private readonly ExtractionTally tally;
-    private readonly CancellationTokenSource stop;
-    private readonly BlockingCollection<SlideWork> prepared = new(boundedCapacity: 2);
-    private readonly BlockingCollection<TileBuffer> free = [], ordered = [];
-    private readonly Lock taking = new();
-    private SlideWork? current;
-    private int next, readersLeft;
-    private Exception? firstFault;
+    private readonly PipelineThreads threads;
+    private readonly StoredFeatures reused;
+    private readonly BagWriter writer;
+    private readonly TilePipeline tiles;
+    private readonly BlockingCollection<BegunSlide> begun = [];
+    private readonly SemaphoreSlim room;
+    private readonly TimeProvider time;
 
-    private Extractor(ExtractionJob job, Func<SlideWork, SlideRecord> commit, ExtractionTally tally, CancellationTokenSource stop)
+    /// <summary>The slides that are not committed yet. Only the thread that begins them changes this.</summary>
+    private readonly List<BegunSlide> underWay = [];
+
+    private Extractor(ExtractionJob job, SlideStore store, ExtractionTally tally, CancellationTokenSource stop)
     {
-        (this.job, this.commit, this.tally, this.stop) = (job, commit, tally, stop);
-        readersLeft = job.ReaderCount;
+        this.tally = tally;
+        time = job.Time;
+        threads = new PipelineThreads(stop);
+        reused = new StoredFeatures(job);
+        writer = new BagWriter(job, store);
+        room = new SemaphoreSlim(job.SlidesAtOnce);
+        tiles = new TilePipeline(job, tally, threads);
     }
 
     /// <summary>Extracts slides into a store.</summary>
@@ -52,7 +55,7 @@ internal sealed class Extractor : IDisposable
         var tally = new ExtractionTally(job, folder.Slides.Count, folder.Slides.Sum(preparer.GetBytes), collected);
         try
         {
-            Run(job, preparer.Order(folder.Slides).Select(preparer.Prepare), committer.Commit, tally, stop);
+            Run(job, store, preparer.Order(folder.Slides).Select(preparer.Prepare), committer.Commit, tally, stop);
             DeletedSlides.Update(store.Catalogue, job.SlideFolder, followsFolder: job.SkipsUnlinked);
         }
         finally
@@ -68,179 +71,112 @@ internal sealed class Extractor : IDisposable
     /// <summary>Extracts slides in the given order.</summary>
     /// <param name="slides">Prepares them, on a thread of the pipeline.</param>
     /// <param name="commit">Saves a finished slide.</param>
-    internal static void Run(ExtractionJob job, IEnumerable<SlideWork> slides, Func<SlideWork, SlideRecord> commit, ExtractionTally tally,
-        CancellationTokenSource stop)
+    internal static void Run(ExtractionJob job, SlideStore store, IEnumerable<SlideWork> slides, Func<SlideWork, SlideRecord> commit,
+        ExtractionTally tally, CancellationTokenSource stop)
     {
-        using var extractor = new Extractor(job, commit, tally, stop);
-        extractor.Extract(slides);
+        using var extractor = new Extractor(job, store, tally, stop);
+        extractor.Extract(slides, commit);
     }
 
     public void Dispose()
     {
-        prepared.Dispose();
-        free.Dispose();
-        ordered.Dispose();
+        tiles.Dispose();
+        begun.Dispose();
+        room.Dispose();
     }
 
-    private void Extract(IEnumerable<SlideWork> slides)
+    private void Extract(IEnumerable<SlideWork> slides, Func<SlideWork, SlideRecord> commit)
     {
-        var tileBytes = job.Feed.TileBytes;
-        var batch = Math.Clamp(MaxBufferBytes / tileBytes, 1, job.Encoder.Batch);
-        var buffers = Enumerable.Range(0, (2 * job.ReaderCount) + 2).Select(_ => new TileBuffer(batch, tileBytes)).ToArray();
-        Array.ForEach(buffers, free.Add);
-        var workers = new List<Task> { Start(() => Prepare(slides)) };
-        workers.AddRange(Enumerable.Range(0, job.ReaderCount).Select(_ => Start(ReadBatches)));
-        try
+        threads.Start(() => BeginAll(slides));
+        threads.Run(() => CommitAll(commit));
+        threads.WaitForAll();
+
+        // After an error, a slide is closed only when no thread reads it any more.
+        foreach (var slide in underWay)
         {
-            EncodeBatches();
-        }
-        catch (Exception fault)
-        {
-            Interlocked.CompareExchange(ref firstFault, fault, null);
-            stop.Cancel();
-        }
-        finally
-        {
-            Task.WaitAll([.. workers], CancellationToken.None);
-            while (prepared.TryTake(out var work))
-                work.Dispose();
-            current?.Dispose();
-            foreach (var buffer in buffers)
-            {
-                buffer.Slide?.Dispose();
-                buffer.Dispose();
-            }
+            slide.Finished.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+            if (!slide.Committed.Task.IsCompleted)
+                slide.Work.Dispose();
         }
 
-        if (firstFault is not null)
-            ExceptionDispatchInfo.Throw(firstFault);
+        threads.ThrowFirstFault();
     }
 
-    /// <summary>Starts a thread of the pipeline. An exception in it ends the run.</summary>
-    private Task Start(Action work) => Task.Factory.StartNew(
-        () =>
-        {
-            try
-            {
-                work();
-            }
-            catch (Exception fault)
-            {
-                Interlocked.CompareExchange(ref firstFault, fault, null);
-                stop.Cancel();
-            }
-        },
-        CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-
-    private void Prepare(IEnumerable<SlideWork> slides)
+    private void BeginAll(IEnumerable<SlideWork> slides)
     {
-        try
-        {
-            foreach (var work in slides)
-                prepared.Add(work, stop.Token);
-        }
-        finally
-        {
-            prepared.CompleteAdding();
-        }
-    }
+        var turn = Task.CompletedTask;
 
-    private void ReadBatches()
-    {
-        try
+        // The room comes first, because a slide from a shared queue is lost to the other workers.
+        room.Wait(threads.Stopping);
+        foreach (var work in slides)
         {
-            while (GetNextBatch() is { } buffer)
-                ReadBatch(buffer);
-        }
-        finally
-        {
-            if (Interlocked.Decrement(ref readersLeft) == 0)
-                ordered.CompleteAdding();
-        }
-    }
+            // Committing a slide may delete the files of the same content, or of that which its file had before.
+            foreach (var earlier in underWay.Where(earlier => earlier.Concerns(work.Record.Slide)))
+                earlier.Committed.Task.Wait(threads.Stopping);
+            underWay.RemoveAll(earlier => earlier.Committed.Task.IsCompleted);
 
-    /// <summary>
-    /// Gets the next batch in order, or null at the end. A slide without tiles gives an empty batch, so that slides finish in order.
-    /// </summary>
-    private TileBuffer? GetNextBatch()
-    {
-        lock (taking)
-        {
-            if (current is null)
+            var slide = new BegunSlide(work);
+            if (work.Examine is not null)
             {
-                if (!prepared.TryTake(out current, Timeout.Infinite, stop.Token))
-                    return null;
-                next = 0;
+                var ownTurn = turn;
+                slide.Finished = PipelineThreads.StartAlone(() => Finish(slide, ownTurn));
+                turn = slide.Queued.Task;
             }
 
-            var buffer = free.Take(stop.Token);
-            buffer.Assign(current, next, Math.Min(buffer.Capacity, current.Tiles.Count - next));
-            next += buffer.Count;
-            if (buffer.IsLast)
-                current = null;
-            ordered.Add(buffer, stop.Token);
-            return buffer;
+            underWay.Add(slide);
+            begun.Add(slide, threads.Stopping);
+            room.Wait(threads.Stopping);
         }
+
+        begun.CompleteAdding();
     }
 
-    private void ReadBatch(TileBuffer buffer)
+    /// <param name="turn">Ends when the slide before it has queued its tiles.</param>
+    private void Finish(BegunSlide slide, Task turn)
     {
-        var slide = buffer.Slide;
-        try
-        {
-            for (var i = 0; i < buffer.Count && slide.Fault is null; i++)
-            {
-                stop.Token.ThrowIfCancellationRequested();
-                job.Feed.Prepare(rgb => slide.Read(buffer.First + i, job.Encoder.InputSize, rgb), buffer.Tile(i));
-            }
+        var start = time.GetTimestamp();
+        var work = slide.Work.Examine!();
+        slide.Work = work;
+        if (work.Tiles.Count > 0)
+            work.Known = reused.Read(work.Record);
+        tally.AddReading(time.GetElapsedTime(start));
 
-            buffer.Complete(fault: null);
-        }
-        catch (Exception fault)
-        {
-            slide.Fault = fault;
-            buffer.Complete(fault);
-        }
+        turn.Wait(threads.Stopping);
+        var encoded = tiles.Add(work);
+        slide.Queued.SetResult();
+        encoded.Wait(threads.Stopping);
+        work.Record = writer.Write(work);
     }
 
-    private void EncodeBatches()
+    private void CommitAll(Func<SlideWork, SlideRecord> commit)
     {
-        var encoder = new ReusingEncoder(job);
         tally.Report();
-        foreach (var buffer in ordered.GetConsumingEnumerable(stop.Token))
+        foreach (var slide in begun.GetConsumingEnumerable(threads.Stopping))
         {
-            buffer.Wait(stop.Token);
-            var slide = buffer.Slide;
-            if (buffer.First == 0)
-                slide.Started = job.Time.GetTimestamp();
-            if (slide.Fault is null && buffer.Count > 0)
-            {
-                Encode(buffer, slide, encoder);
-                tally.AddTiles(slide, buffer.Count);
-            }
-
-            if (buffer.IsLast)
-            {
-                tally.AddSlide(slide, commit(slide));
-                slide.Dispose();
-            }
-
-            tally.Report();
-            free.Add(buffer);
+            slide.Finished.GetAwaiter().GetResult();
+            tally.AddSlide(slide.Work, commit(slide.Work));
+            slide.Work.Dispose();
+            slide.Committed.SetResult();
+            room.Release();
         }
 
-        stop.Token.ThrowIfCancellationRequested();
+        threads.Stopping.ThrowIfCancellationRequested();
+        tiles.Complete();
     }
 
-    private void Encode(TileBuffer buffer, SlideWork slide, ReusingEncoder encoder)
+    private sealed class BegunSlide(SlideWork planned)
     {
-        try
-        {
-            tally.AddSkipped(encoder.Encode(buffer));
-        }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.FeatureNotFinite)
-        {
-            slide.Fault = fault;
-        }
+        public SlideWork Work { get; set; } = planned;
+
+        /// <summary>Gets what ends when its tiles wait for the readers.</summary>
+        public TaskCompletionSource Queued { get; } = new();
+
+        /// <summary>Gets or sets what ends when it can be committed.</summary>
+        public Task Finished { get; set; } = Task.CompletedTask;
+
+        public TaskCompletionSource Committed { get; } = new();
+
+        /// <summary>Gets whether its commit may change the files of a slide.</summary>
+        public bool Concerns(string slide) => Work.Record.Slide == slide || Work.Before?.Slide == slide;
     }
 }

@@ -47,23 +47,24 @@ internal static class SharedExtraction
             job = job with { Progress = new QueueProgress(slides, progress, job.Time) };
         var preparer = new SlidePreparer(job, part, [], stop.Token);
         var committer = new BagCommitter(job, part);
-        var tickets = new ConcurrentDictionary<SlideWork, SlideTicket>();
-        Extractor.Run(job, TakeSlides(), Commit, new ExtractionTally(job, 0, 0, new Dictionary<string, SlideRecord>()), stop);
+        var tickets = new ConcurrentQueue<SlideTicket>();
+        Extractor.Run(job, part, TakeSlides(), Commit, new ExtractionTally(job, 0, 0, new Dictionary<string, SlideRecord>()), stop);
 
         IEnumerable<SlideWork> TakeSlides()
         {
             foreach (var (ticket, file) in member.TakeAll(stop.Token))
             {
-                var work = preparer.Prepare(file);
-                tickets[work] = ticket;
-                yield return work;
+                tickets.Enqueue(ticket);
+                yield return preparer.Prepare(file);
             }
         }
 
         SlideRecord Commit(SlideWork work)
         {
             var record = committer.Commit(work);
-            tickets.TryRemove(work, out var ticket);
+
+            // Slides are committed in the order in which they were taken.
+            tickets.TryDequeue(out var ticket);
             slides.Finish(ticket, record);
             return record;
         }
@@ -92,8 +93,12 @@ internal static class SharedExtraction
             if (value.SlidesDone > own && GetLeft() is var now)
                 (own, left) = (value.SlidesDone, (Math.Min(left.Slides, now.Slides), Math.Min(left.Bytes, now.Bytes)));
             var done = total.Bytes - left.Bytes;
-            progress.Report(new ExtractionProgress(total.Slides - left.Slides, total.Slides, value.TilesDone, value.TilesPerSecond,
-                done > 0 && left.Bytes > 0 ? time.GetElapsedTime(started) * (left.Bytes / (double)done) : null));
+            progress.Report(value with
+            {
+                SlidesDone = total.Slides - left.Slides,
+                SlidesTotal = total.Slides,
+                Left = done > 0 && left.Bytes > 0 ? time.GetElapsedTime(started) * (left.Bytes / (double)done) : null,
+            });
         }
 
         private (int Slides, long Bytes) GetLeft() => queue.List() is var tickets

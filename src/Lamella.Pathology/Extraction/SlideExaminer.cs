@@ -18,8 +18,6 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
     // 2 GB of features.
     private const long MaxBagValues = 1L << 29;
 
-    private readonly byte[] tile = new byte[job.Encoder.InputSize * job.Encoder.InputSize * 3];
-
     /// <summary>Gets what finds the uploaded outlines of a slide by its key. They replace its region file.</summary>
     public Func<string, string?> FindUploaded { get; init; } = _ => null;
 
@@ -229,6 +227,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         var reader = new RegionReader(slide, levels, Fidelity.Features);
         var (estimator, classifier, side) = (new MacenkoEstimator(), new StainClassifier(), job.Encoder.InputSize);
         var focusSide = FocusSideOf(grid);
+        var tile = new byte[side * side * 3];
         var focus = new List<double>();
         var chosen = grid.Draw(SampleTiles, drawKey, seed: 0);
         var others = inspector is null ? [] : grid.ListOthers(chosen, drawKey, seed: 0).Take(MaxSpareTiles);

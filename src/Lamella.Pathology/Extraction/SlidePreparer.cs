@@ -1,7 +1,8 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Prepares slides for encoding, ahead of the encoder: checks which bags exist and examines the other slides. Not thread-safe.
+/// Prepares slides for encoding, ahead of the encoder: checks which bags exist, and says how to examine the other slides.
+/// Only the examinations may run side by side.
 /// </summary>
 internal sealed class SlidePreparer
 {
@@ -133,7 +134,7 @@ internal sealed class SlidePreparer
     public static bool IsUnreachable(SlideRecord record) =>
         record.Findings.Any(finding => finding.Code is FindingCodes.Unreachable or FindingCodes.NotPermitted);
 
-    /// <summary>Checks whether a slide's bag exists, and examines the slide if not.</summary>
+    /// <summary>Checks whether a slide's bag exists. If not, the result has an <see cref="SlideWork.Examine"/>.</summary>
     public SlideWork Prepare(string file)
     {
         cancellationToken.ThrowIfCancellationRequested();
@@ -168,7 +169,11 @@ internal sealed class SlidePreparer
         before ??= RenamedFrom(record);
         var hasOldRegions = HasOldRegions(before, isOldReading, file);
         if (before is not null && !hasOldRegions && Current(before, record) is { } header)
-            return KeepExisting(WithOutlineUse(before, file) with { File = record.File, Bytes = bytes, Changed = changed }, record, header);
+        {
+            var kept = WithOutlineUse(before, file) with { File = record.File, Bytes = bytes, Changed = changed };
+            return KeepExisting(kept, record, header, Renamed(record));
+        }
+
         if (before is not null && !hasOldRegions && IsStillRefused(before, record))
             return new SlideWork(before with
             {
@@ -186,7 +191,18 @@ internal sealed class SlidePreparer
             return new SlideWork(record, examined: null, kept: false, job.Encoder.Dimension) { Before = before };
         }
 
-        var examined = examiner.Examine(file, digest, cancellationToken);
+        var replaces = Renamed(record);
+        return new SlideWork(record, examined: null, kept: false, job.Encoder.Dimension)
+        {
+            Before = before,
+            Examine = () => Examine(file, record, before, replaces, hasOldRegions),
+        };
+    }
+
+    /// <param name="replaces">Earlier names of the file in the catalogue.</param>
+    private SlideWork Examine(string file, SlideRecord record, SlideRecord? before, string[] replaces, bool hasOldRegions)
+    {
+        var examined = examiner.Examine(file, record.Digest, cancellationToken);
         record = WithPatientFinding(record with
         {
             Format = examined.Slide?.Info.Format ?? "",
@@ -209,10 +225,10 @@ internal sealed class SlidePreparer
             examined.Dispose();
             var bag = store.BagOf(record.Slide);
             record = WithScores(record, BagFile.ReadScores(bag), job.Contract.LeaveOut ?? []);
-            return KeepExisting(record with { TilesInBag = adopted.Count, BagSha256 = FileDigest.Sha256(bag) }, record, adopted);
+            return KeepExisting(record with { TilesInBag = adopted.Count, BagSha256 = FileDigest.Sha256(bag) }, record, adopted, replaces);
         }
 
-        return new SlideWork(record, examined, kept: false, job.Encoder.Dimension) { Replaces = Renamed(record), Before = before };
+        return new SlideWork(record, examined, kept: false, job.Encoder.Dimension) { Replaces = replaces, Before = before };
     }
 
     /// <summary>
@@ -231,8 +247,8 @@ internal sealed class SlidePreparer
         return row with { Measures = row.Measures with { IsOutlined = job.Overrides.Find(file)?.Region is not null } };
     }
 
-    /// <summary>Keeps an existing bag. If its patient has changed, the encoding thread updates it.</summary>
-    private SlideWork KeepExisting(SlideRecord before, SlideRecord now, BagHeader header)
+    /// <summary>Keeps an existing bag. If its patient has changed, the committer updates it.</summary>
+    private SlideWork KeepExisting(SlideRecord before, SlideRecord now, BagHeader header, string[] replaces)
     {
         var record = WithPatientFinding(before with
         {
@@ -242,7 +258,7 @@ internal sealed class SlidePreparer
         });
         return new SlideWork(record, examined: null, kept: true,
             job.Encoder.Dimension)
-        { Replaces = Renamed(record), PatientInBag = header.PatientId };
+        { Replaces = replaces, PatientInBag = header.PatientId };
     }
 
     private SlideRecord WithPatientFinding(SlideRecord record)

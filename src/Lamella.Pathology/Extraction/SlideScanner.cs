@@ -51,45 +51,49 @@ internal static class SlideScanner
         var gate = new Lock();
         var (done, sampledTiles, sampledTime, examineTime) = (0, 0L, TimeSpan.Zero, TimeSpan.Zero);
         var started = job.Time.GetTimestamp();
-        Parallel.For(
-            0,
-            slides.Length,
-            new ParallelOptions { MaxDegreeOfParallelism = Math.Min(Environment.ProcessorCount, 4), CancellationToken = cancellationToken },
-            () => new SlideExaminer(job, measureRate: true),
-            (i, _, examiner) =>
+        var examiner = new SlideExaminer(job, measureRate: true);
+        var examiners = Math.Min(job.ReaderCount, SlidesJob.MaxSlidesAtOnce);
+        var options = new ParallelOptions { MaxDegreeOfParallelism = examiners, CancellationToken = cancellationToken };
+        Parallel.For(0, slides.Length, options, i =>
+        {
+            var begin = job.Time.GetTimestamp();
+            using var examined = Examine(job, examiner, folder.Slides[i], out digests[i], cancellationToken);
+            var patient = namesakes.FindPatient(folder.Slides[i]);
+            var findings = digests[i].Length == 0 ? examined.Findings
+                : PatientFindings.Update(examined.Findings, job.Patients is not null && patient.Length == 0,
+                    namesakes.IsAmbiguous(folder.Slides[i]));
+            slides[i] = new ScannedSlide(
+                folder.Slides[i], examined.Slide?.Info.Format ?? "", examined.Slide?.Info.Width ?? 0, examined.Slide?.Info.Height ?? 0,
+                SlideJudge.Overall(findings), findings, examined.Measures, examined.Tiles.Count, patient);
+            lock (gate)
             {
-                var begin = job.Time.GetTimestamp();
-                using var examined = Examine(job, examiner, folder.Slides[i], out digests[i], cancellationToken);
-                var patient = namesakes.FindPatient(folder.Slides[i]);
-                var findings = digests[i].Length == 0 ? examined.Findings
-                    : PatientFindings.Update(examined.Findings, job.Patients is not null && patient.Length == 0,
-                        namesakes.IsAmbiguous(folder.Slides[i]));
-                slides[i] = new ScannedSlide(
-                    folder.Slides[i], examined.Slide?.Info.Format ?? "", examined.Slide?.Info.Width ?? 0, examined.Slide?.Info.Height ?? 0,
-                    SlideJudge.Overall(findings), findings, examined.Measures, examined.Tiles.Count, patient);
-                lock (gate)
-                {
-                    done++;
-                    (sampledTiles, sampledTime, examineTime) = (sampledTiles + examined.Sampled.Tiles, sampledTime + examined.Sampled.Time,
-                        examineTime + job.Time.GetElapsedTime(begin));
-                    job.Progress?.Report(new ExtractionProgress(done, slides.Length, 0, 0,
-                        job.Time.GetElapsedTime(started) * ((slides.Length - done) / (double)done)));
-                }
-
-                return examiner;
-            },
-            static _ => { });
+                done++;
+                sampledTiles += examined.Sampled.Tiles;
+                sampledTime += examined.Sampled.Time;
+                examineTime += job.Time.GetElapsedTime(begin) - examined.Sampled.Time;
+                job.Progress?.Report(new ExtractionProgress(done, slides.Length, 0, 0,
+                    job.Time.GetElapsedTime(started) * ((slides.Length - done) / (double)done)));
+            }
+        });
         MarkDuplicates(slides, digests);
         Compare(job, slides, digests);
         var tiles = slides.Sum(slide => (long)slide.Tiles);
         var readRate = sampledTime > TimeSpan.Zero ? sampledTiles / sampledTime.TotalSeconds : 0;
         var encodeRate = tiles > 0 ? EncodeRate(job) : 0;
-        var seconds = tiles > 0 ? (tiles / Math.Min(readRate * job.ReaderCount, encodeRate)) + examineTime.TotalSeconds : 0;
+        var seconds = tiles > 0 ? EstimateSeconds(job, examineTime.TotalSeconds + (tiles / readRate), tiles / encodeRate) : 0;
         var bytes = (tiles * ((job.Encoder.Dimension * sizeof(float)) + (2 * sizeof(int))))
             + (slides.Count(slide => slide.Tiles > 0) * (OverviewBytes + BagBytes));
         return new SlideScan(slides,
-            new ExtractionEstimate(tiles, TimeSpan.FromSeconds(seconds), bytes, readRate, encodeRate, job.Encoder.Device),
+            new ExtractionEstimate(tiles, TimeSpan.FromSeconds(seconds), bytes, readRate, encodeRate, job.Device),
             folder.OtherFiles, folder.Unreadable, job.Overrides.FindUnused(folder.Slides), unusedRegions, SlideOwners.Of(job.Patients));
+    }
+
+    /// <summary>A GPU encodes while the cores read. Otherwise both share the cores.</summary>
+    /// <param name="reading">The seconds that one thread needs to examine and read all slides.</param>
+    private static double EstimateSeconds(ExtractionJob job, double reading, double encoding)
+    {
+        var onAllReaders = reading / job.ReaderCount;
+        return job.Encoder is OnnxEncoder { IsOnGpu: true } ? Math.Max(onAllReaders, encoding) : onAllReaders + encoding;
     }
 
     private static ExaminedSlide Examine(ExtractionJob job, SlideExaminer examiner, string file, out string digest,
@@ -163,6 +167,7 @@ internal static class SlideScanner
             calls++;
         }
         while (calls < 100 && job.Time.GetElapsedTime(start) < TimeSpan.FromSeconds(0.2));
-        return calls * encoder.Batch / Math.Max(1e-6, job.Time.GetElapsedTime(start).TotalSeconds);
+        var rate = calls * encoder.Batch / Math.Max(1e-6, job.Time.GetElapsedTime(start).TotalSeconds);
+        return encoder is BuiltInEncoder ? rate * job.ReaderCount : rate;
     }
 }

@@ -1,8 +1,8 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// A slide in the pipeline. Readers use it in parallel; the encoding thread does everything else. Many fields, because it carries all that
-/// is known of a slide from one step to the next.
+/// A slide in the pipeline. Readers and encoders work on different tiles at once. Many fields, because it carries all that is known of a
+/// slide from one step to the next.
 /// </summary>
 internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, bool kept, int dimension) : IDisposable
 {
@@ -12,8 +12,11 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
         ? new(() => (new RegionReader(slide, examined.UsableLevels, Fidelity.Features), examined.CreateScorer?.Invoke())) : null;
     private volatile Exception? fault;
 
-    /// <summary>Gets the row for the catalogue.</summary>
-    public SlideRecord Record { get; } = record;
+    /// <summary>Gets or sets the row for the catalogue.</summary>
+    public SlideRecord Record { get; set; } = record;
+
+    /// <summary>Gets what examines the slide on any thread, and returns the work that replaces this; null if all is decided.</summary>
+    public Func<SlideWork>? Examine { get; init; }
 
     /// <summary>Gets the examination's result; null if the slide was not opened.</summary>
     public ExaminedSlide? Examined { get; } = examined;
@@ -24,8 +27,8 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
     /// <summary>Gets the tiles to encode.</summary>
     public IReadOnlyList<GridTile> Tiles { get; } = kept || examined is null ? [] : examined.Tiles;
 
-    /// <summary>Gets the features of all tiles, row by row.</summary>
-    public float[] Features => features;
+    /// <summary>Gets or sets the features that other stores have, by the position of their tile.</summary>
+    public Dictionary<(int X, int Y), ReadOnlyMemory<float>> Known { get; set; } = [];
 
     /// <summary>Gets or sets why the slide failed; the first error is kept.</summary>
     public Exception? Fault
@@ -51,6 +54,12 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
 
     /// <summary>Gets or sets when its first tile was encoded, as a timestamp.</summary>
     public long Started { get; set; }
+
+    /// <summary>Gets or sets the number of tiles that are done.</summary>
+    public int TilesDone { get; set; }
+
+    /// <summary>Gets the memory for the features of a position in <see cref="Tiles"/>.</summary>
+    public Span<float> GetFeatures(int index) => features.AsSpan(index * dimension, dimension);
 
     /// <summary>Reads and scores a tile, or the one that replaces it. Thread-safe.</summary>
     /// <param name="index">Its position in <see cref="Tiles"/>.</param>
@@ -82,7 +91,8 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
     public IReadOnlyList<ScoredTile> ListScores() => choice!.ListScores();
 
     /// <summary>Creates the finished bag, which contains only pseudonyms. At least one tile must be sound.</summary>
-    public FeatureBag ToBag(FeatureContract contract)
+    /// <param name="arithmetic">See <see cref="BagHeader.Arithmetic"/>.</param>
+    public FeatureBag ToBag(FeatureContract contract, string arithmetic)
     {
         var rows = choice!.ListRows();
         var places = rows.Select(row => row.Place).ToArray();
@@ -95,7 +105,8 @@ internal sealed class SlideWork(SlideRecord record, ExaminedSlide? examined, boo
             [.. rows.SelectMany(row => new[] { choice[row.Tile].X, choice[row.Tile].Y })],
             Examined!.TileTruth is { } truth ? [.. rows.Select(row => truth[row.Tile])] : null,
             slides: [Record.Slide],
-            sourceSha256: Record.Inputs);
+            sourceSha256: Record.Inputs)
+        { Arithmetic = arithmetic };
     }
 
     private float[] Rows(int[] rows, int width)

@@ -90,7 +90,7 @@ internal sealed record SlideMeasures
     /// <summary>True if the file has no colour (one sample per pixel).</summary>
     public bool GreyScale { get; init; }
 
-    /// <summary>True if a GPU encoded the tiles with products in TF32; null for full precision.</summary>
+    /// <summary>True if a GPU encoded the tiles with products in TF32. Only rows from 0.7.0 and earlier have it.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal bool? UsesTf32 { get; init; }

@@ -24,7 +24,7 @@ internal static class ExtractionSchema
             $"64 lower-case hex digits, or {StudyExtraction.BuiltInId}"), "The hash of the encoder, as 'encoder show' prints it.", true),
         new("dimension", Count(65_536), "Features per tile.", true),
         new("scaling", Scaling, "How pixels are scaled for the encoder. Default: raw."),
-        new("precision", new ChoiceSchema(ContractWords.Precisions), "The encoder's arithmetic. Default: float32."),
+        new("precision", new ChoiceSchema(ContractWords.Precisions), "How close to float32 the features must be. Default: float32."),
         new("micronsPerPixel", new NumberSchema(0.05, 8), "The resolution of the tiles. Default: 0.5."),
         new("tileSize", new IntegerSchema(32, 4096), "The side of a tile in pixels. Default: 224."),
         new("tissue", new ChoiceSchema(ContractWords.TissueMethods), "How tissue is detected. Default: otsu."),

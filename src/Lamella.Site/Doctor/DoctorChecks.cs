@@ -40,9 +40,10 @@ internal static class DoctorChecks
             new SlideLibraryCheck(() => test.Value),
             new LibrariesCheck(() => test.Value),
         };
+        var runtime = CardLibraries.CudaEncoders.Find(LamellaHome.Folder());
         if (HasCard(place))
-            checks.Add(new GpuCheck(() => test.Value));
-        if (CardLibraries.CudaEncoders.Find(LamellaHome.Folder()) is { } runtime)
+            checks.Add(new GpuCheck(() => test.Value, hasRuntime: runtime is not null));
+        if (runtime is not null)
             checks.Add(new GpuEncodingCheck(() => AskAsync(_ => new GpuTrialJob { CudaRuntime = runtime }, GpuTrialJob.Answer.Read)));
         if (address is not null)
             checks.AddRange(CreateConnectionChecks(new CoordinatorProbe(address, proxy, authority), proxy is not null, time));

@@ -1,17 +1,14 @@
 namespace Lamella.Site;
 
-/// <summary>Checks that NVIDIA's driver starts in a worker's sandbox, and that driver and cards are new enough.</summary>
+/// <summary>Checks that NVIDIA's driver starts in a worker's sandbox, and that driver and cards are supported.</summary>
 /// <param name="test">Gets what the worker has tried.</param>
-internal sealed class GpuCheck(Func<Task<SelfTest>> test) : IDoctorCheck
+/// <param name="hasRuntime">Whether the libraries for encoding are installed.</param>
+internal sealed class GpuCheck(Func<Task<SelfTest>> test, bool hasRuntime) : IDoctorCheck
 {
     private const string Guide = "docs/guides/administrator/gpu.md";
 
-    /// <summary>ONNX Runtime links CUDA 13, and libtorch CUDA 12.8. A driver runs every minor version of a CUDA that it supports.</summary>
-    private static readonly Need[] Needs =
-    [
-        new("Encoding", Cuda: 13, Driver: 580, Capability: new Version(7, 5)),
-        new("Training", Cuda: 12, Driver: 525, Capability: new Version(7, 0)),
-    ];
+    /// <summary>ONNX Runtime links this CUDA, which drivers have from this series on. Training needs less of driver and GPU.</summary>
+    private const int Cuda = 13, Driver = 580;
 
     public string Name => "gpu";
 
@@ -29,29 +26,30 @@ internal sealed class GpuCheck(Func<Task<SelfTest>> test) : IDoctorCheck
         }
 
         var cards = tried.Cards.Distinct().ToList();
-        var obstacles = cards.SelectMany(ListObstacles).Distinct().ToList();
+        var obstacles = cards.Select(FindObstacle).OfType<string>().Distinct().ToList();
         if (obstacles.Count > 0)
         {
             return new HealthFinding(Name, HealthVerdict.Warn, string.Join(' ', obstacles),
-                $"Use the processor for that work (device cpu), or install a driver and a card that {Guide} lists.");
+                $"Encode on the processor, or install a driver and a GPU that {Guide} lists.");
         }
 
-        var descriptions = cards.Select(card => $" {card.Name} (compute capability {card.Capability}, CUDA {card.Cuda}) is new enough.");
+        if (!hasRuntime)
+        {
+            return new HealthFinding(Name, HealthVerdict.Warn, "The GPU is idle, because the libraries for encoding are missing.",
+                $"Install them as the site's user: {CommandName.Current} encoder gpu");
+        }
+
+        var descriptions = cards.Select(card => $" {card.Name} (compute capability {card.Capability}, CUDA {card.Cuda}) is supported.");
         return new HealthFinding(Name, HealthVerdict.Pass, $"NVIDIA's driver starts in a worker.{string.Concat(descriptions)}");
     }
 
-    private static IEnumerable<string> ListObstacles(NvidiaCard card)
+    private static string? FindObstacle(NvidiaCard card)
     {
-        foreach (var need in Needs)
-        {
-            // No driver helps a card that is too old.
-            if (card.Capability < need.Capability)
-                yield return $"{need.Work} needs compute capability {need.Capability}, and {card.Name} has {card.Capability}.";
-            else if (card.Cuda.Major < need.Cuda)
-                yield return $"{need.Work} needs driver {need.Driver} or newer (CUDA {need.Cuda}), and this one supports CUDA {card.Cuda}.";
-        }
+        // No driver helps a GPU for which the runtime has no code.
+        if (!card.IsSupported)
+            return $"{card.Name} has the compute capability {card.Capability}, and cannot encode. {NvidiaCard.Supported}";
+        if (card.Cuda.Major < Cuda)
+            return $"Encoding needs driver {Driver} or newer (CUDA {Cuda}), and this one supports CUDA {card.Cuda}.";
+        return null;
     }
-
-    /// <param name="Driver">The first series of drivers that supports this CUDA.</param>
-    private sealed record Need(string Work, int Cuda, int Driver, Version Capability);
 }

@@ -21,20 +21,17 @@ internal static class CardView
 
     /// <summary>The cards' devices. Under WSL, every card is behind /dev/dxg.</summary>
     private static readonly string[] Devices =
-        ["/dev/dri", "/dev/dxg", "/dev/nvidiactl", "/dev/nvidia-uvm", "/dev/nvidia-uvm-tools", "/dev/nvidia-caps", .. Numbered];
+        ["/dev/zero", "/dev/dxg", "/dev/nvidiactl", "/dev/nvidia-uvm", "/dev/nvidia-uvm-tools", "/dev/nvidia-caps", .. Numbered];
 
-    /// <summary>
-    /// Where the drivers of cards look for devices and for each other. A card's own folder is found by its numbers, which are the same on
-    /// each node of a cluster; the folders above it also show network addresses and the names of containers.
-    /// </summary>
+    /// <summary>What the driver reads. The folders above these also show network addresses and the names of containers.</summary>
     private static readonly string[] Folders =
-        ["/etc/vulkan", "/sys/devices/system/cpu", "/sys/devices/system/node", "/sys/devices/system/memory", "/sys/module/nvidia",
-            "/sys/module/nvidia_uvm", "/sys/module/nvidia_drm", "/sys/module/nvidia_modeset",
-            .. Enumerable.Range(0, 16).Concat(Enumerable.Range(128, 16)).Select(number => $"/sys/dev/char/226:{number}/device")];
-
-    public static IEnumerable<string> Of(JobSpec job) => !job.UsesCard ? [] :
     [
-        .. Devices.Concat(job.UsesCuda ? ["/dev/zero"] : []).SelectMany(device => new[] { "--dev-bind-try", device, device }),
+        "/sys/devices/system/cpu", "/sys/devices/system/node", "/sys/devices/system/memory", "/sys/module/nvidia", "/sys/module/nvidia_uvm",
+    ];
+
+    public static IEnumerable<string> Of(JobSpec job) => !job.UsesCuda ? [] :
+    [
+        .. Devices.SelectMany(device => new[] { "--dev-bind-try", device, device }),
         .. Folders.SelectMany(folder => new[] { "--ro-bind-try", folder, folder }),
     ];
 

@@ -23,7 +23,7 @@ internal sealed class ReviewWorker(WorkerProcess process, DiskMonitor disk, JobF
     public static string DescribeView(JobSpec job, int? cores, WorkerLimits limits)
     {
         var files = job.Reads.Select(path => $"{FileStatus.Of(path)?.Place} {path}");
-        return $"{cores} {limits.MaxMemoryBytes} {job.UsesCard}\n{string.Join('\n', files)}";
+        return $"{cores} {limits.MaxMemoryBytes} {job.UsesCuda}\n{string.Join('\n', files)}";
     }
 
     /// <summary>Sets the worker's folders aside, and deletes the review's files.</summary>

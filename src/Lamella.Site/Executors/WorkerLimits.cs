@@ -18,8 +18,8 @@ internal sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
 
     private const long MinMemoryBytes = 1_000_000_000;
 
-    /// <summary>Temporary files of plain pictures: four at a time, of a billion pixels each.</summary>
-    private const long PictureBytes = 12_000_000_000;
+    /// <summary>Temporary files of plain pictures: a billion pixels for each slide that is open.</summary>
+    private static readonly long PictureBytes = 3_000_000_000 * Math.Clamp(Environment.ProcessorCount + 2, 4, SlidesJob.MaxSlidesAtOnce);
 
     private static readonly string[] WantOfMemory = ["out of memory", "cannot allocate", "can't allocate", "bad_alloc"];
 
@@ -33,8 +33,10 @@ internal sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
     /// Gets the limits of a job on this machine: three quarters of the site's memory, and twice the estimated disk space of the study.
     /// </summary>
     public static WorkerLimits Of(JobSpec job) => new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 * 3,
-        MinMemoryBytes + (job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : OpensSlides(job) ? PictureBytes : 0))
-    { HasCard = job.UsesCard };
+        MinMemoryBytes + (job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : NeedsTemporaryFiles(job) ? PictureBytes : 0))
+    { HasCard = job.UsesCuda };
+
+    internal static bool NeedsTemporaryFiles(JobSpec job) => OpensSlides(job) || job is BagsJob or GpuTrialJob;
 
     /// <summary>Returns true if a job reads the pixels of slides.</summary>
     internal static bool OpensSlides(JobSpec job) =>

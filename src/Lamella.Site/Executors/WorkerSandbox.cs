@@ -164,8 +164,8 @@ internal sealed class WorkerSandbox
         foreach (var (name, value) in WorkerEnvironment.Variables(spec))
             start.Environment[name] = value;
 
-        // A large plain picture is decoded into a temporary file.
-        if (WorkerLimits.OpensSlides(spec))
+        // A large plain picture is decoded into a temporary file, and weights pass through one on their way to a GPU.
+        if (WorkerLimits.NeedsTemporaryFiles(spec))
             start.Environment["TMPDIR"] = job.OutFolder;
         return start;
     }
@@ -204,7 +204,7 @@ internal sealed class WorkerSandbox
     {
         var linked = new LinkedSlides(spec, site);
         // bwrap refuses paths that this user cannot reach, and not only missing ones.
-        var data = spec.Reads.Append(spec.CardRuntime).Concat(WorkerEnvironment.ListLibraryFolders(spec)).OfType<string>()
+        var data = spec.Reads.Append(spec.CudaRuntime).Concat(WorkerEnvironment.ListLibraryFolders(spec)).OfType<string>()
             .Distinct(StringComparer.Ordinal).Where(p => Path.Exists(p) && !linked.Shows(p)).ToList();
         bool IsInSite(string path) => path.StartsWith(site + Path.DirectorySeparatorChar, StringComparison.Ordinal);
         var shown = linked.Targets.Concat(data.Where(p => !IsInSite(p))).Concat(command.Folders()).ToList();

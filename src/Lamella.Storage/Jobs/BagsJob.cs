@@ -28,12 +28,6 @@ internal sealed record BagsJob : JobSpec
     /// <summary>Gets the share of positive tiles from which a patient's outcome is 1; null to write no outcome.</summary>
     public double? PositiveShare { get; init; }
 
-    /// <summary>Gets the folder of the runtime for WebGPU, if the encoder uses that; null: it does not.</summary>
-    public string? WebGpuRuntime { get; init; }
-
-    [JsonIgnore]
-    public override string? CardRuntime => CudaRuntime ?? WebGpuRuntime;
-
     [JsonIgnore]
     public override IEnumerable<string> Reads => [.. Tiles, Index, .. EncoderFiles];
 

@@ -6,4 +6,4 @@ internal sealed record GpuTrialJob : JobSpec
     public static JobAnswer<GpuTrialPassed> Answer { get; } = new();
 }
 
-internal sealed record GpuTrialPassed;
+internal sealed record GpuTrialPassed(string Gpu);

@@ -56,17 +56,9 @@ internal abstract record JobSpec
     [JsonIgnore]
     public virtual string? Session => null;
 
-    /// <summary>Gets the folder of the libraries for the graphics card that the worker uses; null: it sees no card.</summary>
-    [JsonIgnore]
-    public virtual string? CardRuntime => CudaRuntime;
-
     /// <summary>Gets whether the worker uses NVIDIA's driver.</summary>
     [JsonIgnore]
     public bool UsesCuda => CudaRuntime is not null || this is SelfTestJob { TriesCard: true };
-
-    /// <summary>Gets whether the worker uses any graphics card.</summary>
-    [JsonIgnore]
-    public bool UsesCard => UsesCuda || CardRuntime is not null;
 
     /// <summary>Gets the files and folders that a cohort's map names.</summary>
     protected static IEnumerable<string> FilesOf(SiteMap map) => ListFiles(map);

@@ -3,7 +3,11 @@ namespace Lamella.Storage;
 /// <summary>The result of a <see cref="SlidesJob"/> with a store, for programs that cannot open a slide.</summary>
 /// <param name="ContractSha256">Hash of the bags' contract.</param>
 /// <param name="Owners">The table that links slides to patients; null without one.</param>
-internal sealed record SlidesExtracted(ExtractionCounts Summary, string ContractSha256, ExtractionTable? Owners);
+internal sealed record SlidesExtracted(ExtractionCounts Summary, string ContractSha256, ExtractionTable? Owners)
+{
+    /// <summary>Gets what encoded the tiles; null if none had to be.</summary>
+    public ExtractionPace? Pace { get; init; }
+}
 
 /// <summary>What an extraction did.</summary>
 /// <param name="Made">Bags written.</param>

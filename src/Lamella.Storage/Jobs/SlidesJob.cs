@@ -5,6 +5,9 @@ namespace Lamella.Storage;
 /// <summary>Examines a folder of slides, and extracts feature bags if a store is named. Paths are absolute.</summary>
 internal sealed record SlidesJob : JobSpec
 {
+    /// <summary>The most slides that a worker has open.</summary>
+    public const int MaxSlidesAtOnce = 32;
+
     /// <summary>Gets the folder of slides, which is only read, or <c>archive:NAME</c>.</summary>
     public required string Slides { get; init; }
 
@@ -62,18 +65,15 @@ internal sealed record SlidesJob : JobSpec
     /// <summary>Gets the number of threads of an ONNX encoder; null: one for each core.</summary>
     public int? Threads { get; init; }
 
-    /// <summary>Gets the folder of the runtime for WebGPU, if the encoder uses that; null: it does not.</summary>
-    public string? WebGpuRuntime { get; init; }
-
     /// <summary>Gets whether the job only tries a few slides, and answers with an <see cref="ExtractionTrial"/>.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsTrial { get; init; }
 
-    /// <summary>Gets whether an NVIDIA card multiplies in TF32, which a trial has allowed.</summary>
+    /// <summary>Gets whether it works for jobs that encode on GPUs, so that a new store is not in 8 bits.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    internal bool UsesTf32 { get; init; }
+    internal bool IsForGpu { get; init; }
 
     /// <summary>Gets other stores, from which the features of the same tiles are copied; null for none.</summary>
     [JsonInclude]
@@ -122,9 +122,6 @@ internal sealed record SlidesJob : JobSpec
     internal string? Archive => ArchivedSlide.ArchiveOf(Slides);
 
     [JsonIgnore]
-    public override string? CardRuntime => CudaRuntime ?? WebGpuRuntime;
-
-    [JsonIgnore]
 
     public override IEnumerable<string> Reads =>
         new[] { Archive is null ? Slides : null, Encoders, Contract, Overrides, Table, Regions }.OfType<string>()
@@ -135,5 +132,5 @@ internal sealed record SlidesJob : JobSpec
     public override string? Writes => Store;
 
     /// <summary>Gets the same job for the processor.</summary>
-    internal SlidesJob WithoutCard() => this with { CudaRuntime = null, WebGpuRuntime = null, UsesTf32 = false };
+    internal SlidesJob WithoutCard() => this with { CudaRuntime = null, IsForGpu = UsesCuda };
 }

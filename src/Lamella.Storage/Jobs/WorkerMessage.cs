@@ -20,13 +20,17 @@ internal sealed record WorkerMessage
     /// <summary>Gets the estimated time left, for slides.</summary>
     public double? SecondsLeft { get; init; }
 
+    /// <inheritdoc cref="JobProgress.Pace"/>
+    public ExtractionPace? Pace { get; init; }
+
     /// <summary>Gets the job whose result is ready; null before.</summary>
     public string? End { get; init; }
 
     /// <summary>Gets the progress; null if the line has none.</summary>
     [JsonIgnore]
-    public JobProgress? Progress =>
-        (Done, Steps, End) is ({ } done, { } steps, null) ? new JobProgress(done, steps, Loss, TilesPerSecond, SecondsLeft) : null;
+    public JobProgress? Progress => (Done, Steps, End) is ({ } done, { } steps, null)
+        ? new JobProgress(done, steps, Loss, TilesPerSecond, SecondsLeft) { Pace = Pace }
+        : null;
 
     /// <summary>Creates a line with a job's progress.</summary>
     public static WorkerMessage Of(JobProgress progress) => new()
@@ -36,6 +40,7 @@ internal sealed record WorkerMessage
         Loss = progress.Loss,
         TilesPerSecond = progress.TilesPerSecond,
         SecondsLeft = progress.SecondsLeft,
+        Pace = progress.Pace,
     };
 
     /// <summary>Parses a line; null if it is invalid.</summary>

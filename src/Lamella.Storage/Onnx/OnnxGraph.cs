@@ -5,9 +5,16 @@ namespace Lamella.Storage;
 /// <summary>Builds a graph in the ONNX format, node by node. Numbers of fields and types are those of onnx.proto.</summary>
 internal sealed class OnnxGraph
 {
+    /// <summary>The domain of ONNX Runtime's own operators.</summary>
+    private const string FusedDomain = "com.microsoft";
+
     private readonly ProtobufMessage tensors = new(), inputs = new(), outputs = new();
     private ProtobufMessage nodes = new();
     private int valueCount;
+    private bool hasFusedNodes;
+
+    /// <summary>Gets what stands for an output that is not wanted.</summary>
+    public OnnxValue Nothing => new(this, "");
 
     /// <summary>Creates a model of one product: bytes [n, inputs] around a zero, times whole weights [inputs, outputs].</summary>
     public static byte[] CreateProduct(ReadOnlyMemory<byte> weights, int inputs, int outputs, byte zero)
@@ -24,9 +31,12 @@ internal sealed class OnnxGraph
     /// <summary>Adds an input of floats.</summary>
     /// <param name="rows">Number of rows; null: any.</param>
     /// <param name="sides">Extents of each row.</param>
-    public OnnxValue AddInput(string name, int? rows, params ReadOnlySpan<int> sides)
+    public OnnxValue AddInput(string name, int? rows, params ReadOnlySpan<int> sides) => AddInput<float>(name, rows, sides);
+
+    /// <summary>Adds an input of any type.</summary>
+    public OnnxValue AddInput<T>(string name, int? rows, params ReadOnlySpan<int> sides)
     {
-        inputs.Add(11, Describe<float>(name, rows, sides));
+        inputs.Add(11, Describe<T>(name, rows, sides));
         return new OnnxValue(this, name);
     }
 
@@ -65,22 +75,32 @@ internal sealed class OnnxGraph
     public OnnxValue[] Apply(string operation, int outputs, ReadOnlySpan<OnnxValue> inputs,
         params ReadOnlySpan<(string Name, object Value)> attributes)
     {
-        var node = new ProtobufMessage();
-        foreach (var input in inputs)
-            node.Add(1, input.Name);
         var values = new OnnxValue[outputs];
         foreach (ref var value in values.AsSpan())
-        {
-            value = new OnnxValue(this, NextName());
-            node.Add(2, value.Name);
-        }
-
-        node.Add(4, operation);
-        foreach (var (name, value) in attributes)
-            node.Add(5, Attribute(name, value));
-        nodes.Add(1, node);
+            value = CreateValue();
+        nodes.Add(1, Node(operation, inputs, values, attributes));
         return values;
     }
+
+    /// <summary>Adds one of ONNX Runtime's fused operators, with one output.</summary>
+    public OnnxValue ApplyFused(string operation, ReadOnlySpan<OnnxValue> inputs,
+        params ReadOnlySpan<(string Name, object Value)> attributes)
+    {
+        var output = CreateValue();
+        ApplyFused(operation, inputs, [output], attributes);
+        return output;
+    }
+
+    /// <summary>Adds one of ONNX Runtime's fused operators, which fills the given outputs.</summary>
+    public void ApplyFused(string operation, ReadOnlySpan<OnnxValue> inputs, ReadOnlySpan<OnnxValue> outputs,
+        params ReadOnlySpan<(string Name, object Value)> attributes)
+    {
+        hasFusedNodes = true;
+        nodes.Add(1, Node(operation, inputs, outputs, attributes).Add(7, FusedDomain));
+    }
+
+    /// <summary>Names a value that a later node fills.</summary>
+    public OnnxValue CreateValue() => new(this, NextName());
 
     /// <summary>Computes one of two values.</summary>
     public OnnxValue If(OnnxValue condition, Func<OnnxValue> then, Func<OnnxValue> otherwise) =>
@@ -95,6 +115,8 @@ internal sealed class OnnxGraph
         TypeCode.Int32 => 6,
         TypeCode.Int64 => 7,
         TypeCode.Double => 11,
+        _ when typeof(T) == typeof(Half) => 10,
+        _ when typeof(T) == typeof(System.Numerics.BFloat16) => 16,
         _ => throw new ArgumentException($"No tensor of {typeof(T).Name}."),
     };
 
@@ -105,9 +127,25 @@ internal sealed class OnnxGraph
     {
         var graph = new ProtobufMessage().Append(nodes).Add(2, name).Append(tensors).Append(inputs).Append(outputs);
         var model = new ProtobufMessage().Add(1, format).Add(2, "Lamella").Add(7, graph).Add(8, new ProtobufMessage().Add(2, operators));
+        if (hasFusedNodes)
+            model.Add(8, new ProtobufMessage().Add(1, FusedDomain).Add(2, 1));
         foreach (var (key, value) in metadata)
             model.Add(14, Entry(key, value));
         return model;
+    }
+
+    private static ProtobufMessage Node(string operation, ReadOnlySpan<OnnxValue> inputs, ReadOnlySpan<OnnxValue> outputs,
+        ReadOnlySpan<(string Name, object Value)> attributes)
+    {
+        var node = new ProtobufMessage();
+        foreach (var input in inputs)
+            node.Add(1, input.Name);
+        foreach (var output in outputs)
+            node.Add(2, output.Name);
+        node.Add(4, operation);
+        foreach (var (name, value) in attributes)
+            node.Add(5, Attribute(name, value));
+        return node;
     }
 
     private static ProtobufMessage Entry(string key, string value) => new ProtobufMessage().Add(1, key).Add(2, value);

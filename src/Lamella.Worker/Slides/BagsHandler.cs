@@ -7,7 +7,7 @@ internal static class BagsHandler
     public static BagsReport Run(BagsJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var index = TileIndex.Read(job.Index, job.IndexOptions.Deserialize<TileIndexOptions>());
-        var options = job.EncoderOptions.Deserialize<OnnxEncoderOptions>()! with { CardRuntime = job.CardRuntime };
+        var options = job.EncoderOptions.Deserialize<OnnxEncoderOptions>()! with { CudaRuntime = job.CudaRuntime };
         var side = options.TileSize > 0 ? options.TileSize : TileDecoder.CommonSize(job.Tiles[0], index.Patients.SelectMany(p => p.Tiles));
         if (side is < 32 or > 4096)
             throw new LamellaException(ErrorCodes.UsageWrong, $"--tile-size {side} is out of range.", "Use a value from 32 to 4096.");

@@ -12,6 +12,6 @@ internal sealed record ExtractionReport(ExtractionSummary Summary, string Contra
         var counts = new ExtractionCounts(Summary.Made, Summary.Kept, Summary.Refused, Summary.Unreachable, Summary.Tiles, Summary.Elapsed,
             Summary.OtherFiles, Summary.UnreadableFolders, Summary.UnusedOverrides, Summary.UnusedRegions, Summary.Gone);
         var table = Owners is null ? null : new ExtractionTable(Owners.Patients, Owners.PatientColumn, Owners.SlideColumn);
-        return new SlidesExtracted(counts, ContractSha256, table);
+        return new SlidesExtracted(counts, ContractSha256, table) { Pace = Summary.Pace };
     }
 }

@@ -10,10 +10,10 @@ internal static class SlidesHandler
     {
         var contract = asked.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual;
         var started = TimeProvider.System.GetTimestamp();
-        var usesTf32 = asked is { UsesTf32: true, CudaRuntime: not null, IsTrial: false };
-        using var encoder = usesTf32
-            ? ContractEncoder.OpenTf32(contract, asked.CudaRuntime!, asked.Encoders)
-            : ContractEncoder.Open(contract, asked.Threads, asked.CardRuntime, asked.Encoders);
+        var isEightBits = StoreArithmetic.ChooseEightBits(asked);
+        if (isEightBits)
+            asked = asked with { CudaRuntime = null };
+        using var encoder = ContractEncoder.Open(contract, asked.Threads, asked.CudaRuntime, asked.Encoders, isEightBits);
         var job = new ExtractionJob
         {
             SlideFolder = asked.Slides,
@@ -50,8 +50,8 @@ internal static class SlidesHandler
             return JobAnswers.Queue.Write(id, new QueueWorkDone());
         }
 
-        using var store = SlideStore.OpenForWriting(asked.Store, contract, asked.WaitsForStore
-            ? () => Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation).GetAwaiter().GetResult() : null);
+        Action wait = () => Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation).GetAwaiter().GetResult();
+        using var store = SlideStore.OpenForWriting(asked.Store, contract, asked.WaitsForStore ? wait : null, job.Arithmetic);
         if (asked.Queue is { } queue)
         {
             SharedExtraction.Plan(job, store, queue, cancellation);
@@ -87,6 +87,7 @@ internal static class SlidesHandler
     {
         public void Report(ExtractionProgress value) =>
             report(new JobProgress(value.SlidesDone, value.SlidesTotal, TilesPerSecond: value.TilesPerSecond,
-                SecondsLeft: value.Left?.TotalSeconds));
+                SecondsLeft: value.Left?.TotalSeconds)
+            { Pace = value.Pace });
     }
 }

@@ -7,6 +7,8 @@ public sealed class CudaFaultTests
     [InlineData("Failed to allocate memory for requested buffer of size 77070336", "the GPU's memory is full")]
     [InlineData("libcudnn.so.9: cannot open shared object file", "cuDNN is missing")]
     [InlineData("libcublasLt.so.13: cannot open shared object file", "a library of CUDA is missing")]
+    [InlineData("no kernel image is available for execution on the device", "no code for this kind of GPU")]
+    [InlineData("libonnxruntime.so: file too short", "a library is damaged")]
     [InlineData("something that nobody has seen", "does not work")]
     public void The_cause_at_the_end_of_a_long_message_is_named_and_quoted(string ending, string cause)
     {

@@ -28,8 +28,8 @@ public sealed class EightBitTests : FolderTests
 
         var ofWidths = Widths.Select(bits =>
         {
-            using var rounded = new RoundedVit(stored, folder, threads: 1) { VectorBits = bits };
-            var features = new float[rounded.Dimension];
+            using var rounded = new RoundedVit(stored, threads: 1) { VectorBits = bits };
+            var features = new float[stored.Dimension];
             rounded.Apply(tokens, features);
             return features;
         }).ToList();
@@ -136,7 +136,7 @@ public sealed class EightBitTests : FolderTests
         var stated = Worker.ContractEncoder.AddReference(usual, Registry.Folder);
         var contract = stated with { Precision = Enum.Parse<EncoderPrecision>(precision) };
 
-        using var encoder = Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder);
+        using var encoder = Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder, isEightBits: true);
 
         Assert.InRange(ReferenceCheck.Distance(ReferenceCheck.Features(encoder), [.. contract.ReferenceFeatures]), 1e-5, 0.04);
     }
@@ -202,8 +202,8 @@ public sealed class EightBitTests : FolderTests
 
     private static float[] Encode(RegisteredEncoder added, int threads, byte[] tiles)
     {
-        using var encoder = new OnnxEncoder(added.File,
-            new() { TileSize = 32, MicronsPerPixel = 0.5, Scaling = added.Scaling, Batch = 4, Threads = threads, UsesEightBits = true });
+        var options = new OnnxEncoderOptions { TileSize = 32, MicronsPerPixel = 0.5, Scaling = added.Scaling, Batch = 4 };
+        using var encoder = new OnnxEncoder(added.File, options with { Arithmetic = Arithmetic.EightBits, Threads = threads });
         var features = new float[tiles.Length / (32 * 32 * 3) * encoder.Dimension];
         encoder.Encode(tiles, features);
         return features;

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Lamella.Pathology.Tests;
 
 public sealed class EncoderRuntimeTests : FolderTests
@@ -9,16 +7,11 @@ public sealed class EncoderRuntimeTests : FolderTests
     {
         Assert.Null(Find(EncoderDevice.Auto));
         Assert.ThrowsCode(ErrorCodes.EngineUnavailable, () => Find(EncoderDevice.Cuda));
-        Assert.ThrowsCode(ErrorCodes.EngineUnavailable, () => Find(EncoderDevice.WebGpu));
-        foreach (var (folder, library) in new[] { ("cuda", CudaRuntime.Library), ("webgpu", WebGpuRuntime.Library) })
-        {
-            Directory.CreateDirectory(PathOf(folder));
-            File.WriteAllBytes(PathOf(folder, library), []);
-        }
+        Directory.CreateDirectory(PathOf("cuda"));
+        File.WriteAllBytes(PathOf("cuda", CardLibraries.CudaEncoders.Library), []);
 
         Assert.Equal(PathOf("cuda"), Find(EncoderDevice.Auto));
         Assert.Equal(PathOf("cuda"), Find(EncoderDevice.Cuda, hasNvidiaCard: false));
-        Assert.Equal(PathOf("webgpu"), Find(EncoderDevice.WebGpu, hasNvidiaCard: false));
         Assert.Null(Find(EncoderDevice.Auto, hasNvidiaCard: false));
         Assert.Null(Find(EncoderDevice.Cpu));
 
@@ -30,29 +23,30 @@ public sealed class EncoderRuntimeTests : FolderTests
     {
         // Libraries are loaded once in a process, so this is the runtime that the other tests use as well.
         var folder = Path.Combine(AppContext.BaseDirectory, "runtimes", "linux-x64", "native");
-        Assert.ThrowsCode(ErrorCodes.EngineUnavailable, () => new OnnxEncoder(OnnxExamples.ChannelMeans(), "m", Options(8, folder)));
+        OnnxSession.StartRuntime();
+        Assert.ThrowsCode(ErrorCodes.EngineUnavailable, () => ProbeEncoder.RequireCard(folder));
     }
 
     [Fact]
-    public void WebGpu_gives_the_features_of_the_processor()
+    public void The_runtime_for_GPUs_has_the_version_of_the_one_for_processors()
     {
-        if (!WebGpuRuntime.IsIn(Path.Combine(LamellaHome.Folder(), "webgpu"))
-            || Environment.GetEnvironmentVariable("VK_DRIVER_FILES") is null)
-            throw new SkipTestException("needs the plug-in in LAMELLA_HOME/webgpu, and a Vulkan driver that VK_DRIVER_FILES names");
-        var model = SharedData.Require("backbone", "squeezenet1_1_features.onnx");
-        // Accepts a driver that computes on the processor.
-        Assert.Equal(0, SetVariable("ORT_WEBGPU_EP_ALLOW_SOFTWARE_ADAPTER", "1", 1));
-        using var processor = new OnnxEncoder(model, Options(96));
-        using var card = new OnnxEncoder(model, Options(96, EncoderRuntime.Find(EncoderDevice.WebGpu)));
-        var distance = ReferenceCheck.Distance(ReferenceCheck.Features(card), ReferenceCheck.Features(processor));
-        TestContext.Current.SendDiagnosticMessage($"webgpu {distance:G3}");
-        Assert.InRange(distance, 0, ReferenceCheck.DefaultTolerance / 100);
+        OnnxSession.StartRuntime();
+
+        Assert.Equal(CudaRuntime.Version, Microsoft.ML.OnnxRuntime.OrtEnv.Instance().GetVersionString());
     }
 
-    private static OnnxEncoderOptions Options(int side, string? runtime = null) =>
-        new() { TileSize = side, MicronsPerPixel = .5, CardRuntime = runtime };
+    [Fact]
+    public void Only_convolutions_need_cuDNN_and_without_it_they_run_on_the_processor()
+    {
+        var registry = new EncoderRegistry(PathOf("encoders"));
+        File.WriteAllBytes(PathOf("means.onnx"), OnnxExamples.ChannelMeans());
+        var exported = registry.Add(PathOf("means.onnx"), "MIT").Encoder;
+        var transformer = registry.Add(PublishedModel.Timm().Save(PathOf("model")), "MIT").Encoder;
 
-    [DllImport("libc", EntryPoint = "setenv", CharSet = CharSet.Ansi, BestFitMapping = false, ThrowOnUnmappableChar = true)]
-    private static extern int SetVariable([MarshalAs(UnmanagedType.LPUTF8Str)] string name,
-        [MarshalAs(UnmanagedType.LPUTF8Str)] string value, int replaces);
+        using var encoder = new OnnxEncoder(exported.File, new() { TileSize = 8, MicronsPerPixel = .5, Threads = 1, CudaRuntime = Folder });
+
+        Assert.True(CudaRuntime.NeedsCudnn(exported));
+        Assert.False(CudaRuntime.NeedsCudnn(transformer));
+        Assert.Equal("1 processor thread in float32", encoder.Device);
+    }
 }

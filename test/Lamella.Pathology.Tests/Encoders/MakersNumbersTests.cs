@@ -79,7 +79,8 @@ public sealed class MakersNumbersTests : FolderTests
 
         var added = Add(source).Encoder;
 
-        using var encoder = Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder);
+        var isEightBits = precision != EncoderPrecision.Float32;
+        using var encoder = Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder, isEightBits);
         Assert.Equal(old.Sha256, encoder.Contract.EncoderSha256);
         Assert.Equal((32, added.Sha256), (added.InputSide, Assert.Single(Registry.List()).Sha256));
         Assert.Equal(added.Sha256, Registry.Find("model").Sha256);
@@ -121,10 +122,9 @@ public sealed class MakersNumbersTests : FolderTests
     }
 
     [Theory]
-    [InlineData(0.42, true, "loses its features")]
-    [InlineData(0.95, false, "loses its features")]
-    [InlineData(0.95, true, "different features")]
-    public void An_int8_encoder_that_has_lost_its_features_is_refused_and_excuses_no_other(double cosine, bool isWritten, string words)
+    [InlineData(0.42, "loses its features")]
+    [InlineData(0.95, "different features")]
+    public void A_store_in_8_bits_refuses_an_encoder_that_has_lost_its_features_and_excuses_no_other(double cosine, string words)
     {
         var source = PublishedModel.Timm().Save(PathOf("model"));
         var added = Registry.Add(source, "MIT", null, folder => EncoderImport.Run(source, folder, null, null) is var made
@@ -134,11 +134,12 @@ public sealed class MakersNumbersTests : FolderTests
             Encoder = added.Sha256,
             Scaling = added.Scaling,
             Precision = EncoderPrecision.Int8,
-            ReferenceFeatures = isWritten ? [.. Enumerable.Repeat(2f, added.Dimension)] : [],
+            ReferenceFeatures = [.. Enumerable.Repeat(2f, added.Dimension)],
         };
 
-        Assert.Contains(words, Assert.Throws<LamellaException>(() => Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder))
-            .Fault);
+        ITileEncoder Open() => Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder, isEightBits: true);
+
+        Assert.Contains(words, Assert.Throws<LamellaException>(Open).Fault);
         Assert.Contains(Registry.ListWarnings(contract), warning => warning.Contains("cosine of only"));
     }
 

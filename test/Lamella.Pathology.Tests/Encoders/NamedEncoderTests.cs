@@ -180,7 +180,7 @@ public sealed class NamedEncoderTests : FolderTests
         var written = PublishedEncoder.Write(PublishedFiles.Find(weights), new(null, KnownEncoder.Find(name)), Folder);
         var options = new OnnxEncoderOptions { TileSize = Side, MicronsPerPixel = 0.5, Scaling = written.Scaling, Batch = 1, Threads = 1 };
         using var encoder = new OnnxEncoder(written.Model, PathOf("model.onnx"),
-            options with { UsesEightBits = precision != EncoderPrecision.Float32 });
+            options with { Arithmetic = precision == EncoderPrecision.Float32 ? Arithmetic.Float32 : Arithmetic.EightBits });
         var feed = new EncoderFeed(encoder);
         return feed.EncodeAll(tiles.Select(tile => feed.Prepare(rgb => tile.CopyTo(rgb))));
     }

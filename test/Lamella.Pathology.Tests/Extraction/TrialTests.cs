@@ -95,23 +95,6 @@ public sealed class TrialTests : ExtractionTests
         Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Try(), "centred cosine");
     }
 
-    /// <summary>A second encoder stands in for the GPU, and drops some of the 23 bits of each feature.</summary>
-    [Theory]
-    [InlineData(3, 4, true)]
-    [InlineData(3, 21, false)]
-    [InlineData(2, 4, false)]
-    public void Tensor_cores_are_used_only_if_enough_slides_keep_their_features(int slides, int lostBits, bool isAllowed)
-    {
-        PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf("painted"), Slides = slides, Width = 1024 });
-        using var exact = new BuiltInEncoder(Contract.TileSize, Contract.MicronsPerPixel);
-        var job = new ExtractionJob { SlideFolder = PathOf("painted", "slides"), Contract = Contract, Encoder = exact };
-
-        var trial = TrialHandler.TryTf32(job, store: null, () => new RoundingEncoder(exact, lostBits), CancellationToken.None);
-
-        Assert.Equal(isAllowed, trial.AllowsTf32);
-        Assert.False(TrialHandler.TryTf32(job, store: null, () => null, CancellationToken.None).AllowsTf32);
-    }
-
     private void UseFast8(double deviation)
     {
         var model = PublishedModel.Timm();
@@ -130,29 +113,5 @@ public sealed class TrialTests : ExtractionTests
         var job = new SlidesJob { Slides = Slides, Store = Store, Contract = PathOf("contract.json"), Encoders = PathOf("encoders") };
         job = change?.Invoke(job) ?? job;
         return JobAnswers.Trial.Read(SlidesHandler.Run("", job with { IsTrial = true }, _ => { }, CancellationToken.None))!;
-    }
-
-    private sealed class RoundingEncoder(ITileEncoder exact, int lostBits) : ITileEncoder
-    {
-        public FeatureContract Contract => exact.Contract;
-
-        public int Dimension => exact.Dimension;
-
-        public int InputSize => exact.InputSize;
-
-        public int Batch => exact.Batch;
-
-        public string Device => exact.Device;
-
-        public void Encode(ReadOnlySpan<byte> rgb, Span<float> features)
-        {
-            exact.Encode(rgb, features);
-            foreach (ref var feature in features)
-                feature = BitConverter.Int32BitsToSingle(BitConverter.SingleToInt32Bits(feature) >> lostBits << lostBits);
-        }
-
-        public void Dispose()
-        {
-        }
     }
 }

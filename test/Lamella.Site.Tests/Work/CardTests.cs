@@ -20,7 +20,6 @@ public sealed class CardTests : FolderTests
 
         var mounts = start.ArgumentList.Zip(start.ArgumentList.Skip(1)).ToList();
         Assert.Equal(isAsked, mounts.Contains(("--dev-bind-try", "/dev/nvidia0")));
-        Assert.Equal(isAsked, mounts.Contains(("--dev-bind-try", "/dev/dri")));
         Assert.Equal(isAsked, mounts.Contains(("--ro-bind-try", runtime)));
         Assert.Equal(isAsked, mounts.Contains(("--ro-bind-try", "/sys/module/nvidia")));
 

@@ -5,9 +5,6 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
 {
     private readonly EncoderRegistry registry = new();
 
-    /// <summary>GPUs need float32. Adding an encoder in fast8 gives both.</summary>
-    private EncoderPrecision Precision => request.HasGpu ? EncoderPrecision.Float32 : EncoderPrecision.Fast8;
-
     /// <summary>Finds the encoder that the options name, with its name; null if they name none.</summary>
     /// <exception cref="LamellaException">The encoder is unknown or invalid.</exception>
     public async Task<(string Id, string Name)?> FindNamedAsync(CancellationToken cancellation)
@@ -40,7 +37,7 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
             return registry.Find(registered.Sha256);
 
         var fetcher = new EncoderFetcher(registry, terminal.Output) { IsUnconfined = request.IsUnconfined };
-        var addition = await fetcher.FetchAsync(named.Name, new EncoderChoices(null, null) { Precision = Precision }, cancellation);
+        var addition = await fetcher.FetchAsync(named.Name, new EncoderChoices(null, null), cancellation);
         return addition.Encoder;
     }
 
@@ -69,7 +66,7 @@ internal sealed class PilotEncoder(PilotRequest request, PilotTerminal terminal)
         var published = hashes.Select(EncoderCatalogue.Recognise).FirstOrDefault(found => found is not null);
         var known = published is null ? null : KnownEncoder.Find(published.Name);
         var licence = request.Licence ?? known?.Licence ?? await terminal.AskAsync("What is the encoder's licence?", "--license TEXT");
-        var choices = new EncoderChoices(null, known) { Precision = Precision };
+        var choices = new EncoderChoices(null, known);
         try
         {
             return EncoderSetup.Add(registry, new(path, licence, Name: null, choices, request.IsUnconfined), cancellation).Encoder;

@@ -1,6 +1,6 @@
 namespace Lamella.Cli;
 
-/// <summary>Extracts a pilot's slides, and decides with which encoder, in which precision, and how many tiles of each.</summary>
+/// <summary>Extracts a pilot's slides, and decides with which encoder, and how many tiles of each.</summary>
 internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, PilotTerminal terminal, ConfinedJobs workers)
 {
     public const string GoingOn = "To go on with all tiles, add to the command: --budget overnight";
@@ -67,19 +67,20 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
             Begin(await question.AskAsync(cancellation));
         }
 
-        var trial = await TryPrecisionAsync(job, cancellation);
+        var trial = await TryAsync(job, cancellation);
         if (trial?.Time > LongTime && await WantsFirstLookAsync(trial))
         {
             folder.Update(entry => entry with { IsFirstLook = true });
             Use(contract!.WithBudget(TileBudget.Quick));
-            trial = await TryPrecisionAsync(job, cancellation);
+            trial = await TryAsync(job, cancellation);
         }
 
-        job = request.AddDevice(Complete(job)) with { UsesTf32 = trial is { AllowsTf32: true } };
+        job = request.AddDevice(Complete(job));
         Show(job);
         if (trial is { Tiles: > 0 })
             terminal.Say($"{trial.Describe()} Training and heatmaps usually take a few minutes more.");
-        if (job.ReusedStores is not null && !SlideStoreFolder.IsStore(folder.Store))
+        var isSameArithmetic = StoreArithmetic.IsEightBits(folder.FirstLookStore) == StoreArithmetic.ChooseEightBits(job);
+        if (job.ReusedStores is not null && isSameArithmetic && !SlideStoreFolder.IsStore(folder.Store))
             terminal.Say("The first look's tiles are copied, and not encoded again, which shortens that time.");
         return job;
     }
@@ -90,9 +91,8 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
     {
         var job = files.Extraction!;
         InheritCorrections();
-        var count = job.UsesCuda ? CardView.Count() : 1;
         var report = await JobProgressBar.ShowAsync("slides", progress =>
-            new SlideExtraction(workers, count, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true }
+            new SlideExtraction(workers, count: null, cluster: null, TimeProvider.System) { OnProgress = progress, SkipsTrial = true }
                 .ExtractAsync(job, cancellation));
 
         using var store = SlideStore.OpenForReading(folder.Store);
@@ -161,8 +161,7 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
             return;
         }
 
-        var precision = request.HasGpu ? EncoderPrecision.Float32 : encoder.FastestPrecision;
-        Use(ContractEncoder.AddReference(usual with { Precision = precision }, registry.Folder));
+        Use(ContractEncoder.AddReference(usual with { Precision = encoder.FastestPrecision }, registry.Folder));
     }
 
     private void Use(ExtractionContract next)
@@ -182,21 +181,6 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         };
     }
 
-    /// <summary>Falls back to float32 if a new store's 8 bits would change these slides' features too much.</summary>
-    private async Task<ExtractionTrial?> TryPrecisionAsync(SlidesJob job, CancellationToken cancellation)
-    {
-        try
-        {
-            return await TryAsync(job, cancellation);
-        }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.EncoderRefused && contract?.Precision == EncoderPrecision.Fast8)
-        {
-            terminal.Say($"{fault.Fault} The pilot uses float32, which is slower.");
-            Use(contract with { Precision = EncoderPrecision.Float32 });
-            return await TryAsync(job, cancellation);
-        }
-    }
-
     /// <returns>Null if a slide ends the trial.</returns>
     private async Task<ExtractionTrial?> TryAsync(SlidesJob job, CancellationToken cancellation)
     {
@@ -209,6 +193,14 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         {
             terminal.Say($"The time is unknown, because a slide could not be read. {fault.Fault}");
             return null;
+        }
+        catch (LamellaException fault) when (fault.Remedy == ExtractionTrial.Remedy)
+        {
+            // The researcher is the person at this terminal.
+            var encoder = registry.Find(ReadContract(Complete(job)).Encoder).Name;
+            throw new LamellaException(fault.Code, fault.Fault,
+                $"Write a contract in float32: {CommandName.Current} encoder contract {encoder} --precision float32 --out float32.json\n"
+                + "Then repeat the pilot with --contract float32.json, and without --encoder and --budget.", fault);
         }
     }
 

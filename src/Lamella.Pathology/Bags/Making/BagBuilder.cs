@@ -100,8 +100,8 @@ internal static class BagBuilder
                 foreach (var batch in batches.All())
                 {
                     cancellationToken.ThrowIfCancellationRequested();
-                    feed.Encode(batch.Pixels.AsSpan(0, batch.KeptCount * feed.TileBytes),
-                        features.AsSpan(0, batch.KeptCount * encoder.Dimension));
+                    feed.Encode(batch.Pixels.AsMemory(0, batch.KeptCount * feed.TileBytes),
+                        features.AsMemory(0, batch.KeptCount * encoder.Dimension));
                     for (int i = 0, row = 0; i < batch.Count; i++)
                     {
                         var (patient, tile) = tiles[batch.First + i];

@@ -9,16 +9,14 @@ internal sealed class RoundedVit : IDisposable
 {
     private readonly RoundedBlock[] blocks;
     private readonly InferenceSession pooling;
-    private readonly RunOptions run = new();
     private readonly ConcurrentStack<ITileWork> idle = [];
     private readonly int width;
 
-    /// <param name="folder">The folder of its file of weights.</param>
     /// <param name="threads">The threads that round the weights.</param>
-    public RoundedVit(StoredVit stored, string folder, int threads)
+    public RoundedVit(StoredVit stored, int threads)
     {
         width = stored.Width;
-        pooling = OnnxSession.Open(stored.Pooling, threads: 1, weightFolder: folder);
+        pooling = OnnxSession.Open(stored.Pooling, threads: 1, weightFolder: stored.Folder);
         blocks = new RoundedBlock[stored.Blocks.Length];
 
         // Each thread holds the floats of a layer.
@@ -36,8 +34,6 @@ internal sealed class RoundedVit : IDisposable
 
     public int VectorBits { get; init; } = WidestVectors;
 
-    public int Dimension => pooling.OutputMetadata.Single().Value.Dimensions[1];
-
     /// <param name="tokens">One tile's tokens [tokens, width], from <see cref="StoredVit.Embedding"/>.</param>
     public void Apply(ReadOnlySpan<float> tokens, Span<float> features)
     {
@@ -46,7 +42,7 @@ internal sealed class RoundedVit : IDisposable
         {
             var last = work.Apply(tokens);
             using var input = OrtValue.CreateTensorValueFromMemory(last, [1, last.Length / width, width]);
-            using var results = pooling.Run(run, pooling.InputNames, [input], pooling.OutputNames);
+            using var results = OnnxSession.Run(pooling, input);
             results[0].GetTensorDataAsSpan<float>().CopyTo(features);
         }
         finally
@@ -57,7 +53,7 @@ internal sealed class RoundedVit : IDisposable
 
     public void Dispose()
     {
-        foreach (var part in (IDisposable[])[.. idle, .. blocks, pooling, run])
+        foreach (var part in (IDisposable[])[.. idle, .. blocks, pooling])
             part.Dispose();
     }
 

@@ -19,12 +19,12 @@ internal sealed class EncoderGraph(FileStream weights)
     public OnnxGraph Graph { get; } = new();
 
     /// <summary>Adds weights.</summary>
-    public OnnxValue Add<T>(T[] values, params ReadOnlySpan<int> shape)
+    public OnnxValue Add<T>(ReadOnlySpan<T> values, params ReadOnlySpan<int> shape)
         where T : unmanaged
     {
         weights.Write(new byte[-weights.Position & (Alignment - 1)]);
         var (offset, bytes) = (weights.Position, values.Length * (long)Marshal.SizeOf<T>());
-        weights.Write(MemoryMarshal.AsBytes(values.AsSpan()));
+        weights.Write(MemoryMarshal.AsBytes(values));
         return Graph.AddTensor<T>(shape, Path.GetFileName(weights.Name), offset, bytes);
     }
 

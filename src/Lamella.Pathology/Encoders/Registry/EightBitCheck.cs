@@ -8,10 +8,10 @@ namespace Lamella.Pathology;
 /// <param name="SpeedUp">How many times as fast it was on this machine.</param>
 internal sealed record EightBitCheck(double Cosine, double Difference, double SpeedUp)
 {
-    /// <summary>The lowest cosine for a new contract. Each hospital also compares its own tiles.</summary>
+    /// <summary>The lowest cosine with which a new store is in 8 bits. Each hospital also compares its own tiles.</summary>
     public const double MinCosine = 0.97;
 
-    /// <summary>The cosine below which the features are lost, so that no contract may use them.</summary>
+    /// <summary>The cosine below which the features are lost, so that no store may go on in 8 bits.</summary>
     public const double LostCosine = 0.9;
 
     /// <summary>The difference between two vectors of length 1 with a cosine of 0.99, which int8 had to keep.</summary>
@@ -20,24 +20,24 @@ internal sealed record EightBitCheck(double Cosine, double Difference, double Sp
     [JsonIgnore]
     public bool IsUsable => Cosine >= MinCosine;
 
-    /// <summary>
-    /// Gets by how much its features may differ from a contract's reference. A stored contract in int8 has a reference in 8 bits, whose
-    /// own error is not known here.
-    /// </summary>
+    /// <summary>Gets by how much a contract's reference may differ from float32. A stored contract in int8 has one in 8 bits.</summary>
+    public static double GetReferenceError(EncoderPrecision precision) => precision == EncoderPrecision.Int8 ? MaxDifference : 0;
+
+    /// <summary>Gets by how much its features may differ from a contract's reference.</summary>
     public double GetTolerance(EncoderPrecision precision)
     {
         var own = Math.Min(Difference, MaxDifference);
-        return own + (precision == EncoderPrecision.Int8 ? MaxDifference : own);
+        return own + Math.Max(own, GetReferenceError(precision));
     }
 
-    /// <summary>Checks that the features are near enough to those of float32.</summary>
+    /// <summary>Checks that 8 bits do not lose the features.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.EncoderRefused"/>.</exception>
-    public void Require(double cosine)
+    public void RequireFeatures()
     {
-        if (!(Cosine >= cosine))
+        if (!(Cosine >= LostCosine))
             throw new LamellaException(ErrorCodes.EncoderRefused,
-                $"In 8 bits, this encoder loses its features: their cosine to those of float32 "
-                + $"is {Cosine:F3}, and at least {cosine} is needed.",
-                "Write the contract without --precision, and extract with that.");
+                $"The store is in 8 bits, in which this encoder loses its features: their cosine to those of float32 is {Cosine:F3}, and "
+                + $"at least {LostCosine} is needed.",
+                "Extract into a new store, with another --out. It will not be in 8 bits.");
     }
 }

@@ -104,7 +104,7 @@ internal static class EncoderImport
     private static EightBitCheck CheckEightBits(byte[] model, string path, OnnxEncoderOptions options,
         (float[][] Features, TimeSpan Time) exact)
     {
-        using var encoder = new OnnxEncoder(model, path, options with { UsesEightBits = true });
+        using var encoder = new OnnxEncoder(model, path, options with { Arithmetic = Arithmetic.EightBits });
 
         // The first tile compiles the steps.
         ReferenceCheck.Features(encoder);

@@ -112,7 +112,7 @@ internal sealed class EncoderRegistry
             return [];
         var warnings = encoder.ListWarnings().ToList();
         if (contract.Precision != EncoderPrecision.Float32 && encoder.EightBits is { IsUsable: false } check)
-            warnings.Add($"in 8 bits, its features have a cosine of only {check.Cosine:F3} to those of float32");
+            warnings.Add($"8 bits give it a cosine of only {check.Cosine:F3} to float32, so processors begin new stores in float32");
         return warnings.Select(warning => $"Warning for the encoder '{encoder.Name}': {warning}.");
     }
 

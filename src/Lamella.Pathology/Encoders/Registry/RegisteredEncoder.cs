@@ -71,8 +71,8 @@ internal sealed record RegisteredEncoder
     /// <summary>Gets the names of all its files, which share a folder; the model comes first.</summary>
     internal IEnumerable<string> FileNames => (string[])[Sha256 + ".onnx", .. WeightFiles ?? []];
 
-    /// <summary>Gets the precision for a new study on processors: fast8 if it is usable, otherwise float32.</summary>
-    internal EncoderPrecision FastestPrecision => EightBits is { IsUsable: true } ? EncoderPrecision.Fast8 : EncoderPrecision.Float32;
+    /// <summary>Gets the precision of a new contract. Only a vision transformer that was tried in 8 bits has a choice.</summary>
+    internal EncoderPrecision FastestPrecision => EightBits is null ? EncoderPrecision.Float32 : EncoderPrecision.Fast8;
 
     /// <summary>Gets the only check, or the only usable one, that some stored records have.</summary>
     [JsonInclude]

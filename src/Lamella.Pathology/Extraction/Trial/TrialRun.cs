@@ -26,10 +26,12 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     /// <summary>Runs the trial once.</summary>
     /// <param name="store">The store, whose slides are done; null if it does not exist yet.</param>
     /// <param name="openOther">Opens the job's encoder in another arithmetic, to compare with; null for no comparison.</param>
-    public ExtractionTrial Run(SlideStore? store, Func<ITileEncoder?>? openOther)
+    public ExtractionTrial Run(SlideStore? store, Func<ITileEncoder>? openOther)
     {
-        foreach (var slide in TrialSlides.Choose(job, store, cancellation))
-            Read(slide);
+        // A slide of an archive is on the disk only until the next is asked for.
+        var atOnce = job.Archive is null ? job.ReaderCount : 1;
+        foreach (var slides in TrialSlides.Choose(job, store, cancellation).Chunk(atOnce))
+            Read(slides);
         if (samples.Count == 0)
             return new ExtractionTrial(slideCount, Tiles: 0, EstimateTime(encoding: default), Cosine: null);
 
@@ -46,44 +48,72 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
         return [.. Enumerable.Range(0, count).Select(i => items[i * items.Length / count])];
     }
 
-    private void Read(TrialSlide slide)
+    /// <summary>Examines and reads slides side by side. Each stage is timed for all together, and shared equally among them.</summary>
+    private void Read(TrialSlide[] slides)
     {
         // The first examination also compiles the code, which the other slides do not pay for.
-        if (slideCount == 0 && slide.Sizes.Count > 1)
-            examiner.Examine(slide.File, slide.File, cancellation).Dispose();
-        var start = WorkCost.Read(job.Time);
-        var examined = examiner.Examine(slide.File, slide.File, cancellation);
-        examining += (WorkCost.Read(job.Time) - start) * slide.Sizes.Count;
-        fetchingSeconds += slide.FetchTime.TotalSeconds * slide.Sizes.Count;
-        slideCount += slide.Sizes.Count;
-        using var work = new SlideWork(new SlideRecord { File = slide.File, Slide = "" }, examined, kept: false, dimension: 0);
-        if (work.Tiles.Count == 0)
-            return;
+        if (slideCount == 0 && slides[0].Sizes.Count > 1)
+            examiner.Examine(slides[0].File, slides[0].File, cancellation).Dispose();
 
-        // Glass takes little room in a file, so tissue grows with the file's size.
-        var maxTiles = job.Contract.MaxTiles == 0 ? int.MaxValue : job.Contract.MaxTiles;
-        var expectedTiles = slide.Sizes.Sum(size => Math.Min(maxTiles, size * examined.Measures.TilesFound!.Value));
-        tileCount += expectedTiles;
+        var start = WorkCost.Read(job.Time);
+        var opened = AllCores.Select(slides, Examine);
+        var represented = slides.Sum(slide => slide.Sizes.Count);
+        examining += Since(start, slides.Length) * ((double)represented / slides.Length);
+        fetchingSeconds += slides.Sum(slide => slide.FetchTime.TotalSeconds * slide.Sizes.Count);
+        slideCount += represented;
         try
         {
-            var positions = Enumerable.Range(0, work.Tiles.Count).ToArray();
-            samples.Add([.. TakeEvenly(positions).Select(position => ReadTile(work, position))]);
-            reading += TimeReading(work) * expectedTiles;
+            var expectedTiles = slides.Zip(opened, EstimateTiles).Sum();
+            tileCount += expectedTiles;
+            samples.AddRange(AllCores.Select(opened, ReadSample).Where(sample => sample.Length > 0));
+
+            start = WorkCost.Read(job.Time);
+            var timedTiles = AllCores.Select(opened, ReadNeighbours).Sum(tiles => tiles.Length);
+            reading += Since(start, slides.Length) * (expectedTiles / Math.Max(1, timedTiles));
+        }
+        finally
+        {
+            opened.ForEach(work => work.Dispose());
+        }
+    }
+
+    /// <summary>Gets the cost of work on several threads, with the time that one thread would have needed.</summary>
+    private WorkCost Since(WorkCost start, int threads)
+    {
+        var cost = WorkCost.Read(job.Time) - start;
+        return cost with { Seconds = cost.Seconds * threads };
+    }
+
+    private SlideWork Examine(TrialSlide slide) => new(new SlideRecord { File = slide.File, Slide = "" },
+        examiner.Examine(slide.File, slide.File, cancellation), kept: false, dimension: 0);
+
+    /// <summary>Glass takes little room in a file, so tissue grows with the file's size.</summary>
+    private double EstimateTiles(TrialSlide slide, SlideWork work)
+    {
+        var maxTiles = job.Contract.MaxTiles == 0 ? int.MaxValue : job.Contract.MaxTiles;
+        return work.Tiles.Count == 0 ? 0 : slide.Sizes.Sum(size => Math.Min(maxTiles, size * work.Examined!.Measures.TilesFound!.Value));
+    }
+
+    private byte[][] ReadSample(SlideWork work) => ReadTiles(work, TakeEvenly([.. Enumerable.Range(0, work.Tiles.Count)]));
+
+    /// <summary>Reads consecutive tiles, as the extraction does.</summary>
+    private byte[][] ReadNeighbours(SlideWork work)
+    {
+        var count = Math.Min(TimedTiles, work.Tiles.Count);
+        return ReadTiles(work, Enumerable.Range((work.Tiles.Count - count) / 2, count));
+    }
+
+    private byte[][] ReadTiles(SlideWork work, IEnumerable<int> positions)
+    {
+        try
+        {
+            return [.. positions.Select(position => ReadTile(work, position))];
         }
         catch (SlideException)
         {
             // The extraction reports the damaged slide.
+            return [];
         }
-    }
-
-    /// <summary>Measures the cost of one tile among consecutive ones, as the extraction reads them.</summary>
-    private WorkCost TimeReading(SlideWork work)
-    {
-        var count = Math.Min(TimedTiles, work.Tiles.Count);
-        var start = WorkCost.Read(job.Time);
-        foreach (var position in Enumerable.Range((work.Tiles.Count - count) / 2, count))
-            ReadTile(work, position);
-        return (WorkCost.Read(job.Time) - start) * (1.0 / count);
     }
 
     private byte[] ReadTile(SlideWork work, int position)
@@ -96,7 +126,10 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     private WorkCost TimeEncoder(List<byte[]> tiles, out List<float[]> features)
     {
         var passes = new List<WorkCost>();
-        var passesInExtraction = tileCount / tiles.Count;
+
+        // A GPU needs the time of a whole batch even for a part of one.
+        var tilesPerPass = job.Encoder is OnnxEncoder { IsOnGpu: true } ? Math.Max(tiles.Count, job.Encoder.Batch) : tiles.Count;
+        var passesInExtraction = tileCount / tilesPerPass;
         do
         {
             cancellation.ThrowIfCancellationRequested();
@@ -113,7 +146,10 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
     private TimeSpan EstimateTime(WorkCost encoding)
     {
         var onAllCores = (examining + reading + encoding).ProcessorSeconds / Environment.ProcessorCount;
-        double[] bounds = [fetchingSeconds, examining.Seconds, reading.Seconds / job.ReaderCount, encoding.Seconds, onAllCores];
+        var examiners = Math.Clamp(slideCount, 1, job.SlidesAtOnce);
+        var encoders = job.Encoder is BuiltInEncoder ? job.ReaderCount : 1;
+        double[] bounds =
+            [fetchingSeconds, examining.Seconds / examiners, reading.Seconds / job.ReaderCount, encoding.Seconds / encoders, onAllCores];
         return TimeSpan.FromSeconds(bounds.Max());
     }
 }

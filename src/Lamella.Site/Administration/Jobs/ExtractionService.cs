@@ -98,7 +98,7 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
     /// <summary>Extracts slides, and returns a sentence about the outcome.</summary>
     public async Task<string> RunAsync(SlidesJob job, Action<JobProgress> progress, bool skipsTrial, CancellationToken cancellation)
     {
-        var extraction = new SlideExtraction(CreateWorkers(), 1, null, time)
+        var extraction = new SlideExtraction(CreateWorkers(), count: null, cluster: null, time)
         {
             OnProgress = progress,
             Policy = folder.Policy,
@@ -112,7 +112,7 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
 
     private static string SubjectOf(string store) => $"store {store}";
 
-    /// <summary>Gives a job the cores that the policy allows, an encoder that came with a study, and the features that exist.</summary>
+    /// <summary>Gives a job the cores that the policy allows, the GPU, a study's encoder, and the features that exist.</summary>
     private SlidesJob Equip(SlidesJob job)
     {
         var contract = job.ContractFile is { } file ? SlideStoreFolder.ReadContract(file, dimension: 0) : null;
@@ -120,7 +120,15 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
         var cores = policies.GetMaxCores();
         var others = data.List().Bags.Select(data.PathOf).Where(store => store != job.Store);
         var reused = others.Where(store => SlideStoreFolder.CanReuse(store, contract ?? StudyExtraction.BuiltIn));
-        return job with { Readers = cores, Threads = cores, Encoders = registry ?? job.Encoders, ReusedStores = [.. reused] };
+        var usesGpu = contract is { IsBuiltIn: false } && CardLibraries.HasNvidiaCard;
+        return job with
+        {
+            Readers = cores,
+            Threads = cores,
+            CudaRuntime = usesGpu ? CardLibraries.CudaEncoders.Find(LamellaHome.Folder()) : null,
+            Encoders = registry ?? job.Encoders,
+            ReusedStores = [.. reused],
+        };
     }
 
     private SiteJob Add(SavedExtraction extraction, bool isTried = false)

@@ -7,12 +7,11 @@ internal static class ExtractionTrialText
     {
         if (trial.Slides == 0)
             return "The trial found no slides that remain to be extracted.";
+        var device = trial.Device is null ? "" : $", on {PrintableText.Of(trial.Device)}";
         var estimate = $"Extracting {Readable.Counted(trial.Slides, "slide")} with about {Readable.Counted(trial.Tiles, "tile")} will take "
-            + $"about {DurationText.Format(trial.Time)}.";
-        if (trial.AllowsTf32)
-            return $"{estimate} TF32 hardly changes the features of these tiles, so the GPU uses it, and may be faster.";
+            + $"about {DurationText.Format(trial.Time)}{device}.";
         if (trial.Cosine is not { } cosine)
             return estimate;
-        return $"{estimate} On some of these tiles, the centred cosine between 8 bits and float32 is {cosine:F3}, where 1 is the best.";
+        return $"{estimate} On some of these tiles, the centred cosine to float32 is {cosine:F3}, where 1 is the best.";
     }
 }

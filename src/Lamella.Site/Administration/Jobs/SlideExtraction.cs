@@ -1,10 +1,10 @@
 namespace Lamella.Site;
 
 /// <summary>Extracts slides with one worker, or with several that share them, on this machine or on the hospital's cluster.</summary>
-/// <param name="count">The number of workers.</param>
+/// <param name="count">The number of workers; null for one, or one for each GPU of this machine that the job uses.</param>
 /// <param name="cluster">The cluster that runs them; null: this machine.</param>
 /// <exception cref="LamellaException">The number is out of range.</exception>
-internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSettings? cluster, TimeProvider time)
+internal sealed class SlideExtraction(ConfinedJobs jobs, int? count, ClusterSettings? cluster, TimeProvider time)
 {
     private const int MaxWorkers = 1000;
 
@@ -15,7 +15,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
 
     private static readonly TimeSpan QueueInterval = TimeSpan.FromSeconds(2);
 
-    private readonly int count = count is >= 1 and <= MaxWorkers ? count
+    private readonly int? asked = count is null or (>= 1 and <= MaxWorkers) ? count
         : throw new LamellaException(ErrorCodes.UsageWrong, $"--workers {count} is out of range.", $"Use a value from 1 to {MaxWorkers}.");
 
     /// <summary>Gets what receives the progress of all workers together.</summary>
@@ -30,7 +30,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
     /// <summary>Gets what receives the estimate before an extraction with a registered encoder; null if nobody reads it.</summary>
     internal Action<ExtractionTrial>? OnTrial { get; init; }
 
-    /// <summary>Gets whether the extraction begins without a trial, even in 8 bits.</summary>
+    /// <summary>Gets whether the extraction begins without a trial, whatever its arithmetic.</summary>
     internal bool SkipsTrial { get; init; }
 
     /// <summary>Extracts the slides of a job into its store.</summary>
@@ -39,14 +39,14 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
     {
         job = AddWithdrawals(job);
         if (NeedsTrial(job))
-            job = await TryFirstAsync(job, cancellation);
+            await TryFirstAsync(job, cancellation);
         var started = time.GetTimestamp();
         var report = await (job.Archive is not null ? FetchAsync(job, cancellation)
-            : count > 1 || cluster is not null ? ShareAsync(job, cancellation) : ExtractAloneAsync(job, cancellation));
+            : IsShared(job) ? ShareAsync(job, cancellation) : ExtractAloneAsync(job, cancellation));
         return report with { Summary = report.Summary with { Elapsed = time.GetElapsedTime(started) } };
     }
 
-    /// <summary>Reads a few of a job's slides, to estimate the time for those that remain and to compare fast8 with float32.</summary>
+    /// <summary>Reads a few of a job's slides, to estimate the time for those that remain and to compare them with float32.</summary>
     /// <exception cref="LamellaException">The job is invalid, or the cosine is below <see cref="ExtractionTrial.MinCosine"/>.</exception>
     internal async Task<ExtractionTrial> TryAsync(SlidesJob job, CancellationToken cancellation)
     {
@@ -58,7 +58,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
             workers => workers.AskAsync(trial, JobAnswers.Trial.Read, OnProgress, cancellation));
 
         // Workers on one machine share its cores, but each job of a cluster has its own.
-        return cluster is null ? found : found with { Time = found.Time / Math.Clamp(found.Slides, 1, count) };
+        return cluster is null ? found : found with { Time = found.Time / Math.Clamp(found.Slides, 1, CountWorkers(job)) };
     }
 
     /// <summary>Takes the inventory of a job's folder and table, without decoding a picture.</summary>
@@ -69,6 +69,11 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
 
     /// <summary>Gets whether one slide can cause a trial's error. The extraction then names it, and extracts the others.</summary>
     internal static bool MayBeOfOneSlide(LamellaException fault) => fault.Code is ErrorCodes.WorkerDied or ErrorCodes.FeatureNotFinite;
+
+    private int CountWorkers(SlidesJob job) =>
+        asked ?? (job is { UsesCuda: true, Archive: null } && cluster is null ? CardView.Count() : 1);
+
+    private bool IsShared(SlidesJob job) => CountWorkers(job) > 1 || cluster is not null;
 
     private SlidesJob AddWithdrawals(SlidesJob job)
     {
@@ -86,29 +91,26 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
 
         // The user's own file may be a link. If the contract is invalid, the extraction's worker says why.
         var contract = SlideStoreFolder.ReadContract(job.Contract is null ? file : RealPath.Of(file), dimension: 1);
-        return contract is { IsBuiltIn: false } && (!contract.CanUseGpu || job.UsesCuda || OnTrial is not null);
+        return contract is { IsBuiltIn: false } && (contract.Precision != StudyExtraction.Float32 || OnTrial is not null);
     }
 
-    /// <returns>The job with the arithmetic that the trial allows.</returns>
-    private async Task<SlidesJob> TryFirstAsync(SlidesJob job, CancellationToken cancellation)
+    private async Task TryFirstAsync(SlidesJob job, CancellationToken cancellation)
     {
         try
         {
             var trial = await TryAsync(job, cancellation);
             OnTrial?.Invoke(trial);
-            return job with { UsesTf32 = trial.AllowsTf32 };
         }
         catch (LamellaException fault) when (MayBeOfOneSlide(fault))
         {
             OnWorkerFailed(fault);
-            return job;
         }
     }
 
     /// <summary>Extracts from an archive, and starts again when the worker or the fetcher was killed.</summary>
     private async Task<SlidesExtracted> FetchAsync(SlidesJob job, CancellationToken cancellation)
     {
-        if (count > 1 || cluster is not null)
+        if (IsShared(job))
             throw new LamellaException(ErrorCodes.UsageWrong, "One worker extracts the slides of an archive; it uses all cores.",
                 "Remove --workers and --cluster.");
         for (var failures = 0; ; failures++)
@@ -152,7 +154,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
 
     /// <summary>Gets the queue of a command. However many threads a worker has, the same slides are the same queue.</summary>
     private static string NameQueue(SlidesJob job) => Convert.ToHexStringLower(
-        SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(job with { Readers = null, Threads = 1, UsesTf32 = false })))[..16];
+        SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(job with { Readers = null, Threads = 1 })))[..16];
 
     private async Task<SlidesExtracted> ShareAsync(SlidesJob job, CancellationToken cancellation)
     {
@@ -168,6 +170,7 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
         var queue = new SlideQueueFolder(job.Store!, job.Queue!);
         if (queue.CountSlides() is not (> 0 and var total))
             return;
+        var count = CountWorkers(job);
         if (cluster is null)
             job = job with { Readers = job.Readers ?? Math.Max(1, Environment.ProcessorCount / count) };
         var faults = await jobs.RunAsync(job.Store, cluster, async workers =>
@@ -199,10 +202,12 @@ internal sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetti
         while (queue.CountSlides() is > 0 and var left)
         {
             var name = RandomNumberGenerator.GetHexString(12, lowercase: true);
+
+            // One reader opens few slides at once, so that a slide which ends its worker takes few others with it.
+            var attempt = job with { Worker = name, Readers = failures > 0 ? 1 : job.Readers };
             try
             {
-                _ = await workers.AskAsync(job with { Worker = name }, JobAnswers.Queue.Read, step => progress.Report(name, step),
-                    cancellation);
+                _ = await workers.AskAsync(attempt, JobAnswers.Queue.Read, step => progress.Report(name, step), cancellation);
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {

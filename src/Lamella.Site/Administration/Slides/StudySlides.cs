@@ -32,9 +32,6 @@ internal sealed record StudySlides(StudyExtraction? Extraction, IReadOnlyList<st
     /// <summary>Gets what that job has found, if it is a finished estimate; otherwise null.</summary>
     public ExtractionTrial? Estimate { get; init; }
 
-    /// <summary>Gets whether that estimate is for a GPU.</summary>
-    public bool UsesGpu { get; init; }
-
     /// <summary>Gets the bags to preselect; null if a person must choose.</summary>
     internal string? Suggested => Extraction is null && Bags is [var only] ? only : Store;
 }

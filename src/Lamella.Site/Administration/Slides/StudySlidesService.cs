@@ -27,8 +27,7 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
         };
         if (FindEstimate(extraction) is not { } estimate || slides.Job?.Started >= estimate.Job.Started)
             return slides;
-        var usesGpu = estimate.Result is { Slides.UsesCard: true };
-        return slides with { Job = estimate.Job, Estimate = estimate.Result?.Trial, UsesGpu = usesGpu };
+        return slides with { Job = estimate.Job, Estimate = estimate.Result?.Trial };
     }
 
     /// <inheritdoc cref="StudyEncoders.ReceiveAsync"/>

@@ -68,12 +68,8 @@ internal sealed class StudyStores(DataFolder data, SiteFolder folder, Extraction
         var origin = ProtocolEncoding.HashText($"{extraction.ContractSha256}\n{source.Table}");
         var letters = extraction.Encoder.ToLowerInvariant().Replace('.', '-').Take(MaxNameLetters);
         var name = $"{string.Concat(letters)}-{origin[..NameDigits]}".TrimStart('-', '_');
-        return source with { Contract = contract.FullName, Store = Path.Combine(folder.Stores, name), CudaRuntime = FindGpu(extraction) };
+        return source with { Contract = contract.FullName, Store = Path.Combine(folder.Stores, name) };
     }
-
-    /// <summary>Finds the runtime of this machine's GPU; null if there is none, or the extraction cannot use it.</summary>
-    private static string? FindGpu(StudyExtraction extraction) =>
-        extraction.CanUseGpu && CardLibraries.HasNvidiaCard ? CardLibraries.CudaEncoders.Find(LamellaHome.Folder()) : null;
 
     private static bool HasBags(string store) =>
         new DirectoryInfo(SlideStoreFolder.BagsIn(store)) is { Exists: true } bags && bags.EnumerateFiles().Any();

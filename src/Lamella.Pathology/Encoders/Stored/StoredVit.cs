@@ -1,8 +1,8 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Takes apart the graph that <see cref="VitGraph"/> has written, whose bytes never change. What comes before and after the blocks stays
-/// a graph. So an encoder in 8 bits needs no file of its own, and a better arithmetic serves every encoder that is already registered.
+/// Takes apart the graph that <see cref="VitGraph"/> has written, whose bytes never change. So an encoder needs no further file for 8 bits
+/// or for GPUs, and a better arithmetic serves every encoder that is already registered.
 /// </summary>
 internal sealed class StoredVit
 {
@@ -15,7 +15,7 @@ internal sealed class StoredVit
     public StoredVit(byte[] model, string path)
     {
         this.path = path;
-        graph = new StoredGraph(model, OnnxWeights.FolderOf(path));
+        graph = new StoredGraph(model, Folder);
         next = graph.Nodes.FindIndex(node => node.Operation == "LayerNormalization");
         var blocks = graph.Nodes.Count(node => node.Operation == "Attention");
         if (next < 1 || blocks == 0)
@@ -26,9 +26,34 @@ internal sealed class StoredVit
         Width = Blocks[0].Output.Outputs;
         Embedding = graph.CutStart(first);
         Pooling = graph.CutEnd(next, Width);
+        Patches = new StoredPatches(graph, graph.Nodes[..first]);
+
+        var ending = graph.Nodes[next..].ConvertAll(node => node.Operation);
+        if (ending.Contains("ReduceMean"))
+            Pooled = ending.Contains("Concat") ? TokenPooling.ClassAndMean : TokenPooling.Mean;
+        var lastNorm = ending.IndexOf("LayerNormalization");
+        NormalisesPooled = lastNorm > 0;
+        next += lastNorm;
+        LastNorm = ReadNorm();
     }
 
+    /// <summary>Gets the folder of its file of weights.</summary>
+    public string Folder => OnnxWeights.FolderOf(path);
+
+    public TileFilter Filter => TileResizer.Find(graph.Metadata) ?? throw Refuse();
+
+    public StoredPatches Patches { get; }
+
     public ImmutableArray<StoredBlock> Blocks { get; }
+
+    public TokenPooling Pooled { get; }
+
+    public StoredNorm LastNorm { get; }
+
+    /// <summary>Gets whether the <see cref="LastNorm"/> follows the pooling.</summary>
+    public bool NormalisesPooled { get; }
+
+    public int Dimension => Pooled == TokenPooling.ClassAndMean ? 2 * Width : Width;
 
     public int Width { get; }
 
@@ -37,6 +62,11 @@ internal sealed class StoredVit
 
     /// <summary>Gets the model that turns the last block's tokens into features.</summary>
     public byte[] Pooling { get; }
+
+    /// <summary>Gets whether Lamella has written a model from a vision transformer.</summary>
+    /// <param name="model">A model that <see cref="OnnxGuard"/> has accepted.</param>
+    public static bool IsIn(byte[] model) =>
+        TileResizer.IsNamedIn(model) && new StoredGraph(model, folder: "").Nodes.Exists(node => node.Operation == "Attention");
 
     private StoredBlock ReadBlock()
     {

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Lamella.Worker;
+namespace Lamella.Pathology;
 
 /// <summary>Starts NVIDIA's driver, which is the step that a sandbox can break, and asks it about its cards.</summary>
 internal static class CudaDriver
@@ -11,6 +11,9 @@ internal static class CudaDriver
     private const int Success = 0;
     private const int CapabilityMajor = 75;
     private const int CapabilityMinor = 76;
+
+    /// <summary>CU_CTX_SCHED_BLOCKING_SYNC.</summary>
+    private const uint BlockingSync = 4;
 
     /// <summary>Gets why the driver does not start with a card; null if it does.</summary>
     public static string? FindFault()
@@ -48,6 +51,19 @@ internal static class CudaDriver
         }
     }
 
+    /// <summary>Gets the name of the GPU that encodes.</summary>
+    public static string NameFirstCard() => FindFirst() is { } device ? ReadName(device) : "a GPU";
+
+    /// <summary>Lets threads sleep while the GPU computes. By default they spin, and take cores from the readers.</summary>
+    public static void SleepWhileWaiting()
+    {
+        // A failure only costs time, and the runtime reports a driver that does not work.
+        if (FindFirst() is { } device)
+            _ = SetFlags(device, BlockingSync);
+    }
+
+    private static int? FindFirst() => FindFault() is null && GetDevice(out var device, 0) == Success ? device : null;
+
     private static int ReadAttribute(int device, int attribute) => GetAttribute(out var value, attribute, device) == Success ? value : 0;
 
     private static string ReadName(int device)
@@ -72,6 +88,9 @@ internal static class CudaDriver
 
     [DllImport(Library, EntryPoint = "cuDeviceGetName")]
     private static extern int GetName([Out] byte[] name, int length, int device);
+
+    [DllImport(Library, EntryPoint = "cuDevicePrimaryCtxSetFlags_v2")]
+    private static extern int SetFlags(int device, uint flags);
 
     [DllImport(Library, EntryPoint = "cuInit")]
     private static extern int Initialise(uint flags);

@@ -6,11 +6,14 @@ namespace Lamella.Pathology;
 /// <param name="folder">The folder of its file of weights.</param>
 internal sealed class StoredGraph(byte[] model, string folder)
 {
-    private const int GraphField = 7, NodeField = 1, TensorField = 5, InputField = 11, OutputField = 12;
+    private const int GraphField = 7, NodeField = 1, TensorField = 5, InputField = 11, OutputField = 12, MetadataField = 14;
 
     private readonly StoredMessage whole = new(model);
 
     public List<StoredNode> Nodes => field ??= [.. Graph.List(NodeField).Select(node => new StoredNode(node))];
+
+    public Dictionary<string, string> Metadata =>
+        whole.List(MetadataField).ToDictionary(entry => entry.ReadText(1), entry => entry.ReadText(2));
 
     private StoredMessage Graph => field ??= whole.List(GraphField).Single();
 
@@ -54,7 +57,7 @@ internal sealed class StoredGraph(byte[] model, string folder)
 
         // The version, the operators and the metadata stay.
         var cut = new ProtobufMessage().Add(1, whole.ReadInteger(1)).Add(GraphField, graph.Add(2, "part"));
-        foreach (var field in (int[])[8, 14])
+        foreach (var field in (int[])[8, MetadataField])
             whole.List(field).ForEach(kept => cut.Add(field, kept.Bytes));
         return cut.ToArray();
     }

@@ -1,12 +1,14 @@
 using System.Runtime.InteropServices;
 
-namespace Lamella.Bench;
+namespace Lamella.Pathology;
 
 /// <summary>Writes a ViT with random weights, as timm publishes it.</summary>
 /// <param name="Size">timm's name for its width.</param>
 internal sealed record RandomVit(string Size, int Width)
 {
-    private const int Blocks = 12, Side = 224;
+    public const int Side = 224;
+
+    public int Blocks { get; init; } = 12;
 
     /// <summary>Gets whether it is built like H0-mini: patches of 14 px, four registers, LayerScale and SwiGLU.</summary>
     public bool IsLikeH0Mini { get; init; }
@@ -24,7 +26,8 @@ internal sealed record RandomVit(string Size, int Width)
             .. Enumerable.Range(0, Blocks).SelectMany(i => Block($"blocks.{i}.")), .. Layer("norm", Width),
         ];
         Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, "config.json"), $$"""{"architecture": "vit_{{Size}}_patch{{patch}}_224"}""");
+        File.WriteAllText(Path.Combine(folder, "config.json"),
+            $$$"""{"architecture": "vit_{{{Size}}}_patch{{{patch}}}_224", "model_args": {"depth": {{{Blocks}}}}}""");
         using var file = File.Create(Path.Combine(folder, "model.safetensors"));
         file.Write(SafetensorsHeader.Encode(tensors));
         var draws = new RandomStream(1, "", Purposes.Synthetic, 0);

@@ -5,6 +5,7 @@ internal static class CudaFault
 {
     private const string Driver = "Install NVIDIA's driver 580 or newer, and check it with nvidia-smi.";
     private const string Libraries = "Install the libraries again: ./lamella encoder gpu";
+    private const string Processor = "Or use the processor: --device cpu. For a command without that option, set CUDA_VISIBLE_DEVICES=-1.";
 
     /// <summary>The usual causes, each with words of the runtime's message. The first that fits counts.</summary>
     private static readonly (string Words, string Cause, string Remedy)[] Causes =
@@ -15,11 +16,15 @@ internal static class CudaFault
         ("out of memory", "the GPU's memory is full", "See with nvidia-smi which other programs use it."),
         ("failed to allocate", "the GPU's memory is full", "See with nvidia-smi which other programs use it."),
         ("ALLOC_FAILED", "the GPU's memory is full", "See with nvidia-smi which other programs use it."),
-        ("no kernel image", "the GPU is too old", "It needs the compute capability 7.5."),
+        ("no kernel image", "the runtime has no code for this kind of GPU", NvidiaCard.Supported),
         ("unknown error", "NVIDIA's module nvidia_uvm is probably not loaded", "Load it: sudo nvidia-modprobe -u -c=0"),
         ("cudnn", "cuDNN is missing, or does not fit", Libraries),
         ("cannot open shared object", "a library of CUDA is missing", Libraries),
+        (".so", "a library is damaged", Libraries),
     ];
+
+    public static LamellaException ExplainVersion(string folder, string found) => Create(
+        $"The runtime for NVIDIA GPUs in '{folder}' has the version {found}, and Lamella needs {CudaRuntime.Version}.", Libraries, null);
 
     /// <param name="folder">The runtime's folder.</param>
     /// <param name="message">What the runtime has said.</param>
@@ -29,13 +34,13 @@ internal static class CudaFault
         foreach (var (words, cause, remedy) in Causes)
         {
             if (message.Contains(words, StringComparison.OrdinalIgnoreCase))
-                return Create($"The encoder cannot use the GPU: {cause}. The runtime in '{folder}' says: {said}.", remedy);
+                return Create($"The encoder cannot use the GPU: {cause}. The runtime in '{folder}' says: {said}.", remedy, inner);
         }
 
         return Create($"The runtime for NVIDIA GPUs in '{folder}' does not work: {said}.",
-            "Compare its versions with docs/guides/administrator/gpu.md, and check the driver with nvidia-smi.");
-
-        LamellaException Create(string fault, string remedy) =>
-            new(ErrorCodes.EngineUnavailable, fault, $"{remedy}\nOr use the processor: --device cpu", inner);
+            $"Check the driver with nvidia-smi. {Libraries}", inner);
     }
+
+    private static LamellaException Create(string fault, string remedy, Exception? inner) =>
+        new(ErrorCodes.EngineUnavailable, fault, $"{remedy}\n{Processor}", inner);
 }
