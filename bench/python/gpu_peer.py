@@ -40,6 +40,8 @@ ARCHITECTURES: dict[str, tuple[str, dict[str, Any]]] = {
     "H-optimus-0": ("vit_giant_patch14_reg4_dinov2", {"img_size": SIDE, "init_values": 0.3}),
 }
 
+type Pixels = torch.Tensor | np.ndarray
+
 
 class Place(NamedTuple):
     slide: str
@@ -48,8 +50,8 @@ class Place(NamedTuple):
     side: int
 
 
-class Tiles(torch.utils.data.Dataset[Any]):
-    def __init__(self, places: list[Place], convert: Callable[[Image.Image], Any]) -> None:
+class Tiles(torch.utils.data.Dataset[Pixels]):
+    def __init__(self, places: list[Place], convert: Callable[[Image.Image], Pixels]) -> None:
         self.places = places
         self.convert = convert
         self.opened: dict[str, openslide.OpenSlide] = {}
@@ -57,7 +59,7 @@ class Tiles(torch.utils.data.Dataset[Any]):
     def __len__(self) -> int:
         return len(self.places)
 
-    def __getitem__(self, index: int) -> Any:
+    def __getitem__(self, index: int) -> Pixels:
         slide, x, y, side = self.places[index]
         if slide not in self.opened:
             self.opened = {slide: openslide.OpenSlide(slide)}
@@ -79,7 +81,7 @@ def read_places(slide: str, bag: str) -> list[Place]:
         return [Place(slide, int(x), int(y), side) for x, y in cast(h5py.Dataset, file["coords"])[:]]
 
 
-def load(places: list[Place], convert: Callable[[Image.Image], Any], batch: int) -> torch.utils.data.DataLoader[Any]:
+def load(places: list[Place], convert: Callable[[Image.Image], Pixels], batch: int) -> torch.utils.data.DataLoader[Pixels]:
     return torch.utils.data.DataLoader(Tiles(places, convert), batch_size=batch, num_workers=CORES, pin_memory=True)
 
 

@@ -168,7 +168,7 @@ public sealed class StudySlidesTests : ConsoleTests
         Assert.Contains("--send-weights", await ShareAsync());
         Assert.Empty(ListCopies());
 
-        Assert.Contains("GPUs idle", await ShareAsync("--send-weights"));
+        Assert.Contains("features in fast8", await ShareAsync("--send-weights"));
         Assert.Single(ListCopies());
     }
 

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Lamella.Bench;
 
-/// <summary>Measures the share of an extraction's processor time that falls to single threads, with an encoder that costs nothing.</summary>
+/// <summary>Measures the share of an extraction's processor time that single threads have, with an encoder that costs nothing.</summary>
 internal static class SerialShare
 {
     /// <summary>CLOCK_THREAD_CPUTIME_ID of Linux.</summary>
