@@ -25,12 +25,15 @@ internal static class SerialShare
         using var stop = new CancellationTokenSource();
         var files = SlideSearch.List(job.SlideFolder).Slides;
         var ofProcess = Environment.CpuUsage.TotalTime;
+        var ofCollector = GC.GetTotalPauseDuration();
         var ofCommitter = ReadThreadTime();
         var ofPreparer = TimeSpan.Zero;
         var preparer = new SlidePreparer(job, store, files, stop.Token);
         var tally = new ExtractionTally(job, files.Count, preparer.Bytes, new Dictionary<string, SlideRecord>());
         Extractor.Run(job, store, PrepareAll(), new BagCommitter(job, store).Commit, tally, stop);
-        var serial = ReadThreadTime() - ofCommitter + ofPreparer + encoder.ThreadTime;
+
+        // The garbage collector stops all threads, so its time is serial too.
+        var serial = ReadThreadTime() - ofCommitter + ofPreparer + encoder.ThreadTime + GC.GetTotalPauseDuration() - ofCollector;
         return serial / (Environment.CpuUsage.TotalTime - ofProcess);
 
         IEnumerable<SlideWork> PrepareAll()

@@ -89,8 +89,18 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
     private static List<string> Find(string pattern, string[] files) =>
         [.. files.Where(file => FileSystemName.MatchesSimpleExpression(pattern, Path.GetFileName(file), ignoreCase: false))];
 
-    private Dictionary<string, Dictionary<string, string>> ReadRecord() =>
-        JsonFile.Read<Dictionary<string, Dictionary<string, string>>>(RecordFile, remedy: "Delete it, and repeat the command.") ?? [];
+    private Dictionary<string, Dictionary<string, string>> ReadRecord()
+    {
+        try
+        {
+            return JsonFile.Read<Dictionary<string, Dictionary<string, string>>>(RecordFile) ?? [];
+        }
+        catch (LamellaException)
+        {
+            // Without a record, everything is installed again.
+            return [];
+        }
+    }
 
     private bool IsIntact(Part part)
     {

@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// features e. The plain cosine hides a loss, because all tiles share most of their features.
 /// </summary>
 /// <remarks>
-/// Each hospital's trial compares 32 of its own tiles, and refuses 8 bits below an average of 0.9. With fewer than three slides,
+/// Each hospital's trial compares 32 of its own tiles, and stops below an average of 0.9. With fewer than three slides in all,
 /// the figure is only shown. A store that already has three bags is not compared again.
 /// </remarks>
 internal static class CentredCosine

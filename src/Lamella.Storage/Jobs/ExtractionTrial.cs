@@ -13,7 +13,8 @@ internal sealed record ExtractionTrial(int Slides, long Tiles, TimeSpan Time, do
     public const double MinCosine = 0.9;
 
     /// <summary>What a hospital does if it is lower.</summary>
-    public const string Remedy = "Ask the study's researcher for the precision float32. All hospitals of the study must then use it.";
+    public const string Remedy = "A GPU comes closer to float32 than a processor does. Otherwise ask the study's researcher for the "
+        + "precision float32, which all hospitals must then use.";
 
     /// <inheritdoc cref="ExtractionPace.Device"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -77,9 +77,13 @@ internal static class ContractEncoder
                     return encoder;
                 encoder.Dispose();
             }
-            catch (LamellaException fault) when (fault.Code is ErrorCodes.ReferenceDiffers or ErrorCodes.EngineUnavailable)
+            catch (LamellaException fault) when (fault.Code == ErrorCodes.ReferenceDiffers)
             {
-                // Older GPUs lack bfloat16. If the GPU does not work at all, float32 reports that.
+                // The next arithmetic is safer.
+            }
+            catch (LamellaException fault) when (fault.Code == ErrorCodes.EngineUnavailable && arithmetic == Arithmetic.BFloat16)
+            {
+                // Older GPUs lack bfloat16.
             }
         }
 

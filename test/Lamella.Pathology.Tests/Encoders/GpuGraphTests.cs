@@ -35,6 +35,27 @@ public sealed class GpuGraphTests : FolderTests
         Assert.True(ReferenceCheck.Distance(expected[0], expected[1]) > 0.01);
     }
 
+    /// <summary>A processor runs others too. In ONNX Runtime 1.32, the kernels of these ask for no cuDNN.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void It_has_only_operators_that_run_without_cuDNN(bool isGated)
+    {
+        string[] allowed =
+        [
+            "Add", "Attention", "BiasGelu", "Cast", "Concat", "Identity", "LayerNormalization", "MatMul", "Mul", "Reshape", "Sigmoid",
+            "SkipLayerNormalization", "Slice", "Sub", "Transpose",
+        ];
+        var files = PublishedFiles.Find(PublishedModel.Timm(isGated).Save(PathOf("model")));
+        var written = PublishedEncoder.Write(files, new(null, null), Folder);
+        using var weights = File.Create(PathOf("half.bin"));
+        var graph = new GpuGraph<Half>(new EncoderGraph(weights), new StoredVit(written.Model, PathOf("model.onnx")), batch: 2);
+
+        var model = graph.Write(PixelScale.Of(written.Scaling));
+
+        Assert.All(new StoredGraph(model, Folder).Nodes, node => Assert.Contains(node.Operation, allowed));
+    }
+
     [Fact]
     public void A_tile_that_overflows_in_half_precision_is_repeated_in_float32_and_changes_no_other()
     {

@@ -93,6 +93,14 @@ public sealed class TrialTests : ExtractionTests
         // With this scaling, all tiles have nearly the same features, and the plain cosine stays high.
         UseFast8(deviation: 100);
         Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Try(), "centred cosine");
+
+        // Two slides are too few to judge, but count when a third arrives.
+        var third = Directory.GetFiles(Slides).Max()!;
+        File.Move(third, PathOf("third"));
+        var job = new SlidesJob { Slides = Slides, Store = Store, Contract = PathOf("contract.json"), Encoders = PathOf("encoders") };
+        SlidesHandler.Run("", job, _ => { }, CancellationToken.None);
+        File.Move(PathOf("third"), third);
+        Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Try(), "centred cosine");
     }
 
     private void UseFast8(double deviation)

@@ -198,8 +198,10 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
         {
             // The researcher is the person at this terminal.
             var encoder = registry.Find(ReadContract(Complete(job)).Encoder).Name;
+            var budget = request.Budget is { } chosen ? $" --budget {chosen.Name}" : "";
+            var command = $"{CommandName.Current} encoder contract {encoder} --precision float32{budget} --out float32.json";
             throw new LamellaException(fault.Code, fault.Fault,
-                $"Write a contract in float32: {CommandName.Current} encoder contract {encoder} --precision float32 --out float32.json\n"
+                $"Write a contract in float32: {command}\n"
                 + "Then repeat the pilot with --contract float32.json, and without --encoder and --budget.", fault);
         }
     }

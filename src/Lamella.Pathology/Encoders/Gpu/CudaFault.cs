@@ -20,7 +20,8 @@ internal static class CudaFault
         ("unknown error", "NVIDIA's module nvidia_uvm is probably not loaded", "Load it: sudo nvidia-modprobe -u -c=0"),
         ("cudnn", "cuDNN is missing, or does not fit", Libraries),
         ("cannot open shared object", "a library of CUDA is missing", Libraries),
-        (".so", "a library is damaged", Libraries),
+        ("file too short", "a library is damaged", Libraries),
+        ("invalid ELF", "a library is damaged", Libraries),
     ];
 
     public static LamellaException ExplainVersion(string folder, string found) => Create(

@@ -65,7 +65,7 @@ internal static class CudaRuntime
             }
             catch (DllNotFoundException fault)
             {
-                throw CudaFault.Explain(folder, fault.Message, fault);
+                throw CudaFault.Explain(folder, LoaderFault.Describe(fault), fault);
             }
             catch (InvalidOperationException fault)
             {

@@ -83,11 +83,13 @@ internal sealed class GpuGraph<T>(EncoderGraph encoder, StoredVit stored, int ba
         if (block.IsOnlyClass)
             residual = KeepClassToken(residual);
 
-        // With three tensors, the runtime chooses flash attention at these lengths.
         var queries = Multiply(asking, block.Attention[0], norm);
         var keys = Multiply(normal, block.Attention[1], norm);
         var values = Multiply(normal, block.Attention[2], norm);
-        var seen = graph.ApplyFused("MultiHeadAttention", [queries, keys, values], ("num_heads", (long)block.Heads));
+
+        // The runtime uses flash attention for ONNX's own operator. Its MultiHeadAttention would ask for cuDNN even if it did not use it.
+        long heads = block.Heads;
+        var seen = graph.Apply("Attention", [queries, keys, values], ("q_num_heads", heads), ("kv_num_heads", heads));
         change = Multiply(seen, block.Projection);
         changeBias = block.Projection.Bias;
     }

@@ -35,6 +35,8 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
         if (samples.Count == 0)
             return new ExtractionTrial(slideCount, Tiles: 0, EstimateTime(encoding: default), Cosine: null);
 
+        if (openOther is not null && store is not null && job.Archive is null)
+            AddStoredSlides(store);
         var tiles = TakeEvenly([.. samples.SelectMany(sample => sample)]);
         var encoding = TimeEncoder(tiles, out var features);
         using var other = openOther?.Invoke();
@@ -74,6 +76,17 @@ internal sealed class TrialRun(ExtractionJob job, CancellationToken cancellation
         finally
         {
             opened.ForEach(work => work.Dispose());
+        }
+    }
+
+    /// <summary>Samples the few slides that a store has, so that slides which arrive one by one are judged together.</summary>
+    private void AddStoredSlides(SlideStore store)
+    {
+        foreach (var row in store.Catalogue.Slides().Where(row => row.TilesInBag > 0 && File.Exists(row.File)))
+        {
+            using var work = Examine(new TrialSlide(Path.GetRelativePath(job.SlideFolder, row.File), Sizes: []));
+            if (ReadSample(work) is [_, ..] sample)
+                samples.Add(sample);
         }
     }
 
