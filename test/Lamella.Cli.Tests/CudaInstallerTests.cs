@@ -48,6 +48,22 @@ public sealed class CudaInstallerTests : FolderTests
         Assert.Contains(before, await File.ReadAllTextAsync(path));
     }
 
+    [Fact]
+    public async Task A_runtime_without_a_record_is_kept_once_it_has_passed_the_test()
+    {
+        Add("libcurand.so.10");
+        await InstallAsync(PathOf("env"));
+        var installer = new CudaInstaller(PathOf("cuda"), TextWriter.Null);
+        Assert.False(installer.IsUnrecorded);
+        File.Delete(PathOf("cuda", "installed.json"));
+        Assert.True(installer.IsUnrecorded);
+
+        installer.RecordPresentFiles();
+        await InstallAsync(environment: null);
+
+        Assert.Equal(1, downloads);
+    }
+
     private Task InstallAsync(string? environment)
     {
         var installer = new CudaInstaller(PathOf("cuda"), TextWriter.Null) { DownloadRuntime = Download };

@@ -26,10 +26,20 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
     /// <summary>Gets what fetches ONNX Runtime's package, and returns its folder. Default: NuGet.</summary>
     public Func<CancellationToken, Task<string>> DownloadRuntime { get => field ?? DownloadRuntimeAsync; init; }
 
+    /// <summary>Gets whether the folder has a runtime whose hashes are unknown, such as one that was copied there.</summary>
+    public bool IsUnrecorded => !File.Exists(RecordFile) && Tested.All(part => part.Patterns.All(name => File.Exists(PathOf(name))));
+
+    /// <summary>Gets the parts that the test tile needs.</summary>
+    private static Part[] Tested => [Cuda, Runtime];
+
     /// <summary>Gets the file with the hashes of each part's files.</summary>
     private string RecordFile => Path.Combine(folder, "installed.json");
 
     private string Downloads => Path.Combine(folder, "downloads");
+
+    /// <summary>Keeps an unrecorded runtime that has encoded the test tile.</summary>
+    public void RecordPresentFiles() => JsonFile.Replace(RecordFile,
+        Tested.ToDictionary(part => part.Name, part => part.Patterns.ToDictionary(name => name, name => FileDigest.Sha256(PathOf(name)))));
 
     /// <param name="environment">A folder below which CUDA and cuDNN lie; null to download them.</param>
     /// <param name="needsCudnn">Whether an encoder has convolutions. Otherwise cuDNN is only kept, or taken from the environment.</param>
@@ -44,7 +54,7 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
         DurableFile.CreateFolder(Downloads);
         if (environment is null)
         {
-            List<Part> wanted = needsCudnn || CudaRuntime.HasCudnn(folder) ? [Cuda, Cudnn] : [Cuda];
+            List<Part> wanted = needsCudnn || ReadRecord().ContainsKey(Cudnn.Name) ? [Cuda, Cudnn] : [Cuda];
             var missing = wanted.FindAll(part => !IsIntact(part));
             if (missing.Count > 0)
                 Copy(missing, await DownloadCudaAsync(missing, cancellation));
@@ -89,6 +99,8 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
     private static List<string> Find(string pattern, string[] files) =>
         [.. files.Where(file => FileSystemName.MatchesSimpleExpression(pattern, Path.GetFileName(file), ignoreCase: false))];
 
+    private string PathOf(string name) => Path.Combine(folder, name);
+
     private Dictionary<string, Dictionary<string, string>> ReadRecord()
     {
         try
@@ -106,7 +118,7 @@ internal sealed class CudaInstaller(string folder, TextWriter said)
     {
         if (!ReadRecord().TryGetValue(part.Name, out var hashes))
             return false;
-        return hashes.All(file => HasHash(Path.Combine(folder, file.Key), file.Value));
+        return hashes.All(file => HasHash(PathOf(file.Key), file.Value));
 
         static bool HasHash(string path, string sha256) => File.Exists(path) && FileDigest.Sha256(path) == sha256;
     }

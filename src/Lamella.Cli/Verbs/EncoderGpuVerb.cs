@@ -19,13 +19,31 @@ internal static class EncoderGpuVerb
             var output = parsed.InvocationConfiguration.Output;
             var folder = Path.Combine(LamellaHome.Folder(), CardLibraries.CudaEncoders.Folder);
             output.WriteLine(NvidiaCard.Supported);
+            var installer = new CudaInstaller(folder, output);
+            if (installer.IsUnrecorded && await WorksAsync())
+                installer.RecordPresentFiles();
             var needsCudnn = new EncoderRegistry().List().Any(CudaRuntime.NeedsCudnn);
-            await new CudaInstaller(folder, output).InstallAsync(parsed.GetValue(source), needsCudnn, cancellation);
+            await installer.InstallAsync(parsed.GetValue(source), needsCudnn, cancellation);
             output.WriteLine($"The libraries are in {folder}. Encoding a test tile on the GPU");
 
-            var job = new GpuTrialJob { CudaRuntime = folder };
-            var passed = await ConfinedWorker.AskAsync(job, GpuTrialJob.Answer, "tiles", parsed.GetValue(unconfined), cancellation);
+            var passed = await TryAsync();
             output.WriteLine($"{PrintableText.Of(passed.Gpu)} gives the same features as the processor. Encoders now use it.");
+
+            Task<GpuTrialPassed> TryAsync() => ConfinedWorker.AskAsync(
+                new GpuTrialJob { CudaRuntime = folder }, GpuTrialJob.Answer, "tiles", parsed.GetValue(unconfined), cancellation);
+
+            async Task<bool> WorksAsync()
+            {
+                try
+                {
+                    await TryAsync();
+                    return true;
+                }
+                catch (LamellaException)
+                {
+                    return false;
+                }
+            }
         });
         return command;
     }
