@@ -89,7 +89,8 @@ public sealed class SlideCorrectionTests : ConsoleTests
         const string Counts = "Slides that a pathologist excluded: 5. Analysed slides with outlines: 1";
         await DraftAsync();
         await Terminal.DoAsync("simulate", PathOf("masks.yaml"), "--data", PathOf("."), "--out", PathOf("simulated"));
-        Assert.Contains($"{Counts}.", await File.ReadAllTextAsync(PathOf("simulated", "report.html")));
+        Assert.Contains($"{Counts}.", await File.ReadAllTextAsync(PathOf("simulated", "members-report.html")));
+        Assert.Contains($"{Counts} to 4.", await File.ReadAllTextAsync(PathOf("simulated", "report.html")));
 
         await Terminal.DoAsync("site", "pause", Site.FullName);
         await ApproveAsync();

@@ -3,7 +3,11 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>Extraction as a real process that is killed at any moment.</summary>
 public sealed class SlideRestartTests : FolderTests
 {
-    private const int Slides = 4;
+    private const int Slides = 12;
+
+    /// <summary>With one reader, so many slides are under way at once.</summary>
+    private const int SlidesAtOnce = 3;
+
     private readonly string slides;
 
     public SlideRestartTests()
@@ -15,22 +19,23 @@ public sealed class SlideRestartTests : FolderTests
 
     [Fact]
     [Trait("Tier", "long")]
-    public async Task Killed_again_and_again_it_ends_in_the_same_bags_and_repeats_at_most_one_slide()
+    public async Task Killed_again_and_again_it_ends_in_the_same_bags_and_repeats_only_the_slides_under_way()
     {
         Assert.Equal(0, (await LamellaCommand.RunAsync(Extract("undisturbed"))).Exit);
         // The same key, or slides would have other names.
         Directory.CreateDirectory(PathOf("killed", "private"));
         File.Copy(PathOf("undisturbed", "private", "pseudonym.key"), PathOf("killed", "private", "pseudonym.key"));
 
-        for (var bags = 1; bags < Slides; bags += 2)
+        foreach (var bags in (int[])[1, 6])
         {
             using var extraction = LamellaProcess.Start(Extract("killed"));
             await extraction.RunUntilAsync(() => Bags("killed").Count >= bags);
             await extraction.KillAsync();
 
             var before = Bags("killed");
+            var finished = Rows("killed").Where(row => row.BagSha256.Length > 0).Select(row => row.Slide).ToHashSet();
             // A bag may be on the disk whose row is not: never the other way round.
-            Assert.InRange(before.Count - Rows("killed").Count(row => row.BagSha256.Length > 0), 0, 1);
+            Assert.InRange(before.Count - finished.Count, 0, SlidesAtOnce);
             using (var again = LamellaProcess.Start(Extract("killed")))
             {
                 await again.RunUntilAsync(() => Bags("killed").Count >= Math.Min(Slides, before.Count + 1));
@@ -38,7 +43,9 @@ public sealed class SlideRestartTests : FolderTests
             }
 
             // What was finished is not made again.
-            Assert.All(before, bag => Assert.Equal(bag.Value, Bags("killed")[bag.Key]));
+            var kept = before.Where(bag => finished.Contains(Path.GetFileNameWithoutExtension(bag.Key))).ToList();
+            Assert.Equal(finished.Count, kept.Count);
+            Assert.All(kept, bag => Assert.Equal(bag.Value, Bags("killed")[bag.Key]));
         }
 
         Assert.Equal(0, (await LamellaCommand.RunAsync(Extract("killed"))).Exit);
@@ -62,7 +69,8 @@ public sealed class SlideRestartTests : FolderTests
         Assert.Equal(Slides, Rows("again").Count(row => row.BagSha256.Length > 0));
     }
 
-    private string[] Extract(string store) => ["slides", "extract", LamellaCommand.Unconfined, slides, "--out", PathOf(store)];
+    private string[] Extract(string store) =>
+        ["slides", "extract", LamellaCommand.Unconfined, slides, "--out", PathOf(store), "--readers", "1"];
 
     /// <summary>Finished bags and when each was written.</summary>
     private SortedDictionary<string, DateTime> Bags(string store)
