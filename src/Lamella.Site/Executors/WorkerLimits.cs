@@ -32,9 +32,13 @@ internal sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
     /// <summary>
     /// Gets the limits of a job on this machine: three quarters of the site's memory, and twice the estimated disk space of the study.
     /// </summary>
-    public static WorkerLimits Of(JobSpec job) => new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 * 3,
-        MinMemoryBytes + (job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : NeedsTemporaryFiles(job) ? PictureBytes : 0))
-    { HasCard = job.UsesCuda };
+    public static WorkerLimits Of(JobSpec job)
+    {
+        var memoryBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 * 3;
+        var pictureBytes = NeedsTemporaryFiles(job) ? PictureBytes : 0;
+        var jobBytes = job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : pictureBytes;
+        return new WorkerLimits(memoryBytes, MinMemoryBytes + jobBytes) { HasCard = job.UsesCuda };
+    }
 
     internal static bool NeedsTemporaryFiles(JobSpec job) => OpensSlides(job) || job is BagsJob or GpuTrialJob;
 
