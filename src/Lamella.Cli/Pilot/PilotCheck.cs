@@ -1,10 +1,7 @@
 namespace Lamella.Cli;
 
 /// <summary>A study whose protocol and maps are written, with the files and patients that they give.</summary>
-internal sealed record PilotDraft(StudyChoices Choices, LinkedFiles Files, PilotPatients Patients)
-{
-    public StudyDraftRequest Request => Choices.Request;
-}
+internal sealed record PilotDraft(StudyDraftRequest Request, LinkedFiles Files, PilotPatients Patients);
 
 /// <summary>Finds out what a study's table and folder contain, drafts the study, shows that, and tests it.</summary>
 internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, PilotExtraction encoding, PilotTerminal terminal)
@@ -32,39 +29,37 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
         var interview = new PilotInterview(new PatientSheets(given), entry, terminal);
         var choices = await interview.CompleteAsync(given, request.External, hasFeatures ? SlideStoreFolder.BagsIn(source) : source);
 
-        var study = await LinkAndDraftAsync(choices with { Rival = request.Rival }, cancellation);
+        var study = await LinkAndDraftAsync(choices, cancellation);
         while (await doubts.AskAsync(study.Request, study.Patients.Inventory) is { } answered)
-            study = await LinkAndDraftAsync(study.Choices with { Request = answered }, cancellation);
+            study = await LinkAndDraftAsync(answered, cancellation);
 
         RequireSound(study, shown: null);
-        study.Patients.ShowPredictors(terminal);
         return study;
     }
 
-    /// <summary>Lets a person choose other predictors, unless these were confirmed already.</summary>
-    public async Task<PilotDraft> ConfirmAsync(PilotDraft study)
+    /// <summary>Lets a person choose the predictors, unless somebody has. A script gets the candidates.</summary>
+    public async Task<PilotDraft> ChoosePredictorsAsync(PilotDraft study)
     {
-        const string Question = "Are all these known when the slide is taken? Press Enter to start, or type the predictors "
-            + $"with commas between them, or '{PilotInterview.None}':";
-
-        var isConfirmed = folder.Read().Request?.Predictors?.SequenceEqual(study.Choices.Predictors) is true;
-        while (terminal.CanAsk && !isConfirmed && !drafter.IsEdited)
+        var isOpen = study.Request.Predictors is null && !drafter.IsEdited;
+        if (isOpen && terminal.CanAsk)
         {
-            var answer = await terminal.AskAsync(Question, "--yes");
-            isConfirmed = answer.ToLowerInvariant() is "" or "y" or "yes";
-            if (!isConfirmed)
-                study = await TryPredictorsAsync(study, PilotInterview.ReadPredictors([answer], new PatientSheets(study.Request)));
+            var question = new PredictorQuestion(study.Request, terminal);
+            while (study.Request.Predictors is null)
+                study = await TryPredictorsAsync(study, await question.AskAsync());
         }
 
+        study.Patients.ShowPredictors(terminal);
+        foreach (var line in isOpen ? drafter.CandidateNotes : [])
+            terminal.Say(line);
         return study;
     }
 
     /// <summary>Writes protocol and maps, and reads the patients as the study will.</summary>
-    public async Task<PilotDraft> DraftAsync(StudyChoices choices, LinkedFiles files)
+    public async Task<PilotDraft> DraftAsync(StudyDraftRequest choices, LinkedFiles files)
     {
         choices = await drafter.DraftAsync(choices);
-        var study = Study.Load(folder.Protocol, DataPlaces.Of(choices.Request).Folder);
-        var isPlanned = choices.Request.Planned is not null;
+        var study = Study.Load(folder.Protocol, DataPlaces.Of(choices).Folder);
+        var isPlanned = choices.Planned is not null;
 
         // A finished study still opens. Whether its slides have changed shows only after their extraction.
         var hasBegun = isPlanned ? OutputFolder.ReadProtocolHash(folder.Results) == study.AsBegunIn(folder.Results).ProtocolSha256
@@ -88,12 +83,12 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
         study.Patients.RequireEnough();
     }
 
-    private async Task<PilotDraft> LinkAndDraftAsync(StudyChoices choices, CancellationToken cancellation)
+    private async Task<PilotDraft> LinkAndDraftAsync(StudyDraftRequest choices, CancellationToken cancellation)
     {
-        var files = await LinkAsync(choices.Request, cancellation);
-        if (await doubts.AskForOwnersAsync(choices.Request, files.Inventory) is { } answered)
+        var files = await LinkAsync(choices, cancellation);
+        if (await doubts.AskForOwnersAsync(choices, files.Inventory) is { } answered)
         {
-            choices = choices with { Request = answered };
+            choices = answered;
             files = await LinkAsync(answered, cancellation);
         }
 
@@ -106,13 +101,13 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
             // The store is described as the extraction will give it, so that the table can be checked before that.
             files = files with { Extraction = await encoding.PlanAsync(files.Extraction, cancellation) };
             var planned = new PlannedStore(encoding.Describe(files.Extraction), [.. files.Inventory.Files.Where(file => file.IsUsedSlide)]);
-            return await DraftAsync(choices with { Request = choices.Request with { Planned = planned, Encoder = "" } }, files);
+            return await DraftAsync(choices with { Planned = planned, Encoder = "" }, files);
         }
         catch (LamellaException)
         {
             // Files without a patient are often the cause of an error about too few patients or classes.
             var ofFiles = files.Inventory with { Doubts = files.Inventory.Doubts.RemoveAll(doubt => doubt.Check is not null) };
-            Show(choices.Request, ofFiles.WithoutStops(), shown: null);
+            Show(choices, ofFiles.WithoutStops(), shown: null);
             throw;
         }
     }
@@ -145,14 +140,17 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
     {
         try
         {
-            var tried = await DraftAsync(new StudyChoices(valid.Request with { Predictors = predictors }), valid.Files);
-            tried.Patients.ShowPredictors(terminal);
+            var tried = await DraftAsync(valid.Request with { Predictors = predictors }, valid.Files);
+            while (await doubts.AskAsync(tried.Request, tried.Patients.Inventory) is { } answered)
+                tried = await DraftAsync(answered, valid.Files);
+
+            RequireSound(tried, shown: valid.Patients.Inventory);
             return tried;
         }
         catch (LamellaException fault)
         {
             terminal.Say($"{fault.Fault} {fault.Remedy}");
-            return await DraftAsync(valid.Choices, valid.Files);
+            return await DraftAsync(valid.Request, valid.Files);
         }
     }
 }

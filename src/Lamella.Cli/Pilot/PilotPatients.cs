@@ -27,6 +27,8 @@ internal sealed class PilotPatients
 
     public Inventory Inventory { get; }
 
+    public IReadOnlyList<(SiteSource Source, Cohort Cohort)> Cohorts => cohorts;
+
     public IEnumerable<string> Ids => patients.Select(own => own.Patient.Id);
 
     /// <param name="what">What these patients have.</param>
@@ -63,10 +65,6 @@ internal sealed class PilotPatients
             terminal.Say($"  {review.Name}: {review.Summary(read[0]).ReplaceLineEndings("; ")}");
         foreach (var finding in reviews.SelectMany(review => review.Find()).DistinctBy(finding => (finding.Variable, finding.Fault)))
             terminal.Say($"Check {finding.Variable}: {finding.Words}.");
-
-        var rows = patients.ConvertAll(own => (own.Patient.Values, own.Patient.OutcomeValue, own.Patient.OutcomeTime));
-        if (LeakWarning.Of(protocol, [.. rows], [.. patients.Select(own => own.Site.Value)]) is { } leak)
-            terminal.Say(leak);
         foreach (var warning in QuotedCodes.ListWarnings(protocol, [.. cohorts]))
             terminal.Say(warning);
     }

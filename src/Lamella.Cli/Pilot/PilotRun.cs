@@ -52,7 +52,7 @@ internal sealed class PilotRun
         {
             var drafted = await check.RunAsync(cancellation);
             var settled = drafted.Files.Extraction is null ? drafted : await SettleAsync(drafted, cancellation);
-            var confirmed = await check.ConfirmAsync(settled);
+            var confirmed = await check.ChoosePredictorsAsync(settled);
             var rival = ChooseRival(confirmed);
             Store(confirmed, rival);
             return confirmed;
@@ -74,7 +74,7 @@ internal sealed class PilotRun
             return study with { Files = files };
 
         var settled = study.Request with { Bags = [folder.Store], Planned = planned with { Extraction = extraction } };
-        return await check.DraftAsync(study.Choices with { Request = settled }, files);
+        return await check.DraftAsync(settled, files);
     }
 
     /// <summary>Takes the rival that was named now or before, and reads it, so that its faults stop the run early.</summary>
@@ -89,7 +89,8 @@ internal sealed class PilotRun
         var hasResult = SeenResults.Find(protocol, folder.Project.ListRun().Select(other => other.Protocol)).Count > 0;
         var isSame = column.Equals(stored?.Column, StringComparison.OrdinalIgnoreCase);
         var choice = isSame ? stored! : new RivalChoice(column, hasResult);
-        new RivalReader(study.Request, protocol.Task).Read(choice);
+        foreach (var note in new RivalReader(study.Patients.Cohorts, protocol.Task, choice).Notes)
+            terminal.Say(note);
         return choice;
     }
 
@@ -98,7 +99,7 @@ internal sealed class PilotRun
     {
         var file = RivalColumn.FileOf(folder.Results);
         if (folder.Read().Rival is { } choice)
-            JsonFile.Replace(file, new RivalReader(study.Request, trained.Protocol.Task).Read(choice));
+            JsonFile.Replace(file, new RivalReader(study.Patients.Cohorts, trained.Protocol.Task, choice).Column);
         else
             DurableFile.Delete(file);
     }
@@ -107,14 +108,14 @@ internal sealed class PilotRun
     {
         var job = study.Files.Extraction;
         var features = job is null ? study.Request.Bags : [];
-        var chosen = study.Request with { Force = false, Predictors = study.Choices.Predictors, Bags = features };
+        var chosen = study.Request with { Force = false, Bags = features };
         var earlier = folder.Read();
         var entry = earlier with
         {
             Request = chosen,
             IsInherited = false,
             Rival = rival,
-            ArePredictorsGuessed = study.Request.Predictors is null,
+            ArePredictorsGuessed = earlier.ArePredictorsGuessed && request.Draft.Predictors is null,
             OutcomeSha256 = StoredRequest.HashOutcome(new PatientSheets(study.Request).Table, chosen),
             Slides = job is null ? null : SlideReading.Of(job),
         };
@@ -153,7 +154,7 @@ internal sealed class PilotRun
     private async Task<PilotDraft> ExtractAsync(PilotDraft planned, CancellationToken cancellation)
     {
         var files = await encoding.ExtractAsync(planned.Files, cancellation);
-        var study = await check.DraftAsync(planned.Choices with { Request = planned.Request with { Planned = null } }, files);
+        var study = await check.DraftAsync(planned.Request with { Planned = null }, files);
         check.RequireSound(study, shown: planned.Patients.Inventory);
         return study;
     }

@@ -19,12 +19,6 @@ internal sealed class PilotVerb
         DefaultValueFactory = _ => "pilot",
     };
 
-    private readonly Option<string[]> predictors = new("--predictors")
-    {
-        Description = $"Columns that predict beside the slides, or '{PilotInterview.None}'. Default: all that seem known at diagnosis.",
-        AllowMultipleArgumentsPerToken = true,
-    };
-
     private readonly Option<string?> encoder = new("--encoder")
     {
         Description = "A foundation model's name, such as H0-mini, which is then downloaded. Or its weights, or its name in 'encoder "
@@ -33,7 +27,7 @@ internal sealed class PilotVerb
 
     private readonly Option<string?> licence = new("--license") { Description = "The licence of those weights, in one line." };
     private readonly BudgetOption budget = new("How much of each slide is read.");
-    private readonly Option<bool> yes = new("--yes") { Description = "Ask nothing, and accept the guesses." };
+    private readonly Option<bool> yes = new("--yes") { Description = "Ask nothing, as in a script." };
     private readonly Option<bool> force = new("--force") { Description = "Draft the protocol and its map again, without your edits." };
 
     private readonly Option<bool?> open = new("--open")
@@ -67,7 +61,7 @@ internal sealed class PilotVerb
     private PilotVerb(TextReader? person)
     {
         this.person = person;
-        foreach (var option in new Option[] { output, yes, open, port, predictors, external, rival, encoder, licence, budget, ofFeatures })
+        foreach (var option in new Option[] { output, yes, open, port, external, rival, encoder, licence, budget, ofFeatures })
             command.Add(option);
         columns = new TableOptions(command);
         slides.Folder.Description = "Folder with the slides, or with their features. Read only.";
@@ -153,7 +147,6 @@ internal sealed class PilotVerb
         {
             Join = [.. draft.Join.Select(name => File.Exists(name) ? Path.GetFullPath(name) : name)],
             Tables = [Path.GetFullPath(parsed.GetRequiredValue(table))],
-            Predictors = parsed.GetResult(predictors) is null ? null : parsed.GetValue(predictors),
             Encoder = parsed.GetValue(encoder) ?? "",
             Force = parsed.GetValue(force),
         };

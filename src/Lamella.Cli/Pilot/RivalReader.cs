@@ -1,36 +1,62 @@
 namespace Lamella.Cli;
 
 /// <summary>Reads the column of a pilot's table with which its model is compared, such as a pathologist's score.</summary>
-internal sealed class RivalReader(StudyDraftRequest request, TaskSpec task)
+/// <remarks>Its rows are those that the study has selected for its patients, and its cells are read as a predictor's are.</remarks>
+internal sealed class RivalReader
 {
     private const string Remove = $"To compare with no column, add: --rival {PilotInterview.None}";
 
+    private readonly TaskSpec task;
+
     /// <summary>Reads each patient's value. One with several rows gets their mean; of several classes, the rows must agree.</summary>
     /// <exception cref="LamellaException">The column is missing, or its cells have no order.</exception>
-    public RivalColumn Read(RivalChoice choice)
+    public RivalReader(IReadOnlyList<(SiteSource Source, Cohort Cohort)> hospitals, TaskSpec task, RivalChoice choice)
     {
-        var sheets = new PatientSheets(request);
-        var tables = sheets.Table.Joined.Prepend(new JoinedTable(sheets.Table, request.Patients[0]));
-        var owner = tables.FirstOrDefault(one => CommonColumns.Find(one.Table, choice.Column) is not null)
+        this.task = task;
+        var tables = hospitals[0].Cohort.Tables!;
+        var source = tables.TableWith(choice.Column)
             ?? throw new LamellaException(ErrorCodes.ColumnUnknown, $"The table has no column '{choice.Column}' to compare the model with.",
-                $"Choose from: {string.Join(", ", sheets.Columns.Select(column => column.Name))}. {Remove}");
-        var column = CommonColumns.Find(owner.Table, choice.Column)!;
-        if (task.OutcomeVariables.Contains(column.Name, StringComparer.OrdinalIgnoreCase))
+                $"Choose from: {string.Join(", ", tables.PatientTables.SelectMany(own => own.Columns).Distinct())}. {Remove}");
+        var name = source.NameOf(choice.Column);
+        var cells = hospitals.SelectMany(hospital => ListCells(hospital.Cohort, hospital.Source.Map, name)).ToList();
+        var table = DraftTables.ColumnsOf(source);
+        var column = TableCleaner.CleanColumn(table, new DraftColumn(name, [.. cells.Select(cell => cell.Text)]));
+        if (task.OutcomeVariables.Contains(name, StringComparer.OrdinalIgnoreCase))
             throw Refuse(column, "is the outcome itself", "Name a score or a prediction.");
 
-        var known = ReadCells(owner.Table, column);
-        var byPatient = CommonColumns.Find(owner.Table, owner.Patient)!.Cells.Zip(column.Cells)
+        // Only an id that several hospitals use needs its hospital.
+        var hospitalsOfId = hospitals.SelectMany(hospital => hospital.Cohort.Patients).CountBy(patient => patient.Id).ToDictionary();
+        var keys = cells.Select(cell => hospitalsOfId[cell.Id] > 1 ? RivalColumn.KeyOf(cell.Site, cell.Id) : cell.Id);
+        var known = ReadCells(column);
+        var byPatient = keys.Zip(column.Cells)
             .Where(row => known.ContainsKey(row.Second))
             .GroupBy(row => row.First, row => known[row.Second])
             .Where(own => task is not MulticlassTask || own.Distinct().Count() == 1);
-        return new RivalColumn(column.Name, choice.IsLater, byPatient.ToImmutableSortedDictionary(own => own.Key, own => own.Average()));
+        Column = new RivalColumn(name, choice.IsLater, byPatient.ToImmutableSortedDictionary(own => own.Key, own => own.Average()));
+        Notes = [.. ColumnNotes.Describe(table.Decisions, name).Select(line => $"Read in the rival {line}")];
+    }
+
+    public RivalColumn Column { get; }
+
+    /// <summary>Gets lines about the cells that are not read as they are written.</summary>
+    public IReadOnlyList<string> Notes { get; }
+
+    private static IEnumerable<(SiteId Site, string Id, string Text)> ListCells(Cohort cohort, SiteMap map, string column)
+    {
+        var table = cohort.Tables!.TableWith(column);
+        var unknown = map.MissingIn.GetValueOrDefault(column, []);
+        foreach (var patient in table is null ? [] : cohort.Patients)
+        {
+            foreach (var cell in cohort.Tables.ListCells(table!, column, patient.Id))
+                yield return (cohort.Site, patient.Id, unknown.Contains(cell) ? "" : ComposedText.Of(cell));
+        }
     }
 
     private static LamellaException Refuse(DraftColumn column, string fault, string remedy) =>
         new(ErrorCodes.UsageWrong, $"The rival column '{column.Name}' {fault}.", $"{remedy} {Remove}");
 
     /// <returns>The value of each cell that is not missing.</returns>
-    private Dictionary<string, double> ReadCells(DraftTable table, DraftColumn column)
+    private Dictionary<string, double> ReadCells(DraftColumn column)
     {
         var cells = column.Cells.Where(cell => cell.Length > 0).Except(DraftGuess.Missing(column)).Order(StringComparer.Ordinal).ToList();
         if (cells.Count < 2)
@@ -39,11 +65,7 @@ internal sealed class RivalReader(StudyDraftRequest request, TaskSpec task)
         if (task is MulticlassTask several)
             return cells.ToDictionary(cell => cell, cell => (double)FindClass(several, column, cell));
 
-        if (NumberCell.FindFractions(cells) is [var fraction, ..])
-            throw Refuse(column, $"has percentages, and also '{fraction}'", "Write all its cells in one way.");
-
-        var mark = NumberCell.FindMark(cells, table.Columns.Select(other => other.Cells.Distinct().ToList()), assumed: null);
-        var numbers = cells.ToDictionary(cell => cell, cell => NumberCell.Parse(cell, mark));
+        var numbers = cells.ToDictionary(cell => cell, cell => NumberCell.Parse(cell, '.'));
         if (numbers.Values.All(double.IsFinite))
             return numbers;
 

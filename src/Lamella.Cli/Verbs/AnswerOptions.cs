@@ -8,9 +8,13 @@ internal sealed class AnswerOptions
     private readonly Option<string> question =
         new("--answers") { Description = "In place of --table: a question that hospitals have answered." };
     private readonly Option<string> at = StudyVerbOptions.Coordinator();
-    private readonly Option<string[]> without = CreateList("--without", "hospitals to leave out");
-    private readonly Option<string[]> predictors = CreateList("--predictors", "the variables to predict from");
-    private readonly Option<string[]> terms = CreateList("--adjust-for", "the variables to adjust for");
+
+    private readonly Option<string[]> without = new("--without")
+    {
+        Description = "With --answers: hospitals to leave out.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
     private readonly Option<bool> agreement = new("--agreement")
     {
         Description = "With --answers: draft all models and analyses, without differential privacy. Every hospital must have recorded "
@@ -18,16 +22,18 @@ internal sealed class AnswerOptions
     };
 
     private readonly Option<double?> epsilon;
+    private readonly TableOptions columns;
     private readonly (Option<string> Output, Option<string[]> External, Option<string> Head, Option<bool> Force) shared;
 
     /// <summary>Adds the options to the command, which then takes either these or those about a table.</summary>
     public AnswerOptions(Command command, Option table, Option<string> output, Option<string[]> external, Option<string> head,
-        Option<double?> epsilon, Option<bool> force)
+        Option<double?> epsilon, Option<bool> force, TableOptions columns)
     {
         this.epsilon = epsilon;
+        this.columns = columns;
         (at.Required, shared) = (false, (output, external, head, force));
-        List<Option> ofAnswers = [question, at, without, predictors, terms, agreement];
-        var ofTables = command.Options.Except([output, external, head, epsilon, force]).ToList();
+        List<Option> ofAnswers = [question, at, without, agreement];
+        var ofTables = command.Options.Except([output, external, head, epsilon, force, columns.Predictors, columns.Confounders]).ToList();
         ofAnswers.ForEach(command.Add);
         command.Validators.Add(result =>
         {
@@ -51,15 +57,15 @@ internal sealed class AnswerOptions
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The draft would replace {file}.",
                 "Add --force to replace it, or choose another file with --out.");
         string[]? Read(Option<string[]> list) =>
-            parsed.GetValue(list) is [_, ..] names ? [.. names.SelectMany(name => name.Split(','))] : null;
+            parsed.GetValue(list) is [_, ..] names ? [.. names.SelectMany(name => name.Split(',')).Except([PilotInterview.None])] : null;
         using var client = StudyVerbOptions.CreateClient(place);
         var asked = await client.GetQuestionAsync(parsed.GetRequiredValue(question), cancellation);
         var draft = await client.DraftAsync(asked.Hash, new DraftChoices
         {
             External = Read(shared.External),
             Without = Read(without),
-            Predictors = Read(predictors),
-            AdjustFor = Read(terms),
+            Predictors = Read(columns.Predictors),
+            AdjustFor = Read(columns.Confounders),
             Head = parsed.GetValue(shared.Head),
             Epsilon = parsed.GetValue(epsilon),
             Agreement = parsed.GetValue(agreement),
@@ -86,7 +92,4 @@ internal sealed class AnswerOptions
             Propose it: ./lamella study propose {ShellWord.Quote(file)} --at {ShellWord.Quote(place)} --purpose {purpose} --by NAME
             """);
     }
-
-    private static Option<string[]> CreateList(string name, string what) =>
-        new(name) { Description = $"With --answers: {what}.", AllowMultipleArgumentsPerToken = true };
 }

@@ -48,7 +48,7 @@ internal static class StudyDraftVerbs
             table, bags, output, external, head, encoder, epsilon, force,
         };
         var columns = new TableOptions(command);
-        var answers = new AnswerOptions(command, table, output, external, head, epsilon, force);
+        var answers = new AnswerOptions(command, table, output, external, head, epsilon, force, columns);
 
         // Reading a table takes no token, and only a synchronous action is interrupted without one.
         command.SetAction(parsed =>
@@ -76,6 +76,10 @@ internal static class StudyDraftVerbs
     private static void Draft(StudyDraftRequest request, ParseResult parsed)
     {
         var output = parsed.InvocationConfiguration.Output;
+        var terminal = PilotTerminal.Open(output, person: null, asksNothing: false, CancellationToken.None);
+        if (terminal.CanAsk && request.Predictors is null)
+            request = request with { Predictors = new PredictorQuestion(request, terminal).AskAsync().GetAwaiter().GetResult() };
+
         var notes = parsed.InvocationConfiguration.Error;
         var drafted = StudyDrafter.Draft(request, (request.Output.Length > 0 ? output : notes).WriteLine);
         if (drafted.MapFolder is not null)
@@ -87,6 +91,7 @@ internal static class StudyDraftVerbs
         output.Write(drafted.Draft.Protocol);
         if (drafted.Inventory is { } inventory)
             InventoryWriter.Write(inventory, file: null, hasMap: false, notes);
+        WriteLines(notes, drafted.Draft.CandidateNotes);
         notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
     }
 
@@ -97,8 +102,9 @@ internal static class StudyDraftVerbs
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
         if (drafted.Inventory is { } inventory)
             InventoryWriter.Write(inventory, Path.Combine(maps!, Inventory.FileName), hasMap: false, output);
-        foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes).Concat(draft.Forecast?.ListLines() ?? []))
-            output.WriteLine(note);
+        WriteLines(output, [.. draft.ColumnNotes, .. draft.SiteNotes, .. draft.Forecast?.ListLines() ?? []]);
+        if (!draft.CandidateNotes.IsEmpty)
+            WriteLines(output, draft.CandidateNotes.Select(line => line.Contains("--predictors") ? $"{line} --force" : line));
         OrderedOutcomeAdvice.Write(draft, parsed, output);
         if (isEncoderUnnamed)
             output.WriteLine("The bags do not name their encoder, so Lamella cannot check that all hospitals used the same one. If they "
@@ -109,6 +115,12 @@ internal static class StudyDraftVerbs
             output.WriteLine($"{doubt} If another column names the patients, add: --id COLUMN --force");
         output.WriteLine("Complete the lines marked WRITE, and confirm the guesses marked CHECK. Then run:");
         output.WriteLine($"  ./lamella study check {ShellWord.Quote(protocol)} --data {ShellWord.Quote(data)}");
+    }
+
+    private static void WriteLines(TextWriter output, IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+            output.WriteLine(EventDescriber.PlainLines(line));
     }
 
     private static Command Check()

@@ -21,8 +21,6 @@ internal static class StudyFindingsWriter
             InventoryWriter.Write(inventory, found.InventoryFile, hasMap: true, output);
         if (found.Policy is { } policy && (!found.IsLocal || policy.Refusals.Count > 0))
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
-        if (found.OutcomeWarning is { } warning)
-            output.WriteLine(warning);
         foreach (var line in found.CodeWarnings)
             output.WriteLine(line);
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))

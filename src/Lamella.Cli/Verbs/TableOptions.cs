@@ -42,6 +42,19 @@ internal sealed class TableOptions
         AllowMultipleArgumentsPerToken = true
     };
 
+    private readonly Option<string[]> predictors = new("--predictors")
+    {
+        Description = $"The columns that were known before the outcome, and predict it; or '{PilotInterview.None}'. Default: asked, and "
+            + "none in a script.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    private readonly Option<string[]> confounders = new("--adjust-for")
+    {
+        Description = $"Columns for which the odds or hazard ratios are adjusted, and which need not predict; or '{PilotInterview.None}'.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
     private readonly PatientTableOptions patients = new();
 
     private readonly Option<string[]> confirmed = new("--confirm")
@@ -51,7 +64,7 @@ internal sealed class TableOptions
 
     public TableOptions(Command command)
     {
-        Option[] all = [outcome, positive, asNumber, time, start, seen, censored, patient, .. patients.All, confirmed];
+        Option[] all = [outcome, positive, asNumber, time, start, seen, censored, patient, predictors, confounders, .. patients.All, confirmed];
         foreach (var option in all)
             command.Add(option);
     }
@@ -59,6 +72,10 @@ internal sealed class TableOptions
     /// <summary>Gets a request that says nothing.</summary>
     public static StudyDraftRequest None { get; } =
         new(Tables: [], Bags: [], Output: "", Outcome: "", Time: "", Event: "", Patients: [], Site: "", Force: false);
+
+    public Option<string[]> Predictors => predictors;
+
+    public Option<string[]> Confounders => confounders;
 
     /// <summary>Reads a request that names no files yet.</summary>
     public StudyDraftRequest Read(ParseResult parsed) => patients.Read(parsed) with
@@ -72,6 +89,8 @@ internal sealed class TableOptions
         Positive = parsed.GetValue(positive) ?? [],
         IsOutcomeNumber = parsed.GetValue(asNumber),
         Start = parsed.GetValue(start) ?? "",
+        Predictors = parsed.GetResult(predictors) is null ? null : parsed.GetValue(predictors),
+        AdjustFor = parsed.GetResult(confounders) is null ? null : parsed.GetValue(confounders),
         Confirmed = parsed.GetValue(confirmed) ?? [],
     };
 }

@@ -7,8 +7,15 @@ internal sealed record RivalColumn(string Name, bool IsLater, ImmutableSortedDic
 {
     public static string FileOf(string results) => Path.Combine(results, "state", "rival.json");
 
+    /// <summary>Gets the key of a patient whose id another hospital uses too. Any other has her id as the key.</summary>
+    public static string KeyOf(SiteId site, string id) => $"{site}\n{id}";
+
     /// <returns>Null if the results have none.</returns>
     public static RivalColumn? Read(string results) => JsonFile.Read<RivalColumn>(FileOf(results));
+
+    /// <returns>Null if the patient has no value.</returns>
+    public double? Find(SiteId site, string id) =>
+        Values.TryGetValue(KeyOf(site, id), out var value) || Values.TryGetValue(id, out value) ? value : null;
 }
 
 /// <summary>How a study's model compares with a rival column, on the tested training patients who have a value in it.</summary>

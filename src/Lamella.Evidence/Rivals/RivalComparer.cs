@@ -21,9 +21,9 @@ internal sealed class RivalComparer
         this.protocol = protocol;
         this.column = column;
         var tested = RunScorer.Rows(protocol, predictions, ScopeNames.Pooled, counted: []);
-        rows = [.. tested.Where(row => column.Values.ContainsKey(row.Id))];
+        rows = [.. tested.Where(row => column.Find(row.Site, row.Id) is not null)];
         patients = PredictionTable.Score(rows);
-        values = [.. rows.Select(row => column.Values[row.Id])];
+        values = [.. rows.Select(row => column.Find(row.Site, row.Id)!.Value)];
     }
 
     private double VarianceFactor => TalliedFigures.GetVarianceFactor(protocol, PatientGroup.Development);

@@ -1,21 +1,18 @@
 namespace Lamella.Evidence;
 
-/// <summary>Warns of predictors that give away the outcome or are recorded after treatment.</summary>
+/// <summary>Warns of predictors that give away the outcome.</summary>
 internal static class LeakWarning
 {
     private const double TooGoodAuc = 0.95, TooGoodConcordance = 0.88, TooGoodFit = 0.9;
 
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
-    /// <param name="patients">The study's patients. Where they stay at the hospitals, only the names of predictors count.</param>
-    /// <param name="hospitals">The hospital of each patient; null if there is one.</param>
-    public static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients,
-        string[]? hospitals = null)
+    public static string? Of(ReportModel model)
     {
-        var clinical = protocol.Inputs.Clinical;
-        var variables = clinical.Select(name => protocol.Dictionary.First(v => v.Name == name)).ToList();
-        var found = OutcomeLeak.FindAll(protocol.Task,
+        var patients = model.Patients;
+        var variables = model.Protocol.Inputs.Clinical.Select(name => model.Protocol.Dictionary.First(v => v.Name == name)).ToList();
+        var found = OutcomeLeak.FindAll(model.Protocol.Task,
             [.. variables.Select((v, i) => (v, patients.Select(p => p.Values[i]).ToArray()))],
-            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], hospitals ?? [.. patients.Select(_ => "")]);
+            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], [.. patients.Select(p => p.Site.Value)]);
         var leaks = string.Join("; ",
             from judged in variables.Zip(found)
             where judged.Second is { IsLikely: true }
@@ -54,7 +51,4 @@ internal static class LeakWarning
         return $"Warning: clinical data rarely reach {metric} {figure:0.00} for an outcome that lies in the future. The model "
             + $"rests most on {strongest}. If that is unknown at diagnosis, set knownAt: later for it, and repeat the study.";
     }
-
-    internal static string? Of(ReportModel model) => Of(model.Protocol, [.. model.Patients.Select(p => (p.Values, p.Outcome, p.Time))],
-        [.. model.Patients.Select(p => p.Site.Value)]);
 }

@@ -28,6 +28,33 @@ internal static class CohortOverlap
             yield return Stop($"Several hospitals have a slide with the same barcode ({Readable.Counted(rescans, "barcode")}).");
     }
 
+    /// <summary>Asks about the ids that several hospitals have in one table, unless their outcomes show different people.</summary>
+    /// <returns>Null if no id repeats, or if each hospital numbers its own patients.</returns>
+    public static InventoryDoubt? FindRepeatedIds(IEnumerable<Cohort> sharing)
+    {
+        const double SlipRate = 0.05, MinOdds = 100;
+        var patients = sharing.SelectMany(cohort => cohort.Patients).ToList();
+        var repeated = patients.GroupBy(patient => patient.Id, OutcomeOf).Where(same => same.Count() > 1).ToList();
+        if (repeated.Count == 0)
+            return null;
+
+        // Two different people have the same outcome with the chance sum(p^2), and one person has it but for a slip.
+        var byChance = patients.CountBy(OutcomeOf).Sum(same => Math.Pow((double)same.Value / patients.Count, 2));
+        var ofOnePerson = 1 - (SlipRate * (1 - byChance));
+        var pairs = repeated.SelectMany(same => same.Zip(same.Skip(1), (one, next) => one == next));
+        var logOdds = pairs.Sum(agrees => Math.Log(agrees ? byChance / ofOnePerson : 1 / SlipRate));
+        if (logOdds > Math.Log(MinOdds))
+            return null;
+
+        var examples = string.Join(", ", repeated.Take(3).Select(same => same.Key));
+        return Stop($"The table has {Readable.Counted(repeated.Count, "id")} at several hospitals, such as {examples}.") with
+        {
+            ByOption = "If so, give each of them one hospital in the table.",
+        };
+
+        static (float, float) OutcomeOf(CohortPatient patient) => (patient.OutcomeValue, patient.OutcomeTime);
+    }
+
     /// <summary>Two lists that are sorted by a class agree in it, so a class alone tells nothing.</summary>
     private static bool HasValues(CohortPatient patient) => patient.OutcomeTime > 0 || patient.Values.Any(double.IsFinite);
 

@@ -17,8 +17,10 @@ internal static class PatientValues
             var found = outcome.Read(id);
 
             // A patient whose outcome is only invalid will count once it is corrected.
-            var isExcluded = found is null && !outcome.HasUnlistedCode(id);
-            var values = inputs.Select(input => isExcluded ? input.ReadExcluded(id) : input.Read(id)).ToImmutableArray();
+            if (found is null && !outcome.HasUnlistedCode(id))
+                continue;
+
+            var values = inputs.Select(input => input.Read(id)).ToImmutableArray();
             if (found is not { } known)
                 continue;
             patients.Add(new CohortPatient(id, values[..protocol.Inputs.Clinical.Length], known.Value, known.Time)

@@ -57,9 +57,6 @@ internal sealed class VariableReader
         return missingDays.Contains(days) ? double.NaN : conversion?.Apply(days) ?? days;
     }
 
-    /// <summary>Reads a patient whom the study excludes. The dictionary need not have her code, which then counts as missing.</summary>
-    public double ReadExcluded(string patient) => HasUnlistedCode(patient) ? double.NaN : Read(patient);
-
     /// <summary>Gets whether a patient has a code that neither dictionary nor map knows.</summary>
     public bool HasUnlistedCode(string patient) => FindUnlistedCode(patient) is not null;
 

@@ -1,37 +1,19 @@
 namespace Lamella.Protocols;
 
-/// <summary>Tells the author of a draft which columns and rows it does not use, and which it doubts.</summary>
+/// <summary>Tells the author of a draft how it reads the columns, and which rows it does not use.</summary>
 internal static class ColumnNotes
 {
+    private const int MaxShown = 5, MaxLength = 40;
+
     public static IEnumerable<string> Of(DraftPlan plan)
     {
         yield return $"Outcome: {string.Join(", ", plan.Variables.Where(plan.IsOutcome).Select(c => YamlText.Of(c.Name)))}";
         foreach (var note in OutcomeNotes.Of(plan))
             yield return note;
-        IEnumerable<(string Name, string Reason)> With(params ColumnRole[] roles) =>
-            plan.Uses.Where(u => roles.Contains(u.Value.Role) && u.Value.Reason.Length > 0).Select(u => (u.Key.Name, u.Value.Reason));
-        (string, IEnumerable<(string Name, string Reason)>)[] headings =
-        [
-            ("Not used to predict (knownAt: later):", With(ColumnRole.Later)),
-            ("Left out:",
-            [
-                .. With(ColumnRole.LeftOut, ColumnRole.Text, ColumnRole.Remarks, ColumnRole.Criterion),
-                .. plan.Identifiers.Select(c => (c.Name, "it may identify patients, or only counts rows")),
-                .. plan.OfBags.Select(c => (c.Name, "it describes the bags")),
-                .. plan.Empty.Select(c => (c.Name, "no cell has a value")),
-                .. plan.Partial.Select(c => (c.Name, "not every table has it")),
-            ]),
-            ("Predictors to confirm:", With(ColumnRole.Predictor)),
-            ($"Patients without a value get the code {Variable.NotKnown}:", plan.Variables.Where(plan.Codes.HasNotKnown)
-                .Select(c => (c.Name, "too many lack it to fill it in"))),
-        ];
-        foreach (var (heading, columns) in headings.Where(h => h.Item2.Any()))
-        {
-            yield return heading;
-            foreach (var names in columns.GroupBy(c => c.Reason, c => YamlText.Of(c.Name)))
-                yield return $"  {string.Join(", ", names)}: {names.Key}";
-        }
 
+        var incomplete = plan.Variables.Where(plan.Codes.HasNotKnown).Select(column => YamlText.Of(column.Name)).ToList();
+        if (incomplete.Count > 0)
+            yield return $"Many patients lack {string.Join(", ", incomplete)}, and get the code {Variable.NotKnown}.";
         foreach (var note in DoubtfulUnits.ListNotes(plan))
             yield return note;
         foreach (var note in plan.Split is null ? [] : SplitMarks.Describe(plan.Split))
@@ -39,7 +21,7 @@ internal static class ColumnNotes
         if (plan.Site?.Cells.Count(cell => !plan.Sites.Any(s => s.Cell == cell)) is > 0 and var rows)
             yield return $"The study leaves out {Readable.Counted(rows, "row")} without a hospital in column "
                 + $"{YamlText.Of(plan.Site.Name)}.";
-        if (plan.Variables.Where(c => c.Unit.Length > 0 && plan.Uses[c].Role != ColumnRole.Text)
+        if (plan.Variables.Where(c => c.Unit.Length > 0)
             .Select(c => $"{YamlText.Of(c.Name)} in {c.Unit}").ToList() is [_, ..] units)
             yield return $"Cells with a unit are read as numbers: {string.Join(", ", units)}";
         if (plan.Event is { } seen && SurvivalColumns.HasOtherValues(seen))
@@ -54,18 +36,10 @@ internal static class ColumnNotes
     /// <summary>Says what was decided about a table's cells.</summary>
     public static IEnumerable<string> OfCells(DraftTable table, DraftPlan plan)
     {
-        const int MaxShown = 5, MaxLength = 40;
-        static string List(IEnumerable<string> texts) =>
-            string.Join(", ", texts.Take(MaxShown)) + (texts.Count() > MaxShown ? ", ..." : "");
-        static string Shown(string cell) => YamlText.Of(cell.Length > MaxLength ? cell[..MaxLength] + "..." : cell);
         var decided = table.Decisions;
         List<string> lines =
         [
-            .. DraftMap.Of(decided.Marks, table, plan).Where(m => !CellDecisions.IsPlain(m.Decision)).Take(MaxShown)
-                .Select(m => $"{m.Variable}: {m.Decision.Cell} as {NumberCell.Parse(m.Decision.Cell, m.Decision.Mark)}"),
-            .. DraftMap.Of(decided.Codes, table, plan)
-                .Select(c => $"{c.Variable}: {List(c.Decision.Select(code => $"{Shown(code.Key)} as {code.Value}"))}"),
-            .. DraftMap.Of(decided.Missing, table, plan).Select(m => $"{m.Variable}: {List(m.Decision.Select(Shown))} as missing"),
+            .. plan.Variables.SelectMany(column => Describe(decided, CommonColumns.OwnName(table, column))),
             .. DraftMap.Of(decided.Times, table, plan).Select(t => $"{t.Variable}: "
                 + $"{(t.Decision.From.Length > 0 ? $"days from {t.Decision.From} to " : "")}{string.Join(", else ", t.Decision.To)}"),
         ];
@@ -80,4 +54,20 @@ internal static class ColumnNotes
         foreach (var line in lines)
             yield return "  " + line;
     }
+
+    /// <summary>Lists the cells of a column that are not read as they are written.</summary>
+    public static IEnumerable<string> Describe(CellDecisions decided, string column)
+    {
+        if (decided.Marks.TryGetValue(column, out var number) && !CellDecisions.IsPlain(number))
+            yield return $"{column}: {number.Cell} as {NumberCell.Parse(number.Cell, number.Mark)}";
+        if (decided.Codes.TryGetValue(column, out var codes))
+            yield return $"{column}: {List(codes.Select(code => $"{Show(code.Key)} as {code.Value}"))}";
+        if (decided.Missing.TryGetValue(column, out var missing))
+            yield return $"{column}: {List(missing.Select(Show))} as missing";
+    }
+
+    private static string List(IEnumerable<string> texts) =>
+        string.Join(", ", texts.Take(MaxShown)) + (texts.Count() > MaxShown ? ", ..." : "");
+
+    private static string Show(string cell) => YamlText.Of(cell.Length > MaxLength ? cell[..MaxLength] + "..." : cell);
 }

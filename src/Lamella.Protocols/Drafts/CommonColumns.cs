@@ -42,9 +42,6 @@ internal sealed class CommonColumns(IReadOnlyList<DraftTable> tables)
         return own is null ? null : All.FirstOrDefault(c => c.Name == own.Name) ?? throw Unknown(tables[^1], name);
     }
 
-    /// <summary>Gets whether a common column identifies patients or rows in any of the tables.</summary>
-    public bool IsIdentifier(DraftColumn common) => tables.Any(t => IdentifierGuess.IsIdentifier(Find(t, common.Name)!));
-
     public static string OwnName(DraftTable table, DraftColumn common) => Find(table, common.Name)!.Name;
 
     /// <summary>Finds a column of a table; null if it has none of that name.</summary>

@@ -7,7 +7,7 @@ internal static class DictionaryLine
     {
         var type = column == plan.Time || column == plan.Event ? "number" : DraftGuess.TypeOf(column).Type;
 
-        // Other numbers than predictors get a scale too, so that one edit makes them predictors; that of an outcome scales noise.
+        // The scale of an outcome scales noise.
         var scale = type == "number" && column != plan.Event ? plan.ScaleOf(column) : null;
         return new Variable
         {
@@ -19,34 +19,31 @@ internal static class DictionaryLine
             Typical = scale?.Typical,
             Spread = scale?.Spread,
             Missing = [.. DraftGuess.Missing(column)],
-            KnownAt = plan.Uses[column].Role is ColumnRole.Outcome or ColumnRole.Later ? KnownAt.Later : KnownAt.Diagnosis,
+            KnownAt = plan.IsOutcome(column) ? KnownAt.Later : KnownAt.Diagnosis,
         };
     }
 
     public static string Of(DraftColumn column, DraftPlan plan)
     {
-        var (use, v, remarks) = (plan.Uses[column], ToVariable(column, plan), new List<string>());
-        if (use.Reason.Length > 0)
-            remarks.Add(MarkOf(column, plan) + (use.IsDoubtful ? "CHECK: " : "") + use.Reason);
-        if (column.Cells.Count(c => c.Length == 0 || v.Missing.Contains(c)) is > 0 and var gaps)
+        var variable = ToVariable(column, plan);
+        var remarks = new List<string>();
+        if (plan.IsOutcome(column))
+            remarks.Add("outcome");
+        else if (!plan.IsPredictor(column))
+            remarks.Add(plan.Confounders.Contains(column) ? "it only adjusts the ratios" : "it only selects the patients");
+
+        var gaps = column.Cells.Count(cell => cell.Length == 0 || variable.Missing.Contains(cell));
+        if (gaps > 0)
             remarks.Add($"{gaps} missing");
-        if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
+        if (variable.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
-        return $"  {(plan.IsUsed(column) ? "" : "# ")}- {PatientLines.Variable(v)}"
-            + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
+        return $"  - {PatientLines.Variable(variable)}" + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
     }
 
     private static ImmutableArray<string> ListCodes(DraftColumn column, DraftPlan plan)
     {
         ImmutableArray<string> codes = [.. plan.Codes.List(column)];
         return plan.Codes.HasNotKnown(column) ? codes.Add(Variable.NotKnown) : codes;
-    }
-
-    private static string MarkOf(DraftColumn column, DraftPlan plan)
-    {
-        if (plan.IsUsed(column))
-            return "";
-        return plan.Uses[column].Role == ColumnRole.LeftOut ? "left out: " : "not used: ";
     }
 
     /// <summary>Gets the unit that a number's dates, cells or name show; empty for none.</summary>

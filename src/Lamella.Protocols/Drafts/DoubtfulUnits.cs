@@ -13,7 +13,7 @@ internal static class DoubtfulUnits
     /// <param name="hospital">As the plan's rows name it.</param>
     public static IEnumerable<string> ListLines(DraftPlan plan, string hospital)
     {
-        var doubted = plan.Variables.Where(plan.IsUsedNumber).Where(column => plan.ScaleOf(column).Doubts.ContainsKey(hospital)).ToList();
+        var doubted = plan.Variables.Where(plan.IsNumber).Where(column => plan.ScaleOf(column).Doubts.ContainsKey(hospital)).ToList();
         var omitted = doubted.FindAll(column => IsLeftOut(plan, column)).ConvertAll(column => column.Name);
         if (omitted.Count > 0)
             yield return $"absent: {YamlText.ListOf(omitted)}   # CHECK: to use these columns, replace this line by the next";
@@ -24,7 +24,7 @@ internal static class DoubtfulUnits
 
     public static IEnumerable<string> ListNotes(DraftPlan plan)
     {
-        foreach (var column in plan.Variables.Where(column => plan.IsUsedNumber(column) && IsLeftOut(plan, column)))
+        foreach (var column in plan.Variables.Where(column => plan.IsNumber(column) && IsLeftOut(plan, column)))
         {
             foreach (var (hospital, doubt) in plan.ScaleOf(column).Doubts)
                 yield return $"Left out at {YamlText.Of(hospital)}, until its map converts them: {doubt.Words}";

@@ -121,6 +121,6 @@ internal static class DraftMap
     public static IEnumerable<(string Variable, T Decision)> Of<T>(Dictionary<string, T> decisions, DraftTable table, DraftPlan plan) =>
         from variable in decisions.Count == 0 ? [] : plan.Variables
         let own = CommonColumns.OwnName(table, variable)
-        where decisions.ContainsKey(own) && plan.IsUsed(variable)
+        where decisions.ContainsKey(own)
         select (variable.Name, decisions[own]);
 }

@@ -68,8 +68,11 @@ internal sealed record DraftOptions
     /// <summary>Gets how another program makes bags with that contract; null if it is unknown.</summary>
     internal DeclaredFeatures? DeclaredContract { get; init; }
 
-    /// <summary>Gets the columns that predict; null: all that seem to be known at diagnosis.</summary>
+    /// <summary>Gets the columns that predict. Null while nobody has chosen: none does then, and the draft lists the candidates.</summary>
     internal IReadOnlyList<string>? Predictors { get; init; }
+
+    /// <summary>Gets the columns for which the ratio of the slides is adjusted, whether or not they predict.</summary>
+    internal IReadOnlyList<string> AdjustFor { get; init; } = [];
 
     /// <summary>Gets the <see cref="DataChecks"/> and the columns that a person has found right, although they are doubted.</summary>
     internal IReadOnlyList<string> Confirmed { get; init; } = [];

@@ -23,30 +23,23 @@ internal sealed class DraftPlan
 
         // 2. The split and the outcome. Only what every hospital has can be used.
         Partial = [.. common.Others.Where(column => !IsPatientId(column.Name))];
-        var candidates = common.All.Where(column => column != Site && !IsPatientId(column.Name)).ToList();
-        Split = candidates.Find(IsSplit);
-        outcomes = OutcomeColumns.Find(common, candidates, options) ?? throw NoOutcome();
+        Columns = [.. common.All.Where(column => column != Site && !IsPatientId(column.Name))];
+        Split = Columns.Find(IsSplit);
+        outcomes = OutcomeColumns.Find(common, Columns, options) ?? throw NoOutcome();
         if (Time is not null)
             SurvivalColumns.RequireMeaning(this, Event!, options);
         Task = new DraftTask(this, options.Positive);
         UnusedTime = Time is null ? common.Named(options.Time) : null;
 
-        // 3. The hospitals' ids, and the variables. A column that a criterion reads is always judged.
-        Sites = DraftSites.List(tables, Site);
+        // 3. The hospitals' ids, and the variables.
+        Sites = DraftSites.List(Tables, Site);
         Codes = new IncludedCodes(this);
-        var hasBags = options.BagDimension > 0;
-        Identifiers = candidates.FindAll(column => !HasPurpose(column) && common.IsIdentifier(column));
-        var judged = candidates.Except(Identifiers).Where(DescribesPatients).Union(common.All.Where(Criteria.Reads));
-        var guessed = new ColumnClassifier(this).Judge([.. judged], hasBags);
-        Uses = options.Predictors is null ? guessed : ChosenPredictors.Apply(guessed, options.Predictors.Select(common.Named), Criteria);
-        Variables = [.. Uses.Keys.Where(IsUsed)];
-        if (!hasBags && !Variables.Any(IsPredictor))
-            throw NoPredictor();
-
-        // 4. What the draft says it has left out.
+        Candidates = new DraftCandidates(this);
+        Candidates.RequireOneOutcome();
+        Predictors = Candidates.Find(options.Predictors ?? [], common, "--predictors");
+        Confounders = Candidates.Find(options.AdjustFor, common, "--adjust-for");
+        Variables = [.. Columns.Union(common.All).Where(IsUsed)];
         Confirmed = [.. options.Confirmed.Select(FindConfirmed).OfType<string>()];
-        OfBags = candidates.FindAll(column => DraftGuess.IsOfBags(column.Name) && !Uses.ContainsKey(column));
-        Empty = candidates.FindAll(IsEmpty);
     }
 
     public IReadOnlyList<DraftTable> Tables { get; }
@@ -85,20 +78,19 @@ internal sealed class DraftPlan
     /// <inheritdoc cref="OutcomeColumns.Others"/>
     public IReadOnlyList<DraftColumn> OtherOutcomes => outcomes.Others;
 
-    /// <summary>Gets the role of each column that has a line in the dictionary, in the order of the table.</summary>
-    public IReadOnlyDictionary<DraftColumn, ColumnUse> Uses { get; }
+    /// <summary>Gets the columns that every table has, without those of the ids and the hospitals.</summary>
+    public List<DraftColumn> Columns { get; }
 
-    /// <summary>Columns that become variables.</summary>
+    public DraftCandidates Candidates { get; }
+
+    /// <inheritdoc cref="DraftOptions.Predictors"/>
+    public IReadOnlyList<DraftColumn> Predictors { get; }
+
+    /// <inheritdoc cref="DraftOptions.AdjustFor"/>
+    public IReadOnlyList<DraftColumn> Confounders { get; }
+
+    /// <summary>Gets the columns that the study reads, in the order of the table.</summary>
     public IReadOnlyList<DraftColumn> Variables { get; }
-
-    /// <summary>Columns that may identify patients, and so are no variables.</summary>
-    public IReadOnlyList<DraftColumn> Identifiers { get; }
-
-    /// <summary>Gets the columns that describe the bags, and no patient.</summary>
-    public IReadOnlyList<DraftColumn> OfBags { get; }
-
-    /// <summary>Columns without any value.</summary>
-    public IReadOnlyList<DraftColumn> Empty { get; }
 
     /// <summary>Names of columns that not every table has, and the tables that have them.</summary>
     public IReadOnlyList<(string Name, string Files)> Partial { get; }
@@ -170,25 +162,14 @@ internal sealed class DraftPlan
     /// <summary>True for the columns that carry the outcome.</summary>
     public bool IsOutcome(DraftColumn column) => column == Outcome || column == Time || column == Event;
 
-    /// <summary>Gets whether one of the <see cref="Variables"/> predicts.</summary>
-    public bool IsPredictor(DraftColumn column) => Uses[column].Role == ColumnRole.Predictor;
+    public bool IsPredictor(DraftColumn column) => Predictors.Contains(column);
 
-    /// <summary>Gets whether the study reads one of the columns in <see cref="Uses"/>.</summary>
-    public bool IsUsed(DraftColumn column) => IsPredictor(column) || IsOutcome(column) || Criteria.Reads(column);
-
-    public bool IsUsedNumber(DraftColumn column)
-    {
-        if (!IsUsed(column) || column == Event)
-            return false;
-        return column == Time || DraftGuess.TypeOf(column).Type == "number";
-    }
+    public bool IsNumber(DraftColumn column) => column != Event && (column == Time || DraftGuess.TypeOf(column).Type == "number");
 
     private static LamellaException NoPatient(DraftTable table) => new(
         ErrorCodes.ColumnUnknown, $"No column of '{table.File}' is named like a patient's id.",
         $"Name it with --id COLUMN, or add such a column. If the tables name it differently, give one name for each table, in their "
             + $"order. {CommonColumns.Describe(table)}");
-
-    private static bool IsEmpty(DraftColumn column) => column.Cells.All(cell => cell.Length == 0);
 
     /// <returns>Null for a column that the study does not use.</returns>
     private string? FindConfirmed(string name)
@@ -202,9 +183,8 @@ internal sealed class DraftPlan
 
     private bool IsPatientId(string name) => patients.Values.Any(column => column.Name == name);
 
-    private bool HasPurpose(DraftColumn column) => column == Split || IsOutcome(column) || Criteria.Reads(column);
-
-    private bool DescribesPatients(DraftColumn column) => column != Split && !DraftGuess.IsOfBags(column.Name) && !IsEmpty(column);
+    private bool IsUsed(DraftColumn column) =>
+        IsPredictor(column) || IsOutcome(column) || Confounders.Contains(column) || Criteria.Reads(column);
 
     private IEnumerable<(string Patient, string Hospital, bool IsIncluded)> ListRows(DraftTable table)
     {
@@ -223,9 +203,4 @@ internal sealed class DraftPlan
     private LamellaException NoOutcome() => new(ErrorCodes.UsageWrong, $"No column of '{File}' looks like the outcome.",
         "Name it with --outcome COLUMN, or with --time COLUMN and --event COLUMN for survival. "
             + string.Join(" ", Tables.Select(CommonColumns.Describe)));
-
-    private LamellaException NoPredictor() => new(ErrorCodes.UsageWrong,
-        $"'{File}' has no column to predict from. A predictor must be a number or a short list of codes, be known at diagnosis, and "
-            + "differ between a hospital's patients.",
-        "Name a folder of bags with --bags, or add columns.");
 }

@@ -33,6 +33,7 @@ internal static class DraftWriter
             plan = new DraftPlan(tables, options);
         }
 
+        RequireInputs(plan, options);
         var eventNotes = OutcomeBesideTime.Confirm(written, plan);
         SurvivalColumns.RequireKnownValues(plan);
         plan.Codes.ReadOthersAsMissing();
@@ -52,11 +53,49 @@ internal static class DraftWriter
                 .. eventNotes, .. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)),
                 .. specimens, .. SlideNotes.Of(plan),
             ],
+            CandidateNotes = options.Predictors is null ? [.. DescribeCandidates(plan)] : [],
             SiteNotes = [.. sizes.Notes],
             CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,
             OpenCodes = plan.Task.LacksPositive ? [.. plan.Task.Codes] : [],
             Forecast = canForecast ? new ProtectionForecast(sizes.Protocol, outcomes) : null,
         };
+    }
+
+    /// <summary>Lists the columns among which a person chooses the predictors.</summary>
+    /// <inheritdoc cref="Write" path="/exception"/>
+    public static List<ColumnOffer> ListColumns(IReadOnlyList<DraftTable> tables, DraftOptions options)
+    {
+        options = SurvivalColumns.WithUsualColumns(tables[0], OutcomeBesideTime.Apply(options, tables[0]));
+        var cleaned = TableCleaner.Clean(tables, options);
+        return new DraftPlan(cleaned, CodeSpellings.Respell(options, cleaned)).Candidates.List();
+    }
+
+    private static IEnumerable<string> DescribeCandidates(DraftPlan plan)
+    {
+        var offers = plan.Candidates.List();
+        foreach (var line in ColumnOffer.ListObjections(offers))
+            yield return line;
+        if (ColumnOffer.DescribeCandidates(offers) is { } advice)
+            yield return $"No clinical column predicts until you choose it. {advice}";
+    }
+
+    private static void RequireInputs(DraftPlan plan, DraftOptions options)
+    {
+        var hasRatios = plan.Task.Spec is BinaryTask or SurvivalTask && options.Epsilon is null;
+        if (plan.Confounders.Count > 0 && !hasRatios)
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                "--adjust-for needs an odds or hazard ratio: two classes or survival, without differential privacy.",
+                $"Replace it by: {ColumnOffer.ToOption(plan.Predictors.Union(plan.Confounders).Select(column => column.Name))}");
+        }
+
+        if (options.BagDimension > 0 || plan.Predictors.Count > 0)
+            return;
+
+        var offers = plan.Candidates.List();
+        var advice = ColumnOffer.DescribeCandidates(offers) ?? "Name a folder of bags with --bags, or add columns.";
+        throw new LamellaException(ErrorCodes.UsageWrong, "The study has no slides and no predictors.",
+            string.Join('\n', ColumnOffer.ListObjections(offers).Append(advice)));
     }
 }

@@ -14,7 +14,7 @@ internal sealed class IncludedCodes
     /// <summary>The rows of the patients who meet the criteria, and have a hospital.</summary>
     private readonly List<int> eligible;
 
-    /// <summary>Those of these rows that also have an outcome.</summary>
+    /// <summary>The rows of the eligible patients who have an outcome.</summary>
     private readonly List<int> included;
 
     public IncludedCodes(DraftPlan plan)
@@ -36,6 +36,9 @@ internal sealed class IncludedCodes
         bool HasOutcome(int row) =>
             outcomes.TrueForAll(column => column.Cells[row].Length > 0 && !DraftGuess.Missing(column).Contains(column.Cells[row]));
     }
+
+    /// <inheritdoc cref="included"/>
+    public IReadOnlyList<int> Included => included;
 
     /// <summary>Lists the codes that the dictionary gets.</summary>
     public List<string> List(DraftColumn column)

@@ -5,8 +5,11 @@ namespace Lamella.Protocols;
 /// <param name="Doubts">Sentences about tables that may have been misunderstood.</param>
 internal sealed record ProtocolDraft(string Protocol, ImmutableSortedDictionary<string, string> Maps, ImmutableArray<string> Doubts)
 {
-    /// <summary>Gets lines that name the outcome, and the columns that are not used or must be confirmed, with the reasons.</summary>
+    /// <summary>Gets lines that name the outcome, and say how the columns are read.</summary>
     public ImmutableArray<string> ColumnNotes { get; init; } = [];
+
+    /// <summary>Gets lines that list the columns which could predict; empty once a person has chosen.</summary>
+    public ImmutableArray<string> CandidateNotes { get; init; } = [];
 
     /// <summary>Gets sentences that name the hospitals which only test, or are left out.</summary>
     public ImmutableArray<string> SiteNotes { get; init; } = [];

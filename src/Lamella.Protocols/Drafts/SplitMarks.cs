@@ -12,13 +12,6 @@ internal static class SplitMarks
 
     public static bool IsTest(string cell) => CodeNormaliser.KeyOf(cell) == "test";
 
-    /// <summary>Gets whether a column has nothing but such marks.</summary>
-    public static bool AreIn(DraftColumn column)
-    {
-        var cells = DraftGuess.Spellings(column).Keys;
-        return cells.Count > 1 && cells.All(cell => IsTraining(cell) || IsTest(cell) || cell is "training" or "testing");
-    }
-
     /// <summary>Lists the marks of the training set, for a map.</summary>
     public static List<string> ListTraining(DraftColumn split) => ["train", .. DraftGuess.Spellings(split).Values.Where(IsValidation)];
 

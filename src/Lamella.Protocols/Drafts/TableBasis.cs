@@ -14,7 +14,7 @@ internal static class TableBasis
                 + "lines marked WRITE, confirm those marked CHECK, which hold a guess, then run 'study check'.",
             Dictionary = dictionary,
             DictionaryLines = ListDictionary(plan).Concat(AskForWords(plan, dictionary)),
-            Clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)],
+            Clinical = [.. plan.Predictors.Select(column => column.Name)],
             Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
             Stain = plan.Stain,
             SlideRemarks = SlideNotes.Of(plan),
@@ -100,22 +100,11 @@ internal static class TableBasis
 
     private static IEnumerable<string> ListDictionary(DraftPlan plan)
     {
-        yield return "dictionary:   # knownAt is a guess: only what is known at diagnosis may predict";
+        yield return "dictionary:   # only what was known before the outcome (knownAt: diagnosis) may predict";
         yield return "  # typical and spread scale a number. A scale from the table is a rounded mean and deviation without the extreme "
             + "values. The protocol goes to everybody: prefer general knowledge where you have it.";
-        foreach (var column in plan.Uses.Keys)
+        foreach (var column in plan.Variables)
             yield return DictionaryLine.Of(column, plan);
-        if (plan.Variables.Count < plan.Uses.Count)
-            yield return "  # A column behind a # is no part of the study. Delete these lines before you pass on this file itself.";
-        if (plan.Identifiers.Count > 0)
-            yield return "  # left out, because they may identify patients or only count rows: "
-                + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => Of(c.Name))))}. If one is a measurement, add it here: "
-                + "- {name: COLUMN, type: number, typical: 50, spread: 10, knownAt: diagnosis}";
-        foreach (var column in plan.Empty)
-            yield return $"  # column {OneLine(column.Name)} holds no value and is left out";
-        foreach (var (name, files) in plan.Partial)
-            yield return $"  # column {OneLine(name)} is only in {OneLine(files)} and is left out. Where other tables name it differently, "
-                + "add it here and write columns: {variable: own column} into their maps";
         if (plan.OtherOutcomes.Count > 0)
             yield return $"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => Of(c.Name)))}";
     }

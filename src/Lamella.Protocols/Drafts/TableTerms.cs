@@ -15,14 +15,15 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
     /// <summary>The follow-up in each row; null unless it is a survival study.</summary>
     private readonly double[]? times = plan.Time is null ? null : DraftGuess.ValuesOf(plan.Time, []);
 
-    /// <summary>Tries the established factors, then the others in the table's order, and keeps each that the patients bear.</summary>
+    /// <summary>Takes the named confounders. Then tries the predictors, established factors first, as far as the events allow.</summary>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
+    /// <exception cref="LamellaException">The confounders have too many terms.</exception>
     public List<CodeLevels> Choose(bool hasScore)
     {
         var patients = ListPatients();
-        var completeCases = patients;
-        var chosen = new List<Candidate>();
-        var columns = plan.Variables.Where(plan.IsPredictor).OrderBy(c => DraftAnalyses.RankTerm(c.Name)).ToList();
+        var chosen = ListConfounders(patients);
+        var completeCases = patients.FindAll(row => chosen.TrueForAll(confounder => !double.IsNaN(confounder.Values[row])));
+        var columns = plan.Predictors.Except(plan.Confounders).OrderBy(c => DraftAnalyses.RankTerm(c.Name)).ToList();
         var variables = columns.ConvertAll(column => dictionary.First(v => v.Name == column.Name));
         foreach (var (i, variable) in variables.Index())
         {
@@ -80,6 +81,29 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
     }
 
     private static int CountTerms(List<Candidate> candidates) => candidates.Sum(candidate => candidate.Levels.Terms);
+
+    private List<Candidate> ListConfounders(List<int> patients)
+    {
+        if (plan.Confounders.Count > AnalysesSpec.MaxTerms)
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, $"--adjust-for takes at most {AnalysesSpec.MaxTerms} columns.",
+                "Name further ones with --predictors. The test of the slides accounts for all of those.");
+        }
+
+        var chosen = new List<Candidate>();
+        foreach (var (place, column) in plan.Confounders.Index())
+        {
+            var variable = dictionary.First(own => own.Name == column.Name);
+            var values = ReadValues(column, variable);
+
+            // Each later confounder keeps one term.
+            var room = AnalysesSpec.MaxTerms - CountTerms(chosen) - (plan.Confounders.Count - place - 1);
+            var levels = Merge(variable, values, patients.FindAll(row => !double.IsNaN(values[row])), room);
+            chosen.Add(new Candidate(levels, Array.ConvertAll(values, levels.Convert)));
+        }
+
+        return chosen;
+    }
 
     private CodeLevels Merge(Variable variable, double[] values, List<int> patients, int maxTerms)
     {

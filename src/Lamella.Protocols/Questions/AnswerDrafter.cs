@@ -4,8 +4,7 @@ namespace Lamella.Protocols;
 /// <remarks>
 /// The draft leaves out a hospital that has not answered, has next to no outcomes, or has another contract. With differential
 /// privacy, all others train. Under the agreement, one that answers fewer than 20 patients only tests, unless enough others hide it.
-/// A variable that most patients lack does not predict.
-/// The draft adjusts for variables that are nearly complete and have no rare code, as far as the events allow.
+/// Only the chosen variables predict. The draft adjusts for those that are nearly complete and have no rare code, as far as the events allow.
 /// </remarks>
 internal static class AnswerDrafter
 {
@@ -37,7 +36,7 @@ internal static class AnswerDrafter
         var text = new DraftText(basis, sizes).Write();
         var protocol = Read(text);
         return new AnsweredDraft(text,
-            [.. ListLeftOut(asked, found, basis, choices), .. WarnOfOpenCodes(question), .. WarnOfEncoder(question, found),
+            [.. ListLeftOut(asked, found, choices), .. WarnOfOpenCodes(question), .. WarnOfEncoder(question, found),
                 .. DescribeAnalyses(question, protocol, choices), .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
     }
 
@@ -47,6 +46,21 @@ internal static class AnswerDrafter
         var reading = ProtocolReader.Read(draft);
         return reading.Protocol ?? throw new LamellaException(ErrorCodes.UsageWrong,
             string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
+    }
+
+    /// <summary>Lists the variables among which a person chooses the predictors. Their missing shares have the answers' noise.</summary>
+    public static IEnumerable<ColumnOffer> ListColumns(Feasibility found)
+    {
+        foreach (var (predictor, variable) in found.Question.Predictors.Index())
+        {
+            var (missing, margin) = found.CountValue(predictor, 0);
+            var share = missing > margin ? Math.Min(1, (double)missing / found.Eligible) : 0;
+            var examples = variable.Type == VariableType.Code ? variable.Codes : [$"about {variable.Typical} {variable.Unit}".TrimEnd()];
+            yield return new ColumnOffer(variable.Name, YamlText.Of(variable.Type), examples, share)
+            {
+                Objection = found.IsMostlyMissing(predictor) ? "it is missing for most patients" : null,
+            };
+        }
     }
 
     /// <returns>Null under the agreement.</returns>
@@ -75,8 +89,7 @@ internal static class AnswerDrafter
             Question = choices.Question ?? question.Question,
             Dictionary = question.Dictionary,
             DictionaryLines = PatientLines.Dictionary(question.Dictionary),
-            Clinical = [.. question.Predictors.Select(v => v.Name)
-                .Where((name, i) => choices.Predictors?.Contains(name) ?? !found.IsMostlyMissing(i))],
+            Clinical = [.. question.Predictors.Select(variable => variable.Name).Intersect(choices.Predictors ?? [])],
             Include = question.Include,
             Stain = question.Encoder is null ? null : question.Stain ?? Stains.Routine,
             RequiresSlides = question.Encoder is not null,
@@ -99,7 +112,7 @@ internal static class AnswerDrafter
             return new AskedAnalyses(found, own).FitTerms(names);
         if (choices.AdjustFor is { } chosen)
             return [.. chosen.Distinct().Select(name => new CodeLevels(question.Find(name), []))];
-        return AnswerTerms.Choose(found, hasScore);
+        return AnswerTerms.Choose(found, choices.Predictors ?? [], hasScore);
     }
 
     private static IEnumerable<string> DescribeAnalyses(StudyQuestion question, StudyProtocol draft, DraftChoices choices)
@@ -174,7 +187,7 @@ internal static class AnswerDrafter
                 + $"To exclude them, move these codes of '{task.Outcome}' from 'codes' to 'missing' in the protocol.";
     }
 
-    private static IEnumerable<string> ListLeftOut(QuestionState asked, Feasibility found, DraftBasis basis, DraftChoices choices)
+    private static IEnumerable<string> ListLeftOut(QuestionState asked, Feasibility found, DraftChoices choices)
     {
         foreach (var site in asked.Question.Sites.Except(found.Usable.Select(h => h.Site)).ExceptBy(choices.Without ?? [], s => s.Id.Value))
         {
@@ -186,8 +199,8 @@ internal static class AnswerDrafter
             };
         }
 
-        if (choices.Predictors is null && asked.Question.Predictors.Select(v => v.Name).Except(basis.Clinical).ToList() is [_, ..] lacking)
-            yield return $"Not used, because most patients lack a value: {string.Join(", ", lacking)}.";
+        if (choices.Predictors is null && ColumnOffer.DescribeCandidates(ListColumns(found)) is { } advice)
+            yield return $"No clinical variable predicts until you choose it. {advice}";
     }
 
     private static void RequireEnough(Feasibility found, DraftBasis basis, DraftChoices choices)
@@ -201,8 +214,8 @@ internal static class AnswerDrafter
             throw new LamellaException(ErrorCodes.RequestRefused, "No hospital has extracted its slides, so their features are unknown.",
                 "Ask one hospital to extract its slides and to answer again.");
         if (!basis.RequiresSlides && basis.Clinical.IsEmpty)
-            throw new LamellaException(ErrorCodes.UsageWrong, "No variable is left to predict from.",
-                "Choose a variable, or ask a question with other variables or with slides.");
+            throw new LamellaException(ErrorCodes.UsageWrong, "The study has no slides and no predictors.",
+                ColumnOffer.DescribeCandidates(ListColumns(found)) ?? "Ask a question with other variables, or with slides.");
         if (choices.Study is { } name && !SiteId.IsValid(name))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid short name: '{name}'.",
                 "Use lower-case letters, digits and hyphens.");

@@ -4,13 +4,15 @@ namespace Lamella.Protocols;
 internal static class AnswerTerms
 {
     /// <param name="found">The answers of the hospitals that train.</param>
+    /// <param name="predictors">The variables that somebody has chosen.</param>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
-    public static List<CodeLevels> Choose(Feasibility found, bool hasScore)
+    public static List<CodeLevels> Choose(Feasibility found, IReadOnlyList<string> predictors, bool hasScore)
     {
         var events = found.Question.Task is SurvivalTask ? found.Outcomes[1] : found.Outcomes.Min();
         var room = Math.Min(AnalysesSpec.MaxTerms, (int)(events / StratifiedFit.EventsPerTerm) - (hasScore ? 1 : 0));
         var incomplete = 0L;
-        var ranked = found.Question.Predictors.Index().OrderBy(v => DraftAnalyses.RankTerm(v.Item.Name)).ToList();
+        var ranked = found.Question.Predictors.Index().Where(v => predictors.Contains(v.Item.Name))
+            .OrderBy(v => DraftAnalyses.RankTerm(v.Item.Name)).ToList();
         List<CodeLevels> chosen = [];
         foreach (var (place, (predictor, variable)) in ranked.Index())
         {

@@ -22,7 +22,6 @@ internal static class StudyChecker
         var trained = TrainedSlidesFile.Read(file, protocol);
         var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data, trained)).ToList();
         List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];
-        var patients = cohorts.SelectMany(c => c.Patients);
         var shared = new SharedSlides(protocol, cohorts);
         List<(SiteId, LamellaException)> faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!))];
         faults.AddRange(ContractFaults(sites));
@@ -43,8 +42,6 @@ internal static class StudyChecker
             SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [.. DescribeSlides(protocol, cohorts), .. shared.ListWarnings()] : [],
             Policy = policy is null ? null
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),
-            OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))],
-                [.. cohorts.SelectMany(c => c.Patients, (c, _) => c.Site.Value)]),
             Variables = cohorts.Count == 0 ? [] : [.. protocol.Inputs.Clinical.Select((_, i) => new VariableReview(protocol, cohorts, i))],
             Membership = PrivacyAudit.MeasureMembership(protocol, audited),
             Forecasts = PrivacyAudit.ForecastNoise(protocol, audited),

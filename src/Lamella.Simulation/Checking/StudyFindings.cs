@@ -16,9 +16,6 @@ internal sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets whether the check is about a <see cref="LocalStudy"/>, from which nothing leaves.</summary>
     internal bool IsLocal { get; init; }
 
-    /// <summary>Gets the warning of predictors that give away the outcome; null for none.</summary>
-    public string? OutcomeWarning { get; init; }
-
     /// <summary>Gets what the study uses and leaves out; null without readable tables.</summary>
     internal Inventory? Inventory { get; init; }
 

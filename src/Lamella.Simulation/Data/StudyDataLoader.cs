@@ -73,20 +73,26 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
         }
     }
 
-    /// <summary>Checks that sites with a common table do not share patients: one would test on the other's training patients.</summary>
+    /// <summary>Checks that sites with a common table do not share rows: one would test on the other's training patients.</summary>
     private static void RequirePatientsOfOneSite(List<(SiteDataLoader Loader, Cohort Cohort)> cohorts)
     {
-        foreach (var shared in cohorts.GroupBy(
-            c => Path.GetFullPath(Path.Combine(c.Loader.Source.Folder, c.Loader.Source.Map.Tables[0].File))))
+        var readers = new Dictionary<(string File, string Sheet, int Line), SiteId>();
+        foreach (var (loader, cohort) in cohorts)
         {
-            var seen = new Dictionary<string, SiteId>();
-            foreach (var (site, patient) in shared.SelectMany(c => c.Cohort.Patients,
-                (c, p) => (c.Loader.Site.Id, p.Id)))
+            // A cohort that a roster gives was checked when its study began.
+            if (cohort.Tables is not { Tables: [var table, ..] } joined)
+                continue;
+
+            var file = Path.GetFullPath(Path.Combine(loader.Source.Folder, table.Map.File));
+            foreach (var row in cohort.Patients.SelectMany(patient => joined.RowsOf(table, patient.Id)))
             {
-                if (!seen.TryAdd(patient, site) && seen[patient] != site)
-                    throw new LamellaException(ErrorCodes.PatientInTwoSplits,
-                        $"Sites {seen[patient]} and {site} read the same patients from {Path.GetFileName(shared.Key)}.",
-                        "Separate the sites' rows with 'where' in their maps.");
+                var place = (file, table.Sheet, row.Line);
+                if (readers.TryAdd(place, cohort.Site))
+                    continue;
+
+                throw new LamellaException(ErrorCodes.PatientInTwoSplits,
+                    $"Sites {readers[place]} and {cohort.Site} read the same patients from {Path.GetFileName(file)}.",
+                    "Separate the sites' rows with 'where' in their maps.");
             }
         }
     }

@@ -115,7 +115,9 @@
 
   /** Keeps a page's acts from sending a draft that lacks what was typed into its choices. @param {Element} choices */
   const guardChoices = choices => {
-    choices.addEventListener('input', () => {
+    // A field may belong to the form without lying in it.
+    document.addEventListener('input', event => {
+      if (/** @type {HTMLInputElement} */ (event.target).form !== choices) return;
       document.querySelectorAll('[data-uses-choices] button').forEach(button => button.setAttribute('disabled', ''));
       document.querySelectorAll('[data-uses-choices] .notice').forEach(notice => notice.removeAttribute('hidden'));
     });

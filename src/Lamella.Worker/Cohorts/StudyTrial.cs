@@ -30,14 +30,11 @@ internal static class StudyTrial
                     new SplitCount(seed, Count(protocol, read.Train), Count(protocol, tested), read.Drawn.Length, read.Notes));
             }
         });
-        var doubts = patients?.Doubts ?? [];
-        Try(() => patients?.RequireNoDoubts());
-        if (patients is not null && LeakWarning.Of(protocol, [.. patients.Patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))])
-            is { } warning
-            && splits.Count > 0)
-            splits[0] = splits[0] with { Notes = splits[0].Notes.Add(warning) };
         var slides = new SlideReview(protocol, patients is null ? [] : [patients]);
         var inventory = patients is null ? null : new StudyInventory(protocol, [(source, patients)]).Take(readsBags: true);
+        ImmutableArray<DataDoubt> doubts = [.. (inventory?.Doubts ?? []).Select(doubt => doubt.OfColumn).OfType<DataDoubt>()];
+        if (!doubts.IsEmpty)
+            faults.Add(JobRefusal.Of(DataDoubt.ToException(doubts)));
         if (inventory is not null)
         {
             var summary = new InventorySummary(inventory, withNames: false).ListLines(file: null);

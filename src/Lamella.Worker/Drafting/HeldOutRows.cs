@@ -59,7 +59,11 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
     {
         var marks = CommonColumns.Named(TableJoin.Apply(table, patient), Column)!.Cells;
         var external = ListIds(table, patient);
-        var kept = CommonColumns.Named(table, patient)!.Cells.Index().Where(id => !external.Contains(id.Item)).Select(id => id.Index);
+        var ownMarks = CommonColumns.Find(table, Column)?.Cells;
+
+        // Each cohort may number its patients from 1, so a row's own mark counts first.
+        bool IsKept((int Row, string Id) own) => ownMarks?[own.Row] is [_, ..] mark ? !IsExternal(mark) : !external.Contains(own.Id);
+        var kept = CommonColumns.Named(table, patient)!.Cells.Index().Where(IsKept).Select(id => id.Index);
         var rest = table.WithRows([.. kept]);
         if (rest.Columns[0].Cells.IsEmpty)
             throw new LamellaException(ErrorCodes.CohortEmpty, "All patients are external, so nobody trains.", "Correct --external.");

@@ -35,6 +35,9 @@ internal sealed record StudyDraftRequest(
     /// <inheritdoc cref="DraftOptions.Predictors"/>
     public IReadOnlyList<string>? Predictors { get; init; }
 
+    /// <summary>Gets the confounders; null if no option has named any.</summary>
+    public IReadOnlyList<string>? AdjustFor { get; init; }
+
     /// <inheritdoc cref="DraftOptions.IsPilot"/>
     internal bool IsPilot { get; init; }
 

@@ -10,6 +10,32 @@ internal static class StudyDrafter
     /// </exception>
     public static StudyDraftResult Draft(StudyDraftRequest request, Action<string> onNote)
     {
+        var (tables, options, data) = Prepare(request, onNote);
+        var draft = DraftWriter.Write(tables, options);
+        // A pilot takes the inventory of its files as they are on the disk, where a person may have edited them.
+        var inventory = request.IsPilot ? null : DraftInventory.TryTake(draft, data, onNote);
+        if (inventory?.FindStop(hasMap: false) is { } stop)
+        {
+            new InventorySummary(inventory).ListLines(file: null).ForEach(onNote);
+            throw stop;
+        }
+
+        var maps = request.Output.Length > 0 ? WriteFiles(request, draft) : null;
+        if (maps is not null)
+            inventory?.Write(Path.Combine(maps, Inventory.FileName));
+        return new StudyDraftResult(draft, data, maps, tables.Exists(t => t.Declared is { NamesEncoder: false })) { Inventory = inventory };
+    }
+
+    /// <summary>Lists the columns among which a person chooses the predictors.</summary>
+    /// <exception cref="LamellaException">A table or the bags are missing or invalid.</exception>
+    public static List<ColumnOffer> ListColumns(StudyDraftRequest request)
+    {
+        var (tables, options, _) = Prepare(request, onNote: _ => { });
+        return DraftWriter.ListColumns(tables, options);
+    }
+
+    private static (List<DraftTable> Tables, DraftOptions Options, string Data) Prepare(StudyDraftRequest request, Action<string> onNote)
+    {
         if (request.Bags.Count > 1 && request.Bags.Count != request.Tables.Count)
             throw new LamellaException(ErrorCodes.UsageWrong, $"There are {request.Tables.Count} tables and {request.Bags.Count} folders "
                 + "of bags.", "Give one folder with --bags, or one for each table.");
@@ -54,25 +80,13 @@ internal static class StudyDrafter
             BagContract = FindContract(bag, tables),
             Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
             Predictors = request.Predictors,
+            AdjustFor = request.AdjustFor ?? [],
             IsPilot = request.IsPilot,
             Confirmed = request.Confirmed,
         };
         if (request.Planned?.Extraction is { } plan)
             options = options with { BagDimension = plan.Dimension, HasTiles = true, BagContract = plan.ContractSha256, Extraction = plan };
-
-        var draft = DraftWriter.Write(tables, options);
-        // A pilot takes the inventory of its files as they are on the disk, where a person may have edited them.
-        var inventory = request.IsPilot ? null : DraftInventory.TryTake(draft, data, onNote);
-        if (inventory?.FindStop(hasMap: false) is { } stop)
-        {
-            new InventorySummary(inventory).ListLines(file: null).ForEach(onNote);
-            throw stop;
-        }
-
-        var maps = request.Output.Length > 0 ? WriteFiles(request, draft) : null;
-        if (maps is not null)
-            inventory?.Write(Path.Combine(maps, Inventory.FileName));
-        return new StudyDraftResult(draft, data, maps, tables.Exists(t => t.Declared is { NamesEncoder: false })) { Inventory = inventory };
+        return (tables, options, data);
     }
 
     /// <summary>Matches the features that are in no store with their tables.</summary>

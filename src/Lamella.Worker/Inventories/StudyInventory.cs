@@ -37,11 +37,14 @@ internal sealed class StudyInventory
         var columns = new ColumnCheck(protocol, sites);
         var doubts = ListFileDoubts(files);
         doubts.AddRange(columns.ListDoubts());
+        doubts.AddRange(LeakCheck.ListDoubts(protocol, sites));
         doubts.AddRange(new ShiftedCodes(protocol, sites).ListDoubts());
         doubts.AddRange((extraction?.Doubts ?? []).Where(doubt => doubt is { Check: null, IsStop: false }));
         doubts.AddRange(ListMissingSlides());
         doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Map))
             .SelectMany(sharing => CheckIds(sharing, readsBags)));
+        doubts.AddRange(sites.GroupBy(site => (site.FindPath(site.Tables.Tables[0]), site.Tables.Tables[0].Sheet), site => site.Cohort)
+            .Select(CohortOverlap.FindRepeatedIds).OfType<InventoryDoubt>());
         doubts.AddRange(CohortOverlap.ListDoubts(sites.ConvertAll(site => site.Cohort)));
         doubts.AddRange(new SpecimenCheck(protocol, sites).ListDoubts());
         doubts.AddRange(new ExclusionCheck(protocol, sites).ListDoubts());

@@ -58,7 +58,7 @@ internal sealed class PilotDoubts(PilotTerminal terminal)
         terminal.Say(stop.Words);
         var correction = doubt.Event is null && doubt.Times.IsEmpty ? "no, stop" : "no, correct it";
         var option = $"--confirm {ShellWord.Quote(doubt.Variable)}";
-        if (await terminal.ChooseAsync($"Is '{doubt.Variable}' read rightly?", option, [correction, "yes"], correction) != correction)
+        if (await terminal.ChooseAsync(doubt.Question, option, [correction, "yes"], correction) != correction)
             return request with { Confirmed = [.. request.Confirmed, doubt.Variable] };
         if (doubt.Event is { } events)
             return request with { Event = events, Censored = "" };

@@ -12,77 +12,64 @@ internal sealed class PilotDrafter(PilotFolder folder, PilotTerminal terminal)
     private readonly DraftFiles files = new(folder);
 
     /// <summary>The request from which the files come; null before the first.</summary>
-    private StudyChoices? written = StudyChoices.Of(folder.Read());
+    private StudyDraftRequest? written = folder.Read().Request;
 
     /// <summary>Gets whether the protocol or a map differs from the draft.</summary>
     public bool IsEdited => files.Read()?.HasEdits() is true;
 
-    /// <returns>The choices with the answers that were needed, and with their predictors.</returns>
+    /// <summary>Gets the lines of the last draft that list the columns which could predict.</summary>
+    public ImmutableArray<string> CandidateNotes { get; private set; } = [];
+
+    /// <returns>The request with the answers that were needed.</returns>
     /// <exception cref="LamellaException">The table is invalid.</exception>
-    public async Task<StudyChoices> DraftAsync(StudyChoices choices)
+    public async Task<StudyDraftRequest> DraftAsync(StudyDraftRequest request)
     {
-        var draft = Draft(choices, SayOnce);
+        var draft = StudyDrafter.Draft(request, SayOnce).Draft;
         if (!draft.OpenCodes.IsEmpty)
         {
             var positive = await terminal.ChooseAsync("Which outcome is positive?", "--positive CODE", draft.OpenCodes);
-            choices = choices with { Request = choices.Request with { Positive = [positive] } };
-            draft = Draft(choices, SayOnce);
+            request = request with { Positive = [positive] };
+            draft = StudyDrafter.Draft(request, SayOnce).Draft;
         }
 
-        Write(choices, draft);
-        written = choices;
+        Write(request, draft);
+        written = request;
+        CandidateNotes = draft.CandidateNotes;
         if (IsEdited)
             SayOnce($"{folder.Protocol} and its map have your edits. To draft them without these, add: --force");
         else
             SayNotes(draft);
-        return choices with { DraftedPredictors = ListPredictors(draft) };
+        return request;
     }
 
-    private static ImmutableArray<string> ListPredictors(ProtocolDraft draft) =>
-        (draft.Checked ?? ProtocolReader.ParseOrThrow(draft.Protocol, "the draft")).Inputs.Clinical;
-
-    /// <summary>A column that the table did not have when the predictors were guessed does not become one.</summary>
-    private static ProtocolDraft Draft(StudyChoices choices, Action<string> onNote)
-    {
-        var draft = StudyDrafter.Draft(choices.Request, onNote).Draft;
-        var excludesRival = choices is { Rival: not null, Request.Predictors: null };
-        if ((choices.Candidates is null && !excludesRival) || !draft.OpenCodes.IsEmpty)
-            return draft;
-
-        var guessed = ListPredictors(draft);
-        var candidates = choices.Candidates ?? guessed.Except([choices.Rival!], StringComparer.OrdinalIgnoreCase);
-        var known = guessed.Intersect(candidates, StringComparer.OrdinalIgnoreCase).ToList();
-        return known.Count == guessed.Length ? draft : StudyDrafter.Draft(choices.Request with { Predictors = known }, onNote).Draft;
-    }
-
-    private void Write(StudyChoices choices, ProtocolDraft draft)
+    private void Write(StudyDraftRequest request, ProtocolDraft draft)
     {
         var texts = DraftTexts.Of(draft);
-        var places = DataPlaces.Of(choices.Request);
-        if (choices.Request.Force || files.Read()?.PointAt(places) is not { } state)
+        var places = DataPlaces.Of(request);
+        if (request.Force || files.Read()?.PointAt(places) is not { } state)
         {
             files.Write(new DraftState(texts, texts));
             return;
         }
 
-        var before = written?.WithFilesOf(choices.Request) ?? choices;
-        var earlier = before.IsSameAs(choices) ? texts : TryDraft(before);
+        var change = new RequestChange(written ?? request, request);
+        var earlier = change.IsNone ? texts : TryDraft(change.Earlier);
         state = state with { Drafted = state.Drafted ?? earlier ?? texts };
         files.Write(state);
 
-        var replaced = choices.ListReplaced(written ?? choices, hasResults: folder.ListRun().Count > 0);
+        var replaced = change.ListReplaced(hasResults: folder.ListRun().Count > 0);
         var carried = state.CarryTo(texts, replaced).PointAt(places);
         var isSameDraft = earlier is not null && !new DraftState(earlier, texts).HasEdits();
-        if (!isSameDraft || !DescribesResults(carried.Current, choices.Request))
+        if (!isSameDraft || !DescribesResults(carried.Current, request))
             files.Write(carried);
     }
 
     /// <returns>Null if the choices do not fit the table as it is now.</returns>
-    private static DraftTexts? TryDraft(StudyChoices choices)
+    private static DraftTexts? TryDraft(StudyDraftRequest request)
     {
         try
         {
-            return DraftTexts.Of(Draft(choices, onNote: _ => { }));
+            return DraftTexts.Of(StudyDrafter.Draft(request, onNote: _ => { }).Draft);
         }
         catch (LamellaException)
         {

@@ -10,26 +10,20 @@ internal sealed class PilotInterview(PatientSheets sheets, StudyEntry entry, Pil
 
     private readonly List<DraftColumn> columns = sheets.Columns;
 
-    /// <summary>Reads a list of predictors. A comma separates names, unless it is a part of one.</summary>
-    public static List<string> ReadPredictors(IEnumerable<string> written, PatientSheets sheets)
-    {
-        const StringSplitOptions Tidy = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
-        return [.. written.SelectMany(text => sheets.Has(text) ? [text] : text.Split(',', Tidy)).Where(name => name != None)];
-    }
-
     /// <param name="external">The words of <c>--external</c>; null if it is not given.</param>
     /// <inheritdoc cref="StoredRequest.Complete" path="/param"/>
     /// <exception cref="LamellaException">Nobody can say which column has the patient's id.</exception>
-    public async Task<StudyChoices> CompleteAsync(StudyDraftRequest given, string[]? external, string source)
+    public async Task<StudyDraftRequest> CompleteAsync(StudyDraftRequest given, string[]? external, string source)
     {
         if (OutcomeBesideTime.IsEvent(given.Outcome, given.Time, given.Event + given.Censored))
             given = given with { Outcome = "", Event = given.Outcome };
         if (given.Predictors is { } written)
-            given = given with { Predictors = ReadPredictors(written, sheets) };
+            given = given with { Predictors = ColumnOption.ListNames(written, columns) };
+        if (given.AdjustFor is { } confounders)
+            given = given with { AdjustFor = ColumnOption.ListNames(confounders, columns) };
 
         var stored = new StoredRequest(entry, terminal);
-        var choices = stored.Complete(given, sheets, source);
-        var request = choices.Request;
+        var request = stored.Complete(given, sheets, source);
 
         // Whoever corrects reversed codes in her table must not get them reversed again.
         if (given.Event + given.Censored == "" && stored.HasOtherOutcomes(sheets))
@@ -40,7 +34,7 @@ internal sealed class PilotInterview(PatientSheets sheets, StudyEntry entry, Pil
         request = request with { Site = FindHospitals(request.Site, request.HeldOut) };
         if (terminal.CanAsk && request.Outcome.Length == 0)
             request = await AskForOutcomeAsync(request);
-        return choices with { Request = request };
+        return request;
     }
 
     private static List<string> Names(IEnumerable<DraftColumn> some) => [.. some.Select(column => column.Name)];

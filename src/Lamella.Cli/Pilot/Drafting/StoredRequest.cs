@@ -44,7 +44,7 @@ internal sealed class StoredRequest(StudyEntry entry, PilotTerminal terminal)
 
     /// <summary>Adds all else that the options leave open.</summary>
     /// <param name="source">The folder of the slides or bags, to which the files of owners are relative.</param>
-    public StudyChoices Complete(StudyDraftRequest given, PatientSheets sheets, string source)
+    public StudyDraftRequest Complete(StudyDraftRequest given, PatientSheets sheets, string source)
     {
         var request = given with
         {
@@ -54,22 +54,32 @@ internal sealed class StoredRequest(StudyEntry entry, PilotTerminal terminal)
             Include = AddCriteria(given.Include, sheets),
         };
         if (entry.Request is null)
-            return new StudyChoices(request);
+            return request;
 
         var isSameOutcome = IsSameOutcome(given, sheets);
         if (request.Patients.SequenceEqual(stored.Patients))
             request = AddAnswers(request, sheets, source, isSameOutcome);
         if (isSameOutcome)
             request = AddOutcome(request, sheets);
-        if (request.Predictors is not null)
-            return new StudyChoices(request);
 
-        // The outcome of a further study may have been a predictor.
-        string[] outcome = [request.Outcome, request.Time, EventOf(request, sheets.Columns), .. request.FurtherTimes];
-        var predictors = (stored.Predictors ?? []).Except(outcome, StringComparer.OrdinalIgnoreCase).ToList();
-        if (entry.ArePredictorsGuessed)
-            return new StudyChoices(request) { Candidates = predictors };
-        return new StudyChoices(request with { Predictors = isSameOutcome ? predictors : predictors.FindAll(sheets.Has) });
+        return request with
+        {
+            Predictors = request.Predictors ?? KeepColumns(stored.Predictors, "--predictors"),
+            AdjustFor = request.AdjustFor ?? KeepColumns(stored.AdjustFor, "--adjust-for"),
+        };
+
+        IReadOnlyList<string>? KeepColumns(IReadOnlyList<string>? chosen, string option)
+        {
+            if (chosen is null || isSameOutcome)
+                return chosen;
+
+            // The outcome of a further study may have been a predictor.
+            string[] outcome = [request.Outcome, request.Time, EventOf(request, sheets.Columns), .. request.FurtherTimes];
+            var kept = chosen.Except(outcome, StringComparer.OrdinalIgnoreCase).Where(sheets.Has).ToList();
+            if (kept.Count > 0)
+                terminal.Say($"As you chose for another outcome: {option} {string.Join(' ', kept.Select(ShellWord.Quote))}");
+            return kept;
+        }
     }
 
     /// <summary>Gets whether the outcome's cells are not those that the stored answers were about.</summary>

@@ -32,7 +32,7 @@ internal sealed record StudyEntry
     /// <summary>Gets whether that request is another study's, because no run of this one has passed its checks.</summary>
     public bool IsInherited { get; init; }
 
-    /// <summary>Gets whether nobody has named the request's predictors. A draft then chooses among them, and among no others.</summary>
+    /// <summary>Gets whether 0.7.0 or earlier has guessed the request's predictors. A study of another outcome does not get them.</summary>
     public bool ArePredictorsGuessed { get; init; }
 
     /// <summary>Gets the hash of the outcome's cells, which the answers were about; null if it is unknown.</summary>

@@ -66,6 +66,7 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
         // A column that the project has used as a time of survival is not known at diagnosis.
         var tasks = HasOutcome(like) ? [] : studies.Select(other => other.Protocol.Task);
         var later = tasks.OfType<SurvivalTask>().SelectMany(task => task.OutcomeVariables);
+        var keepsPredictors = HasOutcome(like) || !entry.ArePredictorsGuessed;
         var source = ofSource?.Read();
         var owner = hasFeatures ? null : source?.StoreOwner ?? ofSource?.Number;
         var inherited = new StudyEntry
@@ -73,12 +74,12 @@ internal sealed class StudyChooser(PilotProject project, PilotRequest request, P
             Request = stored with
             {
                 Include = project.Read().Criteria,
-                Predictors = [.. (stored.Predictors ?? []).Except(later)],
+                Predictors = keepsPredictors ? stored.Predictors?.Except(later).ToList() : null,
                 Encoder = source?.Request?.Encoder ?? "",
                 Bags = hasFeatures && ofSource?.Number == like.Folder.Number ? [request.Slides.Slides] : stored.Bags,
             },
             IsInherited = true,
-            ArePredictorsGuessed = entry.ArePredictorsGuessed,
+            ArePredictorsGuessed = keepsPredictors && entry.ArePredictorsGuessed,
             OutcomeSha256 = entry.OutcomeSha256,
             Slides = source?.Slides ?? entry.Slides,
             SlidesOfFeatures = source?.SlidesOfFeatures,

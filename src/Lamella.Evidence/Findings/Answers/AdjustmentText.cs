@@ -7,23 +7,13 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
     /// <summary>Of a longer list, the answer only counts the rest.</summary>
     private const int MaxNamed = 12;
 
-    /// <summary>The first page only counts variables whose names take more characters.</summary>
-    private const int MaxSubjectLength = 50;
-
     private readonly SlideGain? gain = model.Plan.Methods[0].Tally?.SlideGain;
 
+    /// <summary>Gets "the clinical data", with the names of what the model reads of them.</summary>
+    public string ClinicalData => NameClinical(model.Inputs.Clinical);
+
     /// <summary>Gets what follows "beyond".</summary>
-    public string Subject
-    {
-        get
-        {
-            if (gain is not null)
-                return "the clinical data";
-            var variables = model.Analyses!.AdjustFor!.Value;
-            var names = ListLabels(variables);
-            return names.Length <= MaxSubjectLength ? names : ReportFormat.Count(variables.Length, "clinical variable");
-        }
-    }
+    public string Subject => gain is null ? ListLabels(model.Analyses!.AdjustFor!.Value) : NameClinical(gain.Mirror.Variables);
 
     /// <summary>Gets what follows "adjusted for".</summary>
     public string Terms => gain is null
@@ -38,6 +28,8 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
             var omitted = model.Inputs.Clinical.RemoveRange(model.Analyses!.AdjustFor!.Value);
             if (!omitted.IsEmpty)
                 yield return $"It is not adjusted for {ListLabels(omitted)}.";
+            if (model.Inputs.Clinical.IsEmpty)
+                yield return "No model reads clinical data, so a gain in prediction is not tested.";
             yield return "Slides can mirror a variable that is not adjusted for.";
             yield break;
         }
@@ -64,6 +56,9 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
             return ReportFormat.List(names);
         return $"{string.Join(", ", names[..MaxNamed])} and {names.Length - MaxNamed} more (see the supplement)";
     }
+
+    private string NameClinical(ImmutableArray<string> variables) =>
+        variables.IsEmpty ? "the clinical data" : $"the clinical data ({ListLabels(variables)})";
 
     private string ListLabels(ImmutableArray<string> variables) => List([.. variables.Select(new StudyWords(model).LabelOf)]);
 

@@ -10,6 +10,7 @@ internal static class Conclusions
         if (!view.HasResults)
             return new ReportView(study, findings);
 
+        var slides = view.Protocol.IsPrivate ? PrivateSlidesAnswer.Read(view) : new SlidesAnswer(view).Read();
         var rival = view.Figures.Rival is { } compared ? new RivalAnswer(view, compared) : null;
         string[] ofRival = view.Figures.Rival?.Difference is null ? [] : [rival!.DescribeMethod()];
         return new ReportView(study, findings with
@@ -17,7 +18,7 @@ internal static class Conclusions
             Accuracy = CohortText.AddTo(new AccuracyAnswer(view).Read(), view),
             Together = new HospitalsAnswer(view).Read(),
             Elsewhere = ElsewhereAnswer.Read(view),
-            Slides = view.Protocol.IsPrivate ? PrivateSlidesAnswer.Read(view) : new SlidesAnswer(view).Read(),
+            Slides = slides ?? SlidesAnswer.ReadUntested(study),
             Rival = rival?.Read(),
             Methods = [.. new StatisticsText(view).Describe(), .. ofRival, .. TissueSection.DescribeMethod(view)],
         });

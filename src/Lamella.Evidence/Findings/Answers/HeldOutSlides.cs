@@ -19,7 +19,8 @@ internal sealed class HeldOutSlides(ReportFindings findings)
 
     /// <summary>Turns the answer of the training patients into that of the study. Only a gain in prediction confirms a "Yes".</summary>
     /// <param name="claim">What their "Yes" claims, without a full stop.</param>
-    public ReportAnswer Judge(ReportAnswer ofTraining, string claim)
+    /// <param name="addition">What a confirmed "Yes" claims.</param>
+    public ReportAnswer Judge(ReportAnswer ofTraining, string claim, string addition)
     {
         var isYes = ofTraining.Verdict == VerdictKind.Better;
         if (Group is null)
@@ -30,7 +31,7 @@ internal sealed class HeldOutSlides(ReportFindings findings)
         if (gain?.High < 0)
             return Restate(VerdictKind.Worse, $"No: {where}, the model with slides predicts worse than the clinical data alone.");
         if (IsShown(gain) && isYes)
-            return Restate(VerdictKind.Better, $"Yes: the slides add to the clinical data, also {where}.");
+            return Restate(VerdictKind.Better, $"Yes: {addition}, also {where}.");
         if (IsShown(gain))
             return Restate(VerdictKind.NotShown, $"The slides improve the prediction {where}, but the training patients do not show it.");
         if (!isYes)

@@ -31,7 +31,8 @@ internal static class PrivateSlidesAnswer
             + $"clinical data gave z = {test.Z:0.00} ({p}), with the noise of differential privacy.".Replace('-', '\u2212');
         if (test.Z > Interval.Z95)
         {
-            return new ReportAnswer(SlidesAnswer.Question, $"Yes: {place}, the slides tell more than the clinical data ({p}).",
+            var clinical = new AdjustmentText(view.Protocol, dropped: []).ClinicalData;
+            return new ReportAnswer(SlidesAnswer.Question, $"Yes: {place}, the slides tell more than {clinical}; {p}.",
                 [evidence, $"The test does not measure how much the {view.MetricName} gains."], VerdictKind.Better);
         }
 

@@ -14,6 +14,8 @@ internal sealed class SlidesAnswer(ReportView view)
 
     private ReportedFigure? Effect => figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope);
 
+    private string Addition => $"the slides add to {new AdjustmentText(model, dropped: []).ClinicalData}";
+
     private bool HasHeldOut => !study.Plan.Groups.Further.IsEmpty;
 
     private HeldOutSlides HeldOut => new(view.Findings);
@@ -56,6 +58,18 @@ internal sealed class SlidesAnswer(ReportView view)
         return text;
     }
 
+    /// <summary>Gets the answer of a study whose models read no clinical data; null for any other.</summary>
+    public static ReportAnswer? ReadUntested(StudyProtocol study)
+    {
+        var readsClinical = study.EachModel().Any(model => !model.Inputs.Clinical.IsEmpty);
+        if (study.Inputs.Bags is null || study.IsEvaluation || readsClinical)
+            return null;
+
+        const string Headline = "Not tested: without clinical data, the slides\u2019 gain is not tested, and their ratio is not adjusted.";
+        const string Meaning = "The slides may only mirror what is known already, such as the stage.";
+        return new ReportAnswer(Question, Headline, [Meaning], VerdictKind.Unknown);
+    }
+
     /// <summary>Gets the answer; null if the study asks for neither figure.</summary>
     public ReportAnswer? Read()
     {
@@ -70,13 +84,13 @@ internal sealed class SlidesAnswer(ReportView view)
 
         var headline = difference?.Verdict switch
         {
-            VerdictKind.Better => Hospitals.Answer("Yes", "the slides add to the clinical data."),
+            VerdictKind.Better => Hospitals.Answer("Yes", $"{Addition}."),
             VerdictKind.Worse => Hospitals.Answer("No", "with the slides this model predicts worse than the clinical data alone."),
             null => "This study cannot say whether the slides add to the clinical data.",
             _ => Hospitals.Answer("This study does not show that the slides add to the clinical data."),
         };
         var answer = new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], Hospitals.Generalise(difference?.Verdict));
-        return HasHeldOut ? HeldOut.Judge(answer, "the slides add to the clinical data") : answer;
+        return HasHeldOut ? HeldOut.Judge(answer, Addition, Addition) : answer;
     }
 
     /// <summary>Gives the two figures behind a group's difference, after a space; empty unless they add up.</summary>
@@ -103,7 +117,7 @@ internal sealed class SlidesAnswer(ReportView view)
         if (DescribeDifference() is { } text)
             sentences.Add($"The difference in {view.MetricName} is a less sensitive test. {text}");
         var answer = new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], effect.Verdict);
-        return HasHeldOut ? HeldOut.Judge(answer, claim) : answer;
+        return HasHeldOut ? HeldOut.Judge(answer, claim, Addition) : answer;
     }
 
     private IEnumerable<string> DescribeHeldOut() => view.Findings.Groups.Skip(1).Select(DescribeHeldOut).OfType<string>();

@@ -8,17 +8,16 @@ internal sealed record OutcomeLeak(string Reason, bool IsLikely)
     /// <summary>Gets whether the variable nearly restates the survival time. Censoring keeps an honest predictor far from that.</summary>
     public bool IsOfTime { get; init; }
 
-    /// <summary>Judges a variable by its values and its name; null without any sign.</summary>
+    /// <summary>Gets whether a study stops until a person has said that the variable was known before the outcome.</summary>
+    public bool IsStop => IsLikely || IsOfTime;
+
+    /// <summary>Judges a variable by its values; null without any sign.</summary>
     /// <param name="task">What is predicted.</param>
     /// <param name="variable">The variable.</param>
-    /// <param name="patients">
-    /// Each patient's number or index of a code (NaN if missing), outcome and survival time. Without patients, only the name counts.
-    /// </param>
+    /// <param name="patients">Each patient's number or index of a code (NaN if missing), outcome and survival time.</param>
     public static OutcomeLeak? Find(TaskSpec task, Variable variable, IEnumerable<(double Value, float Outcome, float Time)> patients)
     {
         var signs = new LeakSigns(variable.Type == VariableType.Number, [.. patients]).Find(task).ToList();
-        if (ColumnName.IsLater(variable.Name))
-            signs.Add(new OutcomeLeak("its name suggests that it is recorded after treatment", IsLikely: true));
         return signs.Find(s => s.IsLikely) ?? signs.Find(s => s.IsOfTime) ?? signs.FirstOrDefault();
     }
 
@@ -29,6 +28,6 @@ internal sealed record OutcomeLeak(string Reason, bool IsLikely)
         var ofFollowUp = task is SurvivalTask && times.Length > 0 ? new FollowUpSigns(outcomes, times, hospitals).Find(columns) : null;
         return [.. columns.Select((column, c) =>
             new[] { Find(task, column.Variable, column.Values.Select((value, i) => (value, outcomes[i], times[i]))), ofFollowUp?[c] }
-                .OfType<OutcomeLeak>().MaxBy(leak => leak.IsLikely))];
+                .OfType<OutcomeLeak>().MaxBy(leak => (leak.IsLikely, leak.IsOfTime)))];
     }
 }

@@ -19,6 +19,9 @@ internal sealed record DataDoubt(string Variable, string Words, string Key, stri
     /// <summary>Gets the conversion that the change makes; null if the doubt is not about a unit.</summary>
     public UnitConversion? Conversion { get; init; }
 
+    /// <summary>Gets the question to which "yes" confirms the column.</summary>
+    internal string Question { get; init; } = $"Is '{Variable}' read rightly?";
+
     /// <summary>Gets the value of <c>--event</c> that would correct it; null for none.</summary>
     internal string? Event { get; init; }
 

@@ -30,9 +30,6 @@ internal sealed class CellDecisions
     /// <summary>Gets the survival times that cannot be right, one for each row.</summary>
     public List<string> ImpossibleTimes { get; } = [];
 
-    /// <summary>Gets the columns that have several values for one patient.</summary>
-    public HashSet<string> OfVisits { get; } = [];
-
     /// <summary>Gets or sets the order of day and month where only the table's other dates tell it; else empty.</summary>
     public string Dates { get; set; } = "";
 

@@ -7,9 +7,25 @@ internal static class TableCleaner
     public static List<DraftTable> Clean(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
         var patients = DraftPlan.FindPatients(tables, options).ConvertAll(c => c.Name);
-        var plain = tables.Select((table, i) => TableJoin.Apply(table, patients[i]) with { Decisions = new() }).ToList();
-        void Change(DraftColumn common, Func<DraftTable, DraftColumn, DraftColumn> change) => plain = plain.ConvertAll(table =>
+        var joined = tables.Select((table, i) => TableJoin.Apply(table, patients[i])).ToList();
+        var cleaned = Clean(joined, patients, options);
+        return IncludedTypes.Narrow(joined, cleaned, patients, options) is { } narrowed ? Clean(narrowed, patients, options) : cleaned;
+    }
 
+    /// <summary>Reads one column as a predictor is read. The table's decisions then say how.</summary>
+    public static DraftColumn CleanColumn(DraftTable table, DraftColumn column)
+    {
+        column = CodeSpellings.Merge([table with { Columns = [column] }], ids: [], new DraftOptions())[0].Columns[0];
+        if (UnitColumns.FindUnit(column) is { } unit)
+            column = UnitColumns.Convert(column, unit);
+        column = PlainNumbers(column, ListCells(column), [.. table.Columns.Select(ListCells)], table);
+        return Replace(table, column, FindOdd(column, isOutcome: false, keepsZeros: false));
+    }
+
+    private static List<DraftTable> Clean(List<DraftTable> joined, List<string> patients, DraftOptions options)
+    {
+        var plain = joined.ConvertAll(table => table with { Decisions = new() });
+        void Change(DraftColumn common, Func<DraftTable, DraftColumn, DraftColumn> change) => plain = plain.ConvertAll(table =>
         {
             var own = CommonColumns.Named(table, common.Name)!;
             return table with { Columns = table.Columns.Replace(own, change(table, own)) };
@@ -36,10 +52,7 @@ internal static class TableCleaner
         {
             var isOutcome = column == common.Named(options.Outcome) || column == common.Named(options.Event)
                 || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
-            var odd = OddCells.Find(column, isOutcome);
-            var keepsZeros = options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase);
-            foreach (var value in keepsZeros ? [] : Placeholders.FindImpossible(column.Name, DraftGuess.ValuesOf(column, [])))
-                odd[$"{value}"] = "";
+            var odd = FindOdd(column, isOutcome, keepsZeros: options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase));
             if (odd.Count > 0)
                 Change(column, (table, own) => Replace(table, own, odd));
         }
@@ -57,11 +70,21 @@ internal static class TableCleaner
             .Select(table => SurvivalColumns.DropImpossibleTimes(SurvivalColumns.CalculateTimes(table, options), options))];
     }
 
+    private static Dictionary<string, string> FindOdd(DraftColumn column, bool isOutcome, bool keepsZeros)
+    {
+        var odd = OddCells.Find(column, isOutcome);
+        foreach (var value in keepsZeros ? [] : Placeholders.FindImpossible(column.Name, DraftGuess.ValuesOf(column, [])))
+            odd[$"{value}"] = "";
+        return odd;
+    }
+
+    private static List<string> ListCells(DraftColumn column) => [.. column.Cells.Where(cell => cell.Length > 0).Distinct()];
+
     private static DraftTable Clean(DraftTable table, string patient, DraftOptions options)
     {
         var (ids, site) = (table.Columns.First(c => c.Name == patient), CommonColumns.Named(table, options.Site));
         table.Decisions.Nameless = ids.Cells.Count(id => id.Length == 0);
-        var cells = table.Columns.Select(c => c.Cells.Where(cell => cell.Length > 0).Distinct().ToList()).ToList();
+        var cells = table.Columns.Select(ListCells).ToList();
         var columns = table.Columns.Select((c, i) => c == ids || c.Codes is not null ? c : c == site ? OneSpelling(c)
             : PlainNumbers(c, cells[i], cells, table))
             .Select(c => table.Decisions.Nameless == 0 ? c : c with { Cells = [.. c.Cells.Where((_, row) => ids.Cells[row].Length > 0)] });

@@ -3,9 +3,6 @@ namespace Lamella.Protocols;
 /// <summary>Completes the rows of a table with several for a patient, such as an export of visits, from each other.</summary>
 internal static class VisitRows
 {
-    /// <summary>Fewer patients whose rows differ are mistakes, which the check reports, unless hardly more have a value.</summary>
-    private const int MinDiffering = 5;
-
     /// <summary>Lists the rows of each patient.</summary>
     /// <param name="site">The column that names the hospital, whose patients may have the ids of another's; empty for none.</param>
     public static List<int[]> ListPatients(DraftTable table, string patient, string site)
@@ -28,22 +25,10 @@ internal static class VisitRows
     /// <inheritdoc cref="ListPatients" path="/param"/>
     public static DraftTable Merge(DraftTable table, string patient, string site)
     {
-        var all = ListPatients(table, patient, site);
-        var patients = all.FindAll(rows => rows.Length > 1);
+        var patients = ListPatients(table, patient, site).FindAll(rows => rows.Length > 1);
         if (patients.Count == 0)
             return table;
-        return table with { Columns = [.. table.Columns.Select(Complete)] };
-
-        DraftColumn Complete(DraftColumn column)
-        {
-            var filled = Fill(column, patients, out var differing);
-            var recorded = all.Count(rows => rows.Any(row => column.Cells[row].Length > 0));
-            var isFrequent = differing >= MinDiffering && 4 * differing > patients.Count;
-            var isOfSomeVisits = column.Cells.Contains("") && 4 * differing > recorded;
-            if (isFrequent || isOfSomeVisits)
-                table.Decisions.OfVisits.Add(column.Name);
-            return filled;
-        }
+        return table with { Columns = [.. table.Columns.Select(column => Fill(column, patients, out _))] };
     }
 
     /// <param name="differing">The number of patients with several values, whose rows stay as they are.</param>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Lamella.Storage;
+namespace Lamella.Federation;
 
 /// <summary>Writes paths and names into printed commands, so that these work when pasted.</summary>
 internal static partial class ShellWord
