@@ -74,7 +74,7 @@ def time_pages(title: str, browser: Browser, start: str) -> None:
 
 
 def time_pilot(lamella: Lamella) -> None:
-    pilot = f"pilot {ALDER} --outcome response --encoder built-in --yes --out pilot"
+    pilot = f"pilot {ALDER} --outcome response --predictors age ki67 node --encoder built-in --yes --out pilot"
     lamella.time(f"{pilot} --open false")
     lamella.time(f"pilot {ALDER} --yes --out pilot --open false")
     lamella.time(f"validate pilot {BIRCH} --yes")
@@ -91,7 +91,8 @@ def time_simulation(lamella: Lamella) -> None:
         lamella.time(f"slides extract data/{name}/slides --table data/{name}/patients.csv --out data/{name}/store")
     lamella.time("slides report data/alder/store")
     lamella.time("bags export data/alder/store --as clam --out exported")
-    lamella.time("study new --table data/alder/patients.csv --bags data/alder/store --outcome response --out one.yaml")
+    inputs = "--table data/alder/patients.csv --bags data/alder/store"
+    lamella.time(f"study new {inputs} --outcome response --predictors age ki67 node --out one.yaml")
     lamella.time("study check one.yaml --data data/alder --set title=Response question=Who?")
     lamella.time("simulate one.yaml --data data/alder --out results --set title=Response question=Who?")
     lamella.time("compare results pilot/results")
@@ -115,7 +116,7 @@ def time_study(lamella: Lamella) -> None:
     for name in PATIENTS:
         lamella.time(f"site answer {name} response --cohort all --by Steward --yes")
     lamella.time("study answers response --at hub")
-    lamella.time("study new --answers response --at hub --agreement --out response.yaml")
+    lamella.time("study new --answers response --at hub --predictors age ki67 node --agreement --out response.yaml")
     lamella.time("study rehearse response.yaml --out rehearsal")
     lamella.time("study dossier response.yaml --out dossier")
     lamella.time("study propose response.yaml --at hub --purpose Timing --by Researcher")

@@ -14,11 +14,12 @@ cp -r "$LAMELLA_DATA/tcga/kidney/pt_files" unrelated/bags
 cut -d, -f3 --complement unrelated/split.csv >unrelated/folds.csv
 for study in folds split; do
   ./lamella study new --table unrelated/$study.csv --bags unrelated/bags --site hospital --outcome disease --encoder hipt-vit4k \
-    --out unrelated/$study.yaml
+    --predictors age sex cp2 cp3 cp4 trestbps chol fbs ecg1 ecg2 thalach exang oldpeak --out unrelated/$study.yaml
   ./lamella simulate unrelated/$study.yaml --data unrelated --out $study --set title=Unrelated 'question=Do the slides harm?'
 done
 
 ./lamella bench real-size --out made-up --repeats 0
-./lamella study new --table made-up/*/clinical.csv --bags made-up/*/bags --outcome response --encoder synthetic --out made-up/study.yaml
+./lamella study new --table made-up/*/clinical.csv --bags made-up/*/bags --outcome response --encoder synthetic \
+  --predictors age --out made-up/study.yaml
 ./lamella simulate made-up/study.yaml --data made-up --out rare \
   --set title=Rare 'question=Is it found?' baselines.{local,ensemble,pooled}=false

@@ -37,7 +37,7 @@ work_as_researcher() (
   mkdir "$1"
   cd -- "$1"
   write_table >table.csv
-  "$2" study new --table table.csv --site hospital --outcome response --out study.yaml
+  "$2" study new --table table.csv --site hospital --outcome response --predictors age size --out study.yaml
   sed -i -E 's/^(title|question):.*/\1: Response by size/' study.yaml
   "$2" study check study.yaml --data .
   "$2" simulate study.yaml --data . --out results

@@ -36,7 +36,7 @@ public sealed class DemoVerbTests : FolderTests
             Column("node", i => i % 3 == 0 ? "positive" : "negative"), Column("response", i => i % 2 == 0 ? "yes" : "no"),
         ];
 
-        var draft = DraftWriter.Write([.. demo.Sites.Select(s => new DraftTable($"{s.Id}.csv", columns, s.Id.Value))],
+        var draft = PastedDraft.Write([.. demo.Sites.Select(s => new DraftTable($"{s.Id}.csv", columns, s.Id.Value))],
             new DraftOptions { BagDimension = demo.Inputs.Bags!.Dimension, BagContract = demo.Inputs.Bags.ContractSha256 });
 
         // All of the demo's hospitals have the same codes.

@@ -111,6 +111,6 @@ public sealed class StudyExtractionTests : FolderTests
         static QuestionAnswered Answer(string site, ExtractedSlides? slides) =>
             new(new SiteId(site), 1, Head.Empty, Hash, "test", "", new QuestionCounts([0, 0, 0], [90, 90], [[0], [0]], slides));
         ImmutableArray<QuestionAnswered> answers = [Answer("north", null), Answer("south", new(Hash, 2, HasTiles: true))];
-        return AnswerDrafter.Draft(new QuestionState(Hash, question, "a test", "test", 0, answers), new DraftChoices());
+        return PastedDraft.FromAnswers(new QuestionState(Hash, question, "a test", "test", 0, answers), new DraftChoices());
     }
 }

@@ -81,7 +81,7 @@ public sealed partial class CurrentExampleTests
             BagDimension = example.Inputs.Bags?.Dimension ?? 0,
             Epsilon = example.Privacy?.Epsilon,
         };
-        var draft = DraftWriter.Write([.. Hospitals.Select(ReadTable)], options);
+        var draft = PastedDraft.Write([.. Hospitals.Select(ReadTable)], options);
         return ProtocolReader.Read(draft.Protocol, ["title=A study", "question=Why?"]).Protocol!;
     }
 

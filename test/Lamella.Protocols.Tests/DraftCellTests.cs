@@ -51,7 +51,7 @@ public sealed class DraftCellTests
     [InlineData(';', ',')]
     [InlineData(',', null)]
     public void Between_semicolons_a_point_before_three_digits_marks_thousands(char separator, char? mark) => Assert.Equal(mark, MapOf(
-        DraftWriter.Write([TableOf([Id, Response, ("platelets", i => $"{134 + (i % 37)}.000")]) with { Separator = separator }], new()))
+        PastedDraft.Write([TableOf([Id, Response, ("platelets", i => $"{134 + (i % 37)}.000")]) with { Separator = separator }], new()))
         .Tables[0].Decimal);
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class DraftCellTests
     private static SiteMap MapOf(ProtocolDraft draft) => MapReader.ParseOrThrow(draft.Maps.Values.Single(), "map");
 
     private static ProtocolDraft Draft(DraftOptions options, params (string, Func<int, object>)[] columns) =>
-        DraftWriter.Write([TableOf(columns)], options);
+        PastedDraft.Write([TableOf(columns)], options);
 
     private static DraftTable TableOf((string Name, Func<int, object> Cell)[] columns) =>
         new("patients.csv", [.. columns.Select(c => new DraftColumn(c.Name, [.. Enumerable.Range(0, 120).Select(i => $"{c.Cell(i)}")]))]);

@@ -118,7 +118,7 @@ public sealed class DraftCodeTests
     {
         var ids = new DraftColumn("patient", [.. Enumerable.Range(0, 80).Select(row => $"p{row}")]);
         var age = Column("age", "50", "41", "67", "58", "73", "49", "62", "55");
-        return DraftWriter.Write([new DraftTable("patients.csv", [ids, age, .. columns])], new DraftOptions { Include = criteria });
+        return PastedDraft.Write([new DraftTable("patients.csv", [ids, age, .. columns])], new DraftOptions { Include = criteria });
     }
 
     private static StudyProtocol Read(ProtocolDraft draft, params string[] settings) =>

@@ -82,7 +82,7 @@ public sealed class DraftColumnTests
         var table = TableOf([Id, Age, Response, ("place", i => i == 0 ? "" : i == 1 ? "NA" : $"h{i % 3}"), ("town", i => $"t{i % 3}"),
             ("scanner", i => $"s{i % 5}"), ("rare", i => i < 9 ? i : ""), ("sum", i => 1 + (i * 1e-15))]);
 
-        var draft = DraftWriter.Write([table], new DraftOptions { Site = "place" });
+        var draft = PastedDraft.Write([table], new DraftOptions { Site = "place" });
 
         Assert.Equal(["age"], Read(draft).Inputs.Clinical);
         Assert.Equal(["h0", "h1", "h2"], draft.Maps.Keys);
@@ -130,7 +130,7 @@ public sealed class DraftColumnTests
     public void A_wrong_criterion_is_refused(string option, string code, string words) =>
         Assert.ThrowsCode(code, () => DraftIncluding(option), words);
 
-    private static ProtocolDraft DraftIncluding(string criterion) => DraftWriter.Write(
+    private static ProtocolDraft DraftIncluding(string criterion) => PastedDraft.Write(
         [TableOf([Id, Age, ("grade", i => 1 + (i % 3)), ("subtype", i => i % 5 < 2 ? "basal" : i % 5 < 3 ? "her2" : "luminal"), Response])],
         new DraftOptions { Include = [criterion] });
 
@@ -144,7 +144,7 @@ public sealed class DraftColumnTests
     }
 
     private static ProtocolDraft Draft(params (string, Func<int, object>)[] columns) =>
-        DraftWriter.Write([TableOf(columns)], new DraftOptions());
+        PastedDraft.Write([TableOf(columns)], new DraftOptions());
 
     private static DraftTable TableOf((string Name, Func<int, object> Cell)[] columns) =>
         new("patients.csv", [.. columns.Select(c => new DraftColumn(c.Name, [.. Enumerable.Range(0, 120).Select(i => $"{c.Cell(i)}")]))]);

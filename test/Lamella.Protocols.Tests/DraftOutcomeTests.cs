@@ -97,7 +97,7 @@ public sealed class DraftOutcomeTests
         ];
         var options = new DraftOptions { Time = "months", Event = "censorship", EventValues = ["0"] };
 
-        var draft = DraftWriter.Write([new DraftTable("patients.csv", columns)], options);
+        var draft = PastedDraft.Write([new DraftTable("patients.csv", columns)], options);
 
         Assert.Equal("the time to the event", new StudyWords(Read(draft)).Outcome);
     }
@@ -137,7 +137,7 @@ public sealed class DraftOutcomeTests
             Column("id", i => $"p{i}"), Column(predictor, i => $"{40 + (i * 7 % 41)}"), Column("DSS.time", i => $"{5 + (i * 11 % 53)}"),
             Column("main_finding", i => cells[i % cells.Length]),
         ];
-        return DraftWriter.Write([new DraftTable("patients.csv", columns)], options);
+        return PastedDraft.Write([new DraftTable("patients.csv", columns)], options);
     }
 
     private static DraftColumn Column(string name, Func<int, string> cell) => new(name, [.. Enumerable.Range(0, 120).Select(cell)]);

@@ -113,7 +113,7 @@ public sealed class DraftRecipeTests
             Column("age", i => $"{40 + (i * 7 % 41)}"), Column("side", i => i % 11 < 5 ? "left" : "right"),
             Column("response", i => i % 13 < 5 ? "yes" : "no"),
         ];
-        return DraftWriter.Write([new DraftTable("patients.csv", columns)], new DraftOptions { Site = "hospital", External = external });
+        return PastedDraft.Write([new DraftTable("patients.csv", columns)], new DraftOptions { Site = "hospital", External = external });
     }
 
     private static DraftColumn Column(string name, Func<int, string> cell) => new(name, [.. Enumerable.Range(0, 240).Select(cell)]);

@@ -119,7 +119,7 @@ public sealed class DraftSlideTests
     };
 
     private static ProtocolDraft Draft(DraftTable table, params string[] include) =>
-        DraftWriter.Write([table], new DraftOptions { BagDimension = 8, Include = include });
+        PastedDraft.Write([table], new DraftOptions { BagDimension = 8, Include = include });
 
     private static DraftColumn Alternate(string name, string even, string odd) => Column(name, i => i % 2 == 0 ? even : odd);
 

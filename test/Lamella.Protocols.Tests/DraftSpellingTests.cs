@@ -137,7 +137,7 @@ public sealed class DraftSpellingTests
             Column("age", "50,41,67,58,73,49,62,55,44,70,61,52,66"),
             Column("response", "no,yes,no,no,yes,yes,no,yes,no,no,yes"),
         ];
-        return DraftWriter.Write([new DraftTable("patients.csv", [.. columns.UnionBy(usual, column => column.Name)])], options);
+        return PastedDraft.Write([new DraftTable("patients.csv", [.. columns.UnionBy(usual, column => column.Name)])], options);
     }
 
     private static ImmutableArray<string> CodesOf(ProtocolDraft draft, string name) =>

@@ -17,7 +17,7 @@ public sealed class DraftTests
     [Fact]
     public void A_binary_draft_reads_without_fault_and_types_are_guessed()
     {
-        var draft = DraftWriter.Write([Table], new DraftOptions { Outcome = "response" });
+        var draft = PastedDraft.Write([Table], new DraftOptions { Outcome = "response" });
 
         var protocol = Valid(draft);
         Assert.Equal(new BinaryTask("response", "positive"), protocol.Task);
@@ -36,7 +36,7 @@ public sealed class DraftTests
     [Fact]
     public void Survival_and_hospitals_are_drafted_with_a_map_for_each()
     {
-        var draft = DraftWriter.Write([Table], new DraftOptions { Site = "hospital" });
+        var draft = PastedDraft.Write([Table], new DraftOptions { Site = "hospital" });
 
         var protocol = Valid(draft);
         Assert.Equal(new SurvivalTask("months", "death", CoxLoss.Exponential) { TypicalTime = 58 }, protocol.Task);
@@ -49,14 +49,14 @@ public sealed class DraftTests
     [Fact]
     public void Bags_with_and_without_predictors_are_drafted()
     {
-        var study = Valid(DraftWriter.Write([Table], new DraftOptions { Outcome = "response", BagDimension = 16 }));
+        var study = Valid(PastedDraft.Write([Table], new DraftOptions { Outcome = "response", BagDimension = 16 }));
         Assert.Equal(["clinical", "regression", "network"], study.Strategies.Select(s => s.Name));
         var both = study.ForModel("regression");
         Assert.Equal((16, 80, Fusion.Early, "logistic"),
             (both.Inputs.Bags!.Dimension, both.Inputs.Bags.Width, both.Inputs.Fusion, both.Model.Head));
 
         var bare = TableOf(("patient", i => $"p{i}"), ("outcome", i => $"{i % 2}"));
-        var draft = DraftWriter.Write([bare with { Bags = "bags" }], new DraftOptions { BagDimension = 16 });
+        var draft = PastedDraft.Write([bare with { Bags = "bags" }], new DraftOptions { BagDimension = 16 });
         Assert.Empty(Valid(draft).Inputs.Clinical);
         Assert.Equal("bags", MapReader.Read(draft.Maps["site-1"]).Map!.Bags);
     }
@@ -67,24 +67,24 @@ public sealed class DraftTests
     [InlineData("", "comment", ErrorCodes.UsageWrong)]
     public void What_cannot_be_drafted_is_said(string outcome, string time, string code)
     {
-        Assert.ThrowsCode(code, () => DraftWriter.Write([Table], new DraftOptions { Outcome = outcome, Time = time }));
+        Assert.ThrowsCode(code, () => PastedDraft.Write([Table], new DraftOptions { Outcome = outcome, Time = time }));
     }
 
     [Fact]
     public void A_table_with_nothing_to_predict_or_to_predict_from_is_refused()
     {
         var ages = TableOf(("patient", i => $"p{i}"), ("age", i => $"{40 + i}"));
-        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([ages], new DraftOptions()));
-        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([ages], new DraftOptions { Outcome = "age" }));
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => PastedDraft.Write([ages], new DraftOptions()));
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => PastedDraft.Write([ages], new DraftOptions { Outcome = "age" }));
     }
 
     [Fact]
     public void No_column_is_taken_for_an_id_by_its_values()
     {
         var ages = TableOf(("age", i => $"{40 + i}"), ("outcome", i => $"{i % 2}"));
-        Assert.ThrowsCode(ErrorCodes.ColumnUnknown, () => DraftWriter.Write([ages], new DraftOptions()));
+        Assert.ThrowsCode(ErrorCodes.ColumnUnknown, () => PastedDraft.Write([ages], new DraftOptions()));
         Assert.Equal("age", MapReader.Read(
-            DraftWriter.Write([ages], new DraftOptions { Patients = ["age"], BagDimension = 4 }).Maps["site-1"]).Map!.Tables[0].Patient);
+            PastedDraft.Write([ages], new DraftOptions { Patients = ["age"], BagDimension = 4 }).Maps["site-1"]).Map!.Tables[0].Patient);
     }
 
     [Fact]
@@ -93,7 +93,7 @@ public sealed class DraftTests
         var table = TableOf(("Patient ID", i => $"{i}"), ("Case number", i => $"H{i}"), ("age", i => $"{40 + i}"),
             ("outcome", i => $"{i % 2}"));
         string PatientIn(DraftTable of) =>
-            MapReader.Read(DraftWriter.Write([of], new DraftOptions()).Maps["site-1"]).Map!.Tables[0].Patient;
+            MapReader.Read(PastedDraft.Write([of], new DraftOptions()).Maps["site-1"]).Map!.Tables[0].Patient;
 
         Assert.Equal("Patient ID", PatientIn(table));
         Assert.Equal("Case number", PatientIn(table with { LinkedPatients = new HashSet<string> { "H1", "H2" } }));
@@ -107,7 +107,7 @@ public sealed class DraftTests
                 ("outcome", i => $"{i % 2}")) with
             { File = $"{name}.csv", Site = name };
 
-        var draft = DraftWriter.Write([Hospital("north", i => $"{i % 3}"), Hospital("south", i => $"{i % 3}.0"),
+        var draft = PastedDraft.Write([Hospital("north", i => $"{i % 3}"), Hospital("south", i => $"{i % 3}.0"),
             Hospital("west", i => $"\"{i % 3}\"")], new DraftOptions());
 
         var protocol = Valid(draft);
@@ -124,8 +124,8 @@ public sealed class DraftTests
         DraftTable With(string name) => TableOf(("id", i => $"{i}"), ("age", i => $"{40 + i}"), ("months", i => $"{i * 3}"),
             ("censor", i => $"{i % 2}"), (name, i => $"{(i + 1) % 2}"));
 
-        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([With("side")], new DraftOptions()), "'censor'");
-        var protocol = Valid(DraftWriter.Write([With("death")], new DraftOptions()));
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => PastedDraft.Write([With("side")], new DraftOptions()), "'censor'");
+        var protocol = Valid(PastedDraft.Write([With("death")], new DraftOptions()));
         Assert.Equal(new SurvivalTask("months", "death", CoxLoss.Exponential) { TypicalTime = 58 }, protocol.Task);
         Assert.Equal(["age"], protocol.Inputs.Clinical);
     }
@@ -141,7 +141,7 @@ public sealed class DraftTests
         { File = "south.csv", Site = "south" };
 
         // One id for each table; names that differ in upper and lower case alone are one variable.
-        var draft = DraftWriter.Write([north, south], new DraftOptions { Patients = ["id", "Fall"], Outcome = "relapse" });
+        var draft = PastedDraft.Write([north, south], new DraftOptions { Patients = ["id", "Fall"], Outcome = "relapse" });
         Assert.Equal(["age"], Valid(draft).Inputs.Clinical);
         var map = MapReader.Read(draft.Maps["south"]).Map!;
         Assert.Equal(("Fall", "Age", "Relapse"), (map.Tables[0].Patient, map.Columns["age"], map.Columns["relapse"]));
@@ -153,13 +153,13 @@ public sealed class DraftTests
         foreach (var options in new[] { new DraftOptions { Patients = ["id"] },
             new DraftOptions { Patients = ["id", "Fall"], Outcome = "grade" } })
         {
-            var lacking = Assert.ThrowsCode(ErrorCodes.ColumnUnknown, () => DraftWriter.Write([north, south], options));
+            var lacking = Assert.ThrowsCode(ErrorCodes.ColumnUnknown, () => PastedDraft.Write([north, south], options));
             Assert.Contains("'south.csv' has no column", lacking.Message);
             Assert.Contains("Fall, Age, Grad, Relapse", lacking.Remedy);
         }
 
         Assert.ThrowsCode(ErrorCodes.UsageWrong,
-            () => DraftWriter.Write([north, south], new DraftOptions { Patients = ["id", "Fall", "x"] }));
+            () => PastedDraft.Write([north, south], new DraftOptions { Patients = ["id", "Fall", "x"] }));
     }
 
     [Theory]
@@ -172,7 +172,7 @@ public sealed class DraftTests
     [InlineData("alive", "dead", null)]
     public void The_positive_class_is_known_by_its_name_or_written_by_the_author(string no, string yes, string? positive)
     {
-        var draft = DraftWriter.Write([TableOf(("id", i => $"{i}"), ("age", i => $"{40 + i}"), ("outcome", i => i % 3 == 0 ? yes : no))],
+        var draft = PastedDraft.Write([TableOf(("id", i => $"{i}"), ("age", i => $"{40 + i}"), ("outcome", i => i % 3 == 0 ? yes : no))],
             new DraftOptions());
 
         var reading = ProtocolReader.Read(draft.Protocol, ["title=A study", "question=Why?"]);
@@ -185,7 +185,7 @@ public sealed class DraftTests
     {
         var table = TableOf(("id", i => $"{i}"), ("therapy", i => i % 3 == 0 ? "none" : i % 3 == 1 ? "tamoxifen" : "NA"),
             ("outcome", i => $"{i % 2}"));
-        var therapy = Valid(DraftWriter.Write([table], new DraftOptions())).Dictionary[0];
+        var therapy = Valid(PastedDraft.Write([table], new DraftOptions())).Dictionary[0];
         Assert.Equal(["none", "tamoxifen"], therapy.Codes);
         Assert.Equal(["NA"], therapy.Missing);
     }
@@ -193,14 +193,14 @@ public sealed class DraftTests
     [Fact]
     public void A_draft_is_refused_until_title_and_question_are_written()
     {
-        var reading = ProtocolReader.Read(DraftWriter.Write([Table], new DraftOptions { Outcome = "response" }).Protocol);
+        var reading = ProtocolReader.Read(PastedDraft.Write([Table], new DraftOptions { Outcome = "response" }).Protocol);
         Assert.Equal(["title", "question"], reading.Faults.Select(f => f.Path));
     }
 
     [Fact]
     public void The_question_must_be_written_but_that_of_the_first_release_stays_valid()
     {
-        var draft = DraftWriter.Write([Table], new DraftOptions { Outcome = "response" }).Protocol;
+        var draft = PastedDraft.Write([Table], new DraftOptions { Outcome = "response" }).Protocol;
         Assert.Equal("question", Assert.Single(ProtocolReader.Read(draft, ["title=Mine"]).Faults).Path);
         Assert.Empty(ProtocolReader.Read(draft, ["title=Mine", "question=What is asked, in plain language?"]).Faults);
     }
@@ -214,7 +214,7 @@ public sealed class DraftTests
         Assert.Equal(',', MapOf(uncertain).Tables[0].Decimal);
         Assert.Null(MapOf(clear).Tables[0].Decimal);
 
-        static SiteMap MapOf(DraftTable table) => MapReader.Read(DraftWriter.Write([table], new DraftOptions()).Maps["site-1"]).Map!;
+        static SiteMap MapOf(DraftTable table) => MapReader.Read(PastedDraft.Write([table], new DraftOptions()).Maps["site-1"]).Map!;
     }
 
     [Fact]
@@ -231,12 +231,12 @@ public sealed class DraftTests
         };
         var table = TableOf(("patient", i => $"p{i}"), ("outcome", i => $"{i % 2}")) with { Bags = "bags", Declared = made };
 
-        var draft = DraftWriter.Write([table], new DraftOptions { BagDimension = 16 });
+        var draft = PastedDraft.Write([table], new DraftOptions { BagDimension = 16 });
 
         Assert.Equal(made, MapReader.Read(draft.Maps["site-1"]).Map!.DeclaredContract);
 
         var unnamed = table with { Declared = made with { EncoderSha256 = FeatureContract.EncoderToName } };
-        draft = DraftWriter.Write([unnamed], new DraftOptions { BagDimension = 16 });
+        draft = PastedDraft.Write([unnamed], new DraftOptions { BagDimension = 16 });
         var fault = Assert.Single(MapReader.Read(draft.Maps["site-1"]).Faults);
         Assert.Equal("declaredContract.encoderSha256", fault.Path);
     }
@@ -248,7 +248,7 @@ public sealed class DraftTests
             ("outcome", i => $"{i % 2}")) with
         { Bags = "bags" };
 
-        SlideTableMap? LinkOf(Func<int, string> nameOfBag) => MapReader.Read(DraftWriter.Write(
+        SlideTableMap? LinkOf(Func<int, string> nameOfBag) => MapReader.Read(PastedDraft.Write(
             [table with { BagNames = Enumerable.Range(0, 100).Select(nameOfBag).ToHashSet() }],
             new DraftOptions { BagDimension = 16 }).Maps["site-1"]).Map!.Slides;
 
@@ -261,8 +261,8 @@ public sealed class DraftTests
     {
         var wards = TableOf(("id", i => $"ward {i % 4}"), ("age", i => $"{i + 40}"), ("outcome", i => $"{i % 2}"));
 
-        Assert.Single(DraftWriter.Write([wards], new DraftOptions()).Doubts);
-        Assert.Empty(DraftWriter.Write([Table], new DraftOptions { Outcome = "response" }).Doubts);
+        Assert.Single(PastedDraft.Write([wards], new DraftOptions()).Doubts);
+        Assert.Empty(PastedDraft.Write([Table], new DraftOptions { Outcome = "response" }).Doubts);
     }
 
     [Theory]
@@ -281,7 +281,7 @@ public sealed class DraftTests
             var cells = Enumerable.Range(0, 40).Select(i => $"{first + (step * (i * order % 40))}").ToList();
             var table = TableOf(("pid", i => $"p{i}"), (name, i => cells[i]), ("age", i => $"{40 + i}"), ("outcome", i => $"{i % 2}"));
 
-            var draft = DraftWriter.Write([table with { File = "a.csv", Site = "a" }, table with { File = "b.csv", Site = "b" }],
+            var draft = PastedDraft.Write([table with { File = "a.csv", Site = "a" }, table with { File = "b.csv", Site = "b" }],
                 new DraftOptions());
 
             Assert.Equal(["age", "outcome"], Valid(draft).Dictionary.Select(v => v.Name));
@@ -302,13 +302,13 @@ public sealed class DraftTests
         var cells = Enumerable.Range(0, 40).Select(_ => $"{from + (int)(chance.NextDouble() * (to - from))}").ToList();
         var table = TableOf(("pid", i => $"p{i}"), (name, i => cells[i]), ("outcome", i => $"{i % 2}"));
 
-        Assert.Equal([name], Valid(DraftWriter.Write([table], new DraftOptions())).Inputs.Clinical);
+        Assert.Equal([name], Valid(PastedDraft.Write([table], new DraftOptions())).Inputs.Clinical);
     }
 
     [Fact]
     public void A_title_with_a_colon_must_be_quoted()
     {
-        var text = DraftWriter.Write([Table], new DraftOptions { Outcome = "response" }).Protocol
+        var text = PastedDraft.Write([Table], new DraftOptions { Outcome = "response" }).Protocol
             .Replace("title: \"Title of the study, in one line\"", "title: MSI: from slides");
 
         var fault = Assert.Single(ProtocolReader.Read(text).Faults);

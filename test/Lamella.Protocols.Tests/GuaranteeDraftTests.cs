@@ -48,7 +48,7 @@ public sealed class GuaranteeDraftTests
             Column("weight", i => $"{55 + (i * 11 % 37)}"), Column("months", i => $"{1 + (i * 13 % 59)}"),
             Column("dead", i => i % 5 == 0 ? "0" : "1"),
         ];
-        return DraftWriter.Write([new DraftTable("patients.csv", columns)], options with { Site = "hospital" });
+        return PastedDraft.Write([new DraftTable("patients.csv", columns)], options with { Site = "hospital" });
     }
 
     private static DraftColumn Column(string name, Func<int, string> cell) => new(name, [.. Enumerable.Range(0, 120).Select(cell)]);

@@ -9,7 +9,7 @@ public sealed class SavedFileTests : FolderTests
         Column("outcome", i => i % 2 == 0 ? "yes" : "no"),
     ]);
 
-    private static readonly string Protocol = DraftWriter.Write([Table], new DraftOptions()).Protocol
+    private static readonly string Protocol = PastedDraft.Write([Table], new DraftOptions()).Protocol
         .Replace($"\"{DraftBuilder.Title}\"", "Gr\u00f6\u00dfe in 5\u00a0mm").Replace(DraftBuilder.Question, "Why?");
 
     [Theory]
@@ -47,7 +47,7 @@ public sealed class SavedFileTests : FolderTests
         var column = Table.Columns.Single(c => c.Name == name);
         var odd = Table with { Columns = Table.Columns.Replace(column, column with { Cells = column.Cells.SetItem(7, cell) }) };
 
-        var draft = DraftWriter.Write([odd], new DraftOptions());
+        var draft = PastedDraft.Write([odd], new DraftOptions());
 
         var (clean, drafted) = (ProtocolReader.Read(Protocol).Protocol!, ProtocolReader.Read(draft.Protocol, ["title=a", "question=b"]));
         Assert.Equal(clean.Task, drafted.Protocol!.Task);
@@ -62,7 +62,7 @@ public sealed class SavedFileTests : FolderTests
         string[] names = ["\u041b\u044c\u0432\u0456\u0432", "Z\u00fcrich", "\u0391\u03b8\u03ae\u03bd\u03b1", "Z\u00dcRICH"];
         var table = Table with { Columns = Table.Columns.Add(Column("hospital", i => names[i % 4])) };
 
-        Assert.Equal(["athina", "lviv", "zurich"], DraftWriter.Write([table], new DraftOptions { Site = "hospital" }).Maps.Keys);
+        Assert.Equal(["athina", "lviv", "zurich"], PastedDraft.Write([table], new DraftOptions { Site = "hospital" }).Maps.Keys);
     }
 
     private static DraftColumn Column(string name, Func<int, string> cell) => new(name, [.. Enumerable.Range(0, 60).Select(cell)]);

@@ -45,7 +45,7 @@ internal sealed partial class DeployedDraft(Installation lamella, string folder,
     private async Task<string[]> DraftAsync(bool isNetworkOnly)
     {
         await lamella.RunAsync(["study", "new", .. data.Options, "--site", "hospital", "--outcome", "oncotree_code", "--positive", "ILC",
-            "--out", ProtocolFile]);
+            "--predictors", OrdinaryStudies.AgeAndSex, "--out", ProtocolFile]);
         var file = Path.Combine(folder, ProtocolFile);
         var text = Unwritten().Replace(await File.ReadAllTextAsync(file), "$1: Ductal or lobular carcinoma");
         if (!Regressions().IsMatch(text))

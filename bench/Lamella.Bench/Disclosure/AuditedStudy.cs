@@ -22,6 +22,10 @@ internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
 
     private string[] TaskOptions => consortium.IsSurvival ? ["--time", "months", "--event", "outcome"] : ["--outcome", "outcome"];
 
+    /// <summary>Gets the options that name the outcome and the predictors. All other columns were known before the outcome.</summary>
+    private string[] ColumnOptions => field ??=
+        [.. TaskOptions, .. PastedDraft.AskForCandidates(Cli.Commands.All(), ["--table", Table, "--site", "hospital", .. TaskOptions])];
+
     public async Task RunAsync()
     {
         Directory.CreateDirectory(Data);
@@ -70,12 +74,12 @@ internal sealed class AuditedStudy(AuditedConsortium consortium, string folder)
         var features = Path.Combine(Data, "features");
         consortium.WriteFeatures(features);
         string[] options = ["--predictors", "age", "grade", "marker", "--out", Pilot, "--yes", "--open", "false"];
-        await AuditedFederation.TypeAsync(["pilot", features, Table, .. TaskOptions, .. options]);
+        await AuditedFederation.TypeAsync(["pilot", features, Table, .. ColumnOptions, .. options]);
     }
 
     private async Task DraftAsync()
     {
-        await AuditedFederation.TypeAsync(["study", "new", "--table", Table, "--site", "hospital", "--out", Protocol, .. TaskOptions]);
+        await AuditedFederation.TypeAsync(["study", "new", "--table", Table, "--site", "hospital", "--out", Protocol, .. ColumnOptions]);
 
         var text = Regex.Replace(await File.ReadAllTextAsync(Protocol), "(?m)^(title|question):.*", "$1: An audited study");
         foreach (var hospital in consortium.External)

@@ -56,10 +56,11 @@ internal static partial class RoundGrowth
     private static string Draft(string data)
     {
         var file = Path.Combine(data, "rounds.yaml");
-        List<string> arguments = ["study", "new", "--outcome", "response", "--encoder", "synthetic", "--out", file];
+        List<string> arguments = ["--outcome", "response", "--encoder", "synthetic"];
         foreach (var (hospital, _) in Hospitals)
             arguments.AddRange("--table", Path.Combine(data, hospital, "clinical.csv"), "--bags", Path.Combine(data, hospital, "bags"));
-        ProcessCost.Measure(RealSizeBenchmark.Own, [.. arguments]);
+        var predictors = PastedDraft.AskForCandidates(Cli.Commands.All(), arguments);
+        ProcessCost.Measure(RealSizeBenchmark.Own, ["study", "new", .. arguments, .. predictors, "--out", file]);
 
         var text = OtherModels().Replace(File.ReadAllText(file), "");
         text = Placeholder().Replace(text, "Rounds at real size");

@@ -42,12 +42,14 @@ internal sealed class AdjustmentBenchmark : IBenchmark
         var bags = Path.Combine(Path.GetDirectoryName(table)!, RawData.HiptBags);
         var sizes = PlainCsv.Read(table).DistinctBy(row => row["case_id"]).CountBy(row => row["hospital"]);
         var large = sizes.Where(size => size.Value >= MinPatients).OrderByDescending(size => size.Value).Select(size => size.Key).ToList();
+        var predictors = task.Outcome == "tp53" ? "age" : OrdinaryStudies.AgeAndSex;
         for (var pilot = 0; pilot < Pilots; pilot++)
         {
             var output = Path.Combine(folder, $"{pilot}");
             var external = large.Where((_, place) => place % Pilots == pilot).Select(hospital => $"hospital={hospital}");
             var run = new DraftedStudy(Cli.Commands.All, file: "", folder).Run(["pilot", bags, table, "--outcome", task.Outcome,
-                "--positive", task.Positive, "--site", "none", "--out", output, "--yes", "--external", .. external]);
+                "--positive", task.Positive, "--predictors", predictors, "--site", "none", "--out", output, "--yes",
+                "--external", .. external]);
             Xunit.Assert.True(run.Exit == 0, run.Output);
 
             var results = Path.Combine(output, ResultsPassport.ResultsFolderName);

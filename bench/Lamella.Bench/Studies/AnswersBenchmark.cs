@@ -14,7 +14,7 @@ internal sealed class AnswersBenchmark : IBenchmark
     {
         var study = ProtocolReader.ReadOrThrow(draft.File);
         var question = StudyQuestion.Of(study) with { Dictionary = study.Dictionary };
-        File.WriteAllText(draft.File, AnswerDrafter.Draft(Answer(question, seed, site =>
+        File.WriteAllText(draft.File, PastedDraft.FromAnswers(Answer(question, seed, site =>
         {
             var (map, data) = SiteMapLocator.Find(draft.File, study.Study, site, draft.Data);
             return PatientCounter.Count(

@@ -30,7 +30,9 @@ internal sealed class LargeTableBenchmark : IBenchmark
         var folder = Directory.CreateDirectory(Path.Combine(scratch, $"{task}-{patients}")).FullName;
         var (table, study) = (Path.Combine(folder, "table.csv"), Path.Combine(folder, "study.yaml"));
         File.WriteAllLines(table, Lines(task == "survival", patients));
-        ProcessCost.Measure(Program, "study", "new", "--table", table, "--site", "hospital", "--out", study);
+        string[] options = ["--table", table, "--site", "hospital"];
+        var predictors = PastedDraft.AskForCandidates(Cli.Commands.All(), options);
+        ProcessCost.Measure(Program, ["study", "new", .. options, .. predictors, "--out", study]);
         File.WriteAllText(study, Regex.Replace(File.ReadAllText(study), "(?m)^(title|question):.*", "$1: A $1"));
         return ProcessCost.Measure(Program, "simulate", study, "--data", folder, "--seed", "42", "--out", Path.Combine(folder, "out"));
     }

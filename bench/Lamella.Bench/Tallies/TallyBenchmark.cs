@@ -32,7 +32,7 @@ internal sealed class TallyBenchmark : IBenchmark
     {
         var study = new DraftedStudy(Cli.Commands.All, Path.Combine(Directory.CreateDirectory(folder).FullName, "study.yaml"),
             Path.GetDirectoryName(table)!);
-        study.Draft("--table", table, "--site", site);
+        study.Draft(["--table", table, "--site", site, .. site == "dataset" ? OrdinaryStudies.MamaMiaPredictors : []]);
         var output = Path.Combine(folder, "out");
         if (study.Run("simulate", study.File, "--data", study.Data, "--out", output, "--set", "split={kind: cross-validation}")
             is { Exit: not 0 } run)

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Lamella.Bench;
 
-/// <summary>Types the commands for saved cohorts, with only the options that name the outcome, and reads what they write.</summary>
+/// <summary>Types the commands for saved cohorts, with only the options that name outcome and predictors, and reads what they write.</summary>
 /// <param name="folder">Receives each command's folder, and the log.</param>
 internal sealed class UntidyUser(string folder, CancellationToken cancellation)
 {
@@ -12,7 +12,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     public async Task<UntidyResult> PilotAsync(SavedCohort cohort, string name)
     {
         var output = Path.Combine(folder, name);
-        string[] words = ["pilot", cohort.Folder, cohort.Table, .. NameOutcome(cohort), "--out", output, "--yes", "--unconfined"];
+        string[] words = ["pilot", cohort.Folder, cohort.Table, .. NameColumns(cohort), "--out", output, "--yes", "--unconfined"];
         if (cohort.Plan.Kind.HasSlides)
             terminal.Record(await CheckAsync(cohort, output, words));
         else
@@ -41,6 +41,12 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
         return UntidyResult.OfPrediction(terminal.Commands[^1], output);
     }
 
+    private static string[] NameColumns(SavedCohort cohort)
+    {
+        TableField[] predictors = [TableField.Age, TableField.Size, TableField.Sex];
+        return [.. NameOutcome(cohort), "--predictors", .. predictors.Select(cohort.Header.NameOf)];
+    }
+
     private static string[] NameOutcome(SavedCohort cohort)
     {
         var header = cohort.Header;
@@ -60,7 +66,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     {
         var command = new Command("pilot");
         var options = new TableOptions(command);
-        return options.Read(command.Parse(NameOutcome(cohort))) with { Tables = [cohort.Table] };
+        return options.Read(command.Parse(NameColumns(cohort))) with { Tables = [cohort.Table] };
     }
 
     private string[] NameData(string pilot, SavedCohort cohort, string output)

@@ -96,7 +96,9 @@ internal sealed class VariableColumn
             problems.Add(ErrorCodes.PatientContradicts, $"{Place} has different values for the same patient, "
                 + $"{Times(contradictions.Count)}; first in line{(contradictions.Count > 1 ? "s" : "")} "
                 + $"{string.Join(", ", contradictions.Take(MaxShownLines))}.",
-                "Keep one row per patient, or correct the rows.");
+                task.OutcomeVariables.Contains(variable.Name)
+                    ? "A study has one outcome for each patient. Write it into all her rows, such as her worst diagnosis, or keep one row."
+                    : "Keep one row per patient, or correct the rows.");
 
         // Notes reach reports, so they quote no patient's value.
         if (CellsOf(CellKind.UsualMissing) is [_, ..] marks)

@@ -146,7 +146,15 @@ internal sealed class DraftPlan
         return scales[column];
 
         // Where a criterion selects the wrong patients, all of the hospital's patients give the scale of the other columns.
-        bool IsCounted(int row) => isRead[row] || (!Criteria.Reads(column) && HasDoubtfulCriterion(Rows[row].Hospital));
+        bool IsCounted(int row) =>
+            Criteria.Reads(column) ? isRead[row] : HasOutcome(row) && (isRead[row] || HasDoubtfulCriterion(Rows[row].Hospital));
+    }
+
+    public bool HasOutcome(int row)
+    {
+        return Outcome is null ? IsKnown(Time!) && IsKnown(Event!) : IsKnown(Outcome);
+
+        bool IsKnown(DraftColumn column) => column.Cells[row].Length > 0 && !DraftGuess.Missing(column).Contains(column.Cells[row]);
     }
 
     /// <summary>Gets whether a criterion selects the wrong patients of a hospital, until its map converts the unit.</summary>

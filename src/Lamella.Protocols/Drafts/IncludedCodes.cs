@@ -22,9 +22,8 @@ internal sealed class IncludedCodes
         this.plan = plan;
         var hospitals = plan.Sites.Select(site => plan.HospitalOf(site.Table, site.Cell)).ToHashSet();
         var inDoubt = hospitals.Where(plan.HasDoubtfulCriterion).ToHashSet();
-        var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>().ToList();
         eligible = [.. Enumerable.Range(0, plan.Rows.Count).Where(MayTakePart)];
-        included = eligible.FindAll(HasOutcome);
+        included = eligible.FindAll(plan.HasOutcome);
         hasSlide = [.. plan.Tables.SelectMany(MarkSlides).Index().Where(row => row.Item).Select(row => row.Index)];
 
         bool MayTakePart(int row)
@@ -32,9 +31,6 @@ internal sealed class IncludedCodes
             var (_, hospital, isIncluded) = plan.Rows[row];
             return hospitals.Contains(hospital) && (isIncluded || inDoubt.Contains(hospital));
         }
-
-        bool HasOutcome(int row) =>
-            outcomes.TrueForAll(column => column.Cells[row].Length > 0 && !DraftGuess.Missing(column).Contains(column.Cells[row]));
     }
 
     /// <inheritdoc cref="included"/>

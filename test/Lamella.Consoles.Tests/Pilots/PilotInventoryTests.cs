@@ -125,7 +125,7 @@ public sealed class PilotInventoryTests : FolderTests
             var script = new PilotTerminal(input: null, TextWriter.Null, default);
             var hash = StoredRequest.HashOutcome(new PatientSheets(earlier).Table, earlier);
             var interview = new PilotInterview(new PatientSheets(request), new() { Request = earlier, OutcomeSha256 = hash }, script);
-            return (await interview.CompleteAsync(request, external: null, Folder)).Request;
+            return await interview.CompleteAsync(request, external: null, Folder);
         }
 
         await Assert.ThrowsCodeAsync(ErrorCodes.UsageWrong, () => RecallAsync(answers), "Which value of status");

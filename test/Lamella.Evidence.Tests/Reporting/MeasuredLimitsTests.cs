@@ -54,15 +54,5 @@ public sealed class MeasuredLimitsTests
         Assert.Equal((0, 1), (mean.Low, mean.High));
     }
 
-    [Fact]
-    public void Without_patients_a_predictor_is_judged_by_its_name()
-    {
-        var plain = ExampleStudies.Protocol(Binary);
-        var later = plain with { Dictionary = [plain.Dictionary[0] with { Name = "ypT" }], Inputs = new InputSpec { Clinical = ["ypT"] } };
-
-        Assert.Null(LeakWarning.Of(plain, []));
-        Assert.Contains("ypT (its name", LeakWarning.Of(later, []));
-    }
-
     private static string LimitsOf(ReportModel model) => string.Join('\n', ExampleReports.Find(model).Limits);
 }

@@ -33,7 +33,8 @@ public sealed class WhatHappenedTests
             Effects = [found.Effects[0] with { Group = PatientGroup.External, HasSlideScore = true, Adjusted = [ratio] }],
         };
 
-        var answer = new HeldOutSlides(record).Judge(new ReportAnswer("", "Yes.", [], VerdictKind.Better), "the slides add");
+        var ofTraining = new ReportAnswer("", "Yes.", [], VerdictKind.Better);
+        var answer = new HeldOutSlides(record).Judge(ofTraining, "the slides add", "the slides add to the clinical data");
 
         Assert.Equal(verdict, answer.Verdict);
         Assert.StartsWith(words, answer.Headline);

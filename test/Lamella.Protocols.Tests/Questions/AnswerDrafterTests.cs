@@ -20,12 +20,12 @@ public sealed class AnswerDrafterTests
     {
         var asked = Ask(Counts(200), Counts(4));
 
-        var study = AnswerDrafter.Draft(asked, new DraftChoices()).Read();
+        var study = PastedDraft.FromAnswers(asked, new DraftChoices()).Read();
 
         Assert.Equal((8.0, 2), (study.Privacy!.Epsilon, study.MainSites.Length));
         Assert.Equal(asked.Question.Dictionary.Select(v => (v.Typical, v.Spread)), study.Dictionary.Select(v => (v.Typical, v.Spread)));
         Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, study));
-        var refusal = Assert.Throws<LamellaException>(() => AnswerDrafter.Draft(asked, new DraftChoices { Head = "chowder" }));
+        var refusal = Assert.Throws<LamellaException>(() => PastedDraft.FromAnswers(asked, new DraftChoices { Head = "chowder" }));
         Assert.Contains("add --agreement", refusal.Remedy);
     }
 
@@ -33,12 +33,12 @@ public sealed class AnswerDrafterTests
     [InlineData(4, 1)]
     [InlineData(16, 3)]
     public void Under_the_agreement_small_hospitals_train_only_if_they_hide_each_other_from_the_largest(long small, int training) =>
-        Assert.Equal(training, AnswerDrafter.Draft(Ask(Counts(200), Counts(small), Counts(small)), Agreed).Read().MainSites.Length);
+        Assert.Equal(training, PastedDraft.FromAnswers(Ask(Counts(200), Counts(small), Counts(small)), Agreed).Read().MainSites.Length);
 
     [Fact]
     public void Under_masks_every_hospital_trains_and_the_study_does_not_depend_on_those_that_may_be_empty()
     {
-        var draft = AnswerDrafter.Draft(Ask(Counts(200), Counts(120), Counts(60), Counts(4), Counts(-2)), Agreed);
+        var draft = PastedDraft.FromAnswers(Ask(Counts(200), Counts(120), Counts(60), Counts(4), Counts(-2)), Agreed);
 
         var study = draft.Read();
         Assert.Empty(draft.Notes);
@@ -52,7 +52,7 @@ public sealed class AnswerDrafterTests
     [InlineData(18, 1)]
     [InlineData(20, 2)]
     public void Without_masks_a_hospital_trains_if_it_answers_twenty(long answered, int training) => Assert.Equal(training,
-        AnswerDrafter.Draft(Ask(Counts(200), Counts(answered)), Agreed with { Head = "linear" }).Read().MainSites.Length);
+        PastedDraft.FromAnswers(Ask(Counts(200), Counts(answered)), Agreed with { Head = "linear" }).Read().MainSites.Length);
 
     [Fact]
     public void Hospitals_without_outcome_with_other_features_or_without_consent_are_left_out_by_name()
@@ -60,7 +60,7 @@ public sealed class AnswerDrafterTests
         var asked = Ask(Counts(200), Counts(100) with { Slides = null }, Counts(4) with { Excluded = [0, 0, 58] },
             Counts(90) with { Slides = Slides with { Contract = new string('b', 64) } }, null);
 
-        var draft = AnswerDrafter.Draft(asked, new DraftChoices());
+        var draft = PastedDraft.FromAnswers(asked, new DraftChoices());
 
         Assert.Equal(["h0", "h1"], draft.Read().Sites.Select(site => site.Id.Value));
         Assert.Collection(draft.Notes, note => Assert.StartsWith("h2: The outcome is missing", note),
@@ -74,7 +74,7 @@ public sealed class AnswerDrafterTests
         var sparse = Counts(200) with { Values = [[-3], [170], [2, 196, 4]] };
         var asked = Ask(sparse, sparse, sparse);
 
-        var study = AnswerDrafter.Draft(asked, Agreed).Read();
+        var study = PastedDraft.FromAnswers(asked, Agreed).Read();
 
         Assert.Equal(["age", "node"], study.Inputs.Clinical.ToList());
         Assert.Equal(["age"], study.Analyses!.AdjustFor!.Value.ToList());
@@ -86,14 +86,14 @@ public sealed class AnswerDrafterTests
     {
         var asked = Ask(Counts(200), Counts(120), Counts(90), Counts(80), Counts(70));
 
-        var study = AnswerDrafter.Draft(asked,
+        var study = PastedDraft.FromAnswers(asked,
             new DraftChoices { Study = "second", External = ["h3"], Without = ["h4"], Predictors = ["node"], Epsilon = 5 }).Read();
 
         Assert.Equal(("second", 4, 3, 5.0), (study.Study, study.Sites.Length, study.MainSites.Length, study.Privacy!.Epsilon));
         Assert.Equal(["node"], study.Inputs.Clinical.ToList());
         Assert.All<DraftChoices>(
             [new() { Without = ["h9"] }, new() { AdjustFor = ["response"] }, new() { Study = "A\nb" }, new() { Epsilon = -1 }],
-            wrong => Assert.ThrowsCode(ErrorCodes.UsageWrong, () => AnswerDrafter.Draft(asked, wrong)));
+            wrong => Assert.ThrowsCode(ErrorCodes.UsageWrong, () => PastedDraft.FromAnswers(asked, wrong)));
     }
 
     /// <summary>With 100 of each class, Hanley and McNeil's standard error at .75 is .0345; and exp(2.8 / 10) is 1.32.</summary>
@@ -153,7 +153,7 @@ public sealed class AnswerDrafterTests
         var outcome = Response.Find("response");
         var dictionary = Response.Dictionary.Replace(outcome, outcome with { Codes = ["no", "yes", "pending"] });
 
-        var draft = AnswerDrafter.Draft(asked with { Question = asked.Question with { Dictionary = dictionary } }, new DraftChoices());
+        var draft = PastedDraft.FromAnswers(asked with { Question = asked.Question with { Dictionary = dictionary } }, new DraftChoices());
 
         Assert.Contains("negative: no/pending (about 190)", draft.Protocol);
         Assert.Contains("pending count as negative", Assert.Single(draft.Notes));
@@ -168,7 +168,7 @@ public sealed class AnswerDrafterTests
     public void The_cost_of_a_guarantee_follows_from_the_answers(long each, long external, string cost, string? warning)
     {
         var asked = Ask(Counts(each), Counts(each), Counts(external));
-        var study = AnswerDrafter.Draft(asked, new DraftChoices { External = ["h2"] }).Read();
+        var study = PastedDraft.FromAnswers(asked, new DraftChoices { External = ["h2"] }).Read();
 
         var guarantee = ProtectionForecast.Of(new Feasibility(asked), study)!.Guarantee;
 
@@ -183,8 +183,8 @@ public sealed class AnswerDrafterTests
         var asked = Ask(Counts(300) with { Outcomes = [4, 296] });
         var survival = asked with { Question = asked.Question with { Task = new SurvivalTask("months", "response") } };
 
-        Assert.Empty(AnswerTerms.Choose(new Feasibility(asked), hasScore: false));
-        Assert.Equal(3, AnswerTerms.Choose(new Feasibility(survival), hasScore: false).Count);
+        Assert.Empty(AnswerTerms.Choose(new Feasibility(asked), asked.Question.Inputs, hasScore: false));
+        Assert.Equal(3, AnswerTerms.Choose(new Feasibility(survival), asked.Question.Inputs, hasScore: false).Count);
     }
 
     private static QuestionCounts Counts(long patients) =>

@@ -16,7 +16,7 @@ public sealed class PilotToDraftTests
     {
         var question = Ask(Survival, "adjustFor: [crp, stage], subgroups: [{variable: crp, cuts: [10]}], riskGroups: 4, times: [7, 31]");
 
-        var draft = AnswerDrafter.Draft(Answer(question), Agreed);
+        var draft = PastedDraft.FromAnswers(Answer(question), Agreed);
 
         var study = draft.Read();
         var analyses = study.Analyses!;
@@ -38,7 +38,7 @@ public sealed class PilotToDraftTests
     [InlineData("[0.2, 0.8]", 0.3)]
     public void Her_own_thresholds_stay_and_drafted_ones_follow_the_answers(string thresholds, double second)
     {
-        var draft = AnswerDrafter.Draft(Answer(Ask(Binary, $"adjustFor: [age], thresholds: {thresholds}")), Agreed);
+        var draft = PastedDraft.FromAnswers(Answer(Ask(Binary, $"adjustFor: [age], thresholds: {thresholds}")), Agreed);
 
         Assert.Equal(second, draft.Read().Analyses!.Thresholds!.Value[1]);
     }
@@ -52,7 +52,7 @@ public sealed class PilotToDraftTests
         var question = Ask(Survival, "adjustFor: [stage], mergeCodes: [{variable: stage, codes: [I, II]}], "
             + $"subgroups: [{{variable: crp, cuts: [7171]}}], times: [{string.Join(", ", times)}]", notes);
 
-        var draft = AnswerDrafter.Draft(Answer(question), new DraftChoices());
+        var draft = PastedDraft.FromAnswers(Answer(question), new DraftChoices());
 
         Assert.Null(question.Analyses!.Times);
         Assert.Equal([5], question.Analyses.Subgroups!.Value[0].Cuts!.Value.ToList());
@@ -67,7 +67,7 @@ public sealed class PilotToDraftTests
     {
         var question = Ask(Binary, "adjustFor: [crp, age], subgroups: [{variable: crp, cuts: [10]}]");
 
-        var draft = AnswerDrafter.Draft(Answer(question, withoutCrp: 180), Agreed);
+        var draft = PastedDraft.FromAnswers(Answer(question, withoutCrp: 180), Agreed);
 
         Assert.Equal(["age"], draft.Read().Analyses!.ListVariables().ToList());
         Assert.Collection(draft.Notes, note => Assert.Matches("^Not used.*crp", note), note => Assert.Matches("^Not adjusted.*crp", note),
@@ -84,7 +84,7 @@ public sealed class PilotToDraftTests
         var last = asked.Answers[2] with { Counts = asked.Answers[2].Counts! with { Slides = slides } };
         asked = asked with { Question = question with { DeclaredContract = null }, Answers = asked.Answers.SetItem(2, last) };
 
-        var draft = AnswerDrafter.Draft(asked, Agreed);
+        var draft = PastedDraft.FromAnswers(asked, Agreed);
 
         const string Difference = "They have tiles of 256 px instead of tiles of 224 px.";
         Assert.Matches($"^h2: .*{Difference}", draft.Notes[0]);

@@ -13,11 +13,12 @@ internal sealed class DraftedStudy(Func<Command> program, string file, string da
 
     public string Data => data;
 
-    /// <summary>Drafts the study.</summary>
+    /// <summary>Drafts the study. Unless the options name the predictors, it takes all candidates.</summary>
     /// <returns>What the command printed.</returns>
     public string Draft(params string[] options)
     {
-        var drafted = Run(["study", "new", "--out", file, .. options]);
+        string[] predictors = options.Contains("--predictors") ? [] : PastedDraft.AskForCandidates(program(), options);
+        var drafted = Run(["study", "new", "--out", file, .. options, .. predictors]);
         Xunit.Assert.True(drafted.Exit == 0, drafted.Output);
         System.IO.File.WriteAllText(file, Regex.Replace(System.IO.File.ReadAllText(file), "(?m)^(title|question):.*", "$1: A $1"));
         return drafted.Output;

@@ -16,7 +16,7 @@ internal static class DraftedWays
     private static string Draft(string[] sites, int features)
     {
         var options = new DraftOptions { Study = "small", Outcome = "relapse", BagDimension = features };
-        return DraftWriter.Write([.. sites.Select(MakeTable)], options).Protocol;
+        return PastedDraft.Write([.. sites.Select(MakeTable)], options).Protocol;
     }
 
     private static DraftTable MakeTable(string site)

@@ -25,7 +25,7 @@ internal readonly record struct HistoryCriteria(bool NeedsConsent, string? Ages)
 /// <summary>All that a user has chosen for a study, by options and by edits.</summary>
 internal sealed record HistoryChoices(HistoryOutcome Outcome, TreePart Features)
 {
-    /// <summary>The predictors that a draft takes from the first table, if the consent is a criterion.</summary>
+    /// <summary>The predictors that a first pilot names, unless it draws others.</summary>
     public const string UsualPredictors = "age size";
 
     public HistoryCriteria Criteria { get; init; }

@@ -51,8 +51,7 @@ internal sealed class HistoryPlayer(HistoryPlan plan, ExpectedProject project, H
         var choices = new HistoryChoices(outcome, TreePart.Features);
         var options = chance.OneIn(3) ? OptionChooser.RequireConsent(choices) : MaybeChange(choices);
 
-        // A draft would take the consent for a predictor, unless it is a criterion.
-        if (!options.Choices.Criteria.NeedsConsent && !options.Words.Contains("--predictors"))
+        if (!options.Words.Contains("--predictors"))
             options = options.Add(["--predictors", .. choices.Predictors.Split(' ')]);
         var words = project.Pilot(project.Add(options.Choices), options.Add(tree.ContractOptions), namesOutcome: true);
         return chance.OneIn(12) ? TypeAsync(words, words) : RunAsync(words);

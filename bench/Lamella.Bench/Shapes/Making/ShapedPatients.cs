@@ -39,6 +39,15 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         return patients;
     }
 
+    /// <summary>Lists the columns that were known before the outcome, as <c>--predictors</c> takes them.</summary>
+    public static string[] ListPredictors(StudyShape shape)
+    {
+        if (shape.Has(Trait.SlidesOnly))
+            return ["none"];
+        var pairs = Enumerable.Range(1, shape.Has(Trait.ManyColumns) ? UselessPairs : 0);
+        return ["age", "subtype", "marker", "side", .. pairs.Select(i => $"protein_{i},allele_{i}")];
+    }
+
     private string ChooseTable(ShapedHospital hospital) =>
         shape.Has(Trait.LaterValidation) && hospital.IsTesting ? LaterTable : Table;
 

@@ -89,14 +89,11 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
             return false;
         Replace("^(title|question):.*", "$1: A made-up study");
 
-        // Among few patients, a strong predictor can look like a leak. A user who names it corrects that guess, as the draft asks.
-        if (shape.HasAny(Trait.AdjustFor, Trait.FewerPredictors))
-            Replace($@"(name: ({string.Join('|', Chosen)}),.*knownAt:) later", "$1 diagnosis");
         if (shape.Has(Trait.FilteredBiopsies))
             FilterMaps();
-        if (shape.Has(Trait.FromTable))
-            EditLinesOfForm();
-        else if (!DraftFromAnswers())
+        if (shape.Has(Trait.FromTable) && shape.Has(Trait.Privacy))
+            Replace("^# privacy:", "privacy:");
+        if (!shape.Has(Trait.FromTable) && !DraftFromAnswers())
             return false;
         EditOtherLines();
         return true;
@@ -133,6 +130,13 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
             options.AddRange("--head", head);
         if (external.Length > 0)
             options.AddRange(["--external", .. external]);
+        options.AddRange(["--predictors", .. shape.Has(Trait.FewerPredictors) ? Chosen : ShapedPatients.ListPredictors(shape)]);
+        if (shape.Has(Trait.AdjustFor) && shape.Has(Trait.FromTable) && !shape.Has(Trait.Privacy))
+            options.AddRange(["--adjust-for", .. Chosen]);
+
+        // Among few patients, a strong predictor can look like a leak. The user knows better.
+        if (shape.Has(Trait.StrongPredictor))
+            options.AddRange("--confirm", "age");
         if (shape.Has(Trait.Include))
             options.AddRange("--include", $"age={ShapedPatients.MinIncludedAge}..");
         if (shape.Has(Trait.IncludedBiopsies))
@@ -163,18 +167,6 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
         if (shape.Has(Trait.Privacy))
             return choices;
         return choices with { Agreement = true, AdjustFor = shape.Has(Trait.AdjustFor) ? Chosen : null, Head = ChooseHead() };
-    }
-
-    /// <summary>Makes the choices in a draft from a table for which a draft from answers has a form.</summary>
-    private void EditLinesOfForm()
-    {
-        var chosen = $"[{string.Join(", ", Chosen)}]";
-        if (shape.Has(Trait.Privacy))
-            Replace("^# privacy:", "privacy:");
-        if (shape.Has(Trait.FewerPredictors))
-            Replace("{clinical: all", "{clinical: " + chosen);
-        if (shape.Has(Trait.AdjustFor))
-            settings.Add("analyses.adjustFor=" + chosen);
     }
 
     private void EditOtherLines()

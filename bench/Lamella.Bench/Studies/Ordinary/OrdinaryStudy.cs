@@ -1,7 +1,7 @@
 namespace Lamella.Bench;
 
 /// <summary>A study as a researcher drafts it.</summary>
-/// <param name="Options">Its options of <c>study new</c>, besides those that name tables and bags.</param>
+/// <param name="Options">Its options of <c>study new</c>, besides tables and bags. Unless they name predictors, all candidates are.</param>
 internal sealed record OrdinaryStudy(string Name, string Summary, params string[] Options)
 {
     public StudyTargets? Targets { get; init; }
