@@ -64,7 +64,7 @@ public sealed class StudyVerbTests : FolderTests
         using var output = new StringWriter();
         using var notes = new StringWriter();
 
-        StudyVerb.Create(StudyDraftVerbs.All()).Parse(["new", "--table", PathOf("data", "patients.csv")])
+        StudyVerb.Create(StudyDraftVerbs.All()).Parse(["new", "--table", PathOf("data", "patients.csv"), "--predictors", "age"])
             .Invoke(new InvocationConfiguration { Output = output, Error = notes });
 
         Assert.Equal(["title", "question"], ProtocolReader.Read(output.ToString()).Faults.Select(f => f.Path));
@@ -143,17 +143,13 @@ public sealed class StudyVerbTests : FolderTests
     [Fact]
     public void Check_warns_first_and_keeps_a_long_table_for_verbose()
     {
-        WriteTable("id,age,ypT,drug,pcr,hospital", 600, i => $"{i},{40 + (i % 37)},{i % 3},d{i / 300}{i % 7},{i % 2},h{i / 20}");
-        var (_, drafted) = Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"), "--site", "hospital");
+        WriteTable("id,age,drug,pcr,hospital", 600, i => $"{i},{40 + (i % 37)},d{i / 300}{i % 7},{i % 2},h{i / 20}");
+        Run("new", "--table", PathOf("data", "patients.csv"), "--site", "hospital", "--out", PathOf("mine.yaml"));
         WriteTitle();
-        var withColumn = File.ReadAllText(PathOf("mine.yaml")).Replace("# - {name: ypT", "- {name: ypT");
-        File.WriteAllText(PathOf("mine.yaml"), withColumn);
-        string[] check = ["check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "dictionary.ypT.knownAt=diagnosis"];
+        string[] check = ["check", PathOf("mine.yaml"), "--data", PathOf("data")];
 
         var (_, report) = Run(check);
 
-        Assert.Contains("ypT: its name", drafted);
-        Assert.Contains("give away the outcome: ypT", report.Split("outcome (train)")[0]);
         Assert.Contains("drug: sites share no code", report);
         Assert.DoesNotMatch(@"d\d\d: d\d\d|median", report);
         Assert.Contains("600 patients (1: 300, 0: 300)", report);
@@ -189,13 +185,20 @@ public sealed class StudyVerbTests : FolderTests
     {
         var real = SharedData.Require(table.Split('/'));
 
-        var (_, draft) = Run("new", "--table", real, "--id", id, "--outcome", outcome);
+        var offers = StudyDrafter.ListColumns(TableOptions.None with { Tables = [real], Patients = [id], Outcome = outcome });
 
-        Assert.DoesNotContain("identify patients", draft);
+        Assert.DoesNotContain(offers, offer => offer.Objection?.Contains("identify patients") is true);
     }
 
+    private static string[] WithoutOutput(string[] options) =>
+        options.IndexOf("--out") is >= 0 and var place ? [.. options[..place], .. options[(place + 2)..]] : options;
+
+    /// <summary>Runs a verb. A draft takes all candidates, unless it names its predictors.</summary>
     private static (int Code, string Output) Run(params string[] args)
     {
+        if (args is ["new", .. var options] && !options.Contains("--predictors"))
+            args = [.. args, .. PastedDraft.AskForCandidates(Commands.All(), WithoutOutput(options))];
+
         using var output = new StringWriter();
         var code = StudyVerb.Create(StudyDraftVerbs.All()).Parse(args)
             .Invoke(new InvocationConfiguration { Output = output, EnableDefaultExceptionHandler = false });

@@ -201,7 +201,8 @@ public sealed class NeedToKnowTests : ConsoleTests
         await Terminal.DoAsync("site", "cohort", "add", Site.FullName, "all", "--map", PathOf("data", "map.yaml"));
         await Terminal.DoAsync("site", "answer", Site.FullName, "first", "--cohort", "all", "--by", "test", "--yes");
         await Eventually.HoldsAsync(() => Coordinator.State.Questions.Values.Single().Answers.Length == 1);
-        await Terminal.DoAsync("study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("draft.yaml"));
+        await Terminal.DoAsync("study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("draft.yaml"),
+            "--predictors", "age", "size");
         foreach (var name in names)
         {
             await Terminal.DoAsync("study", "propose", PathOf("draft.yaml"), "--at", CoordinatorFolder, "--purpose", "To predict response",

@@ -220,7 +220,9 @@ public sealed class PilotQuestionTests : ConsoleTests
 
         var table = PathOf("data", "cases.csv");
         await File.WriteAllLinesAsync(table, rows);
-        await Terminal.DoAsync(["study", "new", "--table", table, "--out", PilotProtocol, "--force", .. task.Split(' ')]);
+        string[] known = ["age", "marker", "subtype", "stage"];
+        string[] options = [.. task.Split(' '), "--predictors", .. known.Except(task.Split(' '))];
+        await Terminal.DoAsync(["study", "new", "--table", table, "--out", PilotProtocol, "--force", .. options]);
         return PilotQuestion.Write(PilotQuestion.Find(await File.ReadAllTextAsync(PilotProtocol), PilotProtocol, _ => { })!);
     }
 }

@@ -12,7 +12,7 @@ public sealed partial class QuestionJourneyTests
     {
         var (exit, output, errors) = await LamellaProcess.RunAsAsync(["env", $"LAMELLA_HOME={PathOf("home")}"],
             "pilot", PathOf("data", PilotHospital, "slides"), PathOf("data", PilotHospital, "clinical.csv"), "--outcome", "response",
-            "--encoder", weights, "--license", "Apache-2.0", "--yes", "--out", Pilot);
+            "--predictors", "age,ki67,node", "--encoder", weights, "--license", "Apache-2.0", "--yes", "--out", Pilot);
         Assert.True(exit == 0, output + errors);
     }
 

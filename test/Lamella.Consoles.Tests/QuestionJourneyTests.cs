@@ -225,6 +225,8 @@ public sealed partial class QuestionJourneyTests : Journey
         await Operator.SeeAsync("4 of 4 have replied");
         await Operator.InspectAsync("answers");
         await Operator.ClickAsync("Draft the study");
+        await Operator.InspectAsync("draft-slides-only");
+        await Operator.PredictFromAsync("age", "ki67", "node");
         await Operator.SeeAsync("Training: alder, birch, cedar, elm.");
         await Operator.InspectAsync("draft-private");
         await Operator.ClickAsync("Choose the agreement");

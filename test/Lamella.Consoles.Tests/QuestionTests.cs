@@ -288,6 +288,7 @@ public sealed class QuestionTests : ConsoleTests
         var person = await BrowserPerson.OpenAsync(browser, $"{link}");
         await person.ClickAsync("Continue");
         await person.Page.GotoAsync($"{new Uri(new Uri(person.Page.Url), "/questions/first/draft")}");
+        await person.PredictFromAsync("age", "size");
 
         await person.SeeAsync("is tested without her own outcome");
         await person.InspectAsync("draft-guarantee");

@@ -23,7 +23,11 @@ public sealed class ShortPagesTests : ConsoleTests
 
         await AskAsync(researcher);
         await AnswerAsync(steward);
-        await ClickAsync(researcher, "Draft the study", "Propose to the hospitals", "Correct the proposal");
+        await researcher.ClickAsync("Draft the study");
+        await Assertions.Expect(researcher.Page.Locator("[name=predictor]:checked")).ToHaveCountAsync(0);
+        await researcher.InspectAsync("draft-predictors");
+        await researcher.PredictFromAsync("grade");
+        await ClickAsync(researcher, "Propose to the hospitals", "Correct the proposal");
         await researcher.InspectAsync("correction");
         await ClickAsync(researcher, "Change hospitals", "Change the choices");
         await researcher.TypeAsync("Title", "Remission in biopsies");

@@ -132,7 +132,7 @@ public sealed class UpdateTests : ConsoleTests
         foreach (var site in Added.Keys)
             await AnswerAsync(site, "first");
         await Terminal.DoAsync(["study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("first.yaml"),
-            .. options.DefaultIfEmpty("--agreement")]);
+            "--predictors", "size", .. options.DefaultIfEmpty("--agreement")]);
         await SendAsync("propose", "first.yaml");
         await RunAsync("first");
     }

@@ -72,7 +72,7 @@ public sealed class DraftCellTests
         var draft = Draft(options, Id, Age, ("begin", i => 42_000 + (i * 37 % 900)), ("end", i => 43_000 + (i * 53 % 700)),
             ("status", i => i % 3 == 0 ? 1 : 0));
 
-        Assert.Contains("  begin: it holds the dates from which the time counts", draft.ColumnNotes);
+        Assert.Equal(["age"], draft.Checked!.Inputs.Clinical);
     }
 
     [Fact]
@@ -85,14 +85,14 @@ public sealed class DraftCellTests
     }
 
     [Fact]
-    public void An_export_of_GDC_needs_no_options_and_an_empty_column_is_named()
+    public void An_export_of_GDC_needs_no_options_and_an_empty_column_is_not_offered()
     {
         var draft = Draft(new(), ("cases.submitter_id", Id.Item2), Age, ("demographic.vital_status", i => i % 3 == 0 ? "Dead" : "Alive"),
             ("demographic.days_to_death", i => i % 3 == 0 ? 100 + i : "--"), ("diagnoses.days_to_last_follow_up", i => 90 + (i % 50)),
             ("bmi", _ => ""));
 
         Assert.Equal(2, MapOf(draft).Times["demographic.days_to_death"].To.Length);
-        Assert.Contains("  bmi: no cell has a value", draft.ColumnNotes);
+        Assert.Equal(["age"], draft.Checked!.Inputs.Clinical);
     }
 
     [Theory]
@@ -140,14 +140,13 @@ public sealed class DraftCellTests
     }
 
     [Fact]
-    public void A_cut_of_the_survival_time_and_the_marks_of_folds_do_not_predict()
+    public void A_cut_of_the_survival_time_is_not_offered()
     {
         static int Time(int i) => 1 + (i * 37 % 120);
 
         // Two patients were cut by another endpoint's time.
         var draft = Draft(new(), Id, Age, ("time", i => Time(i)), ("event", i => i % 7 < 3 ? 1 : 0),
-            ("bin", i => Time(i) is 20 or 21 ? 1 : Time(i) > 50 ? 1 : 0), ("Fold 0", i => i % 5),
-            ("run", i => i % 4 == 0 ? "val" : "train"));
+            ("bin", i => Time(i) is 20 or 21 ? 1 : Time(i) > 50 ? 1 : 0));
 
         Assert.Equal(["age"], draft.Checked!.Inputs.Clinical);
     }

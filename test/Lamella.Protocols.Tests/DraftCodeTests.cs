@@ -4,7 +4,6 @@ namespace Lamella.Protocols.Tests;
 public sealed class DraftCodeTests
 {
     private static readonly DraftColumn History = Column("history", "porphyria", "asthma", "gout", "gout");
-    private static readonly DraftColumn Death = Column("cause_of_death", "drowning", "tumour", "stroke", "stroke");
     private static readonly DraftColumn Response = Column("response", "yes", "no", "yes");
 
     [Fact]
@@ -66,10 +65,6 @@ public sealed class DraftCodeTests
         Assert.Equal(["age", "p16"], protocol.Inputs.Clinical);
     }
 
-    [Fact]
-    public void An_unused_column_is_no_part_of_the_protocol() =>
-        Assert.Equal(["age", "response"], Read(Draft([Death, Response])).Dictionary.Select(variable => variable.Name));
-
     [Theory]
     [InlineData(4, false)]
     [InlineData(5, true)]
@@ -97,18 +92,9 @@ public sealed class DraftCodeTests
     [Fact]
     public void A_draft_declares_exactly_the_variables_that_its_study_uses()
     {
-        var protocol = Read(Draft([History, Death, Column("consent", "no", "yes"), Response], "consent=yes"));
+        var protocol = Read(Draft([History, Column("consent", "no", "yes"), Response], "consent=yes"));
 
         Assert.Equal(UsedVariables.List(protocol).Order(), protocol.Dictionary.Select(variable => variable.Name).Order());
-    }
-
-    [Fact]
-    public void Remarks_do_not_predict_whatever_their_column_is_called()
-    {
-        var named = Column("Comments", "emigrated", "seen", "seen", "phoned");
-        var neutral = new DraftColumn("extra", named.Cells.SetItem(3, "lives in a convent").SetItem(8, "twin of a nurse"));
-
-        Assert.Equal(["age", "history"], Read(Draft([named, neutral, History, Response])).Inputs.Clinical);
     }
 
     private static DraftColumn Column(string name, string unusual, params string[] usual) =>

@@ -1,47 +1,103 @@
 namespace Lamella.Protocols.Tests;
 
-/// <summary>Which columns of a table a draft predicts from. Every fourth of 120 patients responds.</summary>
+/// <summary>Which columns of a table a draft offers and predicts from. Every fourth of 120 patients responds.</summary>
 public sealed class DraftColumnTests
 {
     private static readonly (string, Func<int, object>) Id = ("id", i => $"p{i}"), Age = ("age", i => 35 + (i * 7 % 41)),
         Response = ("outcome", i => i % 4 == 0 ? 1 : 0);
 
     [Fact]
-    public void Names_tell_what_is_recorded_after_treatment()
+    public void Nothing_predicts_or_enters_the_protocol_until_it_is_chosen()
     {
-        string[] later =
-        [
-            "RCB.score", "resp.Chemosensitive", "mastectomy_post_nac", "days_to_metastasis", "ypT", "ypN0", "pCR.RD", "sizeAfterChemo",
-            "Miller-Payne", "OS.time", "postoperative stage", "TRG", "Sataloff", "cycles_completed",
-        ];
-        string[] earlier =
-        [
-            "postmenopausal", "menopause_post", "resp_rate", "hpv_pcr", "type", "days_to_birth", "prothrombin_time", "survivin",
-            "Oncotype recurrence score", "er_status", "prior_relapse", "posterior", "Size.at.diagnosis",
-        ];
+        var table = TableOf([Id, Age, Response, ("d\u00e9c\u00e8s tardif", i => i % 7 < 2 ? "oui" : "non"), ("ypT", i => i % 3)]);
+        var withSlides = new DraftOptions { BagDimension = 4 };
 
-        var draft = Draft([Id, Response, .. later.Concat(earlier).Select(name => (name, (Func<int, object>)(i => i % 7)))]);
+        var unchosen = DraftWriter.Write([table], withSlides);
+        var chosen = DraftWriter.Write([table], withSlides with { Predictors = ["ypT,AGE"] });
 
-        Assert.Equal(earlier, Read(draft).Inputs.Clinical);
-        Assert.All(later, name => Assert.Contains(name, string.Concat(draft.ColumnNotes)));
-        Assert.DoesNotContain(draft.Protocol.Split('\n'), line => line.Contains("{name:") && line.Contains("CHECK"));
+        Assert.Equal(["outcome"], Read(unchosen).Dictionary.Select(variable => variable.Name));
+        Assert.DoesNotContain("tardif", unchosen.Protocol + chosen.Protocol);
+        Assert.EndsWith("\n  --predictors age 'd\u00e9c\u00e8s tardif' ypT", unchosen.CandidateNotes[^1]);
+        Assert.Equal(["age", "ypT"], Read(chosen).Inputs.Clinical);
+        Assert.Empty(chosen.CandidateNotes);
+        Assert.Contains("--predictors age", Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([table], new())).Remedy);
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([table], new() { Predictors = ["all"] }), "has no 'all'");
     }
 
     [Fact]
-    public void Values_that_give_away_a_class_are_later_and_strong_predictors_stay()
+    public void Columns_that_say_nothing_of_a_patient_are_not_offered_but_can_be_named()
     {
-        var draft = Draft(Id, Response,
+        var table = TableOf([Id, Age, Response, ("place", i => i == 0 ? "" : i == 1 ? "NA" : $"h{i % 3}"), ("rare", i => i < 19 ? i : ""),
+            ("sum", i => 1 + (i * 1e-15))]);
+        var options = new DraftOptions { Site = "place" };
+
+        var draft = PastedDraft.Write([table], options);
+
+        Assert.Equal(["age"], Read(draft).Inputs.Clinical);
+        Assert.Equal(["h0", "h1", "h2"], draft.Maps.Keys);
+        Assert.Contains("2 rows without a hospital", draft.ColumnNotes[^1]);
+        Assert.Equal(["rare"], Read(DraftWriter.Write([table], options with { Predictors = ["rare"] })).Inputs.Clinical);
+    }
+
+    [Fact]
+    public void A_confounder_adjusts_and_does_not_predict()
+    {
+        var table = TableOf([Id, Age, Response, ("smoker", i => i % 7 < 3 ? "yes" : "no")]);
+        var options = new DraftOptions { BagDimension = 4, Predictors = [], AdjustFor = ["smoker"] };
+
+        var protocol = Read(DraftWriter.Write([table], options));
+
+        Assert.Empty(protocol.Inputs.Clinical);
+        Assert.Equal(["smoker"], protocol.Analyses!.AdjustFor!.Value);
+        var ofNumber = Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([table], options with { Outcome = "age" }));
+        Assert.EndsWith("--predictors smoker", ofNumber.Remedy);
+    }
+
+    [Fact]
+    public void The_included_patients_decide_the_types()
+    {
+        // The other organ has many diagnoses, words in place of sizes, and a scale of twenty steps.
+        static bool IsLung(int patient) => patient < 60;
+        var table = TableOf([Id, ("organ", i => IsLung(i) ? "lung" : "skin"), ("kind", i => IsLung(i) ? "ab"[i % 2] : $"rare {i}"),
+            ("size", i => IsLung(i) ? 10 + (i * 7 % 23) : $"see letter {i}"), ("grade", i => IsLung(i) ? 1 + (i % 3) : i % 20)]);
+
+        var protocol = Read(PastedDraft.Write([table], new DraftOptions { Outcome = "kind", Positive = ["a"], Include = ["organ=lung"] }));
+
+        var types = protocol.Dictionary.ToDictionary(variable => variable.Name, variable => variable.Type);
+        Assert.Equal((VariableType.Code, VariableType.Number, VariableType.Code), (types["kind"], types["size"], types["grade"]));
+    }
+
+    [Fact]
+    public void A_column_that_differs_between_rows_is_not_offered_and_its_refusal_names_the_rows_to_use()
+    {
+        // Each patient has two rows, and one of them has a further diagnosis.
+        var table = TableOf([("id", i => $"p{i / 2}"), ("age", i => 35 + (i / 2 * 7 % 41)), ("outcome", i => i / 2 % 4 == 0 ? 1 : 0),
+            ("primary", i => i == 7 ? "false" : "true"), ("stage", i => i == 7 ? "IV" : i / 2 % 3 == 0 ? "I" : "II")]);
+        var options = new DraftOptions { Predictors = ["stage"] };
+
+        var refusal = Assert.ThrowsCode(ErrorCodes.PatientContradicts, () => DraftWriter.Write([table], options), "such as p3");
+
+        Assert.Equal(["age"], Read(PastedDraft.Write([table], new DraftOptions())).Inputs.Clinical);
+        Assert.Contains("\n  --include primary=true\n", refusal.Remedy);
+        Assert.Equal(["stage"], Read(DraftWriter.Write([table], options with { Include = ["primary=true"] })).Inputs.Clinical);
+    }
+
+    [Fact]
+    public void Values_that_give_away_a_class_are_not_offered_and_strong_predictors_are()
+    {
+        var table = TableOf([Id, Response,
             ("burden", i => i % 4 == 0 ? 0 : 1 + (i % 17 * 0.2)),
             ("sensitive", i => i % 4 == 0 || i % 5 == 0 ? "yes" : "no"),
             ("diameter", i => i % 4 == 0 ? "" : i % 13),
             ("copy", i => i % 4 == 0 || i == 1 ? "a" : "b"),
             ("area", i => (i % 4 == 0 ? 25.5 : 0) + (i % 31)),
-            ("subtype", i => i % 8 == 1 ? "luminal" : i % 3 == 0 ? "basal" : "her2"));
+            ("subtype", i => i % 8 == 1 ? "luminal" : i % 3 == 0 ? "basal" : "her2")]);
 
-        Assert.Equal(["area", "subtype"], Read(draft).Inputs.Clinical);
-        Assert.Contains("knownAt: later}   # not used: CHECK: one of its codes rules out", LineOf(draft, "sensitive"));
-        Assert.Contains("whether it is missing", LineOf(draft, "diameter"));
-        Assert.Contains("CHECK: it predicts the outcome on its own", LineOf(draft, "area"));
+        var objections = DraftWriter.ListColumns([table], new()).ToDictionary(offer => offer.Name, offer => offer.Objection);
+
+        Assert.Equal(["area", "subtype"], objections.Keys.Where(name => objections[name] is null));
+        Assert.Contains("one of its codes rules out", objections["sensitive"]);
+        Assert.Contains("whether it is missing", objections["diameter"]);
     }
 
     [Fact]
@@ -74,21 +130,6 @@ public sealed class DraftColumnTests
 
         Assert.Equal(new BinaryTask(outcome, yes), Read(draft).Task);
         Assert.Equal(id, MapReader.Read(draft.Maps["site-1"]).Map!.Tables[0].Patient);
-    }
-
-    [Fact]
-    public void Columns_that_say_nothing_of_a_patient_are_comments_that_can_be_restored()
-    {
-        var table = TableOf([Id, Age, Response, ("place", i => i == 0 ? "" : i == 1 ? "NA" : $"h{i % 3}"), ("town", i => $"t{i % 3}"),
-            ("scanner", i => $"s{i % 5}"), ("rare", i => i < 9 ? i : ""), ("sum", i => 1 + (i * 1e-15))]);
-
-        var draft = PastedDraft.Write([table], new DraftOptions { Site = "place" });
-
-        Assert.Equal(["age"], Read(draft).Inputs.Clinical);
-        Assert.Equal(["h0", "h1", "h2"], draft.Maps.Keys);
-        Assert.Contains("2 rows without a hospital", draft.ColumnNotes[^1]);
-        Assert.Equal(["age", "town", "scanner", "rare", "sum"],
-            Read(draft with { Protocol = draft.Protocol.Replace("# - {name", "- {name") }).Inputs.Clinical);
     }
 
     [Theory]
@@ -133,8 +174,6 @@ public sealed class DraftColumnTests
     private static ProtocolDraft DraftIncluding(string criterion) => PastedDraft.Write(
         [TableOf([Id, Age, ("grade", i => 1 + (i % 3)), ("subtype", i => i % 5 < 2 ? "basal" : i % 5 < 3 ? "her2" : "luminal"), Response])],
         new DraftOptions { Include = [criterion] });
-
-    private static string LineOf(ProtocolDraft draft, string name) => draft.Protocol.Split('\n').Single(l => l.Contains($"name: {name},"));
 
     private static StudyProtocol Read(ProtocolDraft draft)
     {

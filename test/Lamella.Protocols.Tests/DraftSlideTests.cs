@@ -96,14 +96,6 @@ public sealed class DraftSlideTests
         Assert.DoesNotContain("specimen", Draft(table, "timepoint=early").Protocol);
     }
 
-    [Fact]
-    public void A_column_that_few_patients_have_at_several_visits_is_not_called_missing()
-    {
-        var draft = Draft(Table(Column("mood", i => i < 6 ? $"{i % 2}" : "")));
-
-        Assert.Contains("  mood: it differs between the rows of a patient", draft.ColumnNotes);
-    }
-
     /// <summary>Counts the positive patients for whom a draft of biopsies plans its study.</summary>
     private static long CountPositives(DraftTable table)
     {

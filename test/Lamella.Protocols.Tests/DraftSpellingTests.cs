@@ -89,40 +89,6 @@ public sealed class DraftSpellingTests
         Assert.Empty(ReadMap(draft).Codes);
     }
 
-    [Theory]
-    [InlineData("Comment", "ok,thin,small")]
-    [InlineData("Befundkommentar", "gut,klein,alt")]
-    [InlineData("Observa\u00e7\u00f5es", "bom,fino,velho")]
-    [InlineData("Uwagi", "dobry,stary,nowy")]
-    [InlineData("\u5099\u8003", "a,b,c")]
-    [InlineData("extra", "ok,slide was re-cut,see the report")]
-    [InlineData("Spalte7", "bitte pr\u00fcfen,Block angefordert,gut")]
-    [InlineData("extra", ",,,,,from the old building,two pieces only")]
-    public void Remarks_that_repeat_predict_only_if_they_are_chosen(string name, string cells)
-    {
-        var remarks = Column(name, cells);
-
-        Assert.Equal(["age"], Read(Draft(Response, remarks)).Inputs.Clinical);
-        Assert.Equal([name], Read(Draft(Response with { Predictors = [name] }, remarks)).Inputs.Clinical);
-    }
-
-    [Theory]
-    [InlineData("Note", "1,2,3")]
-    [InlineData("histology", "invasive ductal carcinoma,invasive lobular carcinoma,carcinoma of no special type")]
-    [InlineData("second_histology", ",,,invasive ductal carcinoma,invasive lobular carcinoma")]
-    [InlineData("smoking", "never smoked at all,stopped over 15 years ago,smokes every day")]
-    [InlineData("diabetes", "Checked,Unchecked,Unchecked")]
-    public void Findings_in_several_words_are_no_remarks(string name, string cells) =>
-        Assert.Contains(name, Read(Draft(Response, Column(name, cells))).Inputs.Clinical);
-
-    [Fact]
-    public void Remarks_do_not_predict_where_nothing_else_does()
-    {
-        var remarks = Column("Comment", "ok,thin,small");
-
-        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => Draft(Response, Column("age", "50"), remarks), "no column to predict from");
-    }
-
     private static DraftColumn Column(string name, string cells)
     {
         var all = cells.Split(',');

@@ -17,19 +17,19 @@ public sealed class DraftTests
     [Fact]
     public void A_binary_draft_reads_without_fault_and_types_are_guessed()
     {
-        var draft = PastedDraft.Write([Table], new DraftOptions { Outcome = "response" });
+        string[] predictors = ["age", "grade: \"Elston\", 1-3", "receptor", "months"];
+
+        var draft = DraftWriter.Write([Table], new DraftOptions { Outcome = "response", Predictors = predictors });
 
         var protocol = Valid(draft);
         Assert.Equal(new BinaryTask("response", "positive"), protocol.Task);
         Assert.Equal(
             [VariableType.Number, VariableType.Code, VariableType.Code, VariableType.Number, VariableType.Code],
             protocol.Dictionary.Select(v => v.Type));
-        Assert.Matches("# - .*type: text.* # not used: ", draft.Protocol);
         var grade = protocol.Dictionary[1];
         Assert.Equal(["1", "2", "3"], grade.Codes);
         Assert.Equal(["NA"], grade.Missing);
-        Assert.Equal(["age", "grade: \"Elston\", 1-3", "receptor", "months"], protocol.Inputs.Clinical);
-        Assert.Contains("column nothing holds no value", draft.Protocol);
+        Assert.Equal(predictors, protocol.Inputs.Clinical);
         Assert.Contains("CHECK", draft.Protocol);
     }
 
@@ -121,7 +121,7 @@ public sealed class DraftTests
     [Fact]
     public void A_censoring_column_is_no_event()
     {
-        DraftTable With(string name) => TableOf(("id", i => $"{i}"), ("age", i => $"{40 + i}"), ("months", i => $"{i * 3}"),
+        DraftTable With(string name) => TableOf(("id", i => $"{i}"), ("age", i => $"{40 + (i * 7 % 31)}"), ("months", i => $"{i * 3}"),
             ("censor", i => $"{i % 2}"), (name, i => $"{(i + 1) % 2}"));
 
         Assert.ThrowsCode(ErrorCodes.UsageWrong, () => PastedDraft.Write([With("side")], new DraftOptions()), "'censor'");
@@ -146,8 +146,8 @@ public sealed class DraftTests
         var map = MapReader.Read(draft.Maps["south"]).Map!;
         Assert.Equal(("Fall", "Age", "Relapse"), (map.Tables[0].Patient, map.Columns["age"], map.Columns["relapse"]));
         Assert.Empty(MapReader.Read(draft.Maps["north"]).Map!.Columns);
-        Assert.Contains("column grade is only in north.csv", draft.Protocol);
-        Assert.Contains("column Grad is only in south.csv", draft.Protocol);
+        var offers = DraftWriter.ListColumns([north, south], new DraftOptions { Patients = ["id", "Fall"], Outcome = "relapse" });
+        Assert.Equal([null, "it is only in north.csv", "it is only in south.csv"], offers.Select(offer => offer.Objection));
 
         // The message names the table that lacks a column, and the columns it has.
         foreach (var options in new[] { new DraftOptions { Patients = ["id"] },
@@ -259,7 +259,7 @@ public sealed class DraftTests
     [Fact]
     public void Ids_of_few_patients_are_doubted()
     {
-        var wards = TableOf(("id", i => $"ward {i % 4}"), ("age", i => $"{i + 40}"), ("outcome", i => $"{i % 2}"));
+        var wards = TableOf(("id", i => $"ward {i % 4}"), ("age", i => $"{40 + (i % 4)}"), ("outcome", i => $"{i % 2}"));
 
         Assert.Single(PastedDraft.Write([wards], new DraftOptions()).Doubts);
         Assert.Empty(PastedDraft.Write([Table], new DraftOptions { Outcome = "response" }).Doubts);
@@ -285,7 +285,6 @@ public sealed class DraftTests
                 new DraftOptions());
 
             Assert.Equal(["age", "outcome"], Valid(draft).Dictionary.Select(v => v.Name));
-            Assert.Contains(name, draft.Protocol);
         }
     }
 

@@ -73,7 +73,8 @@ class Study:
     def draft(self) -> None:
         files.write_study(self.patients, self.folder)
         inputs = ["--table", self.folder / files.TABLE, "--bags", self.folder / files.BAGS, "--encoder", "hipt-vit4k"]
-        self.run("study", "new", *inputs, "--site", "hospital", *self.name_outcome(), "--out", self.protocol)
+        predictors = ["--predictors", *(self.patients[0].predictors or ["none"])]
+        self.run("study", "new", *inputs, "--site", "hospital", *self.name_outcome(), *predictors, "--out", self.protocol)
 
     def name_outcome(self) -> list[str]:
         if self.cohort.times is not None:

@@ -29,6 +29,8 @@ internal sealed record OutcomeColumns(DraftColumn? Outcome, DraftColumn? Time, D
 
         if (found.Time is null)
             return null;
+        if (!DraftGuess.ValuesOf(found.Time, []).Any(double.IsFinite))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{found.Time.Name}' has no time.", "Name another one with --time.");
 
         var eventColumn = found.Event ?? DraftGuess.Survival(candidates).Event;
         if (eventColumn is not null)

@@ -96,6 +96,14 @@ internal sealed class BrowserPerson
 
     public Task ChooseAsync(string label, string option) => Field(label).SelectOptionAsync(new SelectOptionValue { Label = option });
 
+    /// <summary>Ticks variables on the page of a draft, and applies them.</summary>
+    public async Task PredictFromAsync(params string[] variables)
+    {
+        foreach (var variable in variables)
+            await Page.Locator($"[name=predictor][value={variable}]").CheckAsync();
+        await ClickAsync("Use these predictors");
+    }
+
     public Task SeeAsync(string words) => ExplainAsync(Page.GetByText(words).And(Page.Locator(":visible")).First.WaitForAsync());
 
     /// <summary>Gets the code or link that a page shows once.</summary>

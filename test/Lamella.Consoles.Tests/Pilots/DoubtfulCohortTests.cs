@@ -17,7 +17,7 @@ public sealed class DoubtfulCohortTests : ProjectTests
         WriteTable(Table, "patient,hospital,grade,relapse", All, i => $"{IdOf(i)},{Describe(i)}");
         WriteBags("features", All);
 
-        Assert.Contains(words, await TryPilotAsync("--outcome", "relapse"));
+        Assert.Contains(words, await TryPilotAsync("--outcome", "relapse", "--predictors", "grade"));
     }
 
     [Fact]

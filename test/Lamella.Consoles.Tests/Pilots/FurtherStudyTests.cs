@@ -12,7 +12,7 @@ public sealed class FurtherStudyTests : ProjectTests
         WriteTable(Table, "patient,age,response,relapse", Enumerable.Range(0, Patients), i => $"{DescribePatient(i)},{Answer(i % 3 == 0)}");
         WriteBags("features", Enumerable.Range(0, Patients));
         WriteBags("others", Enumerable.Range(0, Patients), encoder: 2);
-        await RunPilotAsync("features", "--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
         var model = await File.ReadAllBytesAsync(Path.Combine(Pilot, "results", "passport", StartSpec.ModelName));
 
         await RunPilotAsync("features", "--outcome", "relapse");
@@ -41,7 +41,7 @@ public sealed class FurtherStudyTests : ProjectTests
         WriteTable(Table, "patient,age,response,cohort", all, i => $"{DescribePatient(i)},{(i < Patients ? "internal" : "external")}");
         WriteBags("features", all);
         WriteBags("others", all, encoder: 2);
-        await RunPilotAsync("features", "--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
         await RunPilotAsync("others");
 
         var port = Ports.FindFree();

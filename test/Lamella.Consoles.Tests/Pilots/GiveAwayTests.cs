@@ -72,7 +72,7 @@ public sealed class GiveAwayTests : ProjectTests
             $"{IdOf(patient)},{firstCode + (patient / 2 % 2)},{5 + (patient * 7 % 31) + (20 * (patient % 2))},{Math.Sign(patient % 5)}";
         WriteTable(Table, Header, own, patient => Describe(patient, firstCode: 0));
         WriteBags("features", own);
-        await RunPilotAsync("features", "--time", "months", "--event", "death");
+        await RunPilotAsync("features", "--time", "months", "--event", "death", "--predictors", "smoker");
         await GiveAsync(Pilot);
         WriteBags("others", others);
         Task<string> ValidateAsync(int firstCode)

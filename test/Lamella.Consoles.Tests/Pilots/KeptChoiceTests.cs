@@ -48,11 +48,11 @@ public sealed class KeptChoiceTests : ProjectTests
     {
         WriteTable(Table, "patient,age,response", All, DescribePatient);
         WriteBags("features", All);
-        await RunPilotAsync("features", "--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
         var model = new FileInfo(Directory.GetFiles(Path.Combine(Pilot, "results", "models"), "federated-*")[0]);
         var trained = model.LastWriteTimeUtc;
 
-        // The new columns would be a predictor, hospitals and a split in a new study.
+        // The new columns would be hospitals and a split in a new study.
         string Widen(int i) => $"{DescribePatient(i)},{i % 7},{(i < 20 ? "A" : "B")},{(i % 4 == 0 ? "test" : "train")}";
         WriteTable(Table, "patient,age,response,size,hospital,split", Enumerable.Reverse(All), Widen);
         Directory.Move(PathOf("features"), PathOf("renamed"));
@@ -77,7 +77,7 @@ public sealed class KeptChoiceTests : ProjectTests
         string Place(int i) => $"{DescribePatient(i)},{"ABC"[i / 25]}";
         WriteTable(Table, "patient,age,response,hospital", all.Take(50), Place);
         WriteBags("features", all);
-        await RunPilotAsync("features", "--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
 
         WriteTable(Table, "patient,age,response,hospital", all, Place);
         await RunPilotAsync("features");

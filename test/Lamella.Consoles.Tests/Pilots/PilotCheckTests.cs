@@ -7,7 +7,7 @@ public sealed class PilotCheckTests : PilotTests
     [InlineData(30, 2, "--outcome Result", "One of: good, poor.\nAdd: --positive CODE")]
     [InlineData(12, 2, "--outcome Result", "at least 20 patients with a slide, and there are 12")]
     [InlineData(30, 8, "--outcome Result --positive good", "at least 5 patients with the rarer outcome, and there are 3")]
-    [InlineData(30, 2, "--outcome Result --positive good --predictors Result", "cannot predict: it is the outcome")]
+    [InlineData(30, 2, "--outcome Result --positive good --predictors Result", "cannot be used: it is the outcome")]
     public async Task A_mistake_is_named_before_anything_is_extracted(int slides, int oneIn, string options, string words)
     {
         WriteEmptySlides(slides);

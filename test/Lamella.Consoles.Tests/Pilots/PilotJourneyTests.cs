@@ -36,7 +36,7 @@ public sealed class PilotJourneyTests : PilotTests
 
         using var interrupted = new OutputWatcher("3/4");
         interrupted.OnSeen = interrupted.Stop.Cancel;
-        Assert.Equal(2, await StartAsync("Result\ngood\nbuilt-in\n\n", interrupted, [], interrupted.Stop.Token));
+        Assert.Equal(2, await StartAsync("Result\ngood\nbuilt-in\n1-2\n", interrupted, [], interrupted.Stop.Token));
 
         using var output = new OutputWatcher("Open http");
         var running = StartAsync(typed: "", output, ["--open"], output.Stop.Token);

@@ -13,7 +13,7 @@ public sealed class PredictionTests : ProjectTests
         var trained = Enumerable.Range(0, Patients + 8).ToList();
         WriteTable(Table, "patient,age,response,type", trained, i => $"{DescribePatient(i)},{(i < Patients ? "serous" : "mucinous")}");
         WriteBags("features", trained);
-        await RunPilotAsync("features", "--outcome", "response", "--include", "type=serous");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age", "--include", "type=serous");
         WriteBags("second", Others);
         WriteTable(Second, "patient,age,type", Others, i => $"{IdOf(i)},{i - 60},serous");
         var clean = await PredictAsync("--confirm", DataChecks.UnlikeSlides);
@@ -75,7 +75,7 @@ public sealed class PredictionTests : ProjectTests
         var trained = Enumerable.Range(0, Patients + 8).ToList();
         WriteTable(Table, "patient,age,response,type", trained, i => $"{DescribePatient(i)},{(i < Patients ? "serous" : "mucinous")}");
         WriteBags("features", trained);
-        await RunPilotAsync("features", "--outcome", "response", "--include", "type=serous");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age", "--include", "type=serous");
         WriteBags("second", Others);
         WriteTable(Second, "patient,age,response", Others, DescribePatient);
         string[] validate = ["validate", Pilot, "--slides", PathOf("second"), "--table", Second];

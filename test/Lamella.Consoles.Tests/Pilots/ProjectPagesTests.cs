@@ -20,7 +20,8 @@ public sealed class ProjectPagesTests : ProjectTests
         Paint();
         WriteTable(Table, "patient,age,response,hospital", Enumerable.Range(0, Own), DescribeOwn);
         using var output = new OutputWatcher("Open http");
-        string[] words = ["pilot", PathOf("slides"), Table, "--outcome", "response", "--out", Pilot, "--open", "--unconfined"];
+        string[] words = ["pilot", PathOf("slides"), Table, "--outcome", "response", "--predictors", "age", "--out", Pilot,
+            "--open", "--unconfined"];
         var running = CommandRunner.RunAsync([PilotVerb.Create()], words, output, output, output.Stop.Token);
         Assert.True(await Task.WhenAny(running, output.Seen.Task) != running, $"{output}");
         person = await BrowserPerson.OpenAsync(browser, (await output.Seen.Task)["Open ".Length..]);

@@ -65,7 +65,7 @@ public abstract class ProjectTests : FolderTests
     {
         WriteTable(Table, "patient,age,response", Enumerable.Range(0, Patients), DescribePatient);
         WriteBags("features", Enumerable.Range(0, Patients));
-        await RunPilotAsync("features", "--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
     }
 
     /// <param name="encoder">Encoders differ in their noise.</param>

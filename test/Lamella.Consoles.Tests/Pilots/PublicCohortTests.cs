@@ -16,7 +16,7 @@ public sealed class PublicCohortTests : ProjectTests
         var own = Enumerable.Range(0, 80).ToList();
         WriteTable(Table, Header, own, i => Describe(i, isHighGrade: i % 3 == 0, hospital: i < 40 ? "alder" : last));
         WriteBags("features", own);
-        await RunPilotAsync("features", "--outcome", "response", "--site", site);
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age", "grade", "--site", site);
 
         // Two of these patients have a high grade, and three are at the last hospital.
         await ValidateAsync("second", Enumerable.Range(100, 63), i => Describe(i, isHighGrade: i < 102, hospital: $"h{(i - 100) / 30}"),
@@ -59,7 +59,7 @@ public sealed class PublicCohortTests : ProjectTests
         var own = Enumerable.Range(0, 80).ToList();
         WriteTable(Table, Header, own, i => Describe(i, isHighGrade: i % 3 == 0, hospital: "alder"));
         WriteBags("features", own);
-        await RunPilotAsync("features", "--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age", "grade");
         var passport = PathOf("passport");
         Directory.Move(Path.Combine(Results, "passport"), passport);
         var others = Enumerable.Range(100, 63).ToList();

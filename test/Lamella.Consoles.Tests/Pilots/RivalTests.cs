@@ -47,13 +47,32 @@ public sealed class RivalTests : ProjectTests
         WriteTable(Table, Header, All, Describe);
         WriteBags("features", All);
 
-        await RunPilotAsync("features", "--outcome", "response", "--rival", "grade");
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age", "--rival", "grade");
         await RunPilotAsync("features");
 
         Assert.DoesNotContain("grade", ReadProtocol().Inputs.Clinical);
         Assert.Contains("age", ReadProtocol().Inputs.Clinical);
         Assert.False(ReadRival().GetProperty("isLater").GetBoolean());
         Assert.False(Directory.Exists(Path.Combine(Pilot, "earlier")));
+    }
+
+    [Fact]
+    public async Task A_rival_is_read_from_the_studys_own_rows_with_their_spellings_and_missing_values()
+    {
+        // The biopsies' scores are perfect where they are known, and the resections' are the reverse.
+        static string Biopsy(int i) => $"{IdOf(i).ToLowerInvariant()},biopsy,{(i % 10 == 0 ? 999 : 60 - (30 * (i % 2)) + (i % 13))}";
+        WriteTable(Table, "patient,age,response", All, DescribePatient);
+        WriteTable(PathOf("scores.csv"), "patient,sample,tils", [.. All, .. All.Select(i => i + Patients)],
+            i => i < Patients ? Biopsy(i) : $"{IdOf(i - Patients).ToLowerInvariant()},resection,{5 + (90 * (i % 2))}");
+        WriteBags("features", All);
+
+        var output = await RunPilotAsync("features", "--outcome", "response", "--join", PathOf("scores.csv"), "--include", "sample=biopsy",
+            "--rival", "tils");
+
+        var rival = ReadRival();
+        Assert.Contains("tils: 999 as missing", output);
+        Assert.Equal(36, rival.GetProperty("patients").GetInt32());
+        Assert.Equal(1, rival.GetProperty("ofModel").GetDouble() - rival.GetProperty("difference").GetProperty("mean").GetDouble(), 1e-3);
     }
 
     [Fact]

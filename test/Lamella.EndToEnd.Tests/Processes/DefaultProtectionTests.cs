@@ -211,8 +211,8 @@ public sealed class DefaultProtectionTests : FolderTests
     /// <returns>What the draft printed.</returns>
     private async Task<string> DraftAsync(DeployedConsortium consortium, string name, params string[] options)
     {
-        var printed = await DoAsync(
-            ["study", "new", "--answers", "small", "--at", consortium.Coordinator, "--out", PathOf($"{name}.yaml"), .. options]);
+        var printed = await DoAsync(["study", "new", "--answers", "small", "--at", consortium.Coordinator, "--predictors", "age", "grade",
+            "--out", PathOf($"{name}.yaml"), .. options]);
         await ProposeAsync(consortium, name);
         return printed;
     }

@@ -55,14 +55,14 @@ draft() {
 draft_table() {
   mkdir -- "$1"
   write_table "$1" "$2"
-  draft "$1" --table table.csv --site hospital "${@:3}"
+  draft "$1" --table table.csv --site hospital --predictors age grade "${@:3}"
 }
 
 # KIND HOSPITALS...
 draft_slides() {
   local sites=("${@:2}")
   cp -r painted "$1"
-  draft "$1" --table "${sites[@]/%//patients.csv}" --bags "${sites[@]/%//store}" --outcome response
+  draft "$1" --table "${sites[@]/%//patients.csv}" --bags "${sites[@]/%//store}" --outcome response --predictors age ki67 node
 }
 
 simulate() { (cd -- "$1" && "$program" simulate "$1.yaml" --data . --out simulated >terminal.txt); }

@@ -16,7 +16,7 @@ internal sealed record SlideClaim(StudyShape Shape, bool IsYes)
     /// <returns>Null if the study has no such answer.</returns>
     public static SlideClaim? Read(StudyTrail trail)
     {
-        if (trail.ReadResults()?.Report.FindAnswer("slides add") is not { } answer)
+        if (trail.Shape.Has(Trait.SlidesOnly) || trail.ReadResults()?.Report.FindAnswer("slides add") is not { } answer)
             return null;
 
         var isYes = answer.StartsWith("Yes", StringComparison.Ordinal);
