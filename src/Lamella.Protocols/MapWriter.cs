@@ -19,6 +19,7 @@ internal static class MapWriter
         var lines = new List<string?> { "tables:" };
         lines.AddRange(map.Tables.Select(table => $"  - {{file: {Locate(table.File)}, {DescribeTable(table)}}}"));
         lines.Add(Section("where", map.Where, values => YamlText.ListOf(values)));
+        lines.Add(map.SlideKinds?.ToYaml());
         lines.Add(map.Missing.IsEmpty ? null : $"missing: {YamlText.ListOf(map.Missing)}");
         lines.Add(Section("times", map.Times, WriteTime));
         lines.AddRange(ListMatches(map));

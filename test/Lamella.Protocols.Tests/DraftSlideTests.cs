@@ -8,20 +8,11 @@ public sealed class DraftSlideTests
     [InlineData("taken", "post-NACT", "pre-NACT")]
     [InlineData("Specimen_Type", "normal_tissue", "tumor_tissue")]
     [InlineData("preparation", "frozen", "FFPE")]
-    public void A_draft_takes_the_diagnostic_specimen(string column, string other, string first)
-    {
-        var draft = Draft(Table(Alternate(column, other, first)));
-
-        Assert.Equal([first], Assert.Single(Read(draft).Include!.Value).Codes!.Value);
-        Assert.Contains(draft.ColumnNotes, note => note.Contains($"takes only {column}={first}"));
-    }
-
-    [Theory]
     [InlineData("visit", "1", "2")]
     [InlineData("collected", "2021-03-04", "2021-09-20")]
     [InlineData("stain", "PAS", "Giemsa")]
     [InlineData("specimen", "first biopsy", "second biopsy")]
-    public void Slides_of_several_kinds_are_left_to_the_inventory_if_none_is_clearly_wanted(string column, string first, string second)
+    public void Slides_of_several_kinds_are_left_to_the_inventory(string column, string first, string second)
     {
         Assert.Null(Read(Draft(Table(Alternate(column, first, second)))).Include);
         Assert.True(SlideColumns.StatesKinds(column, [first, second]));
@@ -49,7 +40,8 @@ public sealed class DraftSlideTests
         var draft = Draft(Table(Alternate("Staining", first, second)));
 
         Assert.Equal(stain, Read(draft).Stain);
-        Assert.Equal(stain != "any", draft.Maps["site-1"].Contains("columns: {stain: Staining}"));
+        Assert.DoesNotContain("Staining", draft.Maps["site-1"]);
+        Assert.DoesNotContain(draft.ColumnNotes, note => note.Contains("leaves out"));
     }
 
     [Theory]
@@ -83,7 +75,7 @@ public sealed class DraftSlideTests
     }
 
     [Fact]
-    public void The_columns_of_a_store_select_slides_but_not_unasked_if_many_patients_would_go()
+    public void The_columns_of_a_store_select_slides_but_not_unasked()
     {
         var store = new DraftTable("slides.csv", [Column("slide", i => $"x{i}"), Column("patient", i => $"p{i / 2}"),
             Column("name", i => $"s{i}.svs"), Column("specimen", i => i % 2 == 0 && i < 80 ? "Biopsy" : "Excision")]);

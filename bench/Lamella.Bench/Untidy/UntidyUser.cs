@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
 
 namespace Lamella.Bench;
 
@@ -14,9 +15,16 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
         var output = Path.Combine(folder, name);
         string[] words = ["pilot", cohort.Folder, cohort.Table, .. NameColumns(cohort), "--out", output, "--yes", "--unconfined"];
         if (cohort.Plan.Kind.HasSlides)
-            terminal.Record(await CheckAsync(cohort, output, words));
+        {
+            terminal.Record(await CheckAsync(cohort, output, words, include: []));
+            if (FindKind(cohort) is { } kind)
+                terminal.Record(await CheckAsync(cohort, output, [.. words, "--include", kind], [kind]));
+        }
         else
-            await terminal.TypeAsync(words);
+        {
+            await TypeAsync(cohort, words);
+        }
+
         return UntidyResult.OfStudy(terminal.Commands[^1], output);
     }
 
@@ -27,7 +35,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
         var needsDates = cohort.Plan is { IsClean: true, Kind.Task: CohortTask.SurvivalDates };
         string[] dates = needsDates ? ["--match", "death=surgery..death,last_contact"] : [];
         var output = Path.Combine(folder, name);
-        await terminal.TypeAsync(["validate", .. NameData(pilot, cohort, output), .. dates]);
+        await TypeAsync(cohort, ["validate", .. NameData(pilot, cohort, output), .. dates]);
         return UntidyResult.OfStudy(terminal.Commands[^1], output);
     }
 
@@ -37,7 +45,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
         // Some sound slides are unlike the study's by chance. The user vouches for hers, unless they really differ.
         string[] vouched = cohort.Plan.Has(UntidyWay.BagsOfTwoScales) ? [] : ["--confirm", "unlike-slides"];
         var output = Path.Combine(folder, name);
-        await terminal.TypeAsync(["predict", .. NameData(pilot, cohort, output), .. vouched]);
+        await TypeAsync(cohort, ["predict", .. NameData(pilot, cohort, output), .. vouched]);
         return UntidyResult.OfPrediction(terminal.Commands[^1], output);
     }
 
@@ -45,6 +53,22 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     {
         TableField[] predictors = [TableField.Age, TableField.Size, TableField.Sex];
         return [.. NameOutcome(cohort), "--predictors", .. predictors.Select(cohort.Header.NameOf)];
+    }
+
+    private async Task TypeAsync(SavedCohort cohort, string[] words)
+    {
+        await terminal.TypeAsync(words);
+        if (FindKind(cohort) is { } kind)
+            await terminal.TypeAsync([.. words, "--include", kind]);
+    }
+
+    /// <summary>Finds the answer that the last command has offered about a real mixture of slides; null for none.</summary>
+    private string? FindKind(SavedCohort cohort)
+    {
+        var isMixed = cohort.Plan.HasAny(UntidyWay.SpecimenInName, UntidyWay.SpecimenInColumn, UntidyWay.StainInName,
+            UntidyWay.StainInColumn);
+        var offered = Regex.Match(terminal.Commands[^1].Output, @"add: --include '?([^'\r\n]+)'?\s+If the data .* --confirm slide-kinds");
+        return isMixed && offered.Success ? offered.Groups[1].Value : null;
     }
 
     private static string[] NameOutcome(SavedCohort cohort)
@@ -87,14 +111,15 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     }
 
     /// <summary>Takes a pilot's first step, and ends as its command would.</summary>
-    private async Task<TypedCommand> CheckAsync(SavedCohort cohort, string output, string[] words)
+    private async Task<TypedCommand> CheckAsync(SavedCohort cohort, string output, string[] words, string[] include)
     {
         var line = string.Join(' ', words.Select(ShellWord.Quote));
         var pilot = PilotProject.Open(output);
         using var reservation = pilot.Project.TryReserve();
         using var printed = new StringWriter();
         var slides = new SlidesJob { Slides = cohort.Folder, Store = pilot.Store, Encoders = pilot.PathOf("encoders") };
-        var request = new PilotRequest(ReadRequest(cohort), slides, AddDevice: job => job, Licence: null, IsUnconfined: true);
+        var draft = ReadRequest(cohort) with { Include = include };
+        var request = new PilotRequest(draft, slides, AddDevice: job => job, Licence: null, IsUnconfined: true);
         try
         {
             await new PilotRun(request, pilot, new PilotTerminal(input: null, printed, cancellation)).CheckAsync(cancellation);

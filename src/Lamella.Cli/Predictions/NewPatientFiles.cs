@@ -19,6 +19,9 @@ internal sealed record NewPatientFiles(string? Slides, string? Table)
     /// <summary>Gets the criteria for patients or slides, as <c>--include</c> spells them.</summary>
     public IReadOnlyList<string> Include { get; init; } = [];
 
+    /// <summary>Gets those of them that are about a column.</summary>
+    internal IEnumerable<string> Filters => Include.Where(criterion => !SlideChoice.IsCriterion(criterion));
+
     /// <summary>Gets the column with the hospital, if the table contains several.</summary>
     public string? SiteColumn { get; init; }
 
@@ -72,7 +75,7 @@ internal sealed record NewPatientFiles(string? Slides, string? Table)
             CommonColumns.Named(sheets.Table, column);
         try
         {
-            foreach (var criterion in Include)
+            foreach (var criterion in Filters)
                 sheets.ToFilter(criterion);
         }
         catch (LamellaException fault)

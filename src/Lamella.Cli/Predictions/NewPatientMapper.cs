@@ -43,7 +43,8 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
         if (Match is not null)
             map = await Match(map);
         if (sheets is not null)
-            map = map with { Where = map.Where.SetItems(files.Include.Select(sheets.ToFilter)) };
+            map = map with { Where = map.Where.SetItems(files.Filters.Select(sheets.ToFilter)) };
+        map = map with { SlideKinds = SlideChoice.Read(files.Include) ?? map.SlideKinds };
         if (protocol.Inputs.Bags is null)
             return map;
 

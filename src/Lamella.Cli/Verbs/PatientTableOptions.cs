@@ -16,8 +16,8 @@ internal sealed class PatientTableOptions
 
     private readonly Option<string[]> include = new("--include")
     {
-        Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy. A pilot and a "
-            + "validation keep them, until you give 'none'.",
+        Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy. For a word in "
+            + "the slides' names: slide-kind=CD8 or slide-kind!=frozen. A pilot and a validation keep them, until you give 'none'.",
         AllowMultipleArgumentsPerToken = true,
     };
 

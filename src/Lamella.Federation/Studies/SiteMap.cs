@@ -15,6 +15,11 @@ internal sealed record SiteMap
     public ImmutableDictionary<string, ImmutableArray<string>> Where { get; init; } =
         ImmutableDictionary<string, ImmutableArray<string>>.Empty;
 
+    /// <summary>Gets the choice of slides by the words in their names; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal SlideChoice? SlideKinds { get; init; }
+
     /// <summary>Gets the column of each variable.</summary>
     public ImmutableDictionary<string, string> Columns { get; init; } = ImmutableDictionary<string, string>.Empty;
 

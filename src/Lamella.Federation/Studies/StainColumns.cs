@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Federation;
 
-/// <summary>Recognises a column of stains that has another name than <see cref="Stains.Column"/>.</summary>
+/// <summary>Suspects a column of stains under another name than <see cref="Stains.Column"/>. That only gives a question.</summary>
 internal static partial class StainColumns
 {
     /// <summary>Longer cells are remarks, which may mention a stain.</summary>
@@ -15,15 +15,11 @@ internal static partial class StainColumns
         if (PlainName().IsMatch(words) && values.Exists(Marker().IsMatch))
             return true;
 
-        // Names of files may contain their stain, and HE alone is also a state of Germany.
+        // Names of files may contain their stain. Two letters, such as HE, EE and ER, are also codes of hospitals and states.
         var isShortList = 2 * values.Count <= rows && values.TrueForAll(value => value.Length <= MaxNameLength);
         return isShortList && !Remark().IsMatch(words) && values.Exists(Stains.IsRoutine)
-            && (PlainName().IsMatch(words) || values.Exists(Marker().IsMatch));
+            && (PlainName().IsMatch(words) || values.SelectMany(ListMarkers).Any(marker => marker.Length > 2));
     }
-
-    /// <summary>Gets whether one patient's cells show that: they name a stain, under a heading that means "stain".</summary>
-    public static bool NamesOwnStains(string column, List<string> cells) =>
-        cells.Exists(cell => Marker().IsMatch(cell) || Stains.IsRoutine(cell)) && PlainName().IsMatch(ColumnName.ToWords(column));
 
     /// <summary>Lists the well-known special stains and markers that a text names.</summary>
     public static IEnumerable<string> ListMarkers(string text) => Marker().Matches(text).Select(match => match.Value);

@@ -11,6 +11,9 @@ internal sealed record SlideDescription
     /// <summary>Gets how the specimen was collected.</summary>
     public string Specimen { get; init; } = "";
 
+    /// <summary>Gets the words of its <see cref="SampleCodes"/>.</summary>
+    public string CodedAs { get; init; } = "";
+
     /// <summary>Gets the barcode, which may be a placeholder.</summary>
     public string Glass { get; init; } = "";
 
@@ -53,6 +56,7 @@ internal sealed record SlideDescription
         {
             Stain = DicomSpecimen.ReadStain(file),
             Specimen = DicomSpecimen.ReadCollection(file),
+            CodedAs = SampleCodes.Read(file),
             Glass = container.Length > 0 ? container : barcode,
             Accession = file.Text(DicomTag.AccessionNumber),
             PatientId = file.Text(DicomTag.PatientId),

@@ -8,7 +8,7 @@ namespace Lamella.Pathology;
 /// </summary>
 internal static partial class SlideTableFile
 {
-    public const string NameColumn = "name", GlassColumn = "glass", OutlinedColumn = "outlined_by_hand";
+    public const string NameColumn = "name", GlassColumn = "glass", CodedColumn = "coded_as", OutlinedColumn = "outlined_by_hand";
 
     /// <summary>An excluded slide has its pseudonym here instead of in the first column, so that other readers skip it.</summary>
     public const string ExcludedColumn = "excluded_by_hand";
@@ -45,12 +45,19 @@ internal static partial class SlideTableFile
     private static string Format(List<SlideRecord> listed, bool hasCorrections)
     {
         var scans = new RescanCheck(listed);
-        var text = new StringBuilder(Header).Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}\n" : "\n");
+
+        // The column of codes is written only where name and barcode do not show that a slide is of another kind.
+        var hasCodes = listed.Exists(slide => CodesOf(slide) is not ("" or SampleCodes.Tumour)
+            && CodesOf(slide) != SampleCodes.Read(NameOf(slide), scans.BarcodeOf(slide)));
+        var text = new StringBuilder(Header).Append(hasCodes ? $",{CodedColumn}" : "");
+        text.Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}\n" : "\n");
         foreach (var slide in listed)
         {
             var offered = IsExcluded(slide) ? "" : slide.Slide;
             var specimen = slide.Description?.Specimen ?? "";
             List<string> cells = [offered, slide.Patient, NameOf(slide), SlideStain.Of(slide), specimen, scans.BarcodeOf(slide)];
+            if (hasCodes)
+                cells.Add(CodesOf(slide));
             if (hasCorrections)
                 cells.AddRange(IsExcluded(slide) ? slide.Slide : "", slide.Measures.IsOutlined is true ? "yes" : "");
             text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
@@ -61,6 +68,9 @@ internal static partial class SlideTableFile
 
     private static bool IsExcluded(SlideRecord slide) =>
         slide is { Width: > 0, Patient.Length: > 0 } && slide.Has(FindingCodes.ExcludedByHand);
+
+    private static string CodesOf(SlideRecord slide) =>
+        slide.Description is { CodedAs.Length: > 0 } described ? described.CodedAs : SampleCodes.Read(slide.File, NameOf(slide));
 
     private static string NameOf(SlideRecord slide)
     {

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>Names a slide's stain for studies. They leave out slides by this name, so doubtful colours give none.</summary>
+/// <summary>Names a slide's stain for studies. They ask about slides by this name, so doubtful colours give none.</summary>
 internal static class SlideStain
 {
     /// <summary>Pigment and marking dye give H&amp;E foreign hues too, but leave far more of its pixels purple or pink.</summary>

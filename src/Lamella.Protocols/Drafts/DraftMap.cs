@@ -14,6 +14,8 @@ internal static class DraftMap
         text.AppendJoin("", Decisions(table, plan).Select(line => line + "\n"));
         text.AppendJoin("", DoubtfulUnits.ListLines(plan, plan.HospitalOf(table, cell)).Select(line => line + "\n"));
         text.Append(WriteFilter(table, plan, cell));
+        if (table.SlideKinds is { } kinds)
+            text.Append($"{kinds.ToYaml()}\n");
         if (plan.Split is not null)
             text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, "
                 + $"train: {YamlText.ListOf(SplitMarks.ListTraining(plan.Split))}, test: test}}\n");
@@ -49,15 +51,8 @@ internal static class DraftMap
     private static string Columns(DraftTable table, DraftPlan plan)
     {
         var renamed = plan.Variables.Select(v => (v.Name, Own: CommonColumns.OwnName(table, v))).Where(v => v.Own != v.Name).ToList();
-        List<string> remarks = renamed.Count > 0 ? ["the names differ in upper and lower case"] : [];
-        if (table.Selection.StainColumn is { } stains && !stains.Equals(Stains.Column, StringComparison.OrdinalIgnoreCase))
-        {
-            renamed.Add((Stains.Column, stains));
-            remarks.Add($"{YamlText.Of(stains)} states each slide's stain");
-        }
-
         var pairs = YamlText.MapOf([.. renamed.Select(v => $"{YamlText.Of(v.Name)}: {YamlText.Of(v.Own)}")]);
-        return renamed.Count == 0 ? "" : $"columns: {pairs}   # CHECK: {string.Join("; ", remarks)}\n";
+        return renamed.Count == 0 ? "" : $"columns: {pairs}   # CHECK: the names differ in upper and lower case\n";
     }
 
     private static JoinedTable PartWith(DraftTable table, string column, DraftPlan plan) =>

@@ -39,11 +39,14 @@ internal sealed record DraftTable(string File, ImmutableArray<DraftColumn> Colum
     /// <summary>Gets the patients to whom <see cref="Slides"/> links slides.</summary>
     public IReadOnlySet<string> LinkedPatients { get; init; } = FrozenSet<string>.Empty;
 
-    /// <summary>Gets the marker that the slides' names state in place of the routine stain; null for none.</summary>
+    /// <summary>Gets the marker that all slides' names state in place of the routine stain; null for none.</summary>
     internal string? NamedStain { get; init; }
 
     /// <summary>Gets the kind of specimen that all slides' names state; null for none.</summary>
     internal string? NamedSpecimen { get; init; }
+
+    /// <inheritdoc cref="SiteMap.SlideKinds"/>
+    internal SlideChoice? SlideKinds { get; init; }
 
     /// <inheritdoc cref="SiteMap.Owners"/>
     internal ImmutableDictionary<string, string> Owners { get; init; } = [];

@@ -15,16 +15,7 @@ internal static class DraftWriter
         var written = options;
         options = OutcomeBesideTime.Apply(options, tables[0]);
         options = SurvivalColumns.WithUsualColumns(tables[0], options);
-        var read = tables;
-        tables = TableCleaner.Clean(read, options);
-        List<string> specimens = [];
-        while (DraftSpecimen.FindCriterion(tables) is { } found)
-        {
-            specimens.Add(found.Note);
-            options = options with { Include = [.. options.Include, found.Criterion] };
-            tables = TableCleaner.Clean(read, options);
-        }
-
+        tables = TableCleaner.Clean(tables, options);
         options = CodeSpellings.Respell(options, tables);
         var plan = new DraftPlan(tables, options);
         if (SelectedCodes.MergeRare(plan, options.Positive) is { } merged)
@@ -51,7 +42,7 @@ internal static class DraftWriter
             ColumnNotes =
             [
                 .. eventNotes, .. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)),
-                .. specimens, .. SlideNotes.Of(plan),
+                .. SlideNotes.Of(plan),
             ],
             CandidateNotes = options.Predictors is null ? [.. DescribeCandidates(plan)] : [],
             SiteNotes = [.. sizes.Notes],

@@ -16,6 +16,7 @@ internal static class MapSchema
             "Patient tables, joined by patient; the first says which patients there are.", true),
         new("where", new DictionarySchema(Values, "column: value or list of values"),
             "Rows are kept when every named column has one of its values."),
+        new("slideKinds", KindSchema(), "Selects slides by the words in their names."),
         new("columns", new DictionarySchema(Text, "variable: column"),
             "The hospital's column for each variable. Default: the column with the variable's name."),
         new("codes", new DictionarySchema(new DictionarySchema(Text, "site's code: study's code"), "variable: {site's code: study's code}"),
@@ -48,6 +49,10 @@ internal static class MapSchema
         new("sheet", Text, "Sheet of a workbook. Default: the largest."),
         new("headerRow", Count(1_000_000), "Line with the column names. Default: detected."),
         new("dates", new ChoiceSchema(DateCell.DayFirst, DateCell.MonthFirst), "How 03/04/2020 is read. Default: detected."));
+
+    private static GroupSchema KindSchema() => new(
+        new("only", Values, "A slide is used only if it has one of these words."),
+        new("without", Values, "A slide with one of these words is left out."));
 
     private static GroupSchema TimeSchema() => new(
         new("from", Text, "Column with the first date: the variable is the days since. By default, 'to' holds the time itself."),

@@ -31,14 +31,16 @@ internal static class DraftInventory
         }
     }
 
-    /// <summary>Lists the ids of the patients whom a draft would use.</summary>
+    /// <summary>Lists the ids of the patients whom a draft would use; none while it has a question about its slides.</summary>
     /// <exception cref="LamellaException">The draft or its data are invalid.</exception>
     public static IEnumerable<string> ListPatients(string draft, IReadOnlyDictionary<string, string> maps, string data)
     {
         var protocol = ProtocolReader.ParseOrThrow(draft, "the draft");
         var mapped = protocol.Sites.Where(site => maps.ContainsKey(site.Id.Value));
-        var cohorts = mapped.Select(site => Read(protocol, site, maps[site.Id.Value], data, readsValues: true).Cohort);
-        return cohorts.SelectMany(cohort => cohort.Patients, (_, patient) => patient.Id);
+        var cohorts = mapped.Select(site => Read(protocol, site, maps[site.Id.Value], data, readsValues: true)).ToList();
+        if (cohorts.Exists(own => own.Cohort.SlideDoubts.Any(doubt => doubt.Settle(own.Source.Map.Confirmed).IsStop)))
+            return [];
+        return cohorts.SelectMany(own => own.Cohort.Patients, (_, patient) => patient.Id);
     }
 
     /// <summary>What no option corrects needs the maps, so the draft is written. Its check and its study then stop.</summary>

@@ -72,7 +72,7 @@ internal static class StudyDrafter
             IsOutcomeNumber = request.IsOutcomeNumber,
             Site = request.Site,
             External = request.External,
-            Include = request.Include,
+            Include = [.. request.Include.Where(criterion => !SlideChoice.IsCriterion(criterion))],
             BagDimension = bag?.Dimension ?? 0,
             HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
             Head = request.Head,
@@ -118,15 +118,21 @@ internal static class StudyDrafter
         {
             var bags = linked.GetValueOrDefault(place);
             table = bags is null ? table : WithLinks(table, bags);
+            table = table with { SlideKinds = SlideChoice.Read(request.Include) };
             return WithKinds(table, bags?.ListNames() ?? ListStoredNames(table.Store));
         }
     }
 
-    /// <summary>Records what the names say of all slides, so that a validation or a prediction takes the same kind.</summary>
+    /// <summary>Records what the names say of all slides, so that a validation or a prediction knows the study's kind.</summary>
     private static DraftTable WithKinds(DraftTable table, IEnumerable<(string Patient, string Name)> slides)
     {
         var reading = new BagReadOptions();
-        var names = slides.Select(own => new SlideName(new(own.Patient, own.Name, BagFile: "", reading) { FileName = own.Name })).ToList();
+        var all = slides.Select(own => new StudySlide(own.Patient, own.Name, BagFile: "", reading)
+        {
+            FileName = own.Name,
+            CodedAs = SampleCodes.Read(own.Name),
+        });
+        var names = all.Select(slide => new SlideName(slide)).Where(name => name.Choose(table.SlideKinds ?? new()).IsUsed).ToList();
         return table with { NamedStain = StudyKinds.FindStain(names), NamedSpecimen = StudyKinds.FindSpecimen(names)?.Name };
     }
 

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Consoles.Tests;
 
 /// <summary>Codes and kinds of slide that look sound in each row, and are wrong as a whole.</summary>
@@ -64,7 +66,7 @@ public sealed class DoubtfulCohortTests : ProjectTests
     [Theory]
     [InlineData("CD3", "HE")]
     [InlineData("resection", "biopsy")]
-    public async Task A_prediction_takes_the_kind_of_slide_that_the_study_had(string own, string usual)
+    public async Task A_prediction_offers_the_kind_of_slide_that_the_study_had(string own, string usual)
     {
         WriteTable(Table, "patient,age,response", All, DescribePatient);
         WriteBags("features", All, name: i => $"{IdOf(i)}_{own}");
@@ -73,10 +75,29 @@ public sealed class DoubtfulCohortTests : ProjectTests
         WriteBags("second", Others, name: i => $"{IdOf(i)}_{own}");
         WriteBags("second", Others, encoder: 2, name: i => $"{IdOf(i)}_{usual}");
 
-        await PredictAsync();
+        var question = await PredictAsync();
+        await PredictAsync("--include", Regex.Match(question, "--include '?([^'\\s]+)").Groups[1].Value);
 
         var used = ReadRows(PathOf("new", "extracted", Inventory.FileName)).Where(row => row["kind"] == "file" && row["used"] == "yes");
         Assert.Equal(Others.Select(i => $"{IdOf(i)}_{own}.npy"), used.Select(row => row["source"]));
+    }
+
+    [Fact]
+    public async Task An_answer_about_the_names_holds_for_the_pilot_and_its_predictions()
+    {
+        WriteTable(Table, "patient,age,response", All, DescribePatient);
+        WriteTable(Second, "patient,age,response", Others, DescribePatient);
+        foreach (var (folder, patients) in new[] { ("features", All), ("second", Others) })
+        {
+            WriteBags(folder, patients);
+            WriteBags(folder, patients, encoder: 2, name: i => $"{IdOf(i)}_Ki67");
+        }
+
+        var question = await TryPilotAsync("--outcome", "response");
+        await RunPilotAsync("features", "--outcome", "response", "--include", "slide-kind!=KI67");
+
+        Assert.Matches("(?s)40 of 80 slides.*--include .?slide-kind!=KI67.*--confirm slide-kinds", question);
+        Assert.Matches("30 files.*its kind is 'KI67'", await PredictAsync());
     }
 
     [Fact]
@@ -97,6 +118,6 @@ public sealed class DoubtfulCohortTests : ProjectTests
     private Task<string> TryPilotAsync(params string[] options) =>
         RunAsync(typed: null, ["pilot", PathOf("features"), Table, "--out", Pilot, "--yes", .. options]);
 
-    private Task<string> PredictAsync() => RunAsync(typed: null,
-        "predict", Pilot, "--slides", PathOf("second"), "--table", Second, "--out", PathOf("new"), "--confirm", DataChecks.UnlikeSlides);
+    private Task<string> PredictAsync(params string[] options) => RunAsync(typed: null, ["predict", Pilot, "--slides", PathOf("second"),
+        "--table", Second, "--out", PathOf("new"), "--confirm", DataChecks.UnlikeSlides, .. options]);
 }

@@ -83,19 +83,6 @@ public sealed class ForeignComparisonTests : FolderTests
         Assert.Contains("read_h5ad", SlideStoreFolder.FindConversionAdvice(Folder));
     }
 
-    [Theory]
-    [InlineData("01A-01-TS1", "11A-01-BS1", "normal tissue, by the name")]
-    [InlineData("01Z-00-DX1", "01A-01-TSA", "frozen or cytological preparations, by the name")]
-    [InlineData("01Z-00-DX1", "01Z-00-DX2", null)]
-    public void Barcodes_of_TCGA_show_other_kinds_of_slide(string one, string other, string? words)
-    {
-        var slides = new[] { one, other }.Select(ending => new StudySlide("P", ending, "", new()) { FileName = $"TCGA-ZZ-0001-{ending}" });
-
-        var unwanted = NamedKinds.ListUnwanted(slides, Stains.Routine, wanted: []).Values;
-
-        Assert.Equal(words is null ? [] : [(other, words)], unwanted.Select(slide => (slide.Slide, slide.Reason)));
-    }
-
     private static List<string> Compare(params string[] files) => ForeignComparison.ListWarnings(files.Select(f => BagFile.ReadHeader(f)));
 
     /// <summary>Writes two pieces of tissue with four tiles each, whose grids are shifted against each other.</summary>

@@ -34,6 +34,20 @@ public sealed class SlideTableTests : ExtractionTests
     }
 
     [Fact]
+    public void The_table_says_what_the_codes_state_of_the_tissue()
+    {
+        Write(1, 1, Glass with { Modifier = "86049000", Medium = "311731000" });
+        Write(1, 2, new("GLASS-12") { Modifier = "17621005", Medium = "433469005" });
+        Write(1, 3, new("TCGA-ZZ-0001-06Z-00-DX1"));
+        ArchiveSlides.WriteTable(Table, 1);
+
+        Extract(WithTable);
+
+        var table = DelimitedTable.Read(Store, new TableMap("slides.csv", "patient"));
+        Assert.Equal(["metastasis", "normal frozen", "tumour"], table.DistinctCells(SlideTableFile.CodedColumn).Order());
+    }
+
+    [Fact]
     public void A_rescan_replaces_the_first_scan_which_keeps_its_bag_and_returns_if_the_rescan_is_excluded()
     {
         Write(1, 1, Glass);

@@ -34,7 +34,7 @@ public sealed class IsolatedPatientTests : SlideCohortTests
         WriteBags(["a1", "a2", "b1", "c1", "d1"]);
         Write("patients.csv", "id,slide,prepared,relapse\na,a1,HE,yes\nb,b1,HE,no\nc,c1,HE,no\nd,d1,PAS,yes");
         Assert.Equal("a1 b1 c1 d1", Used(Read()));
-        Assert.EndsWith("columns: {stain: prepared}", Assert.Single(Read().SlideDoubts, doubt => doubt.IsStop).ByOption);
+        Assert.EndsWith("stain: prepared", Assert.Single(Read().SlideDoubts, doubt => doubt.IsStop).ByMap);
 
         Map = Map with { Columns = Map.Columns.Add("stain", "prepared") };
         Assert.Equal("a1 b1 c1", Used(Read()));

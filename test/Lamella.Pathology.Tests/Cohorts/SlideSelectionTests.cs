@@ -94,12 +94,39 @@ public sealed class SlideSelectionTests : SlideCohortTests
     }
 
     [Fact]
-    public void A_column_of_stains_needs_no_map_and_dates_are_not_quoted()
+    public void A_likely_column_of_stains_asks_and_dates_are_not_quoted()
     {
         Write("patients.csv", "id,slide,kleuring,taken,relapse\na,a1,HE,2021-03-01,yes\na,a2,PAS,2021-03-01,yes\na,a3,HE,2021-09-02,yes");
 
+        Assert.Equal("a1 a2 a3", Used(Read()));
+        Assert.Contains("HE (2 slides), PAS (1 slide)", Read().SlideDoubts[0].Words);
+        Assert.EndsWith("--include kleuring=HE", Read().SlideDoubts[0].ByOption);
+
+        Filter("kleuring", "HE");
         Assert.Equal("a1 a3", Used(Read()));
         Assert.Matches("differ in 'taken'[^0-9]*$", Assert.Single(Read().SlideDoubts).Words);
+    }
+
+    [Fact]
+    public void Columns_about_the_patient_raise_no_question()
+    {
+        string[] rows = ["a,a1,HE,ER,surgery,yes", "a,a1,HE,ER,after surgery,yes", "a,a2,HE,ER,surgery,yes", "a,a2,HE,ER,after surgery,yes",
+            "b,b1,ER,PR,surgery,no", "b,b2,ER,PR,surgery,no", "c,c1,EE,HER2,surgery,no"];
+        Write("patients.csv", string.Join('\n', rows.Prepend("id,slide,centre,receptor,treatment,relapse")));
+        Assert.Equal("a1 a2 b1 b2 c1", Used(Read()));
+        Assert.Empty(Read().SlideDoubts);
+    }
+
+    [Fact]
+    public void Colours_only_ask_and_a_stores_codes_leave_out()
+    {
+        Write("patients.csv", "id,relapse\na,yes\nb,no");
+        UseStore("slide,patient,name,stain,glass,coded_as\nx,a,1,H&E,,\ny,a,2,other,,\nz,b,3,H&E,,tumour\nw,b,4,H&E,,normal\n"
+            + "u,b,5,H&E,TCGA-ZZ-0001-01A-01-TS1,");
+        Assert.Equal("x y z", Used(Read()));
+
+        Map = Map with { SlideKinds = SlideChoice.Read([Assert.Single(Read().SlideDoubts).Criteria[0]]) };
+        Assert.Equal("x z", Used(Read()));
     }
 
     [Fact]
@@ -112,13 +139,13 @@ public sealed class SlideSelectionTests : SlideCohortTests
     }
 
     [Theory]
-    [InlineData("H&E", "x z u")]
+    [InlineData("H&E", "x z w u")]
     [InlineData("KI67", "y z w")]
     [InlineData("any", "x y z w u")]
     [InlineData(null, "x y z w u")]
     public void A_study_takes_its_stain_and_slides_that_state_none(string? stain, string expected)
     {
-        // The colours of u look unusual, but the hospital's table says what it is.
+        // The colours of w and u look unusual, which leaves nothing out. The hospital's table says what u is.
         Write("patients.csv", "id,case,stain,relapse\na,H-1,,yes\nb,H-2,,no\nc,H-3,,no\nd,H-4,HE,yes");
         UseStore("slide,patient,name,stain\nx,a,H-1,H&E\ny,a,H-1,Ki-67\nz,b,H-2,\nw,c,H-3,other\nu,d,H-4,other");
         Protocol = Protocol with { Stain = stain };

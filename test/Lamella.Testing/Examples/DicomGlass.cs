@@ -7,6 +7,12 @@ internal sealed record DicomGlass(string Barcode)
 
     public string Collection { get; init; } = "";
 
+    /// <summary>Gets the code that modifies the anatomic structure.</summary>
+    public string Modifier { get; init; } = "";
+
+    /// <summary>Gets the code of the embedding medium.</summary>
+    public string Medium { get; init; } = "";
+
     public string Scanned { get; init; } = "20200101120000";
 
     public string FrameOfReference { get; init; } = "";

@@ -157,9 +157,14 @@ internal sealed class DicomWriter
     private void WriteSpecimen(DicomGlass glass)
     {
         Text(0x0040_0512, "LO", glass.Barcode);
-        Nest(0x0040_0560, () => Nest(0x0040_0610,
-            () => Nest(0x0040_0612, Content("17636008", glass.Collection)),
-            () => Nest(0x0040_0612, glass.Dyes.Select(dye => Content("424361007", dye)))));
+        Nest(0x0040_0560, () =>
+        {
+            Nest(0x0008_2228, () => Nest(0x0008_2230, () => Text(0x0008_0100, "SH", glass.Modifier)));
+            Nest(0x0040_0610,
+                () => Nest(0x0040_0612, Content("17636008", glass.Collection)),
+                () => Nest(0x0040_0612, () => Nest(0x0040_A168, () => Text(0x0008_0100, "SH", glass.Medium))),
+                () => Nest(0x0040_0612, glass.Dyes.Select(dye => Content("424361007", dye))));
+        });
 
         Action Content(string concept, string meaning) => () =>
         {

@@ -70,8 +70,8 @@ internal sealed class ListedSlides
         var stored = Slides.ToDictionary(slide => slide.Slide);
         Slides = [.. planned.Select(file => FindStored(file) with { Patient = file.Patient, Name = file.Name, FileName = file.Name })];
 
-        StudySlide FindStored(FoundFile file) =>
-            stored.GetValueOrDefault(file.Slide ?? "") ?? new StudySlide(file.Patient, file.Slide ?? file.Path, BagFile: "", reading);
+        StudySlide FindStored(FoundFile file) => stored.GetValueOrDefault(file.Slide ?? "")
+            ?? new(file.Patient, file.Slide ?? file.Path, BagFile: "", reading) { CodedAs = SampleCodes.Read(file.Path, file.Cell) };
     }
 
     /// <summary>Gets whether an extraction wrote the map's slide table. A worker may see nothing else of the store.</summary>
@@ -95,6 +95,7 @@ internal sealed class ListedSlides
     {
         Name = file.Cell.Length > 0 ? SlideCell.NameIn(file.Cell) : file.Slide!,
         FileName = file.Slide!,
+        CodedAs = SampleCodes.Read(file.Path, file.Cell),
     };
 
     private List<StudySlide> ListStored(DelimitedTable table, SlideTableMap columns)
@@ -110,11 +111,13 @@ internal sealed class ListedSlides
 
             var ownName = Stated(SlideTableFile.NameColumn);
             var name = ownName.Length > 0 ? ownName : slide;
+            var coded = Stated(SlideTableFile.CodedColumn);
             var listed = new StudySlide(Stated(columns.Patient), slide, Path.Combine(place, $"{slide}.h5"), reading)
             {
                 Name = name,
                 FileName = name,
                 Glass = Stated(SlideTableFile.GlassColumn),
+                CodedAs = coded.Length > 0 ? coded : SampleCodes.Read(name, Stated(SlideTableFile.GlassColumn)),
                 IsOutlined = Stated(SlideTableFile.OutlinedColumn).Length > 0,
             };
             slides.Add(excluded.Length > 0 ? listed.Mark(SlideUse.ExcludedByHand, "excluded by a pathologist") : listed);

@@ -1,91 +1,92 @@
-using System.Text.RegularExpressions;
-
 namespace Lamella.Pathology;
 
-/// <summary>Leaves out the stains and specimens that names tell from the study's own, and stops where that is unclear.</summary>
-internal static partial class NamedKinds
+/// <summary>Asks about the slides whose names, codes or colours suggest another specimen or stain. It leaves nothing out.</summary>
+internal sealed class NamedKinds
 {
-    /// <summary>Lists the slides to leave out, each with its mark.</summary>
+    private const int MaxExamples = 2;
+
+    private readonly List<SlideName> all;
+
+    /// <summary>The slides that no finding has named yet.</summary>
+    private readonly List<SlideName> rest;
+    private readonly List<string> findings = [], mixed = [];
+
+    /// <summary>For each finding, the words that its slides have.</summary>
+    private readonly List<List<string>> signs = [];
+
+    /// <summary>The words of the kind that the study is about; null unless a finding is about that.</summary>
+    private List<string>? wantedWords;
+
     /// <param name="stain">The protocol's stain.</param>
     /// <param name="wanted">The kinds that the study is about.</param>
-    public static Dictionary<StudySlide, StudySlide> ListUnwanted(IEnumerable<StudySlide> used, string? stain, List<SpecimenKind> wanted)
+    public NamedKinds(IEnumerable<StudySlide> used, string? stain, List<SpecimenKind> wanted)
     {
-        var names = used.Select(slide => new SlideName(slide)).ToList();
-        var marks = new Dictionary<StudySlide, StudySlide>();
-        LeaveOut(NamedStains.ListOthers(names, stain), SlideUse.OtherStain, $"another stain than {stain}, by the name");
-        LeaveOut(ListNormalByLetter(names), SlideUse.NotSelected, $"{SpecimenKind.Normal.Name}, by the name");
-        foreach (var kind in SpecimenKind.All)
+        all = [.. used.Select(slide => new SlideName(slide))];
+        rest = [.. all];
+        Note("of another stain", NamedStains.ListOthers(rest, stain));
+        Note("of another stain, by their colours", rest.Exists(name => name.Slide.HasOtherColours) ? [SlideName.OtherColours] : []);
+        Note(SpecimenKind.Normal.Name, HasNormalByLetter() ? ["N"] : []);
+        foreach (var kind in SpecimenKind.All.Where(IsMixed))
         {
-            var isWanted = wanted.Contains(kind);
-            var others = names.Where(name => isWanted ? IsNeitherNamedNorChosen(name, kind) : name.States(kind)).ToHashSet();
-            var patients = names.GroupBy(name => name.Slide.Patient).ToList();
-            var withOwnKind = patients.Count(own => !own.All(others.Contains));
-            if (patients.Exists(own => IsMixed(own, kind)) && SlideColumns.IsUsualKind(withOwnKind, patients.Count))
-                LeaveOut(others, SlideUse.NotSelected, $"{(isWanted ? "other than " : "")}{kind.Name}, by the name");
-        }
-
-        return marks;
-
-        void LeaveOut(IEnumerable<SlideName> unwanted, SlideUse use, string reason)
-        {
-            foreach (var name in unwanted)
-                marks[name.Slide] = name.Slide.Mark(use, reason);
-            names.RemoveAll(name => marks.ContainsKey(name.Slide));
+            List<string> words = [.. rest.SelectMany(name => name.ListWordsOf(kind)).Distinct()];
+            if (wanted.Contains(kind))
+                wantedWords = words;
+            Note(kind.Name, words);
         }
     }
 
-    /// <summary>Lists the mixtures among the slides that remain. They name no slide.</summary>
-    public static IEnumerable<InventoryDoubt> ListDoubts(IEnumerable<StudySlide> used)
+    /// <summary>Lists the question, if there is one. Its answers keep what the map has chosen before.</summary>
+    public IEnumerable<InventoryDoubt> ListDoubts(SlideChoice chosen)
     {
-        const string ByColumn = "Add a column 'specimen' to the table, with a row for each slide, and choose";
-        var names = used.Select(slide => new SlideName(slide)).ToList();
-        var patients = names.GroupBy(name => name.Slide.Patient).ToList();
-        var barcodes = names.FindAll(name => name.IsBarcode);
-        foreach (var kind in SpecimenKind.All)
-        {
-            // TCGA has normal tissue and frozen sections beside most tumours, so there they are strays even in other patients.
-            var hasStrays = (kind == SpecimenKind.Normal || kind == SpecimenKind.Frozen) && IsMixed(barcodes, kind);
-            if (!hasStrays && !patients.Exists(own => IsMixed(own, kind)))
-                continue;
-
-            var count = names.Count(name => name.States(kind));
-            yield return SlideMixtures.Stop($"By their names, {count:N0} of {names.Count:N0} slides are {kind.Name}.", kind.Name) with
-            {
-                ByOption = $"{ByColumn} with --include specimen=VALUE. Or move the unwanted files out of the folder.",
-                ByMap = $"{ByColumn} under 'where' in the site's map. Or remove the unwanted slides.",
-            };
-        }
-
-        var withStains = NamedStains.CountMixed(names);
-        if (withStains == 0)
+        if (findings.Count == 0)
             yield break;
 
-        var words = $"For {Readable.Counted(withStains, "patient")}, the slides' names state different stains.";
-        yield return SlideMixtures.Stop(words, "several stains") with
+        var without = chosen with { Without = [.. chosen.Without.Union(signs.SelectMany(words => words))] };
+        List<(string Criterion, SlideChoice Choice)> answers = [(SlideChoice.WriteWithout(without.Without), without)];
+
+        // A second list of wanted words would add slides.
+        foreach (var words in chosen.Only.IsEmpty ? signs : [])
+            answers.Insert(words == wantedWords ? 0 : answers.Count, (SlideChoice.WriteOnly(words), chosen with { Only = [.. words] }));
+
+        const string ByHand = "remove the unwanted files";
+        var (criterion, choice) = answers[0];
+        var lost = all.GroupBy(name => name.Slide.Patient).Count(own => !own.Any(name => name.Choose(choice).IsUsed));
+        var cost = lost > 0 ? $", and lose {Readable.Counted(lost, "patient")}" : "";
+        var aim = choice == without ? $"To leave them out{cost}" : $"To use only the study's own kind{cost}";
+        yield return SlideMixtures.Stop(string.Join(' ', findings), $"some that may be {string.Join(" or ", mixed.Distinct())}") with
         {
-            ByOption = "Add a column 'stain' to the table, with a row for each slide, and choose with --include stain=VALUE. Or move the "
-                + "unwanted files out of the folder.",
-            ByMap = "Name one of them behind 'stain' in the protocol, or remove the unwanted slides.",
+            Criteria = [.. answers.Select(answer => answer.Criterion)],
+            ByOption = $"{aim}, {ByHand}, or add: --include {ShellWord.Quote(criterion)}",
+            ByMap = $"{aim}, {ByHand}, or write in the site's map: {choice.ToYaml()}",
         };
     }
 
-    private static bool IsNeitherNamedNorChosen(SlideName name, SpecimenKind kind) => !name.States(kind) && name.Slide.ChosenAs.Length == 0;
-
-    private static bool IsMixed(IEnumerable<SlideName> names, SpecimenKind kind) => names.DistinctBy(name => name.States(kind)).Count() > 1;
-
-    /// <summary>Lists the slides with an N, if the names tell only N from T. Among more letters, these two name blocks.</summary>
-    private static List<SlideName> ListNormalByLetter(List<SlideName> names)
+    private void Note(string kind, List<string> words)
     {
-        var normal = names.FindAll(name => LetterN().IsMatch(name.Words) && name.Slide.ChosenAs.Length == 0);
-        var tumours = names.Except(normal).Where(name => LetterT().IsMatch(name.Words)).ToList();
-        var withTumour = tumours.Select(name => name.Slide.Patient).ToHashSet();
-        var isPaired = normal.Exists(name => withTumour.Contains(name.Slide.Patient));
-        return isPaired && SlideColumns.IsUsualKind(normal.Count + tumours.Count, names.Count) ? normal : [];
+        var slides = rest.Where(name => words.Exists(name.Has)).ToHashSet();
+        if (slides.Count == 0)
+            return;
+
+        var examples = string.Join(" and ", slides.Take(MaxExamples).Select(name => $"'{name.Slide.FileName}'"));
+        findings.Add($"{slides.Count:N0} of {all.Count:N0} slides may be {kind} ({string.Join(", ", words)}), such as {examples}.");
+        mixed.Add(kind);
+        signs.Add(words);
+        rest.RemoveAll(slides.Contains);
     }
 
-    [GeneratedRegex(@"\bn[0-9]?\b")]
-    private static partial Regex LetterN();
+    private bool IsMixed(SpecimenKind kind)
+    {
+        // TCGA has normal tissue and frozen sections beside most tumours, so there they are strays even in other patients.
+        var mayStray = (kind == SpecimenKind.Normal || kind == SpecimenKind.Frozen) && rest.Exists(name => name.IsCodedAs(kind));
+        var groups = rest.GroupBy(name => mayStray ? "" : name.Slide.Patient);
+        return groups.Any(names => names.DistinctBy(name => name.States(kind)).Count() > 1);
+    }
 
-    [GeneratedRegex(@"\bt[0-9]?\b")]
-    private static partial Regex LetterT();
+    /// <summary>Gets whether the names tell only N from T. Among more letters, these two name blocks.</summary>
+    private bool HasNormalByLetter()
+    {
+        var lettered = rest.FindAll(name => name.Slide.ChosenAs.Length == 0 && name.Has("N") != name.Has("T"));
+        var isPaired = lettered.GroupBy(name => name.Slide.Patient).Any(own => own.DistinctBy(name => name.Has("N")).Count() > 1);
+        return isPaired && SlideColumns.IsUsualKind(lettered.Count, rest.Count);
+    }
 }

@@ -19,7 +19,9 @@ internal sealed class SlideRules
         Tables = [.. joined.Tables.Select(table => new SlideRows(joined, table, map, slides, patient))];
         foreach (var rows in protocol.Stain is null ? [] : Tables)
         {
-            if (FindStainColumn(rows.Table, map, patient) is { } column)
+            // A store has its own column, whatever the map calls the hospital's.
+            string[] columns = [map.Columns.GetValueOrDefault(Stains.Column, Stains.Column), Stains.Column];
+            if (Array.Find(columns, rows.Table.Has) is { } column)
                 StainColumnOf[rows] = column;
         }
     }
@@ -60,31 +62,28 @@ internal sealed class SlideRules
             var stated = rows.ListValues(column, own);
             if (stated.Count == 0)
                 continue;
+
+            var isOfStore = joined.IsStore && rows.Table == joined.SlideTable;
             if (!stated.Exists(stain => Stains.Matches(protocol.Stain, stain)))
-                return slide.Mark(SlideUse.OtherStain, $"another stain than {protocol.Stain}");
+            {
+                return isOfStore && MayBeOfColours(stated[0], joined.ListCells(rows.Table, column, slide.Patient))
+                    ? slide with { HasOtherColours = true }
+                    : slide.Mark(SlideUse.OtherStain, $"another stain than {protocol.Stain}");
+            }
 
             // The hospital's word on this very slide overrules the colours. An accession number may name several slides.
             if (rows.NamesSlides && listed[slide.Patient].Count(other => other.Name == slide.Name) == 1)
-                return slide with { HasStatedStain = !joined.IsStore || rows.Table != joined.SlideTable };
+                return slide with { HasStatedStain = !isOfStore };
         }
 
         return slide;
     }
 
-    /// <summary>Finds a table's column of stains. A store has its own, whatever the map calls the hospital's.</summary>
-    private string? FindStainColumn(DelimitedTable table, SiteMap map, string? patient)
+    /// <summary>Gets whether a store may have judged a stain by the colours. Only DICOM gives it the name of a special stain.</summary>
+    /// <param name="ofPatient">The stains of all slides of the same patient.</param>
+    private static bool MayBeOfColours(string stain, IEnumerable<string> ofPatient)
     {
-        bool Has(string column) => table.Has(column) && (patient is null || table.UniqueColumns.Contains(table.NameOf(column)));
-        if (map.Columns.TryGetValue(Stains.Column, out var mapped) && Has(mapped))
-            return mapped;
-        if (Has(Stains.Column))
-            return Stains.Column;
-        if (mapped is not null)
-            return null;
-
-        if (patient is null)
-            return table.Columns.Where(Has).FirstOrDefault(c => StainColumns.HoldsStains(c, [.. table.DistinctCells(c)], table.Rows.Count));
-        var own = joined.AllRowsOf(table, patient);
-        return table.UniqueColumns.FirstOrDefault(c => StainColumns.NamesOwnStains(c, own.ConvertAll(row => table.Cell(row, c))));
+        var hasNamedStain = ofPatient.Any(other => other is not (Stains.Unnamed or Stains.Routine));
+        return stain == Stains.Unnamed || (stain == Stains.Routine && !hasNamedStain);
     }
 }

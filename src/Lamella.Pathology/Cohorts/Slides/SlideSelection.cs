@@ -29,6 +29,10 @@ internal sealed class SlideSelection
     /// <inheritdoc cref="KnownPatients.Begun"/>
     public Roster? Begun { get; init; }
 
+    private Dictionary<string, RosterSlide> GuessedBefore => field ??= Begun!.Slides
+        .Where(slide => slide.Use == SlideUse.OtherStain || slide.Reason.EndsWith(", by the name", StringComparison.Ordinal))
+        .DistinctBy(slide => slide.Name).ToDictionary(slide => slide.Name);
+
     /// <summary>Counts the slides that each reason leaves out, except those of excluded patients.</summary>
     public static IEnumerable<string> DescribeLeftOut(IEnumerable<StudySlide> slides)
     {
@@ -38,8 +42,8 @@ internal sealed class SlideSelection
     }
 
     /// <summary>
-    /// Completes the selection for the patients who take part: leaves out what the names of their slides show to be of another kind, and
-    /// then the unusable slides.
+    /// Completes the selection for the patients who take part: leaves out what the map's choice of words or a standard excludes, and then
+    /// the unusable slides. Any other sign of another kind only gives a question.
     /// </summary>
     /// <param name="readsValues">Whether the whole bags are read, and not only their headers.</param>
     /// <returns>The signs that unwanted slides remain. Errors go to <paramref name="problems"/>.</returns>
@@ -49,17 +53,20 @@ internal sealed class SlideSelection
             joined.Require(mapped, "the slides' stain");
 
         var asked = patients.ToHashSet();
-        var selected = ListUsed();
-        var compared = selected.GroupBy(slide => joined.IsolatesPatients ? slide.Patient : "");
-        Mark(compared.SelectMany(some => NamedKinds.ListUnwanted(some, protocol.Stain, wanted)).ToDictionary());
+        var doubts = Choose(ListUsed());
+        Slides = Slides.ConvertAll(LeaveOutAsBegun);
+        var compared = ListUsed().GroupBy(slide => joined.IsolatesPatients ? slide.Patient : "");
+        Mark(compared.SelectMany(some => StudyKinds.ListCodedOthers(some, wanted)).ToDictionary());
         Mark(UnusableSlides.List(ListUsed(), readsValues, problems));
         if (readsValues && !joined.IsolatesPatients)
             Mark(UnusableSlides.ListWithEqualTiles(ListUsed()));
 
         var used = ListUsed();
-        List<InventoryDoubt> doubts = [.. ListMixtures(used, problems), .. NamedKinds.ListDoubts(used), .. ListKept(used)];
+        doubts.AddRange(ListMixtures(used, problems));
+        doubts.AddRange(new NamedKinds(used, protocol.Stain, wanted).ListDoubts(map.SlideKinds ?? new()));
+        doubts.AddRange(ListKept(used));
         if (joined.IsolatesPatients)
-            doubts.AddRange(ListUnusedGuesses(selected, used));
+            doubts.AddRange(ListUnapplied(used));
         if (joined.IsStore && Stains.Selects(protocol.Stain) && overall.StainColumnOf.Count == 0)
         {
             doubts.Add(new InventoryDoubt($"No table states the slides' stain, so all count as {protocol.Stain}.", IsStop: false)
@@ -72,6 +79,42 @@ internal sealed class SlideSelection
         return doubts;
 
         List<StudySlide> ListUsed() => Slides.FindAll(slide => slide.IsUsed && asked.Contains(slide.Patient));
+    }
+
+    /// <summary>Applies the map's choice of words.</summary>
+    /// <returns>The question if no slide has a wanted word, as in a cohort that names its files otherwise than a model's study.</returns>
+    private List<InventoryDoubt> Choose(List<StudySlide> used)
+    {
+        if (map.SlideKinds is not { } choice)
+            return [];
+
+        var lacksWords = used.Count > 0 && !choice.Only.IsEmpty && !used.Exists(slide => choice.Only.Any(new SlideName(slide).Has));
+        var applied = lacksWords && !joined.IsolatesPatients ? choice with { Only = [] } : choice;
+        Slides = Slides.ConvertAll(slide => slide.IsUsed ? new SlideName(slide).Choose(applied) : slide);
+        if (applied == choice)
+            return [];
+
+        var words = $"The study takes only slides of the kind {string.Join(" or ", choice.Only)}, but no name states that.";
+        var doubt = new InventoryDoubt($"{words} One of them is '{used[0].FileName}'.", IsStop: true)
+        {
+            Check = DataChecks.SlideKinds,
+            ByOption = $"To choose by another word, add: --include {SlideChoice.WriteOnly(["WORD"])}",
+            ByMap = "To choose by another word, correct 'slideKinds' in the site's map.",
+        };
+        return [doubt];
+    }
+
+    /// <summary>Releases up to 0.7.0 left slides out by names, colours and likely columns. What they have begun stays so.</summary>
+    private StudySlide LeaveOutAsBegun(StudySlide slide)
+    {
+        // A choice of words replaces these guesses.
+        if (!slide.IsUsed || Begun is null || map.SlideKinds is not null)
+            return slide;
+        if (!GuessedBefore.TryGetValue(Begun.NameOf(slide.Slide), out var before))
+            return slide;
+
+        var isCorrected = before.Use == SlideUse.OtherStain && slide.HasStatedStain;
+        return isCorrected ? slide : slide.Mark(before.Use, before.Reason);
     }
 
     private void Mark(Dictionary<StudySlide, StudySlide> marks)
@@ -106,52 +149,33 @@ internal sealed class SlideSelection
 
     private List<InventoryDoubt> ListMixtures(List<StudySlide> used, CohortProblems problems)
     {
-        var withSeveral = used.GroupBy(slide => slide.Patient).Where(own => own.Count() > 1).Select(own => own.ToList()).ToList();
-        if (withSeveral.Count == 0)
-            return [];
-
-        var mixtures = new SlideMixtures(withSeveral);
+        var mixtures = new SlideMixtures(joined, used);
         var doubts = mixtures.ReportUnnamed(overall.Tables, problems);
         doubts.AddRange(overall.Tables.SelectMany(mixtures.ListListed));
+
+        // A criterion with several values has asked for their mixture, also where a store repeats its column.
+        var conditions = overall.Tables.SelectMany(rows => joined.ConditionsOf(rows.Table, patient: null));
+        var chosen = conditions.Select(condition => condition.Column).Append(SlideTableFile.CodedColumn).ToList();
         foreach (var rows in overall.Tables)
         {
-            if (!withSeveral.Exists(own => joined.AllRowsOf(rows.Table, own[0].Patient).Count > 1))
-                continue;
-
-            // A criterion with several values has asked for their mixture, also where a store repeats its column.
-            var conditions = overall.Tables.SelectMany(other => joined.ConditionsOf(other.Table, patient: null));
-            var chosen = conditions.Select(condition => condition.Column).ToHashSet(StringComparer.OrdinalIgnoreCase);
-            var stainColumn = Stains.Selects(protocol.Stain) ? overall.StainColumnOf.GetValueOrDefault(rows) : null;
-            doubts.AddRange(mixtures.ListDoubts(rows, stainColumn, chosen.Contains));
+            var stainColumn = Stains.Selects(protocol.Stain) ? overall.StainColumnOf.GetValueOrDefault(rows, "") : "";
+            var open = rows.Table.Columns.Where(rows.Table.Has).Except([.. chosen, stainColumn], StringComparer.OrdinalIgnoreCase);
+            doubts.AddRange(open.Select(column => mixtures.Find(rows, column, protocol.Stain)).OfType<InventoryDoubt>());
         }
 
         return doubts;
     }
 
-    /// <summary>Stops for the used slides that a guess from other patients' rows or names would leave out.</summary>
-    /// <param name="selected">The slides before their names were judged.</param>
-    private IEnumerable<InventoryDoubt> ListUnusedGuesses(List<StudySlide> selected, List<StudySlide> used)
+    /// <summary>Stops for the used slides that a criterion would leave out if other patients' rows could show what it means.</summary>
+    private IEnumerable<InventoryDoubt> ListUnapplied(List<StudySlide> used)
     {
-        var byRows = used.Select(overall.Judge).Where(slide => !slide.IsUsed);
-        foreach (var ((use, reason), count) in byRows.CountBy(slide => (slide.Use, slide.Reason)))
-        {
-            var remedy = use == SlideUse.OtherStain
-                ? $"add to the site's map: columns: {{{Stains.Column}: {DataDoubt.Quote(overall.StainColumnOf.Values.First())}}}"
-                : "give each slide a row with its name, and fill in that column.";
-            yield return Describe(count, reason, remedy);
-        }
-
-        var byNames = NamedKinds.ListUnwanted(selected, protocol.Stain, wanted);
-        foreach (var (reason, count) in used.Where(byNames.ContainsKey).CountBy(slide => byNames[slide].Reason))
-            yield return Describe(count, reason, "remove these slides, or the rows of patients who have no other.");
-
-        static InventoryDoubt Describe(int count, string reason, string remedy)
+        foreach (var (reason, count) in used.Select(overall.Judge).Where(slide => !slide.IsUsed).CountBy(slide => slide.Reason))
         {
             var words = $"The study would use {Readable.Counted(count, "slide")} that may be unwanted ({reason}). {IsolationChecks.Reason}";
-            return new InventoryDoubt(words, IsStop: true)
+            yield return new InventoryDoubt(words, IsStop: true)
             {
                 Check = DataChecks.SlideKinds,
-                ByOption = $"To exclude them, {remedy}",
+                ByOption = "To exclude them, give each slide a row with its name, and fill in that column.",
                 ForReport = $"The study uses slides that may be unwanted ({reason}).",
             };
         }

@@ -13,10 +13,16 @@ internal sealed record StudySlide(string Patient, string Slide, string BagFile, 
     /// <summary>Gets the barcode of the glass; empty if unknown.</summary>
     public string Glass { get; init; } = "";
 
+    /// <summary>Gets the words of its <see cref="SampleCodes"/>.</summary>
+    public string CodedAs { get; init; } = "";
+
+    /// <summary>Gets whether its colours contradict the study's stain, and nothing else states its stain.</summary>
+    public bool HasOtherColours { get; init; }
+
     /// <summary>Gets whether outlines decided which of its tissue was read.</summary>
     public bool IsOutlined { get; init; }
 
-    /// <summary>Gets whether the hospital's own table states the stain of this very slide.</summary>
+    /// <summary>Gets whether the hospital's table or a person's choice states the stain of this very slide.</summary>
     public bool HasStatedStain { get; init; }
 
     /// <summary>Gets the cells by which criteria or filters have chosen it among its patient's slides.</summary>

@@ -83,7 +83,8 @@ internal sealed class DicomParser(Stream file)
     }
 
     private static bool IsList(DicomTag tag) => tag is DicomTag.AllFrames or DicomTag.EachFrame or DicomTag.PixelMeasures or DicomTag.Place
-        or DicomTag.Origin or DicomTag.PreparationSteps or DicomTag.StepContent or DicomTag.ConceptName or DicomTag.ConceptValue;
+        or DicomTag.Origin or DicomTag.PreparationSteps or DicomTag.StepContent or DicomTag.ConceptName or DicomTag.ConceptValue
+        or DicomTag.Structure or DicomTag.StructureModifier;
 
     /// <summary>Notes that an element is there, and skips its value, which can have many megabytes.</summary>
     private void NoteAndSkip(DicomDataSet into, DicomTag tag, long end)

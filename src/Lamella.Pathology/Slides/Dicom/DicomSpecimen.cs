@@ -9,6 +9,7 @@ internal static partial class DicomSpecimen
     private static readonly string[] Substance = ["424361007", "G-C350"];
     private static readonly string[] Collection = ["17636008", "P3-02000"];
     private static readonly string[] Staining = ["127790008", "P3-00003"];
+    private static readonly string[] FreezingMedium = ["433469005", "F-62232"];
     private static readonly string[] ProcessingType = ["111701"];
 
     /// <summary>Reads the stain; empty if the file names none.</summary>
@@ -22,6 +23,10 @@ internal static partial class DicomSpecimen
 
     /// <summary>Reads the procedure that collected the specimen, such as "Biopsy"; empty if the file names none.</summary>
     public static string ReadCollection(DicomDataSet file) => string.Join(" + ", ReadValues(ListSteps(file), Collection));
+
+    /// <summary>Gets whether a step names the medium of frozen sections, which files give as embedding medium or as fixative.</summary>
+    public static bool IsFrozen(DicomDataSet file) => ListSteps(file).SelectMany(step => step.Items(DicomTag.StepContent))
+        .Any(item => HasCode(item, DicomTag.ConceptValue, FreezingMedium));
 
     private static IEnumerable<DicomDataSet> ListSteps(DicomDataSet file) =>
         file.Items(DicomTag.Specimens).SelectMany(specimen => specimen.Items(DicomTag.PreparationSteps));

@@ -66,25 +66,22 @@ internal sealed class DraftSelection
 
     private DraftTable Select(string? stain, bool isPilot)
     {
-        var found = new SelectedSlides { Stain = stain, StainColumn = Stains.Selects(stain) ? slides.StainColumn?.Name : null };
+        var found = new SelectedSlides { Stain = stain };
         found.Columns.UnionWith(slides.StoreColumns);
         if (isPilot && slides.LinkColumn is not null)
             found.Columns.Add(slides.LinkColumn);
-        if (found.StainColumn is not null)
-            found.Columns.Add(found.StainColumn);
+        if (Stains.Selects(stain) && slides.StainColumn is not null)
+            found.Columns.Add(slides.StainColumn.Name);
 
-        var kindColumns = stain is null ? [] : ListKindColumns(stain);
-        var kinds = kindColumns.ConvertAll(column => (column, DraftGuess.Missing(column).ToHashSet()));
         var withoutSlide = new HashSet<int>();
         foreach (var rows in patients)
         {
             var selected = ListSlides(rows);
-            var used = selected.FindAll(row => Stains.Matches(stain, slides.StatedStains[row]));
-            found.OtherStains.AddRange(selected.Except(used).Select(row => slides.StatedStains[row]));
+            var used = selected.FindAll(row => Stains.Matches(stain, slides.SureStains[row]));
+            found.OtherStains.AddRange(selected.Except(used).Select(row => slides.SureStains[row]));
             var lacksBags = isPilot && !rows.Any(slides.HasBag);
             if (lacksBags || (selected.Count > 0 && used.Count == 0))
                 withoutSlide.UnionWith(rows);
-            NoteKinds(kinds, used, found);
         }
 
         var kept = patients.SelectMany(ListKept).Order().ToList();
@@ -105,33 +102,5 @@ internal sealed class DraftSelection
         if (meeting.Length == 0 && failing.Length > 0)
             return [failing[0]];
         return meeting.Union(rows.Except(failing)).DistinctBy(slides.OriginOf);
-    }
-
-    private List<DraftColumn> ListKindColumns(string stain)
-    {
-        return [.. table.Columns.Where(column => (slides.NamesSlides || slides.StoreColumns.Contains(column.Name)) && TellsKind(column))];
-
-        bool TellsKind(DraftColumn column)
-        {
-            if (column.Name == (slides.StainColumn?.Name ?? Stains.Column))
-                return !Stains.Selects(stain);
-            if (column.Name == Stains.Column || column.Written is not null)
-                return false;
-            var values = column.Cells.Where(cell => cell.Length > 0).Distinct().Except(DraftGuess.Missing(column));
-            return SlideColumns.StatesKinds(column.Name, [.. values.DistinctBy(CodeNormaliser.KeyOf)]);
-        }
-    }
-
-    private void NoteKinds(List<(DraftColumn Column, HashSet<string> Missing)> kinds, List<int> used, SelectedSlides found)
-    {
-        foreach (var (column, missing) in kinds)
-        {
-            var cells = used.Select(row => column.Cells[row]).Where(cell => cell.Length > 0 && !missing.Contains(cell));
-            var values = cells.DistinctBy(CodeNormaliser.KeyOf).ToList();
-            if (values.Count > 1)
-                found.Columns.Add(column.Name);
-            if (used.Count > 0 && !included.Contains(column.Name))
-                found.Kinds.Add((column.Name, values));
-        }
     }
 }

@@ -6,9 +6,6 @@ internal sealed record SelectedSlides
     /// <summary>Gets the stain of the study; null without slides.</summary>
     public string? Stain { get; init; }
 
-    /// <summary>Gets the table's column by which the stain is selected; null for none.</summary>
-    public string? StainColumn { get; init; }
-
     /// <summary>Gets the stain of each slide that is left out for it.</summary>
     public List<string> OtherStains { get; } = [];
 
@@ -17,7 +14,4 @@ internal sealed record SelectedSlides
 
     /// <summary>Gets the columns that describe single slides, and so are no predictors.</summary>
     public HashSet<string> Columns { get; } = [];
-
-    /// <summary>Gets, for each patient and each column of specimens that no criterion reads, the values of her slides.</summary>
-    public List<(string Column, List<string> Values)> Kinds { get; } = [];
 }

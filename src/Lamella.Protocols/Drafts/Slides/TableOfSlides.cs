@@ -16,7 +16,7 @@ internal sealed class TableOfSlides
         own = table;
         var ids = CommonColumns.Named(table, id)!;
         StainColumn = DraftStain.FindColumn(table);
-        var isJoinedByName = JoinStore(ids);
+        JoinStore(ids);
 
         var added = (table.Store?.Columns ?? []).Where(column => column.Name is not (SlideColumn or PatientColumn or NameColumn))
             .Where(column => CommonColumns.Find(table, column.Name) is null)
@@ -26,10 +26,13 @@ internal sealed class TableOfSlides
         Table = repeated with { Columns = repeated.Columns.AddRange(added) };
 
         var names = FindBagColumn(table, ids) ?? ids;
-        NamesSlides = table.Store is null ? names != ids : isJoinedByName;
         Slides = origins.ConvertAll(origin => table.Store is null ? names.Cells[origin.Own] : ReadStore(SlideColumn, origin.Stored));
         var slidesOfRow = origins.CountBy(origin => origin.Own).ToDictionary();
-        StatedStains = origins.ConvertAll(origin => ReadStain(origin.Own, origin.Stored, slidesOfRow[origin.Own]));
+        StatedStains = origins.ConvertAll(origin => ReadStain(StainColumn, origin, slidesOfRow[origin.Own]));
+
+        var documented = CommonColumns.Find(table, Stains.Column);
+        var stains = origins.Select(origin => ReadStain(documented, origin, slidesOfRow[origin.Own]));
+        SureStains = [.. stains.Select(stain => stain == Stains.Unnamed ? "" : stain)];
     }
 
     public DraftTable Table { get; }
@@ -37,11 +40,8 @@ internal sealed class TableOfSlides
     /// <summary>Gets the names of the columns that the store adds.</summary>
     public HashSet<string> StoreColumns { get; }
 
-    /// <summary>Gets the hospital's own column of stains; null for none.</summary>
+    /// <summary>Gets the hospital's column that holds stains, or seems to; null for none.</summary>
     public DraftColumn? StainColumn { get; }
-
-    /// <summary>Gets whether the hospital's own rows are about single slides, and not about visits.</summary>
-    public bool NamesSlides { get; }
 
     /// <summary>Gets the hospital's column that names the slides of its store; null for none.</summary>
     public string? LinkColumn { get; private set; }
@@ -51,6 +51,9 @@ internal sealed class TableOfSlides
 
     /// <summary>Gets each row's stain; empty if nothing states it.</summary>
     public List<string> StatedStains { get; }
+
+    /// <summary>Gets each row's stain without the guesses, by which no slide is left out.</summary>
+    public List<string> SureStains { get; }
 
     /// <summary>Gets the column that names the bags; null if the patients' own does.</summary>
     public static DraftColumn? FindBagColumn(DraftTable table, DraftColumn patients)
@@ -72,8 +75,7 @@ internal sealed class TableOfSlides
         .Any(name => table.BagNames.Contains(name) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(name)));
 
     /// <summary>Gives each row the slides that it names; all those of its patient, if no column names slides.</summary>
-    /// <returns>Whether a column names them.</returns>
-    private bool JoinStore(DraftColumn ids)
+    private void JoinStore(DraftColumn ids)
     {
         var storeRows = Enumerable.Range(0, own.Store?.Columns[0].Cells.Length ?? 0).ToList();
         var storeNames = storeRows.ConvertAll(row => ReadStore(NameColumn, row));
@@ -93,8 +95,6 @@ internal sealed class TableOfSlides
             var slides = isNamed ? ListNamed(best, row) : ofPatient[patient];
             origins.AddRange(slides.Cast<int?>().DefaultIfEmpty().Select(stored => (row, stored)));
         }
-
-        return isNamed;
     }
 
     private static bool IsSameName(string stored, string cell) => cell.Length > 0
@@ -103,10 +103,10 @@ internal sealed class TableOfSlides
     private string ReadStore(string column, int? row) => row is { } at ? CommonColumns.Find(own.Store!, column)?.Cells[at] ?? "" : "";
 
     /// <summary>The hospital's word on one slide overrules the store's. Where a row names a whole case, the store knows better.</summary>
-    private string ReadStain(int row, int? stored, int slidesOfRow)
+    private string ReadStain(DraftColumn? column, (int Own, int? Stored) origin, int slidesOfRow)
     {
-        var written = StainColumn?.Cells[row] ?? "";
-        var found = ReadStore(Stains.Column, stored);
+        var written = column?.Cells[origin.Own] ?? "";
+        var found = ReadStore(Stains.Column, origin.Stored);
         string[] inOrder = slidesOfRow == 1 ? [written, found] : [found, written];
         return inOrder.FirstOrDefault(Stains.IsStated, "");
     }
