@@ -91,7 +91,9 @@ internal sealed class SlideSelection
         var lacksWords = used.Count > 0 && !choice.Only.IsEmpty && !used.Exists(slide => choice.Only.Any(new SlideName(slide).Has));
         var applied = lacksWords && !joined.IsolatesPatients ? choice with { Only = [] } : choice;
         Slides = Slides.ConvertAll(slide => slide.IsUsed ? new SlideName(slide).Choose(applied) : slide);
-        if (applied == choice)
+
+        // The codes in a slide's file are known only after its extraction.
+        if (applied == choice || used.Exists(slide => slide.BagFile.Length == 0))
             return [];
 
         var words = $"The study takes only slides of the kind {string.Join(" or ", choice.Only)}, but no name states that.";
