@@ -35,7 +35,7 @@ internal sealed class NumberMatcher(TaskSpec task, List<DelimitedTable> tables, 
         if (Placeholders.IsZeroImpossible(variable))
             placeholders.Add(0);
         if (variable.Name == (task as SurvivalTask)?.Time)
-            placeholders = Placeholders.DoZerosHideTimes(rows) || Placeholders.AreZeroTimesUnknown(values) ? [0] : [];
+            placeholders = Placeholders.DoZerosHideTimes(rows) ? [0] : [];
 
         foreach (var reader in readers)
         {

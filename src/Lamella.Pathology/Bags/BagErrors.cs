@@ -16,6 +16,10 @@ internal static class BagErrors
     public static LamellaException Unsupported(string path, string what) => new(ErrorCodes.BagCorrupt, $"'{path}' {what}",
         "Save the features again as one uncompressed table of floats, with a row for each tile.");
 
+    public static LamellaException OnlyCoordinates(string path) =>
+        new(ErrorCodes.BagCorrupt, $"'{path}' has only the coordinates of tiles, and no features.",
+            "Give the folder of the slides, so that Lamella encodes them. Or give the folder into which your program writes features.");
+
     public static LamellaException NotDeclared(string path, BagLayout layout) =>
         new(
             ErrorCodes.ContractMismatch,

@@ -20,7 +20,8 @@ internal static class BagShape
             [var d] => (1UL, d),
             [var n, var d] => (n, d),
             [1, var n, var d] => (n, d),
-            _ => throw BagErrors.Corrupt(path, $"has features of shape [{string.Join(", ", shape)}]; supported: [n, d], [1, n, d] or [d]."),
+            _ => throw BagErrors.Unsupported(path,
+                $"has features of shape [{string.Join(", ", shape)}]; supported: [n, d], [1, n, d] or [d]."),
         };
         if (count is 0 or > MaxTiles || dimension is 0 or > MaxDimension || count * dimension > MaxElements)
             throw BagErrors.Corrupt(path, $"states {count} rows of {dimension} features; supported: 1 x 1 to {MaxTiles} x "

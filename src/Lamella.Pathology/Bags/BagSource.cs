@@ -180,14 +180,18 @@ internal sealed class BagSource : IOpenBag
         if (file.LinkExists("feats"))
             return BagLayout.Stamp;
         if (!file.LinkExists("features"))
-            throw BagErrors.Corrupt(path, "contains neither 'features' nor 'feats'.");
+        {
+            throw file.LinkExists("coords") ? BagErrors.OnlyCoordinates(path)
+                : BagErrors.Unsupported(path, "contains neither 'features' nor 'feats'.");
+        }
+
         return file.LinkExists("coords") && Dataset("coords").AttributeExists("patch_size_level0") ? BagLayout.Trident : BagLayout.Clam;
     }
 
     private (int Count, int Dimension) FeatureShape()
     {
         if (features.Type.Class is not H5DataTypeClass.FloatingPoint || features.Type.Size is not (2 or 4 or 8))
-            throw BagErrors.Corrupt(path, $"has features of type {features.Type.Class} with {features.Type.Size} bytes; supported: "
+            throw BagErrors.Unsupported(path, $"has features of type {features.Type.Class} with {features.Type.Size} bytes; supported: "
                 + "floats of 2, 4 or 8 bytes.");
         var (count, dimension) = BagShape.Of(path, features.Space.Dimensions);
         var stored = (long)count * dimension * features.Type.Size;

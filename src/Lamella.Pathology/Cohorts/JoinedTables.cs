@@ -206,7 +206,7 @@ internal sealed class JoinedTables
         faults.ForEach(problems.Add);
         if (table?.GetNameFault(entry.Patient) is { } twice)
             problems.Add(twice);
-        if (table?.Separator is not null && entry.Encoding.Length == 0)
+        if (table is { IsEncodingUnknown: true })
             problems.MayHaveWrongEncoding = true;
         if (table is null || table.HasAny(entry.Patient) || table.Has(entry.Patient))
             return table;

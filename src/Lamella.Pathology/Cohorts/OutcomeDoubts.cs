@@ -139,8 +139,13 @@ internal sealed partial class OutcomeDoubts(StudyProtocol protocol, SiteMap map,
     private DataDoubt? FindZeroTimes(string time)
     {
         var source = VariableReader.SourceOf(map, time);
+
+        // Two equal dates are a true time of 0.
+        if (source.From.Length > 0)
+            return null;
+
         var reader = new VariableReader(protocol, map, joined, time);
-        var hidesTimes = source.From.Length == 0 && Placeholders.DoZerosHideTimes(patients.Select(patient => reader.ReadEach(patient.Id)));
+        var hidesTimes = Placeholders.DoZerosHideTimes(patients.Select(patient => reader.ReadEach(patient.Id)));
 
         var zeros = patients.Where(patient => patient.OutcomeTime == 0).ToList();
         var eventsAtZero = zeros.Count(patient => patient.OutcomeValue == 1);

@@ -87,6 +87,9 @@ internal sealed class FolderWalk
     private static string DescribeOther(string file)
     {
         var ending = Path.GetExtension(file);
+        if (UnsupportedFormats.HasFeatures(file))
+            return InventoryReasons.OfFeatureFormat(ending);
+
         var isEnding = ending.Length > 1 && ending.Any(char.IsLetter);
         return isEnding && DicomSeries.IsCandidate(file) ? InventoryReasons.OfFormat(ending) : InventoryReasons.NoSlide;
     }
@@ -179,6 +182,8 @@ internal sealed class FolderWalk
             ListSkipped(folder).ForEach(file => Add(file, reason));
         else if (slide is not null)
             ListSkipped(folder).ForEach(file => Add(file, reason: "", partOf: slide));
+        else if (UnsupportedFormats.HasFeatures(folder))
+            Add(folder, DescribeOther(folder));
         else if (UnsupportedFormats.Contains(folder))
             Add(folder, reason: "");
         else

@@ -50,6 +50,20 @@ internal sealed class SmallPictures
         return derived;
     }
 
+    /// <summary>Finds the masks among another program's results: no other slides exist, and most are named like its features.</summary>
+    public static List<string> FindMasks(string folder, List<FoundFile> files)
+    {
+        var pictures = files.Where(file => file.IsUsedSlide).Select(file => file.Path).ToList();
+        var bags = files.Where(file => BagFiles.Endings.Contains(Path.GetExtension(file.Path))).Select(file => file.Path);
+        var stems = bags.Select(SlidePaths.StemOf).ToHashSet();
+        var areNamedAlike = 2 * pictures.Count(picture => stems.Contains(SlidePaths.StemOf(picture))) > pictures.Count;
+
+        // Whoever names the pictures' own folder means them.
+        return areNamedAlike && pictures.TrueForAll(picture => picture.Contains('/') && IsMask(picture)) ? pictures : [];
+
+        bool IsMask(string picture) => IsPlain(picture) && ReadHeader(folder, picture) is { StatesResolution: false };
+    }
+
     /// <summary>Gets whether a file is a PNG or a JPEG by its name.</summary>
     public static bool IsPlain(string file) => KindOf(file) == FileKind.Picture;
 

@@ -70,7 +70,7 @@ internal sealed class SlidePatients
         foreach (var named in new[] { source.Patient, slideColumn ?? "" }.Where(named => named != "" && !table.Has(named)))
         {
             throw new LamellaException(ErrorCodes.ColumnUnknown, $"'{name}' has no column '{named}'.",
-                $"Use one of: {string.Join(", ", table.Columns)}.");
+                $"Use one of: {string.Join(", ", table.Columns)}.{table.EncodingAdvice}");
         }
 
         var patient = source.Patient.Length > 0 ? source.Patient : table.Columns.FirstOrDefault(PatientColumnName.IsUsual);

@@ -26,7 +26,7 @@ internal static class SlideTableAdvice
 
     public static NextStep AskForColumn(string option, string label, DelimitedTable table)
     {
-        var columns = $"one of: {string.Join(", ", table.Columns)}.";
+        var columns = $"one of: {string.Join(", ", table.Columns)}.{table.EncodingAdvice}";
         return new NextStep($"Name {option}, {columns}") { OnPage = $"Choose it under “{label}”, {columns}" };
     }
 

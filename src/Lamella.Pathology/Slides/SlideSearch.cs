@@ -51,6 +51,7 @@ internal static class SlideSearch
 
         var files = new FolderWalk(folder, except, retry, cancellation).Files;
         var small = SmallPictures.Find(folder, [.. files.Where(file => file.IsUsedSlide).Select(file => file.Path)]);
+        small.UnionWith(SmallPictures.FindMasks(folder, files));
         return files.ConvertAll(file => small.Contains(file.Path) ? file with { Reason = InventoryReasons.SmallPicture } : file);
     }
 
@@ -88,7 +89,12 @@ internal static class SlideSearch
         var inner = bags.Where(file => file.Reason == InventoryReasons.NoSlide && file.Path.Contains('/'))
             .Select(bag => Path.GetDirectoryName(Path.Combine(folder, bag.Path))).Distinct().ToList();
         if (inner is [var only])
-            return $"If you mean the features, give their own folder: {only}";
+        {
+            var hasMasks = files.Exists(file => file.Reason == InventoryReasons.SmallPicture);
+            var ofPictures = hasMasks ? "Its pictures seem to be masks. If they are the slides, give their own folder.\n" : "";
+            return $"{ofPictures}If you mean the features, give their own folder: {only}";
+        }
+
         if (inner is [var first, var second, ..])
         {
             return $"There are features in {inner.Count:N0} folders, such as {first} and {second}. Give the one that you mean. "

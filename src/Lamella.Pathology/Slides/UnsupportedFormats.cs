@@ -12,6 +12,14 @@ internal static class UnsupportedFormats
     /// <summary>Returns true if a file or folder is such a slide, by its name.</summary>
     public static bool Contains(string path) => NameOf(path) is not null;
 
+    /// <summary>Returns true for a format of arrays, and for a Zarr store that has tables and no image, as LazySlide writes it.</summary>
+    public static bool HasFeatures(string path)
+    {
+        if (HasEnding(path, ".zarr"))
+            return Directory.Exists(Path.Combine(path, "tables")) && !Directory.Exists(Path.Combine(path, "0"));
+        return Path.GetExtension(path).ToLowerInvariant() is ".npz" or ".h5ad" or ".parquet" or ".pkl" or ".safetensors";
+    }
+
     /// <summary>Gets the name of the folder with the parts of a file: <c>_A007_</c> for <c>A007.vsi</c>; null for other files.</summary>
     public static string? FindFolderOfParts(string file) => HasEnding(file, ".vsi") ? $"_{Path.GetFileNameWithoutExtension(file)}_" : null;
 

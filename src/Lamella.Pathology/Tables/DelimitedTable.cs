@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text;
 
 namespace Lamella.Pathology;
 
@@ -23,6 +24,7 @@ internal sealed class DelimitedTable
         Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
         UniqueColumns = [.. layout.Columns.CountBy(name => name).Where(same => same is { Key: not "", Value: 1 }).Select(same => same.Key)];
         guesses = content.Guesses;
+        IsEncodingUnknown = content.IsEncodingUnknown;
         HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
         SheetsNote = OtherSheets.Count == 0 ? null
             : $"Sheet '{Sheet}' of {map.File} is read, not {string.Join(", ", OtherSheets.Select(s => $"'{s}'"))}.";
@@ -55,6 +57,14 @@ internal sealed class DelimitedTable
 
     /// <summary>Gets the one of the <see cref="Notes"/> which names the <see cref="OtherSheets"/>; null without any.</summary>
     public string? SheetsNote { get; }
+
+    /// <inheritdoc cref="TableContent.IsEncodingUnknown"/>
+    internal bool IsEncodingUnknown { get; }
+
+    /// <summary>Gets the likely cause if a column is not found, after a line break; empty if the names are surely read rightly.</summary>
+    internal string EncodingAdvice => !IsEncodingUnknown || Columns.All(name => Ascii.IsValid(name)) ? ""
+        : $"\n'{Map.File}' is not in UTF-8, so it was read as Windows-1252. If these names look wrong, it has another encoding: "
+            + "open it in Excel, and save it as CSV UTF-8 or as .xlsx.";
 
     /// <summary>Gets the names that occur once. <see cref="Columns"/> also has a repeated one, as long as all its cells agree.</summary>
     internal IReadOnlyList<string> UniqueColumns { get; }

@@ -14,5 +14,8 @@ internal sealed record TableContent(List<TableRow> Rows, List<string> Notes)
     /// <summary>Gets the separator of text; null for a workbook.</summary>
     public char? Separator { get; init; }
 
+    /// <summary>Gets whether it is text that is not UTF-8, and was read as Windows-1252 because nothing states its encoding.</summary>
+    public bool IsEncodingUnknown { get; init; }
+
     public IEnumerable<TableGuess> Guesses { get; init; } = [];
 }

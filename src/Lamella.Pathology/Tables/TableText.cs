@@ -25,30 +25,29 @@ internal static class TableText
         var (rows, same) = (new List<TableRow>(), new SameCells());
         var strays = new List<(int First, int Last)>();
         var used = separator ?? text.ElementAtOrDefault("sep=".Length);
-        text = StrayQuotes.Replace(separator is null ? text : WithoutTitleQuotes(text, used), used, strays);
-        try
+        text = StrayQuotes.Replace(text, used, strays);
+        var malformed = new Dictionary<long, CsvMalformedReason>();
+        using var reader = CsvReader.FromText(text, new CsvReaderOptions
         {
-            using var reader = CsvReader.FromText(text,
-                new CsvReaderOptions
-                {
-                    Separator = separator,
-                    HasHeader = false,
-                    TrimWhitespace = true,
-                    TrimInsideQuotes = true,
-                    TrackLineNumbers = true,
-                    IncludeValuesInExceptions = false,
-                    MalformedData = CsvMalformedDataHandling.Throw,
-                });
-            while (reader.Read())
+            Separator = separator,
+            HasHeader = false,
+            TrimWhitespace = true,
+            TrimInsideQuotes = true,
+            TrackLineNumbers = true,
+            OnMalformedRecord = record => malformed[record.LineNumber] = record.Reason,
+        });
+        while (reader.Read())
+        {
+            var written = reader.Current.ToArray();
+            if (malformed.TryGetValue(reader.LineNumber, out var reason) && !IsHarmless(reason, written))
             {
-                var cells = Array.ConvertAll(reader.Current.ToArray(), c => same.Of(CsvCell.Read(c.Trim())));
-                if (Array.Exists(cells, c => c.Length > 0))
-                    rows.Add(TableLimits.Require(map, (int)reader.LineNumber, cells));
+                faults.Add(TableLayout.Unreadable(map, (int)reader.LineNumber, "a quotation mark is misplaced or missing"));
+                break;
             }
-        }
-        catch (CsvFormatException e)
-        {
-            faults.Add(TableLayout.Unreadable(map, (int)e.LineNumber, "a quotation mark is misplaced or missing"));
+
+            var cells = Array.ConvertAll(written, c => same.Of(CsvCell.Read(c.Trim())));
+            if (Array.Exists(cells, c => c.Length > 0))
+                rows.Add(TableLimits.Require(map, (int)reader.LineNumber, cells));
         }
 
         var notes = new List<string>();
@@ -75,6 +74,7 @@ internal static class TableText
         return new TableContent(rows, notes)
         {
             Separator = used,
+            IsEncodingUnknown = map.Encoding.Length == 0 && !IsUnicode(bytes),
             Guesses = guesses,
         };
     }
@@ -91,7 +91,8 @@ internal static class TableText
         var quoted = false;
         for (var i = 0; i < text.Length && counts.Count <= lines; i++)
         {
-            if (text[i] == '"')
+            // Only a mark at the start of a cell opens it. A doubled one closes it and opens it again.
+            if (text[i] == '"' && (quoted || i == 0 || "\";\t, \r\n".Contains(text[i - 1])))
                 quoted = !quoted;
             else if (!quoted && (text[i] == '\r' || (text[i] == '\n' && (i == 0 || text[i - 1] != '\r'))))
                 counts.Add(new int[Separators.Length]);
@@ -104,16 +105,11 @@ internal static class TableText
         return best.Usual.Lines == 0 ? ',' : best.separator;
     }
 
-    /// <summary>Titles and comments above a table are no cells, and their quotation marks quote nothing.</summary>
-    private static string WithoutTitleQuotes(string text, char separator)
-    {
-        var end = 0;
-        while (text.IndexOf('\n', end) is >= 0 and var next && text[end..next] is var line && !line.StartsWith('"')
-            && (!line.Contains(separator) || (line.StartsWith('#') && !line.Contains($"{separator}\"", StringComparison.Ordinal))))
-            end = next + 1;
-        var top = text.IndexOf(separator, end) < 0 ? "" : text[..end];
-        return top.Contains('"') ? top.Replace('"', '\'') + text[top.Length..] : text;
-    }
+    /// <summary>A mark inside an unquoted cell, or in a comment, is an ordinary character. It could hide a cell that never ends.</summary>
+    private static bool IsHarmless(CsvMalformedReason reason, string[] cells) =>
+        (reason == CsvMalformedReason.StrayQuote || cells[0].StartsWith('#')) && !cells.Any(cell => cell.AsSpan().ContainsAny('\r', '\n'));
+
+    private static bool IsUnicode(ReadOnlySpan<byte> bytes) => bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes);
 
     /// <summary>
     /// One patient's invalid byte makes the whole file Windows-1252, which changes the letters of the lines that are UTF-8. Differential
@@ -122,7 +118,7 @@ internal static class TableText
     private static bool MixesEncodings(ReadOnlySpan<byte> bytes, TableMap map)
     {
         var hasMark = bytes.StartsWith(Encoding.UTF8.Preamble);
-        if ((map.Encoding.Length > 0 && !hasMark) || bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes))
+        if ((map.Encoding.Length > 0 && !hasMark) || IsUnicode(bytes))
             return false;
         foreach (var line in bytes.SplitAny("\r\n"u8))
         {

@@ -27,7 +27,7 @@ internal sealed class CommonColumns(IReadOnlyList<DraftTable> tables)
     /// <summary>Lists the columns of a table for a message.</summary>
     public static string Describe(DraftTable table) =>
         $"Columns of '{table.File}': {string.Join(", ", table.Columns.Take(MaxShown).Select(c => c.Name))}"
-            + $"{(table.Columns.Length > MaxShown ? $" and {table.Columns.Length - MaxShown} more" : "")}.";
+            + $"{(table.Columns.Length > MaxShown ? $" and {table.Columns.Length - MaxShown} more" : "")}.{table.EncodingAdvice}";
 
     /// <summary>Gets the column of a table that the author names; null where the author names none.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>: the table lacks it.</exception>
@@ -51,5 +51,5 @@ internal sealed class CommonColumns(IReadOnlyList<DraftTable> tables)
 
     private static LamellaException Unknown(DraftTable table, string name) =>
         new(ErrorCodes.ColumnUnknown, $"'{table.File}' has no column '{name}'.{Spelling.Suggest(name, table.Columns.Select(c => c.Name))}",
-            $"{Describe(table)} If another file or sheet has the column for the same patients, add: --join FILE_OR_SHEET");
+            $"{Describe(table)}\nIf another file or sheet has the column for the same patients, add: --join FILE_OR_SHEET");
 }

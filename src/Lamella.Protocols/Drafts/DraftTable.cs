@@ -16,6 +16,9 @@ internal sealed record DraftTable(string File, ImmutableArray<DraftColumn> Colum
     /// <summary>Gets the separator of text; null for a workbook.</summary>
     public char? Separator { get; init; }
 
+    /// <summary>Gets the likely cause if a column is not found, after a line break; empty for none.</summary>
+    internal string EncodingAdvice { get; init; } = "";
+
     /// <summary>Gets the line of the column names; null if nothing stands above them.</summary>
     public int? HeaderRow { get; init; }
 

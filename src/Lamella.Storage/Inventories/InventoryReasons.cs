@@ -33,6 +33,9 @@ internal static class InventoryReasons
 
     public static string OfFormat(string ending) => $"the format {ending.ToLowerInvariant()} is not supported; export it as tiled TIFF";
 
+    public static string OfFeatureFormat(string ending) =>
+        $"features in the format {ending.ToLowerInvariant()} are not supported; save each slide's as a .npy, .h5 or .pt file";
+
     public static string OfFinding(string code) => $"refused by the extraction: {code}";
 
     public static string OfOtherBags(string ending) => $"the folder's features are its {ending} files";

@@ -108,6 +108,7 @@ internal sealed class DraftTables(StudyDraftRequest request, string data, Action
     {
         Sheet = table.Sheet,
         Separator = table.Separator,
+        EncodingAdvice = table.EncodingAdvice,
         HeaderRow = table.HeaderRow,
     };
 

@@ -51,7 +51,7 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
                 continue;
 
             var (value, time) = outcomes.ReadParts(id);
-            yield return new Candidate(site, value, HasSlide: reason != ExclusionKind.NoSlide, HasTime: !double.IsNaN(time))
+            yield return new Candidate(site, id, value, HasSlide: reason != ExclusionKind.NoSlide, HasTime: !double.IsNaN(time))
             {
                 HasUnusableSlide = withUnusable.Contains(id),
             };
@@ -140,12 +140,18 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
 
     private string NameHospital(List<Candidate> scope) => scope == candidates ? "" : $" at {scope[0].Site.Cohort.Site}";
 
-    /// <summary>Proposes the column that has the lost patients' times, such as their last contact.</summary>
+    /// <summary>Says which cells the lost patients lack, and proposes a column that has their times, such as the last contact.</summary>
     private string AdviseOnTimes(List<Candidate> lost, bool hasMap)
     {
         var site = lost[0].Site;
         var variable = ((SurvivalTask)protocol.Task).Time;
         var (ends, start) = VariableReader.SourceOf(site.Source.Map, variable);
+        var dated = lost.FindAll(patient => ends.Any(patient.HasTimeIn));
+        if (start.Length > 0 && 2 * dated.Count(patient => !patient.HasTimeIn(start)) > lost.Count)
+            return $"Their time has no start. Fill in their cells of column '{start}'.";
+        if (2 * dated.Count > lost.Count)
+            return $"Their times are impossible, or listed as missing. Correct their cells of '{string.Join("' and '", ends)}'.";
+
         var patients = site.Tables.Patients;
         var columns = site.ListColumns().Where(name => name != start)
             .Select(name => new DraftColumn(name, [.. patients.Select(id => site.ReadCell(id, name))])).ToList();
@@ -174,8 +180,17 @@ internal sealed class ExclusionCheck(StudyProtocol protocol, IReadOnlyList<Inven
 
     /// <summary>A patient who meets the criteria.</summary>
     /// <param name="Outcome">Her class, event or number; NaN if unknown.</param>
-    private sealed record Candidate(InventoriedSite Site, double Outcome, bool HasSlide, bool HasTime)
+    private sealed record Candidate(InventoriedSite Site, string Id, double Outcome, bool HasSlide, bool HasTime)
     {
         public bool HasUnusableSlide { get; init; }
+
+        /// <summary>Gets whether her cell has a date or a number. A 0 may stand for an event that has not happened.</summary>
+        public bool HasTimeIn(string column)
+        {
+            var cell = Site.ReadCell(Id, column);
+            if (DateCell.IsWritten(cell))
+                return !DateCell.IsPlaceholder(cell);
+            return Math.Abs(NumberCell.Parse(cell, '.')) > 0;
+        }
     }
 }

@@ -54,6 +54,24 @@ public sealed class TableLayoutTests : FolderTests
         Assert.Equal(note, table.Notes.SingleOrDefault()?.Split(": ")[^1].TrimEnd('.'));
     }
 
+    [Theory]
+    [InlineData("", "{\"a\":\"b\"}")]
+    [InlineData("", "5'4\"")]
+    [InlineData("The \"new\" cohort\n# exported; \"as is\" in May\n", "a 2\" core")]
+    public void A_quotation_mark_inside_an_unquoted_cell_is_an_ordinary_character(string title, string note)
+    {
+        var table = Read($"{title}id;note;age\n1;{note};\"50,5\"\n2;ok;60\n3;{note};70\n");
+
+        Assert.Equal([note, "ok", note], table.Rows.Select(row => table.Cell(row, "note")));
+        Assert.Equal("50,5", table.Cell(table.Rows[0], "age"));
+    }
+
+    [Theory]
+    [InlineData("1,ok,\"open\n2,ok,ok\n")]
+    [InlineData("1,5\",\"open\n2,ok,ok\n")]
+    public void A_cell_that_never_ends_is_refused(string rows) =>
+        Assert.ThrowsCode(ErrorCodes.TableUnreadable, () => Read($"id,size,note\n{rows}"), "line 2");
+
     [Fact]
     public void A_merged_cell_counts_for_each_of_its_rows()
     {

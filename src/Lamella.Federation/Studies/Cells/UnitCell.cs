@@ -20,15 +20,13 @@ internal static partial class UnitCell
     ];
 
     /// <summary>Gets a cell's number as it is written, and its unit; null if it is no number with a unit.</summary>
-    public static (string Number, string Unit)? Split(string cell) =>
-        Written().Match(cell) is { Success: true } parts && !double.IsNaN(NumberCell.Parse(parts.Groups[1].Value, '.'))
-            && double.IsNaN(NumberCell.Parse(cell, '.')) && !DateCell.IsWritten(cell)
-            ? (parts.Groups[1].Value, parts.Groups[2].Value) : null;
+    /// <remarks>What follows the number in a code such as ICD-O's <c>8140/3</c> has no letter, and is no unit.</remarks>
+    public static (string Number, string Unit)? Split(string cell) => Cut(cell) is { Unit: not ("/2" or "/3") } parts ? parts : null;
 
     /// <summary>Gets a cell as a bare number in a unit; null if it states no unit that can be converted to that one.</summary>
     public static string? Convert(string cell, string unit)
     {
-        if (unit.Length == 0 || Split(cell) is not var (number, own) || GetFactor(own, unit) is not { } factor)
+        if (unit.Length == 0 || Cut(cell) is not var (number, own) || GetFactor(own, unit) is not { } factor)
             return null;
         if (Math.Abs(factor - 1) < 1e-9)
             return number;
@@ -45,6 +43,12 @@ internal static partial class UnitCell
     public static string? FindOther(string unit, double factor) => Array
         .Find(Known, other => other.Kind == KindOf(unit) && Math.Abs((Find(unit).Size / other.Size / factor) - 1) < 0.01)
         .Names?.Split(' ')[0];
+
+    /// <summary>Cuts a cell behind its number. A stored protocol may have any such end as its unit.</summary>
+    private static (string Number, string Unit)? Cut(string cell) =>
+        Written().Match(cell) is { Success: true } parts && !double.IsNaN(NumberCell.Parse(parts.Groups[1].Value, '.'))
+            && double.IsNaN(NumberCell.Parse(cell, '.')) && !DateCell.IsWritten(cell)
+            ? (parts.Groups[1].Value, parts.Groups[2].Value) : null;
 
     private static double? GetFactor(string from, string to) =>
         CodeNormaliser.KeyOf(from) == CodeNormaliser.KeyOf(to) ? 1

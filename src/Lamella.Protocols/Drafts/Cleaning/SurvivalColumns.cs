@@ -76,7 +76,7 @@ internal static partial class SurvivalColumns
         };
     }
 
-    /// <summary>Reads as missing the times that are negative, too long for any patient, or 0 in place of an unknown one.</summary>
+    /// <summary>Reads as missing the times that are negative, or too long for any patient.</summary>
     public static DraftTable DropImpossibleTimes(DraftTable table, DraftOptions options)
     {
         if (options.Outcome.Length > 0 || (CommonColumns.Named(table, options.Time)
@@ -88,12 +88,9 @@ internal static partial class SurvivalColumns
         var impossible = time.Cells.Where(cell => NumberCell.Parse(cell, '.') is var value && (value < 0 || value > limit)).ToList();
 
         // Many negative times are a column with the other sign, which the check refuses.
-        if (!AreSlips(impossible.Count, values.Count))
+        if (impossible.Count == 0 || !AreSlips(impossible.Count, values.Count))
             return table;
-        if (MayDropZeros(time, options) && Placeholders.AreZeroTimesUnknown(values))
-            impossible.AddRange(time.Cells.Where(cell => NumberCell.Parse(cell, '.') == 0));
-        if (impossible.Count == 0)
-            return table;
+
         table.Decisions.ImpossibleTimes.AddRange(impossible);
         return table with
         {

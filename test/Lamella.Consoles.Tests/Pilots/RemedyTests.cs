@@ -1,0 +1,163 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>Each test meets a stop of the pilot's first step, does what its remedy says, and passes that step.</summary>
+public sealed class RemedyTests : ProjectTests
+{
+    private const string AllUsed = "Used: 40 slides of 40 patients";
+
+    private static readonly IEnumerable<int> All = Enumerable.Range(0, Patients);
+
+    private static readonly StudyDraftRequest OfResponse = TableOptions.None with { Outcome = "response" };
+
+    private static readonly StudyDraftRequest OfDates =
+        TableOptions.None with { Start = "surgery", Time = "death", FurtherTimes = ["visit"], Event = "died" };
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("9999-12-31")]
+    public async Task The_dead_who_lack_a_start_are_asked_for_that(string cell)
+    {
+        WriteBags("features", All);
+        WriteDates(start: i => i % 2 == 0 && i > 8 ? cell : DayOf(i), days: i => 50 + (i * 37 % 700));
+        Assert.Contains("no start. Fill in their cells of column 'surgery'", await CheckAsync(OfDates));
+
+        WriteDates(DayOf, days: i => 50 + (i * 37 % 700));
+        Assert.Contains(AllUsed, await PassAsync(OfDates));
+    }
+
+    [Fact]
+    public async Task Patients_who_die_on_the_first_day_train_and_are_tested()
+    {
+        WriteBags("features", All);
+        WriteDates(DayOf, days: i => i % 6 == 0 || i == 1 ? 0 : 50 + (i * 37 % 700));
+
+        await RunPilotAsync("features", "--start", "surgery", "--time", "death", "visit", "--event", "died");
+
+        var figure = ReadFigure(Pilot, "overall");
+        Assert.Equal(Patients, figure.GetProperty("patients").GetInt32());
+        Assert.InRange(figure.GetProperty("value").GetDouble(), 0.5, 1);
+    }
+
+    [Fact]
+    public async Task Many_zeros_among_numbers_are_asked_about_and_then_used()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, "patient,days,died", All, i => $"{IdOf(i)},{(i % 6 == 0 ? 0 : 50 + (i * 37 % 700))},{1 - (i % 2)}");
+        var options = TableOptions.None with { Time = "days", Event = "died" };
+
+        Assert.Contains("--confirm days", await CheckAsync(options));
+        Assert.Contains(AllUsed, await PassAsync(options with { Confirmed = ["days"] }));
+    }
+
+    [Theory]
+    [InlineData(".zarr/tables/tiles/zarr.json")]
+    [InlineData(".npz")]
+    public async Task Features_in_another_format_are_to_be_saved_as_features(string ending)
+    {
+        WriteResponses();
+        foreach (var file in All.Select(i => PathOf("features", IdOf(i) + ending)))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+            await File.WriteAllTextAsync(file, "{}");
+        }
+
+        var stop = await CheckAsync(OfResponse);
+        WriteBags("features", All);
+
+        Assert.Contains("save each slide's as a .npy", stop);
+        Assert.DoesNotContain("TIFF", stop);
+        Assert.Contains(AllUsed, await PassAsync(OfResponse));
+    }
+
+    [Fact]
+    public async Task Masks_lead_to_the_files_beside_them_and_mere_coordinates_to_the_features()
+    {
+        WriteResponses();
+        Directory.CreateDirectory(PathOf("run", "masks"));
+        Directory.CreateDirectory(PathOf("run", "patches"));
+        using var mask = NetVips.Image.Black(32, 24);
+        foreach (var id in All.Select(IdOf))
+        {
+            mask.WriteToFile(PathOf("run", "masks", $"{id}.jpg"));
+            new PureHDF.H5File { ["coords"] = new int[4, 2] }.Write(PathOf("run", "patches", $"{id}.h5"));
+        }
+
+        var named = Regex.Match(await CheckAsync(OfResponse, "run"), "features, give their own folder: (.*)").Groups[1].Value.Trim();
+        var stop = await CheckAsync(OfResponse, named);
+        WriteBags("features", All);
+
+        Assert.Equal(PathOf("run", "patches"), named);
+        Assert.Matches("(?s)only the coordinates of tiles.*writes features", stop);
+        Assert.Contains(AllUsed, await PassAsync(OfResponse));
+    }
+
+    [Theory]
+    [InlineData("shift_jis", "\u518d\u767a")]
+    [InlineData("windows-1251", "\u0440\u0435\u0446\u0438\u0434\u0438\u0432")]
+    public async Task A_column_that_is_not_found_in_another_encoding_says_how_to_save_the_table(string encoding, string outcome)
+    {
+        WriteBags("features", All);
+        var lines = All.Select(DescribePatient).Prepend($"patient,age,{outcome}").ToList();
+        var options = TableOptions.None with { Outcome = outcome };
+        await File.WriteAllLinesAsync(Table, lines, CodePagesEncodingProvider.Instance.GetEncoding(encoding)!);
+        Assert.Contains("save it as CSV UTF-8", await CheckAsync(options));
+
+        await File.WriteAllLinesAsync(Table, lines, Encoding.UTF8);
+        Assert.DoesNotContain("UTF-8", await CheckAsync(options with { Outcome = "absent" }));
+        Assert.Contains(AllUsed, await PassAsync(options));
+    }
+
+    [Fact]
+    public async Task Codes_of_morphology_are_no_measurement()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, "patient,age,response,type", All, i => $"{DescribePatient(i)},{8500 + (i / 2 % 7)}/3");
+
+        await PassAsync(OfResponse with { Predictors = ["type"] });
+
+        var protocol = ProtocolReader.ReadOrThrow(Path.Combine(Pilot, "study.yaml"));
+        Assert.Contains("8503/3", protocol.Dictionary.Single(variable => variable.Name == "type").Codes);
+    }
+
+    private static string DayOf(int day) => $"{new DateOnly(2014, 5, 1).AddDays(day):yyyy-MM-dd}";
+
+    private void WriteResponses() => WriteTable(Table, "patient,age,response", All, DescribePatient);
+
+    /// <summary>Writes a table in which the even patients die.</summary>
+    private void WriteDates(Func<int, string> start, Func<int, int> days) => WriteTable(Table, "patient,surgery,death,visit,died", All,
+        i => i % 2 == 0 ? $"{IdOf(i)},{start(i)},{DayOf(i + days(i))},,1" : $"{IdOf(i)},{start(i)},,{DayOf(i + days(i))},0");
+
+    private async Task<string> PassAsync(StudyDraftRequest options, string? typed = null)
+    {
+        var said = await CheckAsync(options, typed: typed);
+        Assert.DoesNotContain("LML", said);
+        return said;
+    }
+
+    /// <summary>Takes a pilot's first step.</summary>
+    /// <returns>What it printed, and its error.</returns>
+    private async Task<string> CheckAsync(StudyDraftRequest options, string files = "features", string? typed = null)
+    {
+        using var output = new StringWriter();
+        using var person = typed is null ? null : new StringReader(typed);
+        var folder = PilotProject.Open(Pilot);
+        using var reservation = folder.Project.TryReserve();
+        var slides = new SlidesJob { Slides = PathOf(files), Encoders = Folder };
+        var request = new PilotRequest(options with { Tables = [Table] }, slides, job => job, null, IsUnconfined: true);
+        try
+        {
+            var terminal = new PilotTerminal(person, output, default);
+            var encoding = new PilotExtraction(request, folder, terminal, ConfinedWorker.CreateJobs(isUnconfined: true));
+            await new PilotCheck(request, folder, encoding, terminal).RunAsync(default);
+        }
+        catch (LamellaException fault)
+        {
+            await output.WriteAsync($"{fault.Code} {fault.Fault}\n{fault.Remedy}");
+        }
+
+        return output.ToString();
+    }
+}
