@@ -57,9 +57,14 @@ public sealed class HospitalTests : ConsoleTests
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
         var table = PathOf("data", "export.csv");
 
-        // The outcome repeats every seven rows, and so does each name within a group of 14.
-        await File.WriteAllTextAsync(table, System.Text.RegularExpressions.Regex.Replace(await File.ReadAllTextAsync(table), @"Name (\d+)",
-            name => $"Name {int.Parse(name.Groups[1].Value) / 14}-{int.Parse(name.Groups[1].Value) % 7}"));
+        // The outcome repeats every seven rows, and so do each name and age within a group of 14.
+        await File.WriteAllTextAsync(table, System.Text.RegularExpressions.Regex.Replace(await File.ReadAllTextAsync(table),
+            @"Name (\d+);[^;]*", cells =>
+            {
+                var row = int.Parse(cells.Groups[1].Value);
+                var person = (row / 14 * 7) + (row % 7);
+                return $"Name {person};{35 + (2 * person)},5";
+            }));
         await MatchAsync(steward);
         var cohort = $"small-{Study.Split('/')[^1][..6]}";
         var check = await Assert.ThrowsAsync<InvalidOperationException>(

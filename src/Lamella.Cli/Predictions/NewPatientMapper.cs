@@ -38,7 +38,13 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
 
         var sheets = files.Table is null ? null : new PatientSheets(files.ToRequest());
         var known = sheets is null ? null : CommonColumns.Find(sheets.Table, study.Tables[0].Patient);
-        var patient = sheets is null ? "" : await sheets.AskForPatientColumnAsync(files.PatientColumn ?? known?.Name ?? "", Terminal);
+        var named = files.PatientColumn ?? known?.Name ?? "";
+        var patient = sheets is null ? "" : await sheets.AskForPatientColumnAsync(named, files.Slides, Terminal);
+
+        // Further sheets are joined by the patient's id.
+        if (sheets is { Table.Joined.IsEmpty: false })
+            sheets = new PatientSheets((files with { PatientColumn = patient }).ToRequest());
+
         var map = PredictionMap.Create(study, sheets?.ToMaps(patient) ?? []);
         if (Match is not null)
             map = await Match(map);

@@ -35,19 +35,20 @@ internal sealed class PatientSheets
 
     public bool Has(string name) => Table.AllColumns.Any(column => column.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Finds the column with the patient's id.</summary>
-    /// <param name="named">Its name; empty to guess it.</param>
-    /// <exception cref="LamellaException">There is no such column.</exception>
-    public string FindPatientColumn(string named) => DraftPlan.FindPatients([Table], new DraftOptions { Patients = [named] })[0].Name;
-
-    /// <summary>Finds that column, and asks for it if there is no guess.</summary>
-    /// <inheritdoc cref="FindPatientColumn"/>
-    public async Task<string> AskForPatientColumnAsync(string named, PilotTerminal? terminal)
+    /// <summary>Finds the column with the patient's id, and asks for it unless exactly one could be it.</summary>
+    /// <param name="named">Its name; empty if nobody has named it.</param>
+    /// <param name="folder">The slides or features; null for none.</param>
+    /// <exception cref="LamellaException">There is no such column, or nobody can be asked.</exception>
+    public async Task<string> AskForPatientColumnAsync(string named, string? folder, PilotTerminal? terminal)
     {
-        if (named.Length > 0 || terminal is not { CanAsk: true } || DraftGuess.Patient(Table) is not null)
-            return FindPatientColumn(named);
+        var table = Table with { FileNames = DraftTables.SampleNames(folder) };
+        var found = IdColumns.List(table);
+        if (named.Length > 0 || terminal is not { CanAsk: true } || found.Count == 1)
+            return DraftPlan.FindPatients([table], new DraftOptions { Patients = [named] })[0].Name;
 
-        List<string> names = [.. Table.Columns.Select(column => column.Name)];
+        if (found.Count > 1)
+            terminal.Say(string.Join('\n', found.Select(IdColumns.DescribeOption).Prepend($"\n{IdColumns.DescribeChoice(table, found)}")));
+        List<string> names = [.. found.Concat(Table.Columns).Select(column => column.Name).Distinct()];
         return await terminal.ChooseAsync("Which column has the patient's id?", "--id COLUMN", names);
     }
 

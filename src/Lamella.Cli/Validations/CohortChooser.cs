@@ -28,7 +28,7 @@ internal sealed class CohortChooser(ValidationRequest given, bool isUnconfined, 
                 SlideColumn = files.SlideColumn,
                 Owners = files.Owners,
             };
-            var patient = sheets.FindPatientColumn(files.PatientColumn ?? "");
+            var patient = await sheets.AskForPatientColumnAsync(files.PatientColumn ?? "", files.Slides, terminal: null);
             return (await LinkedFiles.LinkAsync(sheets, patient, job, ConfinedWorker.CreateJobs(isUnconfined), cancellation)).ListStamps();
         }
         catch (LamellaException)

@@ -61,19 +61,6 @@ internal static partial class DraftGuess
     /// <summary>Gets whether a column by its name holds a common measurement or a time.</summary>
     public static bool IsMeasurement(string name) => TimeName().IsMatch(name) || DraftScale.IsInTextbooks(name);
 
-    /// <summary>
-    /// The patient column by name, unless slides are linked by the ids of another; or null. Without slides an id is never guessed from its
-    /// values, which an age may have too.
-    /// </summary>
-    public static DraftColumn? Patient(DraftTable table)
-    {
-        int CountLinked(DraftColumn? column) => column?.Cells.Distinct().Count(table.LinkedPatients.Contains) ?? 0;
-        var named = table.Columns.FirstOrDefault(c => PatientColumnName.IsUsual(c.Name))
-            ?? table.Columns.Where(c => PatientColumnName.IsOfParticipant(c.Name) && !HasFewPatients(c))
-                .MinBy(c => c.Cells.Distinct().Count());
-        return table.Columns.MaxBy(CountLinked) is var linked && CountLinked(linked) > CountLinked(named) ? linked : named;
-    }
-
     /// <summary>Gets whether a column of ids repeats them so often that it may name something else, such as the ward.</summary>
     public static bool HasFewPatients(DraftColumn ids) => ids.Cells.Distinct().Count() * 3 < ids.Cells.Length;
 

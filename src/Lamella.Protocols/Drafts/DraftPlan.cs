@@ -112,7 +112,7 @@ internal sealed class DraftPlan
         foreach (var (i, table) in tables.Index())
         {
             var name = options.Patients.Count > 1 ? options.Patients[i] : options.Patients.FirstOrDefault("");
-            var column = CommonColumns.Named(table, name) ?? DraftGuess.Patient(table);
+            var column = CommonColumns.Named(table, name) ?? IdColumns.FindOnly(table);
             columns.Add(column ?? throw NoPatient(table));
         }
 

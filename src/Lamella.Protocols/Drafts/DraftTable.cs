@@ -42,6 +42,9 @@ internal sealed record DraftTable(string File, ImmutableArray<DraftColumn> Colum
     /// <summary>Gets the patients to whom <see cref="Slides"/> links slides.</summary>
     public IReadOnlySet<string> LinkedPatients { get; init; } = FrozenSet<string>.Empty;
 
+    /// <summary>Gets some names of the files in its folder of slides or features.</summary>
+    internal ImmutableArray<string> FileNames { get; init; } = [];
+
     /// <summary>Gets the marker that the slides' names state in place of the routine stain; null for none.</summary>
     internal string? NamedStain { get; init; }
 

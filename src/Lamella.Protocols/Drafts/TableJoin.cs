@@ -17,12 +17,13 @@ internal static class TableJoin
     {
         // An empty name asks for a guess, also if a column of row numbers has no name.
         var named = patient.Length > 0 ? CommonColumns.Find(first, patient) : null;
-        if ((named ?? DraftGuess.Patient(first)) is not { } ids)
+        if ((named ?? IdColumns.List(first).FirstOrDefault()) is not { } ids)
             return null;
         var keys = ids.Cells.Where(id => id.Length > 0).Select(CodeNormaliser.KeyOfId).ToHashSet();
         int CountKnown(DraftColumn column) =>
             column.Cells.Where(id => id.Length > 0).Select(CodeNormaliser.KeyOfId).Distinct().Count(keys.Contains);
-        var own = CommonColumns.Find(other, ids.Name) ?? DraftGuess.Patient(other) ?? (isNamed ? other.Columns.MaxBy(CountKnown) : null);
+        var own = CommonColumns.Find(other, ids.Name) ?? IdColumns.List(other).MaxBy(CountKnown)
+            ?? (isNamed ? other.Columns.MaxBy(CountKnown) : null);
         if (own is null || CountKnown(own) == 0)
             return null;
         var isSame = 2 * CountKnown(own) >= Math.Min(keys.Count, own.Cells.Distinct().Count())

@@ -8,8 +8,7 @@ internal sealed class DraftTables(StudyDraftRequest request, string data, Action
     /// <exception cref="LamellaException">A table is missing or invalid, or one to join has other patients.</exception>
     public List<DraftTable> Read()
     {
-        var tables = SitesOf(request.Tables).Select((site, i) => ReadWithSheets(request.Tables[i], PatientOf(i)) with { Site = site })
-            .ToList();
+        var tables = SitesOf(request.Tables).Select((site, i) => ReadWithSheets(i) with { Site = site }).ToList();
 
         // Several files of the same patients are one table.
         if (tables.Count > 1 && request.Bags.Count <= 1 && request.Patients.Count <= 1
@@ -36,13 +35,25 @@ internal sealed class DraftTables(StudyDraftRequest request, string data, Action
         })];
     }
 
+    /// <summary>Lists the first paths in a folder, which show the ids that its files are named after; none if it is missing.</summary>
+    public static ImmutableArray<string> SampleNames(string? folder)
+    {
+        const int MaxNames = 50;
+        if (!Directory.Exists(folder))
+            return [];
+
+        var files = Directory.EnumerateFiles(folder, "*", new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 2 });
+        return [.. files.Take(MaxNames).Select(file => Path.GetRelativePath(folder, file))];
+    }
+
     private string PatientOf(int table) => PatientOf(request, table);
 
-    private DraftTable ReadWithSheets(string path, string patient)
+    private DraftTable ReadWithSheets(int place)
     {
-        var map = new TableMap(Relative(data, path), patient) { Sheet = request.Sheet, HeaderRow = request.HeaderRow };
+        var patient = PatientOf(place);
+        var map = new TableMap(Relative(data, request.Tables[place]), patient) { Sheet = request.Sheet, HeaderRow = request.HeaderRow };
         var read = DelimitedTable.Read(data, map);
-        var table = ColumnsOf(read);
+        var table = ColumnsOf(read) with { FileNames = SampleNames(request.Bags.ElementAtOrDefault(place)) };
         foreach (var note in read.Notes.Where(note => note != read.SheetsNote))
             onNote(note);
         foreach (var sheet in read.OtherSheets)

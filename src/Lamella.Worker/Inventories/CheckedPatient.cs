@@ -7,6 +7,9 @@ namespace Lamella.Worker;
 /// <param name="ReadCell">Reads her cell of a column; empty if she has none.</param>
 internal sealed record CheckedPatient(string Id, string Hospital, string? Outcome, string? File, Func<string, string> ReadCell)
 {
+    /// <summary>Gets the line of her first row.</summary>
+    public int Line { get; init; }
+
     /// <summary>Gets the mean features of her first slide; null if the bags are not read.</summary>
     public float[]? Features { get; init; }
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Worker;
 
 /// <summary>
-/// Finds the names that count a person's slides, whatever her outcomes: P012_1 and P012_2, patient_044_node_2, or TCGA's barcodes. The
+/// Finds the names that count a person's slides, whatever her outcomes: P012_1 and P012_2, or patient_044_node_2. The
 /// patients of a hospital are counted too, as in 03-001, but with longer numbers.
 /// </summary>
 internal static partial class CountedNames
@@ -15,12 +15,6 @@ internal static partial class CountedNames
     /// <param name="areIds">Whether the names are ids. A file's name must call its start a person, since it may count a batch.</param>
     public static IEnumerable<string?[]> ListStarts(IReadOnlyList<string> names, bool areIds)
     {
-        var barcodes = names.Select(name => TcgaPerson().Match(name)).ToList();
-        if (barcodes.Exists(barcode => barcode.Success))
-            yield return [.. names.Zip(barcodes, (name, barcode) => barcode.Success ? barcode.Value.ToUpperInvariant() : name)];
-        if (barcodes.TrueForAll(barcode => barcode.Success))
-            yield break;
-
         var words = names.Select(name => Word().Matches(name.ToLowerInvariant()).Select(word => word.Value).ToArray()).ToList();
         var longest = Math.Min(MaxWords, words.Select(own => own.Length).DefaultIfEmpty().Max());
         for (var kept = 1; kept < longest; kept++)
@@ -62,9 +56,6 @@ internal static partial class CountedNames
             return true;
         return SlideColumns.IsFirstSpecimen(next) || SlideColumns.IsOtherSpecimen(next) || Stains.IsRoutine(next) || Part().IsMatch(next);
     }
-
-    [GeneratedRegex(@"TCGA-[A-Z0-9]{2}-[A-Z0-9]{4}(?![A-Z0-9])", RegexOptions.IgnoreCase)]
-    private static partial Regex TcgaPerson();
 
     // A single letter behind a number of several digits is a word of its own, as in P012b.
     [GeneratedRegex(@"\p{L}*[0-9]{2,}(?=\p{L}[0-9]?(?![\p{L}\p{N}]))|[\p{L}\p{N}]+")]

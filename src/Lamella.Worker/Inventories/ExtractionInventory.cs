@@ -39,8 +39,11 @@ internal static class ExtractionInventory
         }
 
         // A store that has its patients keeps them.
-        if (links is not null && CheckIds(links, inventory.Files) is { } doubt)
-            doubts.Add(doubt with { IsStop = doubt.IsStop && isIdGuessed && !folder.HasStoredPatients });
+        var isOpen = isIdGuessed && !folder.HasStoredPatients;
+        if (links is not null && isOpen && FindOtherIds(links) is { } rival)
+            doubts.Add(rival);
+        else if (links is not null && CheckIds(links, inventory.Files) is { } doubt)
+            doubts.Add(doubt with { IsStop = isOpen });
         return inventory with { Doubts = [.. doubts] };
     }
 
@@ -91,13 +94,31 @@ internal static class ExtractionInventory
         }
     }
 
+    /// <summary>Finds a further column that could be the patient's id.</summary>
+    private static InventoryDoubt? FindOtherIds(SlidePatients links)
+    {
+        var table = DraftTables.ColumnsOf(links.Table);
+        var guessed = CommonColumns.Named(table, links.PatientColumn)!;
+        if (IdColumns.List(table).Find(column => !IdColumns.DivideAlike(guessed, column)) is not { } other)
+            return null;
+
+        return new InventoryDoubt(IdColumns.DescribeChoice(table, [guessed, other]), IsStop: true)
+        {
+            Check = DataChecks.PatientIds,
+            ByOption = IdColumns.DescribeOption(other),
+        };
+    }
+
     private static InventoryDoubt? CheckIds(SlidePatients links, ImmutableArray<FoundFile> files)
     {
         var table = links.Table;
         var paths = files.Where(file => file.IsUsedSlide).ToLookup(file => file.Patient, file => file.Path, ComposedText.Comparer);
         var rows = table.Rows.ToLookup(row => table.Cell(row, links.PatientColumn), ComposedText.Comparer);
         var patients = links.Patients.Select(id => new CheckedPatient(id, Hospital: "", Outcome: null, paths[id].FirstOrDefault(),
-            column => rows[id].Select(row => table.Cell(row, column)).FirstOrDefault(cell => cell.Length > 0, "")));
+            column => rows[id].Select(row => table.Cell(row, column)).FirstOrDefault(cell => cell.Length > 0, ""))
+        {
+            Line = rows[id].First().Line,
+        });
         var columns = table.Columns.Where(column => !column.Equals(links.PatientColumn, StringComparison.OrdinalIgnoreCase));
         return SamePersonCheck.Find(links.PatientColumn, [.. patients], columns);
     }

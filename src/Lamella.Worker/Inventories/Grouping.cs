@@ -7,21 +7,16 @@ internal enum GroupingKind
     Named,
 
     /// <summary>A column of words, or of numbers that are written like ids.</summary>
-    Code,
+    Column,
 
-    /// <summary>The start of names that go on to count a person's slides, or a barcode's part for the person.</summary>
+    /// <summary>The start of names that go on to count a person's slides.</summary>
     Counted,
+
+    /// <summary>The ids without their letter case, signs and leading zeros.</summary>
+    Spelling,
 
     /// <summary>A part of the ids, or of the files' paths.</summary>
     Name,
-
-    /// <summary>Whole numbers that are long, or given in a row, as assigned ones are.</summary>
-    Number,
-
-    Date,
-
-    /// <summary>A part of the ids that different people often share: their number at two hospitals, or a project's code.</summary>
-    Common,
 }
 
 /// <summary>One way to join patients in groups: those with the same value of a column, or with the same part of a name.</summary>
@@ -36,7 +31,7 @@ internal sealed class Grouping
     /// <summary>A group is small with this many ids, or with a tenth of all.</summary>
     private const int SmallSize = 10;
 
-    /// <summary>The patients of each value, in the order of the values where they have one.</summary>
+    /// <summary>The patients of each value.</summary>
     private readonly List<List<int>> members = [];
 
     /// <param name="values">Each patient's value; null if she has none.</param>
@@ -44,16 +39,13 @@ internal sealed class Grouping
     {
         Source = source;
         Kind = kind;
-        Values = values;
         var known = Enumerable.Range(0, values.Length).Where(i => values[i] is not null).ToList();
-        var distinct = CountValues();
+        var distinct = values.OfType<string>().Distinct().Count();
 
         // Most parts of a name are the same for all patients, or new for each.
         if (distinct < MinValues || distinct == known.Count)
             return;
 
-        if (IsOrdered)
-            known = [.. known.OrderBy(i => PlaceOf(values[i]!))];
         members = [.. known.GroupBy(i => (patients[i].Hospital, values[i])).Select(same => same.ToList())];
 
         // A few large groups may be placeholders for an unknown id. More are hospitals or classes.
@@ -68,28 +60,11 @@ internal sealed class Grouping
 
     public GroupingKind Kind { get; }
 
-    public string?[] Values { get; }
-
     /// <summary>Gets the small groups with several patients.</summary>
     public List<List<int>> Groups { get; } = [];
 
     /// <summary>Gets whether it joins the patients as an id of people would.</summary>
     public bool HasSmallGroups { get; }
-
-    public bool IsOrdered => Kind is GroupingKind.Number or GroupingKind.Date;
-
-    /// <summary>Gets whether most groups stand together, in the table or in the order of the ids.</summary>
-    public bool IsInRuns(IReadOnlyList<CheckedPatient> patients)
-    {
-        var byId = Enumerable.Range(0, patients.Count)
-            .OrderBy(i => patients[i].Id.Length).ThenBy(i => patients[i].Id, StringComparer.Ordinal);
-        var ranks = byId.Index().ToDictionary(place => place.Item, place => place.Index);
-        return CountRuns(i => i) >= MinAgreeing * Groups.Count || CountRuns(i => ranks[i]) >= MinAgreeing * Groups.Count;
-
-        int CountRuns(Func<int, int> place) => Groups.Count(group => group.Max(place) - group.Min(place) < group.Count);
-    }
-
-    public int CountValues() => Values.OfType<string>().Distinct().Count();
 
     /// <summary>
     /// Measures whether other values agree within the groups. The evidence is minus the logarithm of a bound on the chance that so many
@@ -101,7 +76,6 @@ internal sealed class Grouping
     {
         var known = members.SelectMany(group => group).Select(i => other[i]).OfType<string>().ToList();
         var shares = known.CountBy(value => value).Select(same => (double)same.Value / known.Count).ToList();
-        var alike = IsOrdered ? MeasureNeighbours(other) : 0;
         var chances = new Dictionary<int, double>();
         var tested = 0;
         var agreeing = 0;
@@ -118,7 +92,7 @@ internal sealed class Grouping
 
             agreeing++;
             if (!chances.TryGetValue(values.Count, out var chance))
-                chances[values.Count] = chance = Math.Max(shares.Sum(p => Math.Pow(p, values.Count)), Math.Pow(alike, values.Count - 1));
+                chances[values.Count] = chance = shares.Sum(p => Math.Pow(p, values.Count));
             evidence -= Math.Log(chance);
         }
 
@@ -126,47 +100,42 @@ internal sealed class Grouping
         return tested == 0 ? null : ((double)agreeing / tested, evidence - Hypergeometric.LogChoose(tested, agreeing));
     }
 
-    /// <summary>Measures how far apart the features within the groups are, as a share of the variance between any two patients.</summary>
-    /// <param name="features">Each patient's mean features; null if unknown.</param>
+    /// <summary>Measures how far apart the features within the groups are, as a share of their variance within a class.</summary>
     /// <returns>Null if too few pairs have features.</returns>
-    public double? MeasureSpread(float[]?[] features)
+    public double? MeasureSpread(IReadOnlyList<CheckedPatient> patients)
     {
         const int MinPairs = 8, MinDimension = 4;
-        var known = features.OfType<float[]>().ToList();
-        var groups = Groups.Select(group => group.Select(i => features[i]).OfType<float[]>().ToList()).Where(own => own.Count > 1).ToList();
+        var known = ListFeatures(patients);
+        var groups = Groups.Select(group => ListFeatures(group.Select(i => patients[i]))).Where(own => own.Count > 1).ToList();
         var pairs = groups.Sum(own => own.Count - 1);
         if (pairs < MinPairs || known[0].Length < MinDimension || known.Exists(row => row.Length != known[0].Length))
             return null;
+
+        // Slides of one subtype are alike too. An outcome with many values has no classes.
+        var classes = patients.GroupBy(patient => patient.Outcome).Select(ListFeatures).Where(own => own.Count > 0).ToList();
+        if (2 * classes.Count > groups.Count)
+            classes = [known];
 
         // One minus the intraclass correlation, averaged over the features that vary.
         var shares = new List<double>();
         for (var feature = 0; feature < known[0].Length; feature++)
         {
-            var total = SumSquares(known, feature) / (known.Count - 1);
+            var total = PoolVariance(classes, feature);
             if (total > 0)
-                shares.Add(groups.Sum(own => SumSquares(own, feature)) / pairs / total);
+                shares.Add(PoolVariance(groups, feature) / total);
         }
 
         return shares.Count < MinDimension ? null : shares.Average();
     }
 
+    private static List<float[]> ListFeatures(IEnumerable<CheckedPatient> some) => [.. some.Select(own => own.Features).OfType<float[]>()];
+
+    private static double PoolVariance(List<List<float[]>> groups, int feature) =>
+        groups.Sum(rows => SumSquares(rows, feature)) / groups.Sum(rows => rows.Count - 1);
+
     private static double SumSquares(List<float[]> rows, int feature)
     {
         var mean = rows.Average(row => (double)row[feature]);
         return rows.Sum(row => (row[feature] - mean) * (row[feature] - mean));
-    }
-
-    private static double PlaceOf(string value) => DateCell.IsWritten(value) ? DateCell.Parse(value, "") : NumberCell.Parse(value, '.');
-
-    /// <summary>
-    /// Gets how often the next larger value has the same other value. An outcome that is cut from a score agrees within each value of the
-    /// score, but between neighbouring values too.
-    /// </summary>
-    private double MeasureNeighbours(string?[] other)
-    {
-        var firsts = members.Select(group => other[group[0]]).OfType<string>().ToList();
-        if (firsts.Count < 2)
-            return 0;
-        return firsts.Zip(firsts.Skip(1)).Average(pair => pair.First == pair.Second ? 1 : 0);
     }
 }

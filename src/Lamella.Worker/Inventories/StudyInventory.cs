@@ -155,6 +155,7 @@ internal sealed class StudyInventory
             var file = files[id].FirstOrDefault();
             yield return new CheckedPatient(id, site.Cohort.Site.Value, outcome, file, name => site.ReadCell(id, name))
             {
+                Line = site.Tables.AllRowsOf(table, id)[0].Line,
                 Features = slides[id].FirstOrDefault()?.ReadSignature().Profile is { Fault: null } profile ? profile.Mean : null,
             };
         }

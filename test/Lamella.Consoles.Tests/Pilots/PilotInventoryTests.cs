@@ -19,7 +19,7 @@ public sealed class PilotInventoryTests : FolderTests
     [Fact]
     public async Task Cases_of_one_person_stop_a_script_and_a_person_is_asked()
     {
-        WriteTable("case_no,Kranker,response", i => $"E-{700 + i},M{i / 2:000},{Answer(i / 2)}");
+        WriteTable("case_no,Kranker,age,response", i => $"E-{700 + i},M{i / 2:000},{40 + (i / 2 * 7 % 31)},{Answer(i / 2)}");
         WriteBags(i => $"E-{700 + i}");
 
         var script = await CheckAsync(typed: null);
@@ -232,7 +232,8 @@ public sealed class PilotInventoryTests : FolderTests
     {
         WriteTable("case_no,patient_id,response", i => $"E-{700 + i},M{i / 2:000},{Answer(i / 2)}");
         WriteBags(i => $"E-{700 + i}");
-        Study.Draft("--table", Table, "--bags", Features, "--encoder", "made-up", "--head", "linear", "--confirm", "patient-ids");
+        Study.Draft("--table", Table, "--bags", Features, "--encoder", "made-up", "--head", "linear", "--id", "case_no",
+            "--confirm", "patient-ids");
         var map = Directory.GetFiles(PathOf("study"), "*.map.yaml").Single();
         await File.WriteAllTextAsync(map, (await File.ReadAllTextAsync(map)).Replace("confirmed:", "# confirmed:"));
         File.Move(Path.Combine(Features, "E-700.npy"), Path.Combine(Features, "e-700_b.npy"));

@@ -122,6 +122,44 @@ public sealed class RemedyTests : ProjectTests
         Assert.Contains("8503/3", protocol.Dictionary.Single(variable => variable.Name == "type").Codes);
     }
 
+    [Fact]
+    public async Task Of_two_columns_that_could_be_the_id_a_script_gets_both_options_and_a_person_is_asked()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, "case_id,age,response,patient_id", All, i => $"{DescribePatient(i)},M{i % 30}");
+
+        Assert.Matches("(?s)K-000.*--id case_id.*M0.*--id patient_id", await CheckAsync(OfResponse));
+        Assert.Contains("40 slides of 30 patients", await PassAsync(OfResponse with { Predictors = [] }, typed: "patient_id\n"));
+    }
+
+    [Fact]
+    public async Task Of_two_columns_that_divide_the_rows_alike_the_files_choose()
+    {
+        WriteBags("features", All, name: i => $"{IdOf(i)}_HE");
+        WriteTable(Table, "case_id,case_submitter_id,age,response", All, i => $"e{i * 7919:x6},{DescribePatient(i)}");
+
+        Assert.Contains(AllUsed, await PassAsync(OfResponse));
+    }
+
+    [Fact]
+    public async Task An_extraction_asks_which_column_is_the_id()
+    {
+        WriteTable(Table, "case_id,patient_id,slide", All, i => $"{IdOf(i)},M{i % 39},s{i}");
+        Directory.CreateDirectory(PathOf("slides"));
+        await File.WriteAllTextAsync(PathOf("slides", "s1.svs"), "");
+
+        Assert.Matches("(?s)--id patient_id.*--id case_id", await ExtractAsync());
+        Assert.Contains("patients from column 'patient_id'", await ExtractAsync("--id", "patient_id"));
+
+        async Task<string> ExtractAsync(params string[] options)
+        {
+            using var output = new StringWriter();
+            string[] words = ["slides", "extract", PathOf("slides"), "--table", Table, "--out", PathOf("store"), "--unconfined"];
+            await CommandRunner.RunAsync([SlidesVerb.Create()], [.. words, .. options], output, output, CancellationToken.None);
+            return output.ToString();
+        }
+    }
+
     private static string DayOf(int day) => $"{new DateOnly(2014, 5, 1).AddDays(day):yyyy-MM-dd}";
 
     private void WriteResponses() => WriteTable(Table, "patient,age,response", All, DescribePatient);

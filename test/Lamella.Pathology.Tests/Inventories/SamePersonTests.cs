@@ -13,21 +13,22 @@ public sealed class SamePersonTests
     public void A_column_of_people_is_named_whatever_it_is_called(string column, string format)
     {
         var patients = Repeat((person, visit) => new($"C{(person * 3) + visit + 500}", "", OutcomeOf(person), File: null,
-            _ => string.Format(null, format, person + 1)));
+            name => name == "age" ? AgeOf(person) : string.Format(null, format, person + 1)));
 
-        var doubt = SamePersonCheck.Find("case", patients, [column]);
+        var doubt = SamePersonCheck.Find("case", patients, [column, "age"]);
 
         Assert.True(doubt?.IsStop);
         Assert.Equal(column, doubt!.PatientColumn);
-        Assert.Contains("joins 120 of them in 40 groups, within which the outcome agrees", doubt.Words);
+        Assert.Contains("joins 120 of them in 40 groups", doubt.Words);
+        Assert.Matches($"(?s)C500 and C501.*--id .?{column}.*--confirm patient-ids", doubt.DescribeRemedy(hasMap: false));
     }
 
     [Theory]
-    [InlineData("Q{0:000}", "Q{0:000}_2", "the start of the ids")]
-    [InlineData("Q{0:000}", "Q{0:000}b", "the start of the ids")]
+    [InlineData("Q{0:000}", "Q{0:000}_2", "a part of the ids")]
+    [InlineData("Q{0:000}", "Q{0:000}b", "a part of the ids")]
     [InlineData("QX{0:000}", "qx{0:000}", "letter case, signs and leading zeros")]
     [InlineData("7{0:000}", "007{0:000}", "leading zeros")]
-    [InlineData("links-{0:000}", "rechts-{0:000}", "the number in the ids")]
+    [InlineData("links-{0:000}", "rechts-{0:000}", "a part of the ids")]
     public void A_second_id_may_be_the_first_with_other_letters(string first, string second, string source)
     {
         var patients = ListPairs(first, second, ageOf: (person, _) => 30 + (person * 7 % 23));
@@ -77,8 +78,8 @@ public sealed class SamePersonTests
     }
 
     [Theory]
-    [InlineData("M{0:000}-{1}", null, "the start of the ids")]
-    [InlineData("M{0:000}{2}", null, "the start of the ids")]
+    [InlineData("M{0:000}-{1}", null, "a part of the ids")]
+    [InlineData("M{0:000}{2}", null, "a part of the ids")]
     [InlineData("C{3}", "C{3} M{0:000} HE.svs", "a part of the files' names")]
     [InlineData("C{3}", "M{0:000}_{1}.svs", "a part of the files' names")]
     [InlineData("C{3}", "M{0:000}/C{3}.svs", "the files' folder")]
@@ -88,10 +89,10 @@ public sealed class SamePersonTests
         {
             object[] parts = [person, visit, (char)('A' + visit), (person * 3) + visit + 500];
             var name = file is null ? null : string.Format(null, file, parts);
-            return new(string.Format(null, id, parts), "", OutcomeOf(person), name, _ => "");
+            return new(string.Format(null, id, parts), "", OutcomeOf(person), name, _ => AgeOf(person));
         });
 
-        var doubt = SamePersonCheck.Find("case", patients, []);
+        var doubt = SamePersonCheck.Find("case", patients, ["age"]);
 
         Assert.True(doubt?.IsStop);
         Assert.Contains(source, doubt!.Words);
@@ -184,8 +185,10 @@ public sealed class SamePersonTests
     }
 
     /// <summary>Ages, dates, a score that decides the outcome, and hospitals that have one outcome all join different people.</summary>
-    [Fact]
-    public void Honest_tables_are_never_stopped_and_rarely_warned()
+    [Theory]
+    [InlineData("TCGA")]
+    [InlineData("BANK")]
+    public void Honest_tables_raise_no_doubt(string project)
     {
         string[] columns = ["age", "born", "surgery", "score", "plate", "surgeon"];
         var doubts = new List<InventoryDoubt>();
@@ -200,7 +203,7 @@ public sealed class SamePersonTests
                 var score = random.NextInt(100);
                 var day = new DateOnly(2020, 1, 1).AddDays(random.NextInt(400));
                 string[] cells = [$"{age}", $"{2020 - age}", $"{day:yyyy-MM-dd}", $"{score}", $"T{i / 4}", $"Dr {random.NextInt(30)}"];
-                var id = $"TCGA-{(score > cut ? 'K' : 'B')}{random.NextInt(12)}-{1000 + i}";
+                var id = $"{project}-{(score > cut ? 'K' : 'B')}{random.NextInt(12)}-{1000 + i}";
                 patients.Add(new(id, "", score > cut ? "yes" : "no", $"{id}-01Z-00-DX1.svs", name => cells[Array.IndexOf(columns, name)]));
             }
 
@@ -208,8 +211,68 @@ public sealed class SamePersonTests
                 doubts.Add(doubt);
         }
 
-        Assert.DoesNotContain(doubts, doubt => doubt.IsStop);
-        Assert.InRange(doubts.Count, 0, 10);
+        Assert.Empty(doubts);
+    }
+
+    [Fact]
+    public void Small_hospitals_that_send_one_subtype_each_are_not_people_even_if_the_subtypes_look_unlike()
+    {
+        var random = new RandomStream(1, "", "subtypes", 0);
+        var patients = Repeat((hospital, own) =>
+        {
+            var id = $"{(3 * hospital) + own + 1}";
+            return new(id, "", $"{hospital % 2}", $"{id}.{random.NextInt(65_536):x4}-{random.NextInt(65_536):x4}.svs", _ => $"Q{hospital}")
+            {
+                Features = [.. Enumerable.Range(0, 8).Select(_ => (float)random.NextGaussian() + (10 * (hospital % 2)))],
+            };
+        });
+
+        Assert.Null(SamePersonCheck.Find("patient", patients, ["sender"]));
+    }
+
+    [Fact]
+    public void One_repeated_barcode_in_the_files_names_stops_and_names_its_column()
+    {
+        static string BarcodeOf(int i) => $"TCGA-ZZ-{1000 + (i % 29)}";
+        var patients = Enumerable.Range(0, 30)
+            .Select(i => new CheckedPatient($"{i}", "", "1", $"{BarcodeOf(i)}-01Z.pt", _ => BarcodeOf(i)));
+
+        Assert.Equal("sender", SamePersonCheck.Find("row", [.. patients], ["sender"])?.PatientColumn);
+    }
+
+    /// <summary>The subtype is the hardest outcome, because most hospitals have sent only one.</summary>
+    [Theory]
+    [InlineData("breast", "clinical.csv", "oncotree_code")]
+    [InlineData("breast", "tp53.csv", "tp53")]
+    [InlineData("kidney", "clinical.csv", "oncotree_code")]
+    public void Real_cohorts_raise_no_doubt_whole_or_in_random_draws(string organ, string file, string outcome)
+    {
+        var folder = SharedData.RequireFolder($"tcga/{organ}", file, "pt_files");
+        var table = DelimitedTable.Read(folder, new TableMap(file, "case_id"));
+        var columns = table.Columns.Except(["case_id", outcome]).ToList();
+        var pooled = table.Rows.DistinctBy(row => table.Cell(row, "case_id")).Select(Describe).ToArray();
+        var bySite = Array.ConvertAll(pooled, patient => patient with { Hospital = patient.ReadCell("hospital") });
+        var random = new RandomStream(1, "", "draws", 0);
+
+        foreach (var patients in new[] { pooled, bySite })
+        {
+            Assert.Null(SamePersonCheck.Find("case_id", patients, columns));
+            for (var draw = 0; draw < 100; draw++)
+            {
+                var shuffled = patients.OrderBy(_ => random.NextInt(int.MaxValue)).ToList();
+                Assert.Null(SamePersonCheck.Find("case_id", shuffled[..60], columns));
+                Assert.Null(SamePersonCheck.Find("case_id", shuffled[..200], columns));
+            }
+        }
+
+        CheckedPatient Describe(TableRow row)
+        {
+            var bag = $"{SlidePaths.NameWithoutEnding(table.Cell(row, "slide_id"))}.pt";
+            return new(table.Cell(row, "case_id"), "", table.Cell(row, outcome), bag, column => table.Cell(row, column))
+            {
+                Features = BagSignature.Of(Path.Combine(folder, "pt_files", bag), new BagReadOptions()).Profile?.Mean,
+            };
+        }
     }
 
     [Theory]
@@ -218,6 +281,8 @@ public sealed class SamePersonTests
     [InlineData(8, 4, 4, 0, 1)]
     public void Fishers_test_has_the_hypergeometric_tail(int patients, int marked, int drawn, int markedDrawn, double expected) =>
         Assert.Equal(expected, Hypergeometric.UpperTail(patients, marked, drawn, markedDrawn), 0.002);
+
+    private static string AgeOf(int person) => $"{30 + (person * 7 % 23)}";
 
     private static string OutcomeOf(int person) => person * 7 % 5 < 2 ? "yes" : "no";
 

@@ -73,7 +73,7 @@ internal sealed class PilotDoubts(PilotTerminal terminal)
         if (!terminal.CanAsk || doubt?.PatientColumn is not { } other)
             return null;
 
-        terminal.Say($"\n{doubt.Words}");
+        terminal.Say($"\n{doubt.Words}\n{doubt.ByOption}");
         var chosen = await terminal.ChooseAsync("Which column names the people?", "--id COLUMN", [other, request.Patients[0]], other);
         if (chosen == other)
             return request with { Patients = [other] };

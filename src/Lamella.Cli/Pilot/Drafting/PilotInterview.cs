@@ -29,7 +29,7 @@ internal sealed class PilotInterview(PatientSheets sheets, StudyEntry entry, Pil
         if (given.Event + given.Censored == "" && stored.HasOtherOutcomes(sheets))
             request = await AskForEventAgainAsync(request);
 
-        var patient = await sheets.AskForPatientColumnAsync(request.Patients.FirstOrDefault(""), terminal);
+        var patient = await sheets.AskForPatientColumnAsync(request.Patients.FirstOrDefault(""), source, terminal);
         request = request with { Patients = [patient], HeldOut = FindHeldOut(external) };
         request = request with { Site = FindHospitals(request.Site, request.HeldOut) };
         if (terminal.CanAsk && request.Outcome.Length == 0)
