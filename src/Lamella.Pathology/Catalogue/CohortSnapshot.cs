@@ -24,7 +24,7 @@ internal sealed record CohortSnapshot(string Name, string ContractSha256, DateTi
         bool withWarnings = true) =>
         new(name, contractSha256, made, [.. slides
             .Where(s => s.BagSha256.Length > 0 && s.PatientPseudonym.Length > 0 && (withWarnings || s.Verdict == SlideVerdict.Ok))
-            .Where(s => !SlideComparison.LeavesOut(s))
+            .Where(s => !SlideComparison.LeavesOut(s) && !s.Has(FindingCodes.TwoPatients))
             .Select(s => new CohortSlide(s.Slide, s.PatientPseudonym, s.BagSha256))
             .DistinctBy(s => s.Slide).OrderBy(s => s.Slide, StringComparer.Ordinal)]);
 }

@@ -13,6 +13,9 @@ internal static partial class SlideTableFile
     /// <summary>An excluded slide has its pseudonym here instead of in the first column, so that other readers skip it.</summary>
     public const string ExcludedColumn = "excluded_by_hand";
 
+    /// <summary>Marks a slide that another patient has too. It stays listed for the studies that have begun with it.</summary>
+    public const string TwoPatientsColumn = "of_two_patients";
+
     private const string Header = $"slide,patient,{NameColumn},{Stains.Column},specimen,{GlassColumn}";
 
     public static void Write(string path, IEnumerable<SlideRecord> slides, bool hasEarlierContract)
@@ -45,7 +48,10 @@ internal static partial class SlideTableFile
     private static string Format(List<SlideRecord> listed, bool hasCorrections)
     {
         var scans = new RescanCheck(listed);
-        var text = new StringBuilder(Header).Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}\n" : "\n");
+        var hasShared = listed.Exists(slide => slide.Has(FindingCodes.TwoPatients));
+        var text = new StringBuilder(Header);
+        text.Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}" : "");
+        text.Append(hasShared ? $",{TwoPatientsColumn}\n" : "\n");
         foreach (var slide in listed)
         {
             var offered = IsExcluded(slide) ? "" : slide.Slide;
@@ -53,6 +59,8 @@ internal static partial class SlideTableFile
             List<string> cells = [offered, slide.Patient, NameOf(slide), SlideStain.Of(slide), specimen, scans.BarcodeOf(slide)];
             if (hasCorrections)
                 cells.AddRange(IsExcluded(slide) ? slide.Slide : "", slide.Measures.IsOutlined is true ? "yes" : "");
+            if (hasShared)
+                cells.Add(slide.Has(FindingCodes.TwoPatients) ? "yes" : "");
             text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
         }
 

@@ -41,13 +41,17 @@ internal static class IsolationChecks
     {
         var table = joined.Tables[0];
         var shared = SlideCopies.Find(slides.FindAll(slide => slide.IsUsed), slide => slide);
+
+        // Of identical files, a store lists only the first.
+        foreach (var slide in slides.Where(slide => slide is { IsOfTwoPatients: true, KeptDespite: "" }))
+            shared.Add([slide]);
         if (shared.Count == 0)
             return;
         var lines = shared.Select(same => string.Join(" and ", same.Select(slide => joined.AllRowsOf(table, slide.Patient)[0].Line)));
         problems.Add(ErrorCodes.PatientContradicts,
             $"Different patients of {table.Map.File} have identical copies of a slide: lines {string.Join("; ", lines.Distinct())}. "
                 + Reason,
-            "Keep each person under one id, and each slide under one patient.");
+            "Keep each person under one id, and each slide under one patient. For a store, then repeat its extraction.");
     }
 
     /// <summary>An id such as 7 is matched with 007 only while no third patient is 07.</summary>

@@ -41,8 +41,7 @@ internal sealed class SelectedPatients
         Slides = Slides.ConvertAll(MarkIfExcluded);
         if (protocol.Stain is not null && Slides.Count > 0)
         {
-            // A prediction trains nothing, so two ids may have one slide.
-            FirstIds = SlideCopies.LeaveOut(Slides, outcomes, joined.IsolatesPatients || known.AreNew);
+            FirstIds = SlideCopies.LeaveOut(Slides, known.AreNew ? null : outcomes, joined.IsolatesPatients);
             ExcludeWithoutSlides(protocol);
             Patients.RemoveAll(patient => candidates.LeftOut.ContainsKey(patient.Id));
         }

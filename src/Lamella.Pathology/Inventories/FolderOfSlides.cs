@@ -116,7 +116,9 @@ internal sealed class FolderOfSlides
     private List<string> ListNeeded()
     {
         var namesakes = new DuplicateNameCheck(Job, Slides, stored);
-        return [.. Slides.Where(file => namesakes.FindPatient(file).Length > 0 || storedPatients.ContainsKey(Job.GetFullName(file)))];
+        var copies = stored.Where(row => row.Has(FindingCodes.Duplicate) && row.Patient.Length > 0).Select(row => row.File);
+        var linked = storedPatients.Keys.Concat(copies).ToHashSet();
+        return [.. Slides.Where(file => namesakes.FindPatient(file).Length > 0 || linked.Contains(Job.GetFullName(file)))];
     }
 
     private FoundFile DescribeSlide(string path, DuplicateNameCheck namesakes, Dictionary<string, SlideRecord> rows)

@@ -84,6 +84,9 @@ internal static class FindingCodes
     /// <summary>The same pixels under another name.</summary>
     public const string Duplicate = "duplicate";
 
+    /// <summary>Another patient has the same pixels under another name.</summary>
+    public const string TwoPatients = "two-patients";
+
     /// <summary>Another series of the same glass slide is used.</summary>
     public const string Rescan = "rescan";
 

@@ -6,11 +6,18 @@ internal static class SlideComparison
     private static readonly Finding Exclusion = new(FindingCodes.ExcludedByHand, SlideVerdict.Warning,
         "A pathologist has excluded this slide, so studies leave it out.");
 
+    private static readonly Finding OfTwoPatients = new(FindingCodes.TwoPatients, SlideVerdict.Warning, "The same slide exists under "
+        + "another name for another patient, so studies use it for neither. Correct the clinical table, or remove the wrong file.");
+
     /// <summary>Gets the slides in the same order, with their current findings.</summary>
     /// <param name="corrections">Those of the slides' store; null without a store.</param>
     public static List<SlideRecord> Judge(IEnumerable<SlideRecord> all, StoredCorrections? corrections = null)
     {
         var slides = all.Select(slide => WithFindings(slide, slide.Findings.Where(finding => !IsOwn(finding)))).ToList();
+
+        var copies = slides.Where(slide => slide.Has(FindingCodes.Duplicate) && slide.Patient.Length > 0).ToLookup(slide => slide.Slide);
+        var shared = slides.Where(slide => IsUsable(slide) && copies[slide.Slide].Any(copy => copy.Patient != slide.Patient));
+        slides = AddFindings(slides, shared.Select(slide => (slide.File, OfTwoPatients)));
 
         // Exclusions come first, so that another scan of the same glass takes the place of an excluded one.
         var excluded = slides.Where(slide => corrections?.IsExcluded(slide.Slide) is true);
@@ -24,7 +31,7 @@ internal static class SlideComparison
         || slide.Has(FindingCodes.Rescan) || (slide.Has(FindingCodes.OtherPatient) && !PatientIdCheck.IsConfirmed(slide));
 
     public static bool IsOwn(Finding finding) =>
-        finding.Code is FindingCodes.Rescan or FindingCodes.OtherPatient or FindingCodes.ExcludedByHand;
+        finding.Code is FindingCodes.Rescan or FindingCodes.OtherPatient or FindingCodes.ExcludedByHand or FindingCodes.TwoPatients;
 
     private static bool IsUsable(SlideRecord slide) => slide.TilesInBag > 0 && slide.Patient.Length > 0 && !LeavesOut(slide);
 

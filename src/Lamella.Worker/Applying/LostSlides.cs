@@ -1,12 +1,13 @@
 namespace Lamella.Worker;
 
-/// <summary>Names the slides that new patients have lost: missing or unusable ones, and those that an extraction refused.</summary>
+/// <summary>Names the slides that new patients have lost: missing, shared or unusable ones, and those that an extraction refused.</summary>
 internal static class LostSlides
 {
     /// <returns>A sentence for each slide, by its patient.</returns>
     public static ILookup<string, string> List(Cohort cohort, SiteMap map)
     {
-        var unusable = cohort.Slides.Where(slide => slide.Use == SlideUse.Unusable).Select(own => (own.Patient, own.Name, own.Reason));
+        var unusable = cohort.Slides.Where(slide => slide.Use == SlideUse.Unusable || SlideCopies.IsShared(slide))
+            .Select(own => (own.Patient, own.Name, own.Reason));
         var missing = (cohort.Listed?.ListMissing() ?? []).Select(slide => (slide.Patient, slide.Name, Reason: "no file has its name"));
         var store = SlideStoreFolder.FindStoreOf(map.Bags);
         var refused = from row in store is null ? [] : SlideStore.ReadRows(store)

@@ -116,6 +116,7 @@ internal sealed class ListedSlides
                 FileName = name,
                 Glass = Stated(SlideTableFile.GlassColumn),
                 IsOutlined = Stated(SlideTableFile.OutlinedColumn).Length > 0,
+                IsOfTwoPatients = Stated(SlideTableFile.TwoPatientsColumn).Length > 0,
             };
             slides.Add(excluded.Length > 0 ? listed.Mark(SlideUse.ExcludedByHand, "excluded by a pathologist") : listed);
         }

@@ -52,6 +52,7 @@ internal sealed class SlideSelection
         var selected = ListUsed();
         var compared = selected.GroupBy(slide => joined.IsolatesPatients ? slide.Patient : "");
         Mark(compared.SelectMany(some => NamedKinds.ListUnwanted(some, protocol.Stain, wanted)).ToDictionary());
+        Mark(SlideCopies.ListOfTwoPatients(ListUsed()));
         Mark(UnusableSlides.List(ListUsed(), readsValues, problems));
         if (readsValues && !joined.IsolatesPatients)
             Mark(UnusableSlides.ListWithEqualTiles(ListUsed()));

@@ -16,6 +16,9 @@ internal sealed record StudySlide(string Patient, string Slide, string BagFile, 
     /// <summary>Gets whether outlines decided which of its tissue was read.</summary>
     public bool IsOutlined { get; init; }
 
+    /// <summary>Gets whether the extraction has found its file under another patient too.</summary>
+    public bool IsOfTwoPatients { get; init; }
+
     /// <summary>Gets whether the hospital's own table states the stain of this very slide.</summary>
     public bool HasStatedStain { get; init; }
 
