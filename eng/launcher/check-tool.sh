@@ -26,7 +26,7 @@ try_tool() (
   [[ $(tool/lamella site join --help) == *$'\n  lamella site join '* ]] || fail "The tool's help names another command."
   tool/lamella demo --out demo
   tool/lamella slides build --out painted --slides 40 --hospital alder --size 1024
-  tool/lamella pilot painted/slides painted/slides.csv --outcome label --out pilot </dev/null
+  tool/lamella pilot painted/slides painted/slides.csv --outcome label --encoder built-in --out pilot </dev/null
   [[ -s demo/report.html && -s pilot/results/report.html ]] || fail "A report is missing."
 )
 

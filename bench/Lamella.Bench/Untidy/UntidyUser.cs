@@ -14,7 +14,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
         var output = Path.Combine(folder, name);
         string[] words = ["pilot", cohort.Folder, cohort.Table, .. NameColumns(cohort), "--out", output, "--yes", "--unconfined"];
         if (cohort.Plan.Kind.HasSlides)
-            terminal.Record(await CheckAsync(cohort, output, words));
+            terminal.Record(await CheckAsync(cohort, output, [.. words, "--encoder", StudyExtraction.BuiltInName]));
         else
             await terminal.TypeAsync(words);
         return UntidyResult.OfStudy(terminal.Commands[^1], output);
@@ -66,7 +66,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     {
         var command = new Command("pilot");
         var options = new TableOptions(command);
-        return options.Read(command.Parse(NameColumns(cohort))) with { Tables = [cohort.Table] };
+        return options.Read(command.Parse(NameColumns(cohort))) with { Tables = [cohort.Table], Encoder = StudyExtraction.BuiltInName };
     }
 
     private string[] NameData(string pilot, SavedCohort cohort, string output)

@@ -22,7 +22,8 @@ internal sealed class PilotVerb
     private readonly Option<string?> encoder = new("--encoder")
     {
         Description = "A foundation model's name, such as H0-mini, which is then downloaded. Or its weights, or its name in 'encoder "
-            + "list'. Default: asked, and in a script the built-in encoder. With a folder of features: the name of their encoder.",
+            + "list', or built-in. A new pilot on slides asks for it, and a script must name it. With a folder of features: the "
+            + "name of their encoder.",
     };
 
     private readonly Option<string?> licence = new("--license") { Description = "The licence of those weights, in one line." };

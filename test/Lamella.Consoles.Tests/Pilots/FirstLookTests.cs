@@ -9,7 +9,7 @@ public sealed class FirstLookTests : ProjectTests
         Paint("first", seed: 1);
         Paint("second", seed: 2);
         string[] pilot = ["pilot", PathOf("first", "slides"), PathOf("first", "slides.csv"), "--outcome", "label", "--out", Pilot];
-        await RunAsync(typed: null, [.. pilot, "--budget", "quick"]);
+        await RunAsync(typed: null, [.. pilot, "--encoder", "built-in", "--budget", "quick"]);
         await RunAsync(typed: null, "validate", Pilot, "--slides", PathOf("second", "slides"), "--table", PathOf("second", "slides.csv"),
             "--equal-ids", "other");
         var cohort = ValidationFolder.Find(Assert.Single(Directory.GetDirectories(Path.Combine(Pilot, "cohorts"))))!;

@@ -20,7 +20,7 @@ public sealed class PilotJourneyTests : PilotTests
         Paint();
         WriteTable(Patients, patient => subtypes[patient % subtypes.Length]);
 
-        var (exit, output) = await RunAsync(typed: null, "--outcome", "Result");
+        var (exit, output) = await RunAsync(typed: null, "--outcome", "Result", "--encoder", "built-in");
 
         Assert.True(exit == 0, output);
         Assert.True(File.Exists(Path.Combine(Output, "heatmaps", "index.html")));

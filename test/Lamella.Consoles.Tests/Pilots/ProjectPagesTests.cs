@@ -21,7 +21,7 @@ public sealed class ProjectPagesTests : ProjectTests
         WriteTable(Table, "patient,age,response,hospital", Enumerable.Range(0, Own), DescribeOwn);
         using var output = new OutputWatcher("Open http");
         string[] words = ["pilot", PathOf("slides"), Table, "--outcome", "response", "--predictors", "age", "--out", Pilot,
-            "--open", "--unconfined"];
+            "--encoder", "built-in", "--open", "--unconfined"];
         var running = CommandRunner.RunAsync([PilotVerb.Create()], words, output, output, output.Stop.Token);
         Assert.True(await Task.WhenAny(running, output.Seen.Task) != running, $"{output}");
         person = await BrowserPerson.OpenAsync(browser, (await output.Seen.Task)["Open ".Length..]);

@@ -13,8 +13,8 @@ internal sealed class EncoderQuestion(PilotRequest request, PilotTerminal termin
     {
         ShowChoices();
 
-        // Enter accepts no licence and starts no download.
-        var usual = Offered.Find(named => encoders.FindRegistered(named) is not null)?.Name ?? StudyExtraction.BuiltInName;
+        // Enter accepts no licence, starts no download, and never chooses the built-in encoder.
+        var usual = Offered.Find(named => encoders.FindRegistered(named) is not null)?.Name;
         List<string> names = [.. Offered.Select(named => named.Name), StudyExtraction.BuiltInName];
         while (true)
         {

@@ -15,7 +15,7 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
     private bool isPlanned;
 
     /// <summary>Gets whether a person has yet to choose the encoder.</summary>
-    private bool IsOpen => terminal.CanAsk && request.Draft.Encoder.Length == 0 && request.Slides.Contract is null && IsNew;
+    private bool IsOpen => request.Draft.Encoder.Length == 0 && request.Slides.Contract is null && IsNew;
 
     private bool IsNew => !SlideStoreFolder.IsStore(folder.FullStore) && !SlideStoreFolder.IsStore(folder.FirstLookStore);
 
@@ -58,9 +58,16 @@ internal sealed class PilotExtraction(PilotRequest request, PilotFolder folder, 
     }
 
     /// <summary>Asks what is open, tries a few slides, and says how long all will take.</summary>
-    /// <exception cref="LamellaException">The encoder does not run.</exception>
+    /// <exception cref="LamellaException">A script names no encoder, or the encoder does not run.</exception>
     public async Task<SlidesJob> SettleAsync(SlidesJob job, CancellationToken cancellation)
     {
+        if (IsOpen && !terminal.CanAsk)
+        {
+            throw new LamellaException(ErrorCodes.UsageWrong, "A pilot on slides needs an encoder, which decides its result.",
+                $"For one that was trained on pathology and needs no account, add: --encoder {EncoderCatalogue.WithoutAccount.Name}\n"
+                + $"For only colour and texture, without a download, add: --encoder {StudyExtraction.BuiltInName}");
+        }
+
         if (IsOpen)
         {
             var question = new EncoderQuestion(request, terminal, await TryAsync(job, cancellation));
