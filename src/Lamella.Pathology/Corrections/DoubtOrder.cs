@@ -8,6 +8,7 @@ internal static class DoubtOrder
     [
         FindingCodes.NoPyramid, FindingCodes.BrokenPyramid, FindingCodes.NameInFileName, FindingCodes.NoPatient, FindingCodes.OtherPatient,
         FindingCodes.OtherResolution, FindingCodes.UnequalPixels, FindingCodes.Rescan, FindingCodes.ExcludedByHand,
+        FindingCodes.TwoPatients,
     ];
 
     /// <summary>Puts refused slides first, then those with warnings, and within each those with the most ink and bad tiles.</summary>

@@ -60,8 +60,13 @@ internal static class IdColumns
         return $"Several columns of '{table.File}' could be the patient's id: {string.Join(", and ", counts)}.";
     }
 
-    public static string DescribeOption(DraftColumn column) =>
-        $"If ids such as {PrintableText.Of(ListIds(column).First())} name the people, use: --id {ShellWord.Quote(column.Name)}";
+    public static string DescribeOption(DraftColumn column)
+    {
+        // A usual name has only letters, and signs between its words.
+        var isOneWord = column.Name.All(letter => char.IsLetterOrDigit(letter) || letter is '_' or '.' or '-');
+        var option = isOneWord ? column.Name : $"\"{column.Name}\"";
+        return $"If ids such as {ListIds(column).First()} name the people, use: --id {option}";
+    }
 
     private static bool IsId(DraftColumn column, string cell) => cell.Length > 0 && !DraftGuess.Missing(column).Contains(cell);
 

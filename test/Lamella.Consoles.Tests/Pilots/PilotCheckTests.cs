@@ -8,6 +8,7 @@ public sealed class PilotCheckTests : PilotTests
     [InlineData(12, 2, "--outcome Result", "at least 20 patients with a slide, and there are 12")]
     [InlineData(30, 8, "--outcome Result --positive good", "at least 5 patients with the rarer outcome, and there are 3")]
     [InlineData(30, 2, "--outcome Result --positive good --predictors Result", "cannot be used: it is the outcome")]
+    [InlineData(30, 2, "--outcome Result --positive good", "add: --encoder built-in")]
     public async Task A_mistake_is_named_before_anything_is_extracted(int slides, int oneIn, string options, string words)
     {
         WriteEmptySlides(slides);
@@ -47,6 +48,19 @@ public sealed class PilotCheckTests : PilotTests
         Assert.Contains("patients with a usable slide, and there are 0", (await RunAsync(typed: "")).Output);
         Assert.Contains("Positive: good", (await RunAsync(typed: "", "--positive", "good")).Output);
         Assert.StartsWith("My title", ReadProtocol().Title);
+    }
+
+    [Fact]
+    public async Task Enter_chooses_no_encoder_and_a_project_keeps_the_one_that_was_named()
+    {
+        const string Extracted = "patients with a usable slide, and there are 0";
+        WriteEmptySlides(30);
+        WriteTable(30);
+        string[] options = ["--outcome", "Result", "--positive", "good", "--predictors", "none"];
+
+        Assert.Contains("Add: --encoder NAME", (await RunAsync("\n\n", options)).Output);
+        Assert.Contains(Extracted, (await RunAsync(typed: null, [.. options, "--encoder", "built-in"])).Output);
+        Assert.Contains(Extracted, (await RunAsync(typed: null)).Output);
     }
 
     [Fact]

@@ -71,5 +71,24 @@ public sealed class WhatHappenedTests
         Assert.Equal(found.Accuracy!.Headline, view.Findings.Accuracy!.Headline);
     }
 
+    [Theory]
+    [InlineData(true, 0.45, true)]
+    [InlineData(true, 0.55, false)]
+    [InlineData(false, 0.45, false)]
+    public void A_negative_answer_names_the_built_in_encoder(bool isBuiltIn, double low, bool isNamed)
+    {
+        var model = ExampleReports.Model(ExampleStudies.Protocol(new BinaryTask("y", "yes"), seeds: 1));
+        var bags = new BagInput { Dimension = StudyExtraction.BuiltInDimension, Extraction = isBuiltIn ? StudyExtraction.BuiltIn : null };
+        var protocol = model.Protocol with { Inputs = model.Protocol.Inputs with { Bags = bags } };
+        var found = ExampleReports.Find(model);
+
+        var view = Conclusions.Draw(protocol, found with { Figures = [.. found.Figures.Select(own => own with { Low = low })] });
+
+        using var terminal = new StringWriter();
+        ResultText.Write(terminal, protocol, view.Findings);
+        Assert.Equal(isNamed, view.Findings.Accuracy!.Headline.Contains("built-in encoder"));
+        Assert.Equal(isNamed, terminal.ToString().ReplaceLineEndings(" ").Contains("rests on the built-in encoder"));
+    }
+
     private static ReportFindings Find() => ExampleReports.Find(ExampleReports.Model(Study.EachModel().First(), testPerSite: 120));
 }

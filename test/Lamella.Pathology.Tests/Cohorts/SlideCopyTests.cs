@@ -23,6 +23,16 @@ public sealed class SlideCopyTests : SlideCohortTests
     }
 
     [Fact]
+    public void New_patients_with_the_same_features_both_lose_them()
+    {
+        WriteBag("d1", TilesOf("c1"));
+        var table = PathOf("patients.csv");
+        var map = new SiteMap { Tables = [new(table, "id")], Slides = new(table, "slide", "id"), Bags = PathOf("store", "bags") };
+
+        Assert.Equal("a b", Ids(NewCohortReader.Read(Protocol, Site, map)));
+    }
+
+    [Fact]
     public void Bags_that_share_most_tiles_or_have_hardly_any_values_are_no_copies()
     {
         WriteBag("b1", [.. TilesOf("a1")[..^1], TilesOf("b1")[0]]);

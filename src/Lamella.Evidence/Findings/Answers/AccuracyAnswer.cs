@@ -20,6 +20,9 @@ internal sealed class AccuracyAnswer(ReportView view)
     private readonly ImmutableArray<ReportedFigure> figures = view.Findings.Figures;
     private readonly double chance = ReportFormat.Chance(view.Metric);
 
+    /// <summary>Gets whether guessing may do as well as the leading figure.</summary>
+    public bool IsNegative => Kinds.Select(view.FindAccuracy).FirstOrDefault(figure => figure is not null)?.Low <= chance;
+
     public ReportAnswer Read()
     {
         var known = Kinds.Select(view.FindAccuracy).OfType<ReportedFigure>().ToList();

@@ -30,7 +30,7 @@ internal static class Conclusions
         const string Caveat = "This rests on the built-in encoder, which measures only colour and texture. Another may find more.";
         if (view.Protocol.Inputs.Bags?.Extraction is not { IsBuiltIn: true })
             return findings;
-        if (findings.Headline?.Low <= ReportFormat.Chance(view.Metric))
+        if (new AccuracyAnswer(view).IsNegative)
             return findings with { Accuracy = AddTo(findings.Accuracy!) };
         if (IsNegative(findings.Slides))
             return findings with { Slides = AddTo(findings.Slides!) };
