@@ -150,7 +150,8 @@ public sealed class RemedyTests : ProjectTests
         await File.WriteAllTextAsync(PathOf("slides", "s1.svs"), "");
 
         Assert.Matches("(?s)--id patient_id.*--id case_id", await ExtractAsync());
-        Assert.Contains("patients from column 'patient_id'", await ExtractAsync("--id", "patient_id"));
+        await ExtractAsync("--id", "patient_id");
+        Assert.Equal("M1", Assert.Single(SlideStore.ReadRows(PathOf("store"))).Patient);
 
         async Task<string> ExtractAsync(params string[] options)
         {
