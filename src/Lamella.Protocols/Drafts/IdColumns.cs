@@ -9,8 +9,9 @@ internal static class IdColumns
     /// <summary>Lists one column for each way to divide the rows into patients. With several, a person must choose.</summary>
     public static List<DraftColumn> List(DraftTable table)
     {
-        var usual = table.Columns.Where(column => PatientColumnName.IsUsual(column.Name));
-        var others = table.Columns.Where(column => PatientColumnName.IsOfParticipant(column.Name) && !DraftGuess.HasFewPatients(column));
+        var usual = table.Columns.Where(column => PatientColumnName.IsUsual(column.Name)).ToList();
+        var others = table.Columns.Where(column => PatientColumnName.IsOfParticipant(column.Name))
+            .Where(column => !DraftGuess.HasFewPatients(column) || usual.Exists(ids => DivideAlike(ids, column)));
         List<DraftColumn> named = [.. usual, .. others.Except(usual)];
 
         // The extraction of a store has settled the column already.
@@ -60,13 +61,8 @@ internal static class IdColumns
         return $"Several columns of '{table.File}' could be the patient's id: {string.Join(", and ", counts)}.";
     }
 
-    public static string DescribeOption(DraftColumn column)
-    {
-        // A usual name has only letters, and signs between its words.
-        var isOneWord = column.Name.All(letter => char.IsLetterOrDigit(letter) || letter is '_' or '.' or '-');
-        var option = isOneWord ? column.Name : $"\"{column.Name}\"";
-        return $"If ids such as {ListIds(column).First()} name the people, use: --id {option}";
-    }
+    public static string DescribeOption(DraftColumn column) =>
+        $"If ids such as {ListIds(column).First()} name the people, use: --id {ShellWord.Quote(column.Name)}";
 
     private static bool IsId(DraftColumn column, string cell) => cell.Length > 0 && !DraftGuess.Missing(column).Contains(cell);
 
