@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Lamella.Pathology;
 using Lamella.Worker;
 
 namespace Lamella.Consoles.Tests;
