@@ -108,14 +108,12 @@ public sealed class DraftCellTests
         Assert.Equal(isMissing, MapOf(draft).MissingIn.ContainsKey(name));
     }
 
-    [Theory]
-    [InlineData(1, true)]
-    [InlineData(100, false)]
-    public void Many_times_of_zero_are_missing_unless_times_are_rounded_coarsely(int step, bool isMissing)
+    [Fact]
+    public void Many_times_of_zero_stay()
     {
-        var draft = Draft(new(), Id, Age, ("time", i => i % 12 == 0 ? 0 : i * 37 % 997 / step), ("event", i => i % 5 < 2 ? 1 : 0));
+        var draft = Draft(new(), Id, Age, ("time", i => i % 12 == 0 ? 0 : i * 37 % 997), ("event", i => i % 5 < 2 ? 1 : 0));
 
-        Assert.Equal(isMissing, MapOf(draft).MissingIn.ContainsKey("time"));
+        Assert.False(MapOf(draft).MissingIn.ContainsKey("time"));
     }
 
     [Fact]

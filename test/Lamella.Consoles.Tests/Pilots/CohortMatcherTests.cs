@@ -126,14 +126,14 @@ public sealed class CohortMatcherTests : FolderTests
     [Theory]
     [InlineData(1, false)]
     [InlineData(30, true)]
-    public async Task The_conversion_of_the_study_stays_only_if_the_values_need_it_and_many_zeros_are_missing(int factor, bool converts)
+    public async Task The_conversion_of_the_study_stays_only_if_the_values_need_it_and_times_of_zero_stay(int factor, bool converts)
     {
         study = study with { Convert = study.Convert.Add("months", new UnitConversion { DivideBy = 30 }) };
 
         var map = await MatchAsync(CreateTable("grade,months,died", i => $"G1,{(i < 6 ? 0 : factor * i)},{i % 2}"), typed: null);
 
         Assert.Equal(converts, map.Convert.ContainsKey("months"));
-        Assert.Equal(["0"], map.MissingIn["months"]);
+        Assert.False(map.MissingIn.ContainsKey("months"));
     }
 
     private static string CreateTable(string header, Func<int, string> row) =>
