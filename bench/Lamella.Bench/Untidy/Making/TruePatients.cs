@@ -16,6 +16,9 @@ internal sealed class TruePatients(UntidyPlan plan)
     /// <summary>One patient in so many has a time of 0. A few zeros could be true times.</summary>
     private const int ZeroTimeEvery = 8;
 
+    /// <summary>With fewer events among them, the zeros are those of patients who never came back, and count as true.</summary>
+    private const int MinEventsAtZero = 3;
+
     /// <summary>The standard deviations by which the outcome moves the features that depend on it.</summary>
     private const double Shift = 0.5;
 
@@ -41,7 +44,8 @@ internal sealed class TruePatients(UntidyPlan plan)
         {
             var remaining = chance.Shuffle(patients.Where(patient => patient.Loss is null));
             var count = way == ZerosForUnknownTime ? patients.Count / ZeroTimeEvery : chance.Between(1, MaxLostByWay);
-            foreach (var patient in remaining.Take(count))
+            var events = remaining.Where(patient => patient.IsPositive).Take(way == ZerosForUnknownTime ? MinEventsAtZero : 0);
+            foreach (var patient in events.Union(remaining).Take(count).ToList())
                 patient.Loss = way;
         }
 
