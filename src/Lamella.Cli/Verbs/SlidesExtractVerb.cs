@@ -80,6 +80,8 @@ internal static class SlidesExtractVerb
                 Console.Error.WriteLine(warning);
             if (EarlierTissueRule.IsIn(store.ReadContract().ToFeatureContract(dimension: 1)))
                 Console.Error.WriteLine(EarlierTissueRule.Advice);
+            if (!parsed.GetValue(json) && job.Contract is null && store.ReadContract().Encoder == BuiltInEncoder.Id)
+                Console.WriteLine($"{StudyExtraction.BuiltInLimit} For another, extract into a new store with --contract FILE.");
             if (parsed.GetValue(json))
                 VerbJson.Write(new Output(report.Summary, store.Folder, report.ContractSha256, slides, trial));
             else
