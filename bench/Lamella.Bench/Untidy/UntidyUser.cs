@@ -16,6 +16,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
         string[] words = ["pilot", cohort.Folder, cohort.Table, .. NameColumns(cohort), "--out", output, "--yes", "--unconfined"];
         if (cohort.Plan.Kind.HasSlides)
         {
+            words = [.. words, "--encoder", StudyExtraction.BuiltInName];
             terminal.Record(await CheckAsync(cohort, output, words, include: []));
             if (FindKind(cohort) is { } kind)
                 terminal.Record(await CheckAsync(cohort, output, [.. words, "--include", kind], [kind]));
@@ -90,7 +91,7 @@ internal sealed class UntidyUser(string folder, CancellationToken cancellation)
     {
         var command = new Command("pilot");
         var options = new TableOptions(command);
-        return options.Read(command.Parse(NameColumns(cohort))) with { Tables = [cohort.Table] };
+        return options.Read(command.Parse(NameColumns(cohort))) with { Tables = [cohort.Table], Encoder = StudyExtraction.BuiltInName };
     }
 
     private string[] NameData(string pilot, SavedCohort cohort, string output)

@@ -13,6 +13,9 @@ internal static partial class SlideTableFile
     /// <summary>An excluded slide has its pseudonym here instead of in the first column, so that other readers skip it.</summary>
     public const string ExcludedColumn = "excluded_by_hand";
 
+    /// <summary>Marks a slide that another patient has too. It stays listed for the studies that have begun with it.</summary>
+    public const string TwoPatientsColumn = "of_two_patients";
+
     private const string Header = $"slide,patient,{NameColumn},{Stains.Column},specimen,{GlassColumn}";
 
     public static void Write(string path, IEnumerable<SlideRecord> slides, bool hasEarlierContract)
@@ -45,12 +48,14 @@ internal static partial class SlideTableFile
     private static string Format(List<SlideRecord> listed, bool hasCorrections)
     {
         var scans = new RescanCheck(listed);
+        var hasShared = listed.Exists(slide => slide.Has(FindingCodes.TwoPatients));
 
         // The column of codes is written only where name and barcode do not show that a slide is of another kind.
         var hasCodes = listed.Exists(slide => CodesOf(slide) is not ("" or SampleCodes.Tumour)
             && CodesOf(slide) != SampleCodes.Read(NameOf(slide), scans.BarcodeOf(slide)));
         var text = new StringBuilder(Header).Append(hasCodes ? $",{CodedColumn}" : "");
-        text.Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}\n" : "\n");
+        text.Append(hasCorrections ? $",{ExcludedColumn},{OutlinedColumn}" : "");
+        text.Append(hasShared ? $",{TwoPatientsColumn}\n" : "\n");
         foreach (var slide in listed)
         {
             var offered = IsExcluded(slide) ? "" : slide.Slide;
@@ -60,6 +65,8 @@ internal static partial class SlideTableFile
                 cells.Add(CodesOf(slide));
             if (hasCorrections)
                 cells.AddRange(IsExcluded(slide) ? slide.Slide : "", slide.Measures.IsOutlined is true ? "yes" : "");
+            if (hasShared)
+                cells.Add(slide.Has(FindingCodes.TwoPatients) ? "yes" : "");
             text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
         }
 

@@ -119,6 +119,7 @@ internal sealed class ListedSlides
                 Glass = Stated(SlideTableFile.GlassColumn),
                 CodedAs = coded.Length > 0 ? coded : SampleCodes.Read(name, Stated(SlideTableFile.GlassColumn)),
                 IsOutlined = Stated(SlideTableFile.OutlinedColumn).Length > 0,
+                IsOfTwoPatients = Stated(SlideTableFile.TwoPatientsColumn).Length > 0,
             };
             slides.Add(excluded.Length > 0 ? listed.Mark(SlideUse.ExcludedByHand, "excluded by a pathologist") : listed);
         }

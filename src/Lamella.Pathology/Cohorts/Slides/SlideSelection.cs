@@ -57,6 +57,7 @@ internal sealed class SlideSelection
         Slides = Slides.ConvertAll(LeaveOutAsBegun);
         var compared = ListUsed().GroupBy(slide => joined.IsolatesPatients ? slide.Patient : "");
         Mark(compared.SelectMany(some => StudyKinds.ListCodedOthers(some, wanted)).ToDictionary());
+        Mark(SlideCopies.ListOfTwoPatients(ListUsed()));
         Mark(UnusableSlides.List(ListUsed(), readsValues, problems));
         if (readsValues && !joined.IsolatesPatients)
             Mark(UnusableSlides.ListWithEqualTiles(ListUsed()));
