@@ -185,7 +185,7 @@ public sealed class StudyVerbTests : FolderTests
     {
         var real = SharedData.Require(table.Split('/'));
 
-        var offers = StudyDrafter.ListColumns(TableOptions.None with { Tables = [real], Patients = [id], Outcome = outcome });
+        var offers = Worker.StudyDrafter.ListColumns(TableOptions.None with { Tables = [real], Patients = [id], Outcome = outcome });
 
         Assert.DoesNotContain(offers, offer => offer.Objection?.Contains("identify patients") is true);
     }

@@ -20,8 +20,10 @@ internal sealed class UntidyTrial(string folder, CancellationToken cancellation)
         var cohort = SavedCohort.Write(plan, Path.Combine(folder, "first"));
         var pilot = await user.PilotAsync(cohort, Pilot);
 
-        var keepsRows = pilot.Risks.Count > 0 && plan.Kind.Task != CohortTask.Binary;
-        var twin = cohort.WriteClean(ListTwins(cohort, keepsRows), Path.Combine(folder, "clean-first"));
+
+        // A cohort without its censored patients must stop. Its twin has them, because the second cohort needs a model.
+        var twins = cohort.Patients.Where(patient => patient.Loss is null or LivingWithoutContact).Select(patient => patient.ToClean());
+        var twin = cohort.WriteClean(twins, Path.Combine(folder, "clean-first"));
         var clean = await user.PilotAsync(twin, CleanPilot);
         if (FindCleanFault(twin, clean) is { } fault)
             return [new JudgedCohort(plan, [new JudgedCommand(Pilot, Stop: null, [fault])])];
@@ -33,24 +35,6 @@ internal sealed class UntidyTrial(string folder, CancellationToken cancellation)
         var hasModel = pilot.Risks.Count > 0 && findings.Count == 0;
         var second = (hasModel ? plan : twin.Plan).DrawSecond();
         return [first, await ApplyAsync(hasModel ? Pilot : CleanPilot, second)];
-    }
-
-    /// <summary>Lists the patients of a pilot's twin, which lacks those who are lost.</summary>
-    /// <param name="keepsRows">
-    /// Whether a lost patient keeps a row that has a sound time. A survival model takes its unit of time from the whole table.
-    /// </param>
-    private static IEnumerable<TruePatient> ListTwins(SavedCohort cohort, bool keepsRows)
-    {
-        foreach (var patient in cohort.Patients)
-        {
-            // A cohort without its censored patients must stop. Its twin has them, because the second cohort needs a model.
-            if (patient.Loss is null or LivingWithoutContact)
-                yield return patient.ToClean();
-            else if (keepsRows && patient.Loss is PatientsWithoutFile or UnreadableFormat or UnusableBags)
-                yield return patient.ToClean(PatientsWithoutFile);
-            else if (keepsRows && patient.Loss is RowsWithoutOutcome)
-                yield return patient.ToClean(RowsWithoutOutcome);
-        }
     }
 
     /// <summary>A twin is only a measure if it has read the truth itself.</summary>

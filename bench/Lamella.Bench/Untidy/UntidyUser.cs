@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Bench;
 
-/// <summary>Types the commands for saved cohorts, with only the options that name outcome and predictors, and reads what they write.</summary>
+/// <summary>Types the commands for saved cohorts, naming only outcome and predictors, and reads what they write.</summary>
 /// <param name="folder">Receives each command's folder, and the log.</param>
 internal sealed class UntidyUser(string folder, CancellationToken cancellation)
 {

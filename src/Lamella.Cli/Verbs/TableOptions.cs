@@ -64,8 +64,8 @@ internal sealed class TableOptions
 
     public TableOptions(Command command)
     {
-        Option[] all = [outcome, positive, asNumber, time, start, seen, censored, patient, predictors, confounders, .. patients.All, confirmed];
-        foreach (var option in all)
+        Option[] ofOutcome = [outcome, positive, asNumber, time, start, seen, censored];
+        foreach (var option in ofOutcome.Concat([patient, predictors, confounders, .. patients.All, confirmed]))
             command.Add(option);
     }
 

@@ -30,6 +30,9 @@ internal static partial class SampleCodes
         return barcode.Groups["frozen"].Success ? $"{tissue} {Frozen}" : tissue;
     }
 
+    /// <summary>Finds the part of a barcode that names the person, in one spelling; empty for none.</summary>
+    public static string FindPerson(string text) => Person().Match(text).Value.ToUpperInvariant().Replace('_', '-').Replace('.', '-');
+
     /// <summary>Reads the barcodes of glass and specimen, the modifier of the anatomic structure, and the embedding medium.</summary>
     public static string Read(DicomDataSet file)
     {
@@ -62,6 +65,6 @@ internal static partial class SampleCodes
         RegexOptions.IgnoreCase)]
     private static partial Regex Barcode();
 
-    [GeneratedRegex("TCGA[-_.][A-Z0-9]{2}[-_.][A-Z0-9]{4}", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("TCGA[-_.][A-Z0-9]{2}[-_.][A-Z0-9]{4}(?![A-Z0-9])", RegexOptions.IgnoreCase)]
     private static partial Regex Person();
 }

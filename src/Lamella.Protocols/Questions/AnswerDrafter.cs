@@ -4,7 +4,8 @@ namespace Lamella.Protocols;
 /// <remarks>
 /// The draft leaves out a hospital that has not answered, has next to no outcomes, or has another contract. With differential
 /// privacy, all others train. Under the agreement, one that answers fewer than 20 patients only tests, unless enough others hide it.
-/// Only the chosen variables predict. The draft adjusts for those that are nearly complete and have no rare code, as far as the events allow.
+/// Only the chosen variables predict.
+/// The draft adjusts for those that are nearly complete and have no rare code, as far as the events allow.
 /// </remarks>
 internal static class AnswerDrafter
 {

@@ -61,8 +61,7 @@ internal sealed partial class SamePersonCheck
     }
 
     /// <summary>Finds the part of a barcode that names the person, in her id or her file's name; empty for none.</summary>
-    private static string FindBarcode(CheckedPatient patient) =>
-        TcgaPerson().Match($"{patient.Id} {Path.GetFileName(patient.File)}").Value.ToUpperInvariant();
+    private static string FindBarcode(CheckedPatient patient) => SampleCodes.FindPerson($"{patient.Id} {Path.GetFileName(patient.File)}");
 
     private bool IsOfPeople(Grouping grouping)
     {
@@ -122,9 +121,6 @@ internal sealed partial class SamePersonCheck
             ByMap = $"If '{column}' names the people, choose it as the patient's column in the site's map, and in the slides' extraction.",
         };
     }
-
-    [GeneratedRegex(@"TCGA-[A-Z0-9]{2}-[A-Z0-9]{4}(?![A-Z0-9])", RegexOptions.IgnoreCase)]
-    private static partial Regex TcgaPerson();
 
     [GeneratedRegex(@"\b([a\u00e2]ge|birth\w*|born|dob|alter|geburts\w*|edad|idade|et\u00e0|leeftijd)\b|\u5e74[\u9f84\u9f62]")]
     private static partial Regex Age();

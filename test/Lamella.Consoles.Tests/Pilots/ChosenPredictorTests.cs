@@ -1,3 +1,5 @@
+using Lamella.Simulation;
+
 namespace Lamella.Consoles.Tests;
 
 /// <summary>A pilot uses the columns that a person has chosen, and the patients of each hospital.</summary>
@@ -42,7 +44,7 @@ public sealed class ChosenPredictorTests : ProjectTests
 
         var refusal = await RunAsync(typed: null, ["pilot", PathOf("features"), Table, "--out", Pilot, .. options]);
 
-        Assert.Matches("(?s)LML2009 The predictor 'residual'.*use: --predictors age\n.*add: --confirm residual", refusal);
+        Assert.Matches("(?s)LML2008 The predictor 'residual'.*use: --predictors age\n.*add: --confirm residual", refusal);
         Assert.Contains("may be far too good", await RunPilotAsync("features", [.. options, "--confirm", "residual"]));
         Assert.DoesNotContain("may be far too good", await RunPilotAsync("features", "--predictors", "age"));
     }

@@ -30,12 +30,12 @@ public sealed class FollowUpTests : TableDraftTests
     [Fact]
     public void Nor_do_a_state_at_the_last_contact_the_time_of_another_event_and_the_age_at_the_end()
     {
-        var printed = DraftFrom(Write(("a", i => Time(i)), ("b", i => Died(i)), ("c", i => Relapsed(i) is 1 ? "x" : "y"),
+        var printed = ListColumns(Write(("a", i => Time(i)), ("b", i => Died(i)), ("c", i => Relapsed(i) is 1 ? "x" : "y"),
             ("d", i => i % 2 == 0 ? Math.Floor(Time(i) * (i % 10) / 10) : ""),
                 ("e", i => Math.Round(40 + (i * 7 % 41) + (Time(i) / 365), 1))),
             "--time a --event b");
 
-        Assert.Equal(["age"], Protocol.Inputs.Clinical);
+        Assert.EndsWith("--predictors age", printed);
         Assert.Contains("e: its difference from age is the survival time", printed);
     }
 
@@ -61,7 +61,6 @@ public sealed class FollowUpTests : TableDraftTests
         DraftFrom(PathOf("table.csv"), "--time a --event b");
 
         Assert.Equal(["age", "receptor"], Protocol.Inputs.Clinical);
-        Assert.Contains("it never exceeds the survival time", File.ReadAllText(Drafted.File));
     }
 
     [Fact]

@@ -29,6 +29,14 @@ public abstract class TableDraftTests : DraftTests
     protected string DraftFrom(string table, string options = "") =>
         Drafted.Draft(["--table", table, "--site", "hospital", "--force", .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
 
+    /// <summary>Gets what a draft without predictors says of the columns.</summary>
+    protected string ListColumns(string table, string options = "")
+    {
+        string[] words = ["study", "new", "--table", table, "--site", "hospital"];
+        return Assert.ThrowsCode(ErrorCodes.UsageWrong,
+            () => Drafted.Run([.. words, .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries)])).Remedy;
+    }
+
     protected string MapOf(string site) => PathOf("small", site + ".map.yaml");
 
     internal Cohort CohortOf(string site) => CohortReader.Read(Protocol, new SiteId(site), MapReader.ReadOrThrow(MapOf(site)), Folder, 42);

@@ -4,13 +4,13 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class WrittenCellTests : TableDraftTests
 {
     [Fact]
-    public void Every_column_that_does_not_predict_is_listed()
+    public void Every_column_that_is_not_offered_is_listed()
     {
-        var printed = DraftFrom(Write(("remark", i => $"letter {i}"), ("seen", i => $"2020-01-{1 + (i % 28):00}"), ("ward", _ => "east"),
+        var printed = ListColumns(Write(("remark", i => $"letter {i}"), ("seen", i => $"2020-01-{1 + (i % 28):00}"), ("ward", _ => "east"),
             ("sample_id", i => i), ("blank", _ => ""), ("tiles", i => i % 50), ("outcome", Outcome)));
 
         Assert.All(["remark", "seen", "ward", "sample_id", "blank", "tiles"], name =>
-            Assert.Matches($@"(?s)Left out:.*\b{name}\b.*: \w", printed));
+            Assert.Matches($@"(?s)Not offered:.*\b{name}\b.*: \w", printed));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class WrittenCellTests : TableDraftTests
 
         Assert.Equal(79, CohortOf("h0").Patients.Count());
         Assert.Contains("not 'Legend'", printed);
-        Assert.Contains("pulse: it differs between the rows of a patient", printed);
+        Assert.Contains("pulse: it differs between the rows of 120 patients", ListColumns(PathOf("book.xlsx")));
     }
 
     [Fact]

@@ -46,6 +46,8 @@ public sealed class SimulatedPassportTests : IDisposable
             File.WriteAllLines(table, File.ReadAllLines(table).Select((line, i) => i == 0 ? "id,a,b,unused,y,c" : $"{line},{line[^1]}"));
         using var terminal = new StringWriter();
 
+        await Assert.ThrowsCodeAsync(ErrorCodes.DataDoubtful, () => SimulateAsync(), "'c' may give away the outcome");
+        File.AppendAllText(Directory.GetFiles(consortium.Data, "map.yaml", SearchOption.AllDirectories)[0], "\nconfirmed: [c]\n");
         var outcome = await SimulateAsync();
         ResultText.Write(terminal, [outcome.Findings]);
 

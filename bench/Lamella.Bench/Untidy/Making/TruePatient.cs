@@ -43,11 +43,11 @@ internal sealed record TruePatient
     public string? FurtherFile { get; set; }
 
     /// <summary>Copies her without what the untidy ways have done to her.</summary>
-    public TruePatient ToClean(UntidyWay? loss = null) => this with
+    public TruePatient ToClean() => this with
     {
         Id = TableId,
         Slides = [.. Slides.Select((slide, index) => slide with { Suffix = $"_A{index + 1}" })],
-        Loss = loss,
+        Loss = null,
         Files = [],
         FurtherFile = null,
     };

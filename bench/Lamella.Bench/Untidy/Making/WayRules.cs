@@ -106,7 +106,6 @@ internal static class WayRules
         [Windows1252, RemarksInOtherScripts],
         [Remarks, RemarksInOtherScripts],
         [HeaderLanguage, CaseBeforePatient],
-        [ColumnOrder, Hospitals],
         [ColumnOrder, CaseBeforePatient],
         [Exponents, DecimalCommas],
         [Exponents, ThousandsMarks],
@@ -129,8 +128,8 @@ internal static class WayRules
     public static bool Exclude(UntidyWay one, UntidyWay other) =>
         Alternatives.Any(ways => ways.Contains(one) && ways.Contains(other)) || ChangesScale(one, other) || ChangesScale(other, one);
 
-    /// <summary>Under a name that a draft does not know, lost patients count towards the scale, which their twin cannot repeat.</summary>
-    private static bool ChangesScale(UntidyWay one, UntidyWay other) => one == HeaderLanguage && Of(other).Effect == WayEffect.Loss;
+    /// <summary>Under a name that a draft does not know, unusable features count towards the scale, unlike in their twin.</summary>
+    private static bool ChangesScale(UntidyWay one, UntidyWay other) => one == HeaderLanguage && other == UnusableBags;
 
     private static bool HasFeatures(CohortKind kind) => !kind.HasSlides;
 

@@ -67,12 +67,6 @@ internal sealed class DraftSelection
     private DraftTable Select(string? stain, bool isPilot)
     {
         var found = new SelectedSlides { Stain = stain };
-        found.Columns.UnionWith(slides.StoreColumns);
-        if (isPilot && slides.LinkColumn is not null)
-            found.Columns.Add(slides.LinkColumn);
-        if (Stains.Selects(stain) && slides.StainColumn is not null)
-            found.Columns.Add(slides.StainColumn.Name);
-
         var withoutSlide = new HashSet<int>();
         foreach (var rows in patients)
         {

@@ -11,7 +11,4 @@ internal sealed record SelectedSlides
 
     /// <summary>Gets the rows of the patients who so have no slide.</summary>
     public HashSet<int> RowsWithoutSlide { get; } = [];
-
-    /// <summary>Gets the columns that describe single slides, and so are no predictors.</summary>
-    public HashSet<string> Columns { get; } = [];
 }

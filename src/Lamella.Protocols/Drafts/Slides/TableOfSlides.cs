@@ -43,9 +43,6 @@ internal sealed class TableOfSlides
     /// <summary>Gets the hospital's column that holds stains, or seems to; null for none.</summary>
     public DraftColumn? StainColumn { get; }
 
-    /// <summary>Gets the hospital's column that names the slides of its store; null for none.</summary>
-    public string? LinkColumn { get; private set; }
-
     /// <summary>Gets each row's slide; empty for none.</summary>
     public List<string> Slides { get; }
 
@@ -89,7 +86,6 @@ internal sealed class TableOfSlides
         var best = own.Columns.MaxBy(CountNamed)!;
         var isNamed = 2 * CountNamed(best) > CountPatients(withSlides);
 
-        LinkColumn = isNamed ? best.Name : null;
         foreach (var (row, patient) in ids.Cells.Index())
         {
             var slides = isNamed ? ListNamed(best, row) : ofPatient[patient];
