@@ -37,7 +37,7 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
         return study;
     }
 
-    /// <summary>Lets a person choose the predictors, unless somebody has. A script gets the candidates.</summary>
+    /// <summary>Lets a person choose the predictors, unless they are chosen. A script gets the candidates.</summary>
     public async Task<PilotDraft> ChoosePredictorsAsync(PilotDraft study)
     {
         var isOpen = study.Request.Predictors is null && !drafter.IsEdited;

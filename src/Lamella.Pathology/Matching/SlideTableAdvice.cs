@@ -11,7 +11,8 @@ internal static class SlideTableAdvice
     {
         var from = table.SlideColumn is null ? $"ids of column '{table.PatientColumn}' in file names" : $"column '{table.SlideColumn}'";
         var fault = $"'{table.Table.Map.File}' lists none of the slides, by {from}. Nothing was changed.";
-        return new LamellaException(ErrorCodes.SlideTableInvalid, fault, SuggestOtherWay(table, slides) ?? AskForLink(table.Table));
+        var step = SuggestOtherWay(table, slides) ?? AddSheets(AskForLink(table.Table), table.Table);
+        return new LamellaException(ErrorCodes.SlideTableInvalid, fault, step);
     }
 
     /// <summary>Names the option with which a table lists most of some files; null if it lists none in any way.</summary>
@@ -22,6 +23,16 @@ internal static class SlideTableAdvice
             .OrderByDescending(way => way.Slides)
             .FirstOrDefault();
         return best.Slides > 0 ? Suggest(table, best.Option, best.Column, best.Slides, slides.Count) : null;
+    }
+
+    /// <summary>Adds the other sheets of a workbook to a remedy, because a legend can look like the patients' sheet.</summary>
+    public static NextStep AddSheets(NextStep step, DelimitedTable table)
+    {
+        if (table.SheetsNote is not { } sheets)
+            return step;
+
+        var options = string.Join(" or ", table.OtherSheets.Select(sheet => $"--sheet {ShellWord.Quote(sheet)}"));
+        return new NextStep($"{sheets} If another has the patients, add: {options}\n{step.Advice}") { OnPage = step.OnPage ?? step.Advice };
     }
 
     public static NextStep AskForColumn(string option, string label, DelimitedTable table)

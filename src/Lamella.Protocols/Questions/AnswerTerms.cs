@@ -4,7 +4,7 @@ namespace Lamella.Protocols;
 internal static class AnswerTerms
 {
     /// <param name="found">The answers of the hospitals that train.</param>
-    /// <param name="predictors">The variables that somebody has chosen.</param>
+    /// <param name="predictors">The variables that the researcher has chosen.</param>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
     public static List<CodeLevels> Choose(Feasibility found, IReadOnlyList<string> predictors, bool hasScore)
     {

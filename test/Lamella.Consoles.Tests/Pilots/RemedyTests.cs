@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Lamella.Pathology;
 using Lamella.Worker;
@@ -16,6 +15,26 @@ public sealed class RemedyTests : ProjectTests
 
     private static readonly StudyDraftRequest OfDates =
         TableOptions.None with { Start = "surgery", Time = "death", FurtherTimes = ["visit"], Event = "died" };
+
+    [Fact]
+    public async Task A_legend_that_is_taken_for_the_patients_names_the_other_sheet()
+    {
+        WriteBags("features", All);
+        IEnumerable<object[]> rows = [["code", "response"], .. All.Select(i => new object[] { IdOf(i), Answer(i % 2 == 0) })];
+        WorkbookFile.Write(Table, ("all data", rows), ("legend", [["code", "Patient ID"], ["response", "after therapy"]]));
+        Assert.Contains("add: --sheet 'all data'", await CheckAsync(OfResponse));
+
+        Assert.Contains(AllUsed, await PassAsync(OfResponse with { Sheet = "all data", Patients = ["code"] }));
+    }
+
+    [Fact]
+    public async Task A_positive_code_of_one_patient_counts_if_it_is_named()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, "patient,response", All, i => $"{IdOf(i)},{(i == 5 ? "invasive" : i % 2 == 0 ? "high" : "low")}");
+
+        Assert.Contains(AllUsed, await PassAsync(OfResponse with { Positive = ["high", "invasive"] }));
+    }
 
     [Theory]
     [InlineData("")]

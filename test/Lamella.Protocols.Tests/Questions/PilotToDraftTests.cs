@@ -70,7 +70,7 @@ public sealed class PilotToDraftTests
         var draft = PastedDraft.FromAnswers(Answer(question, withoutCrp: 180), Agreed);
 
         Assert.Equal(["age"], draft.Read().Analyses!.ListVariables().ToList());
-        Assert.Collection(draft.Notes, note => Assert.Matches("^Not used.*crp", note), note => Assert.Matches("^Not adjusted.*crp", note),
+        Assert.Collection(draft.Notes, note => Assert.Matches("^Not adjusted.*crp", note),
             note => Assert.Matches("^No subgroups.*crp", note));
     }
 

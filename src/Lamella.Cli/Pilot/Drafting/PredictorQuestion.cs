@@ -48,7 +48,7 @@ internal sealed class PredictorQuestion(StudyDraftRequest request, PilotTerminal
     }
 
     /// <summary>Reads a name, a number, a range of numbers, or several of these with spaces between them.</summary>
-    /// <returns>Null if it is none of these.</returns>
+    /// <returns>Null for any other word.</returns>
     private List<string>? Read(string word)
     {
         if (offers.Find(offer => offer.Name.Equals(word, StringComparison.OrdinalIgnoreCase)) is { } named)

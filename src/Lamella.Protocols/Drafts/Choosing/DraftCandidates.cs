@@ -98,7 +98,7 @@ internal sealed class DraftCandidates(DraftPlan plan)
         if (obstacle != DescribeDifference(column))
             return new LamellaException(ErrorCodes.UsageWrong, fault, $"Remove it from {option}.");
 
-        var advice = AdviseRows(column) ?? "Correct these rows.";
+        var advice = AdviseRows(column) ?? "Correct these rows. If they are of different people, name another column with --id.";
         return new LamellaException(ErrorCodes.PatientContradicts, fault, $"{advice}\nOr remove the column from {option}.");
     }
 

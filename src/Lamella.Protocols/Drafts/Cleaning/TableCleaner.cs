@@ -48,11 +48,16 @@ internal static class TableCleaner
 
         // A code that is rare at one hospital may be common at the others.
         var common = new CommonColumns(plain);
+        var positive = options.Positive.SelectMany(text => text.Split(',').Append(text)).Select(CodeNormaliser.KeyOf).ToList();
         foreach (var column in common.All.Where(c => c.Codes is null && !patients.Contains(c.Name) && c != common.Named(options.Site)))
         {
             var isOutcome = column == common.Named(options.Outcome) || column == common.Named(options.Event)
                 || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
             var odd = FindOdd(column, isOutcome, keepsZeros: options.Confirmed.Contains(column.Name, StringComparer.OrdinalIgnoreCase));
+
+            // A code that the author names is no slip, however rare it is.
+            foreach (var cell in isOutcome ? odd.Keys.IntersectBy(positive, CodeNormaliser.KeyOf).ToList() : [])
+                odd.Remove(cell);
             if (odd.Count > 0)
                 Change(column, (table, own) => Replace(table, own, odd));
         }
