@@ -159,9 +159,10 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         var trained = origin.ListTrainedIds().Select(KeyOf).ToHashSet();
         var equal = patients.Ids.Where(id => trained.Contains(KeyOf(id))).ToList();
 
-        // Within one table, an id is one person.
-        if (equal.Count == 0 || request.Rows is not null)
-            return equal;
+        if (equal.Count == 0)
+            return [];
+        if (request.Rows is not null)
+            return AreNumberedApart(patients, equal) ? [] : equal;
 
         if (request.AreEqualIdsSame is null)
         {
@@ -173,6 +174,22 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         }
 
         return request.AreEqualIdsSame is true ? equal : [];
+    }
+
+    /// <summary>Within one table an id is one person, unless the outcomes show that each cohort numbers its own patients.</summary>
+    private bool AreNumberedApart(PilotPatients external, List<string> equal)
+    {
+        if (request.Confirmed.Contains(DataChecks.PatientIds))
+            return true;
+
+        var training = Study.LoadResults(pilot!.Results, pilot.FindData());
+        var trained = new PilotPatients(training, slides: null, isPlanned: false, hasBegun: true);
+        if (CohortOverlap.FindRepeatedIds(trained.Cohorts.Concat(external.Cohorts).Select(own => own.Cohort)) is null)
+            return true;
+
+        terminal.Say($"{Readable.Counted(equal.Count, "patient has", "patients have")} the id of one who trained the model, such as "
+            + $"'{equal[0]}'. If these are other people, repeat the pilot with: --confirm {DataChecks.PatientIds}");
+        return false;
     }
 
     /// <exception cref="LamellaException">The data would give a false result.</exception>

@@ -31,11 +31,23 @@ internal static class DoubtfulUnits
         }
     }
 
+    /// <summary>Says why a number would stop the study if it predicted; null if it would not.</summary>
+    public static string? FindObjection(DraftPlan plan, DraftColumn column)
+    {
+        if (CostsLittle(plan, column))
+            return null;
+        return $"it seems to have another unit at {string.Join(", ", plan.ScaleOf(column).Doubts.Keys)}";
+    }
+
     private static bool IsLeftOut(DraftPlan plan, DraftColumn column)
     {
         if (!plan.IsPredictor(column) || plan.Criteria.Reads(column) || plan.Confirmed.Contains(column.Name))
             return false;
+        return CostsLittle(plan, column);
+    }
 
+    private static bool CostsLittle(DraftPlan plan, DraftColumn column)
+    {
         var doubts = plan.ScaleOf(column).Doubts;
         return plan.Rows.Count(row => doubts.ContainsKey(row.Hospital)) <= MaxLostShare * plan.Rows.Count;
     }

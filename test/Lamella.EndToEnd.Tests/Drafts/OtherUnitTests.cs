@@ -31,7 +31,10 @@ public sealed class OtherUnitTests : TableDraftTests
     public async Task A_hospital_in_another_unit_leaves_the_draft_its_scale_and_stops_the_study()
     {
         var values = Draw(u => 20 + (20 * u));
-        var printed = DraftFrom(Write(("marker", i => values[i] * (i % 3 == 2 ? 100 : 1)), ("outcome", Outcome)));
+        var table = Write(("marker", i => values[i] * (i % 3 == 2 ? 100 : 1)), ("outcome", Outcome));
+        Assert.Contains("marker: it seems to have another unit at h2", ListColumns(table));
+
+        var printed = DraftFrom(table, "--predictors age marker");
         var stop = await Assert.ThrowsAsync<LamellaException>(() => SimulateAsync(Drafted));
         File.WriteAllText(MapOf("h2"), File.ReadAllText(MapOf("h2")).Replace("# convert", "convert"));
 
@@ -105,7 +108,7 @@ public sealed class OtherUnitTests : TableDraftTests
     public void A_hospital_whose_criterion_has_another_unit_stays_in_the_draft_and_one_line_corrects_all_its_columns()
     {
         DraftFrom(Write(("age", i => (40 + (i % 41)) * (i % 3 == 0 ? 12 : 1)), ("marker", i => (20 + (i % 29)) * (i % 3 == 0 ? 0.01 : 1)),
-            ("outcome", Outcome)), "--include age=50..75");
+            ("outcome", Outcome)), "--include age=50..75 --predictors age marker");
         File.WriteAllText(MapOf("h0"), File.ReadAllText(MapOf("h0")).Replace("# convert", "convert"));
 
         Assert.Equal(Enumerable.Range(0, Rows).Count(i => i % 3 == 0 && i % 41 is >= 10 and <= 35), CohortOf("h0").Patients.Count());

@@ -104,7 +104,7 @@ public sealed class WrittenCellTests : TableDraftTests
         var study = Create(SharedData.RequireFolder("tcga/breast", "clinical.csv", "pt_files"));
         study.Draft("--table", Path.Combine(study.Data, "clinical.csv"), "--bags", Path.Combine(study.Data, "pt_files"), "--site",
             "hospital",
-            "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC");
+            "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC", "--predictors", "age", "is_female");
 
         var check = study.Check();
 

@@ -48,7 +48,10 @@ internal sealed class RandomConsortium
         string[] heads = ["patient", "hospital", .. effects.Select((_, i) => $"marker_{(char)('a' + i)}"),
             .. codes.Select((_, i) => $"type_{(char)('a' + i)}"), task == 2 ? "time,event" : "outcome"];
         File.WriteAllLines(table, Sizes.SelectMany((size, h) => Hospital($"h{h}", size, bags)).Prepend(string.Join(',', heads)));
-        return ["--table", table, "--site", "hospital", .. HasBags ? ["--bags", bags] : Array.Empty<string>()];
+
+        // A number in another unit is no candidate, so it is named.
+        string[] predictors = HasOtherUnit ? ["--predictors", .. heads[2..^1]] : [];
+        return ["--table", table, "--site", "hospital", .. predictors, .. HasBags ? ["--bags", bags] : Array.Empty<string>()];
     }
 
     private IEnumerable<string> Hospital(string name, int patients, string bags)

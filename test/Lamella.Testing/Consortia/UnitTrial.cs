@@ -19,7 +19,10 @@ internal sealed record UnitTrial(int Hospitals, int Doubted, int Changed, int Na
         var options = new RandomConsortium(seed) { HasBags = false, HasOddHospitals = false }.Write(study.Data);
         if (isSkewed)
             AddSkewed(options[1], seed);
-        study.Draft(options);
+
+        // A doubted number is no candidate, so all are named.
+        var predictors = File.ReadLines(options[1]).First().Split(',').Except(["patient", "hospital", "outcome", "time", "event"]);
+        study.Draft([.. options, "--predictors", .. predictors]);
         var protocol = ProtocolReader.ReadOrThrow(study.File);
         var inputs = protocol.Inputs.Clinical.Select(name => protocol.Dictionary.First(v => v.Name == name)).ToList();
         var hospitals = protocol.Sites.Select(site =>

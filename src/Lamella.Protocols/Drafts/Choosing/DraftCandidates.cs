@@ -128,8 +128,9 @@ internal sealed class DraftCandidates(DraftPlan plan)
             return "it is the same for all patients";
 
         // A missing code can be a code of its own, but a missing number is filled in.
-        var isNumber = DraftGuess.TypeOf(column).Type == "number";
-        return isNumber && 2 * known.Count < Patients.Count ? "it is missing for most patients" : null;
+        if (DraftGuess.TypeOf(column).Type != "number")
+            return null;
+        return 2 * known.Count < Patients.Count ? "it is missing for most patients" : DoubtfulUnits.FindObjection(plan, column);
     }
 
     private bool IsPartOfTime(DraftColumn column)
