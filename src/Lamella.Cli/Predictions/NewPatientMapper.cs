@@ -50,6 +50,9 @@ internal sealed class NewPatientMapper(string model, string output, ConfinedJobs
             map = await Match(map);
         if (sheets is not null)
             map = map with { Where = map.Where.SetItems(files.Filters.Select(sheets.ToFilter)) };
+        if (sheets is not null && files.SiteColumn is null)
+            HospitalMaps.RequireOnePerId(map, study.Where.Keys.Where(column => !SlideColumns.DescribesSlides(column)));
+
         map = map with { SlideKinds = SlideChoice.Read(files.Include) ?? map.SlideKinds };
         if (protocol.Inputs.Bags is null)
             return map;

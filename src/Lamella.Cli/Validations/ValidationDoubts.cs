@@ -49,8 +49,8 @@ internal sealed class ValidationDoubts(ValidationRequest request, PilotTerminal 
             return;
 
         // The variance of an AUC under chance (Mann and Whitney), because a perfectly reversed cohort has none of its own.
-        var events = examples.Site.Cohort.Patients.Count(patient => patient.OutcomeValue == 1);
-        var others = task is SurvivalTask ? examples.Site.Test.Count - 1 : examples.Site.Test.Count - events;
+        var events = examples.Hospitals.Values.SelectMany(own => own.Cohort.Patients).Count(patient => patient.OutcomeValue == 1);
+        var others = task is SurvivalTask ? examples.Patients.Count - 1 : examples.Patients.Count - events;
         var variance = (events + others + 1.0) / (12.0 * events * others);
         if (figure.Value > Chance - (MinErrorsBelowChance * Math.Sqrt(variance)))
             return;

@@ -32,13 +32,12 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         }
 
         Show(patients.Inventory);
-        var whole = study.Sites.Values.First() with { Map = MapReader.ReadOrThrow(folder.Map), MapFile = folder.Map };
-        var examples = new Lazy<CohortExamples>(() => new CohortExamples(passport, request.Name, whole));
-        var doubts = new ValidationDoubts(request, terminal).Check(patients, examples, whole.Map);
+        var examples = new Lazy<CohortExamples>(() => new CohortExamples(passport, request.Name, study.Sites));
+        var doubts = new ValidationDoubts(request, terminal).Check(patients, examples, study.Sites.Values.First().Map);
         await PlaceTilesAsync(map, patients.Inventory);
         await TestAsync(study, doubts);                                                                   // (3)
         CopyPassport();
-        AddToPilot(whole);                                                                                // (4)
+        AddToPilot(study);                                                                                // (4)
         RecordSlides(examples.Value);
         if (request.Adjusts is true && model.Task is BinaryTask)                                          // (5)
             folder.Adjust();
@@ -245,15 +244,14 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         await Lamella.Simulation.Simulation.RunAsync(study, options, cancellation);
     }
 
-    private void AddToPilot(SiteSource whole)
+    private void AddToPilot(Study study)
     {
         if (pilot is null || CohortPredictions.List(pilot.Results).Contains(request.Name))
             return;
 
         var cohorts = new AddedCohorts(pilot.Results, ResultsProtocol.Read(pilot.Results));
         var warnings = folder.ReadFindings().Warnings.Where(warning => warning.Kind == WarningKind.Data).Select(warning => warning.Text);
-        var own = new ValidatedCohort([.. warnings], folder.ReadPredictions());
-        if (cohorts.Test(request.Name, whole, own, cancellation) is not { } other)
+        if (cohorts.Test(request.Name, study.Sites, [.. warnings], cancellation) is not { } other)
             return;
 
         terminal.Say($"Warning: the pilot's report leaves this cohort out, because some of its slides are in the cohort '{other}' too.");

@@ -239,13 +239,36 @@ internal sealed class JoinedTables
     {
         if (AddCondition(column, table => RowCondition.OfFilter(table, column, values)) is not { } filter)
             return;
+        KeepSelected(filter);
+
+        // Differential privacy lets no other patient's row decide whether a further table's column counts.
+        foreach (var other in PatientTables.Where(table => table != filter.Table && table.Has(column)))
+        {
+            if (IsolatesPatients || RepeatedIds.AreJoinedBy(ListStated(filter.Table), ListStated(other)))
+                DropOthers(RowCondition.OfFilter(other, column, values));
+        }
+
+        List<(string, string)> ListStated(DelimitedTable table) =>
+            [.. table.Rows.Select(row => (table.Cell(row, table.Map.Patient), table.Cell(row, column)))];
+    }
+
+    private void KeepSelected(RowCondition filter)
+    {
         var selected = rowsOf[tables.IndexOf(filter.Table)];
         foreach (var (patient, rows) in selected.ToList())
         {
-            var stated = rows.FindAll(row => filter.Table.Cell(row, column).Length > 0);
+            var stated = rows.FindAll(row => filter.Judge(row) is not null);
             if (stated.Count == 0 || stated.Exists(row => filter.Judge(row) is false))
                 selected[patient] = rows.FindAll(row => filter.Judge(row) is true);
         }
+    }
+
+    /// <summary>Drops the rows of a further table that are about another hospital's patient with the same id.</summary>
+    private void DropOthers(RowCondition filter)
+    {
+        var selected = rowsOf[tables.IndexOf(filter.Table)];
+        foreach (var (patient, rows) in selected.Where(own => own.Value.Exists(row => filter.Judge(row) is false)).ToList())
+            selected[patient] = rows.FindAll(row => filter.Judge(row) is true);
     }
 
     /// <summary>Gives patients the ids of the first table, where a spreadsheet changed them and only one id fits.</summary>

@@ -89,6 +89,9 @@ internal sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
     /// <summary>Gets the outcome's cells before any were translated or read as missing; null for other columns.</summary>
     internal ImmutableArray<string>? Written { get; init; }
 
+    /// <summary>Gets why it is unclear whose cells these are; null if that is clear.</summary>
+    internal string? JoinDoubt { get; init; }
+
     /// <summary>Gets whether an option has made it a number, however few values it has.</summary>
     internal bool IsNumber { get; init; }
 }

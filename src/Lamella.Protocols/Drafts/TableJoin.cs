@@ -37,24 +37,59 @@ internal static class TableJoin
 
     /// <summary>Makes one table of all. A patient with several rows in any of them has as many.</summary>
     /// <param name="ids">The first table's column of ids.</param>
-    internal static DraftTable Apply(DraftTable table, string ids) => table.Joined.Aggregate(table, (first, joined) =>
+    /// <param name="hospitals">The column whose hospitals may number their own patients; empty for none.</param>
+    public static DraftTable Apply(DraftTable table, string ids, string hospitals) =>
+        table.Joined.Aggregate(table, (first, joined) => Join(new JoinedTable(first, ids), joined, hospitals));
+
+    /// <summary>Gets whether a column of both tables tells patients with the same id apart.</summary>
+    public static bool AreJoinedBy(JoinedTable first, JoinedTable other, string column) =>
+        column.Length > 0 && RepeatedIds.AreJoinedBy(ListStated(first, column), ListStated(other, column));
+
+    private static List<(string Id, string Hospital)> ListStated(JoinedTable part, string column) =>
+        [.. CommonColumns.Named(part.Table, part.Patient)!.Cells.Zip(CommonColumns.Find(part.Table, column)?.Cells ?? [])];
+
+    private static DraftTable Join(JoinedTable first, JoinedTable other, string hospitals)
     {
-        var rowsOf = CommonColumns.Named(joined.Table, joined.Patient)!.Cells.Index().Where(id => id.Item.Length > 0)
-            .ToLookup(id => CodeNormaliser.KeyOfId(id.Item), id => id.Index);
-        var rows = (from patient in CommonColumns.Named(first, ids)!.Cells.Index().GroupBy(id => id.Item, id => id.Index)
-                    let own = patient.ToList()
-                    let others = patient.Key.Length == 0 ? [] : rowsOf[CodeNormaliser.KeyOfId(patient.Key)].ToList()
-                    from i in Enumerable.Range(0, Math.Max(own.Count, others.Count))
-                    orderby own[i % own.Count]
-                    select (Own: own[i % own.Count], Other: others.Count == 0 ? -1 : others[i % others.Count])).ToList();
-        return first with
+        var column = AreJoinedBy(first, other, hospitals) ? hospitals : null;
+        var otherRows = ListPatients(other, column).Index().Where(row => row.Item.Id.Length > 0)
+            .ToLookup(row => CodeNormaliser.KeyOfId(row.Item.Id));
+        var pairs = new List<(int Own, int? Other)>();
+        foreach (var patient in ListPatients(first, column).Index().GroupBy(row => row.Item, row => row.Index))
+        {
+            var own = patient.ToList();
+            var sameId = patient.Key.Id.Length == 0 ? [] : otherRows[CodeNormaliser.KeyOfId(patient.Key.Id)].ToList();
+
+            // Rows without a hospital belong to the patient unless her id is also at another one.
+            var isElsewhere = sameId.Exists(row => row.Item.Hospital.Length > 0 && row.Item.Hospital != patient.Key.Hospital);
+            var others = isElsewhere ? sameId.FindAll(row => row.Item.Hospital == patient.Key.Hospital) : sameId;
+            for (var i = 0; i < Math.Max(own.Count, others.Count); i++)
+                pairs.Add((own[i % own.Count], others.Count == 0 ? null : others[i % others.Count].Index));
+        }
+
+        var rows = pairs.OrderBy(pair => pair.Own).ToList();
+        var added = other.Table.Columns.Where(c => c.Name != other.Patient && CommonColumns.Find(first.Table, c.Name) is null);
+        var repeated = hospitals.Length == 0 || column is not null ? [] : RepeatedIds.List(ListStated(first, hospitals));
+        if (repeated.Find(id => otherRows.Contains(CodeNormaliser.KeyOfId(id))) is { } example)
+        {
+            var doubt = $"several hospitals have the id {example}, so {NameOf(other.Table)} needs their column '{hospitals}' too";
+            added = added.Select(c => c with { JoinDoubt = doubt });
+        }
+
+        return first.Table with
         {
             Columns =
             [
-                .. first.Columns.Select(c => c with { Cells = [.. rows.Select(row => c.Cells[row.Own])] }),
-                .. joined.Table.Columns.Where(c => c.Name != joined.Patient && CommonColumns.Find(first, c.Name) is null)
-                    .Select(c => c with { Cells = [.. rows.Select(row => row.Other < 0 ? "" : c.Cells[row.Other])] }),
+                .. first.Table.Columns.Select(c => c with { Cells = [.. rows.Select(row => c.Cells[row.Own])] }),
+                .. added.Select(c => c with { Cells = [.. rows.Select(row => row.Other is { } at ? c.Cells[at] : "")] }),
             ],
         };
-    });
+    }
+
+    /// <param name="hospitals">Null if the id alone names a patient.</param>
+    private static IEnumerable<(string Id, string Hospital)> ListPatients(JoinedTable part, string? hospitals)
+    {
+        if (hospitals is null)
+            return CommonColumns.Named(part.Table, part.Patient)!.Cells.Select(id => (id, ""));
+        return ListStated(part, hospitals).Select(row => (row.Id, CodeNormaliser.KeyOf(row.Hospital)));
+    }
 }

@@ -19,22 +19,23 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
     private bool AreGroup => study.Plan.Recipe.PermitsExactTotals && !study.Plan.Groups.HeldOut.Contains(PatientGroup.External);
 
     /// <summary>Tests every model on a cohort, and stores the results in place of those with the same name.</summary>
-    /// <param name="source">The cohort's data, with the patients to leave out.</param>
-    /// <param name="own">What its own validation has found.</param>
+    /// <param name="hospitals">The data of the cohort's hospitals, with the patients to leave out.</param>
+    /// <param name="warnings">What the report of its own validation says about its data.</param>
     /// <returns>Another cohort that has some of its slides; null for none. Nothing is then stored, so that nobody counts twice.</returns>
     /// <exception cref="LamellaException">The data are invalid, or a model has no passport.</exception>
-    public SiteId? Test(SiteId name, SiteSource source, ValidatedCohort own, CancellationToken cancellation)
+    public SiteId? Test(SiteId name, IReadOnlyDictionary<SiteId, SiteSource> hospitals, List<string> warnings,
+        CancellationToken cancellation)
     {
         var place = CohortPredictions.FolderOf(results, name);
         var unfinished = place + DurableFile.TemporaryExtension;
         DurableFile.Delete(unfinished);
         DurableFile.CreateFolder(unfinished);
-        var shared = source.Shared();
-        var cohorts = study.EachModel().Select(model => Test(model, name, shared, own, unfinished, cancellation)).ToList();
+        var shared = hospitals.ToDictionary(own => own.Key, own => own.Value.Shared());
+        var cohorts = study.EachModel().SelectMany(model => Test(model, name, shared, unfinished, cancellation)).ToList();
         var slides = cohorts.SelectMany(cohort => cohort.UsedSlides).DistinctBy(slide => slide.BagFile);
         var signatures = slides.Select(slide => slide.ReadSignature().Hash).OfType<string>().ToHashSet();
         DurableFile.ReplaceText(Path.Combine(unfinished, SlidesName), string.Join('\n', signatures.Order(StringComparer.Ordinal)));
-        JsonFile.Replace(Path.Combine(unfinished, WarningsName), new Doubted(own.Warnings), JsonSerializerOptions.Web);
+        JsonFile.Replace(Path.Combine(unfinished, WarningsName), new Doubted(warnings), JsonSerializerOptions.Web);
 
         DurableFile.Delete(place);
         foreach (var other in Names)
@@ -88,27 +89,38 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
 
     private static string ValuesName(string model) => $"values-{model}.json";
 
-    private Cohort Test(StudyProtocol model, SiteId name, SiteSource source, ValidatedCohort own, string folder,
+    private static List<PredictionRow> Predict(CohortExamples tested, StudySite hospital, CancellationToken cancellation)
+    {
+        var test = tested.Protocol;
+        var patients = hospital.Test.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
+        var scores = tested.Model.Predict(patients, cancellation);
+        var ofSlides = test.Inputs.Bags is null ? null : tested.Model.Predict(TestScores.WithoutClinicalValues(patients), cancellation);
+        var name = test.Sites[0].Id;
+        var rows = patients.Select((patient, i) => ArmContext.Row(test, name, PredictionTable.Test, patient, [.. scores[i].Scores]));
+        return [.. rows.Select((row, i) => row with { SlideScores = ofSlides?[i].Scores ?? [] })];
+    }
+
+    private IEnumerable<Cohort> Test(StudyProtocol model, SiteId name, Dictionary<SiteId, SiteSource> sources, string folder,
         CancellationToken cancellation)
     {
         var strategy = model.Strategies[0].Name;
-        var tested = new CohortExamples(Path.Combine(results, SimulatedReports.PlaceOf(study, model)), name, source);
-        var trained = tested.Model;
-        var test = tested.Protocol;
-        var patients = tested.Site.Test.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
-        var scores = trained.Predict(patients, cancellation);
-        var ofSlides = model.Inputs.Bags is null ? null : trained.Predict(TestScores.WithoutClinicalValues(patients), cancellation);
-        var rows = patients.Select((patient, i) => ArmContext.Row(test, name, PredictionTable.Test, patient, [.. scores[i].Scores]) with
+        var tested = new CohortExamples(Path.Combine(results, SimulatedReports.PlaceOf(study, model)), name, sources);
+        var table = new PredictionTable(ArmNames.Federated, strategy, tested.Model.Seed, []);
+        var rows = new List<PredictionRow>();
+        var hospitals = new List<string>();
+        var described = new List<TalliedPatients>();
+        foreach (var (id, hospital) in tested.Hospitals)
         {
-            SlideScores = ofSlides?[i].Scores ?? [],
-        });
-        var predictions = new PredictionTable(ArmNames.Federated, strategy, trained.Seed, [.. rows]);
-        PredictionsCsv.Write(folder, predictions, model.Task);
+            var own = Predict(tested, hospital, cancellation);
+            rows.AddRange(own.Select(row => row with { Id = tested.NameOf(id, row.Id) }));
+            hospitals.AddRange(own.Select(_ => id.Value));
+            described.Add(LocalStudy.Describe(tested.Protocol, hospital, table with { Rows = [.. own] }, clinical: null, isTestSet: false));
+        }
 
-        var described = LocalStudy.Describe(test, tested.Site, predictions, clinical: null, isTestSet: false);
-        var values = CohortValues.Of(described) with { Hospitals = own.ListHospitals(patients.Select(patient => patient.PatientId), name) };
+        PredictionsCsv.Write(folder, table with { Rows = [.. rows] }, model.Task);
+        var values = CohortValues.Of(TalliedPatients.Pool(described)) with { Hospitals = sources.Count > 1 ? hospitals : null };
         JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), values, CohortValues.Format);
-        return tested.Site.Cohort;
+        return tested.Hospitals.Values.Select(hospital => hospital.Cohort);
     }
 
     private TestedCohort Measure(SiteId name, StudyProtocol model)

@@ -50,8 +50,11 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
         if (Gaps() is { } gaps)
             yield return Found(VariableFault.MissingValues, null, gaps);
         foreach (var (site, known) in sites.Where(s => IsConstant(s.Known, all) && !odd.Contains(s.Known[0])))
-            yield return Found(VariableFault.Constant, site,
-                $"{Words(known[0])} for all {known.Count} patients of {site}. {IfNotKnown(known[0])}");
+        {
+            var advice = Words(known[0]) == Variable.NotKnown ? "" : $". {IfNotKnown(known[0])}";
+            yield return Found(VariableFault.Constant, site, $"{Words(known[0])} for all {known.Count} patients of {site}{advice}");
+        }
+
         var varying = sites.Where(s => !IsConstant(s.Known, all)).Select(s => (s.Site, Known: s.Known.FindAll(v => !odd.Contains(v))))
             .Where(s => s.Known.Count >= MinPatients).ToList();
         if (OtherCodes(varying) is { } codes)

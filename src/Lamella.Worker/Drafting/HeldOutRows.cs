@@ -46,7 +46,7 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
     /// <param name="patient">The table's column of ids.</param>
     public HashSet<string> ListIds(DraftTable table, string patient)
     {
-        var joined = TableJoin.Apply(table, patient);
+        var joined = TableJoin.Apply(table, patient, Column);
         var marks = CommonColumns.Named(joined, Column)!.Cells;
         return [.. CommonColumns.Named(joined, patient)!.Cells.Where((_, row) => IsExternal(marks[row]))];
     }
@@ -57,14 +57,15 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
     /// <exception cref="LamellaException">No other patient remains.</exception>
     public DraftTable RemoveFrom(DraftTable table, string patient, bool namesHospitals)
     {
-        var marks = CommonColumns.Named(TableJoin.Apply(table, patient), Column)!.Cells;
+        var marks = CommonColumns.Named(TableJoin.Apply(table, patient, Column), Column)!.Cells;
         var external = ListIds(table, patient);
         var ownMarks = CommonColumns.Find(table, Column)?.Cells;
 
         // Each cohort may number its patients from 1, so a row's own mark counts first.
         bool IsKept((int Row, string Id) own) => ownMarks?[own.Row] is [_, ..] mark ? !IsExternal(mark) : !external.Contains(own.Id);
         var kept = CommonColumns.Named(table, patient)!.Cells.Index().Where(IsKept).Select(id => id.Index);
-        var rest = table.WithRows([.. kept]);
+        var first = new JoinedTable(table, patient);
+        var rest = table.WithRows([.. kept]) with { Joined = [.. table.Joined.Select(sheet => RemoveFrom(sheet, first))] };
         if (rest.Columns[0].Cells.IsEmpty)
             throw new LamellaException(ErrorCodes.CohortEmpty, "All patients are external, so nobody trains.", "Correct --external.");
         if (namesHospitals)
@@ -87,6 +88,16 @@ internal sealed partial record HeldOutRows(string Column, ImmutableArray<string>
         var frequent = string.Join("; ", known.Take(MaxNamed).Select(count => count.Key));
         return new LamellaException(ErrorCodes.UsageWrong, $"No patient has '{value}' in column '{column.Name}'.",
             $"Name values of that column behind --external. The most frequent are: {frequent}.");
+    }
+
+    /// <summary>Removes the rows of external patients who have the ids of those who train.</summary>
+    private JoinedTable RemoveFrom(JoinedTable sheet, JoinedTable first)
+    {
+        if (!TableJoin.AreJoinedBy(first, sheet, Column))
+            return sheet;
+
+        var kept = CommonColumns.Named(sheet.Table, Column)!.Cells.Index().Where(mark => !IsExternal(mark.Item));
+        return sheet with { Table = sheet.Table.WithRows([.. kept.Select(mark => mark.Index)]) };
     }
 
     private bool IsExternal(string cell) => Values.Any(value => CodeNormaliser.KeyOf(value) == CodeNormaliser.KeyOf(cell));

@@ -20,7 +20,7 @@ internal static class LeakCheck
             yield return new InventoryDoubt(words, IsStop: true)
             {
                 OfColumn = new DataDoubt(name, words, Key: "", Change: "") { Question = $"Was '{name}' known before the outcome?" },
-                ByOption = $"If it was not known before the outcome, use: {others}",
+                ByOption = $"If it was not known before the outcome, replace your predictors by: {others}",
                 ByMap = "If it was not known before the outcome, remove it from the protocol's dictionary and inputs.",
             };
         }

@@ -61,32 +61,6 @@ public sealed class ChosenPredictorTests : ProjectTests
         Assert.Contains("a gain in prediction is not tested", ReadReport(Pilot));
     }
 
-    [Theory]
-    [InlineData("--site", "hospital", 60)]
-    [InlineData("--external", "hospital=Porto", 30)]
-    public async Task Hospitals_may_each_number_their_patients_from_one(string option, string value, int training)
-    {
-        // The same number is a responder at one hospital, and none at the other.
-        WriteNumbered(i => i < 30 ? i + 1 : 60 - i);
-
-        await RunPilotAsync("features", "--outcome", "response", "--rival", "score", option, value);
-
-        Assert.Equal(training, ReadFigure(Pilot, "overall").GetProperty("patients").GetInt32());
-        Assert.Equal(training, RivalColumn.Read(Path.Combine(Pilot, "results"))!.Values.Count);
-        if (training < All.Count)
-            Assert.Equal(30, ReadFigure(Pilot, "external").GetProperty("patients").GetInt32());
-    }
-
-    [Fact]
-    public async Task Ids_whose_outcomes_agree_between_hospitals_may_be_the_same_people()
-    {
-        WriteNumbered(i => (i % 30) + 1);
-
-        var output = await RunAsync(typed: null, "pilot", PathOf("features"), Table, "--out", Pilot, "--outcome", "response");
-
-        Assert.Matches("(?s)LML2009.*30 ids at several hospitals.*--confirm patient-ids", output);
-    }
-
     private ImmutableArray<string> ReadPredictors() => ResultsProtocol.Read(Path.Combine(Pilot, "results")).Inputs.Clinical;
 
     private void WriteStudy()
@@ -94,13 +68,6 @@ public sealed class ChosenPredictorTests : ProjectTests
         static string Margin(int i) => i % 10 == 3 ? "" : Answer(i % 7 < 3);
         WriteTable(Table, "patient,age,response,N\u00e4he Rand,residual", All,
             i => $"{DescribePatient(i)},{Margin(i)},{Answer(i % 2 == 1)}");
-        WriteBags("features", All);
-    }
-
-    private void WriteNumbered(Func<int, int> number)
-    {
-        WriteTable(Table, "patient,hospital,slide,response,score", All,
-            i => $"{number(i)},{(i < 30 ? "Graz" : "Porto")},{IdOf(i)},{Answer(i % 2 == 0)},{i * 7 % 23}");
         WriteBags("features", All);
     }
 }

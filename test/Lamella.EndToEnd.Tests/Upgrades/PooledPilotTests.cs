@@ -13,6 +13,7 @@ public sealed class PooledPilotTests : IDisposable
     {
         string[] kept = ["results", "give-away", Path.Combine("store", "bags")];
         var before = kept.Select(HashFiles).ToList();
+        var figures = ReadFigures();
         var booked = await File.ReadAllTextAsync(PathOf("pilot", "give-away.json"));
 
         var output = await DoAsync("pilot", PathOf("slides"), PathOf("patients.csv"), "--yes", "--out", PathOf("pilot"),
@@ -21,7 +22,12 @@ public sealed class PooledPilotTests : IDisposable
         var (_, _, refusal) = await LamellaCommand.RunAsync("passport", "give", PathOf("pilot"), "--epsilon", "7");
 
         Assert.Contains("Slides encoded: 0;", output);
-        Assert.All(kept.Zip(before), pair => Assert.Empty(pair.Second.Except(HashFiles(pair.First))));
+        var changed = kept.Zip(before).SelectMany(pair => pair.Second.Except(HashFiles(pair.First)));
+
+        // Today's sentences name the adjustment and the encoder, and a rival has only the study's patients.
+        Assert.All(changed, file => Assert.Matches(@"(findings\.json|report\.html|rival\.json|additions\.txt)\z", file.Key));
+        Assert.Contains(before[0]["report.html"], HashFiles(Path.Combine("results", "earlier")).Values);
+        Assert.Equal(figures, ReadFigures());
         var study = new PilotStudy(PilotProject.Open(PathOf("pilot")));
         Assert.Equal(2, study.Hospitals.Count);
         Assert.Contains(study.ReadFindings().Rival!.Headline, output.ReplaceLineEndings(" "));
@@ -42,6 +48,12 @@ public sealed class PooledPilotTests : IDisposable
     public void Dispose() => folders.Dispose();
 
     private string PathOf(params string[] parts) => folders.PathOf(["pooled", .. parts]);
+
+    private string ReadFigures()
+    {
+        var findings = System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(PathOf("pilot", "results", "members-findings.json")))!;
+        return $"{findings["figures"]}{findings["rival"]}";
+    }
 
     private SortedDictionary<string, string> HashFiles(string part) => folders.HashFiles("pooled", "pilot", part);
 }

@@ -18,7 +18,9 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
     /// <summary>Gets what follows "adjusted for".</summary>
     public string Terms => gain is null
         ? model.Setting.IfSeveral("the hospital and for ") + Subject
-        : model.Setting.IfSeveral("the hospital and ") + "all clinical predictors";
+        : model.Setting.IfSeveral("the hospital and ") + (HasConfounders ? "the predictors and confounders" : "all clinical predictors");
+
+    private bool HasConfounders => gain!.Mirror.Variables.Except(model.Inputs.Clinical).Any();
 
     public IEnumerable<string> Describe()
     {

@@ -56,6 +56,8 @@ internal sealed class DraftCandidates(DraftPlan plan)
     {
         foreach (var column in plan.Columns.Where(plan.IsOutcome))
         {
+            if (FindJoinDoubt(column) is { } doubt)
+                throw new LamellaException(ErrorCodes.PatientContradicts, $"Column '{column.Name}' is unclear: {doubt}.", "Add it there.");
             if (DescribeDifference(column) is { } difference && AdviseRows(column) is { } advice)
                 throw new LamellaException(ErrorCodes.PatientContradicts, $"Column '{column.Name}' is unclear: {difference}.", advice);
         }
@@ -69,7 +71,12 @@ internal sealed class DraftCandidates(DraftPlan plan)
         if (column.Unit.Length > 0 && column.Cells.Select(UnitCell.Split).FirstOrDefault(cell => cell is not null) is var (_, other))
             return $"some cells are in {other}, which cannot be converted to {column.Unit}; write all in one unit";
 
-        return DraftGuess.Spellings(column).Count switch
+        var spellings = DraftGuess.Spellings(column).Values;
+        var words = spellings.Where(cell => double.IsNaN(NumberCell.Parse(cell, '.'))).ToList();
+        if (words.Count > 0 && 2 * words.Count < spellings.Count)
+            return $"it has numbers, but also cells such as {YamlText.Of(words[0])}; correct or empty these";
+
+        return spellings.Count switch
         {
             0 => "no cell has a value",
             1 => "it is the same for all patients",
@@ -98,7 +105,8 @@ internal sealed class DraftCandidates(DraftPlan plan)
         if (obstacle != DescribeDifference(column))
             return new LamellaException(ErrorCodes.UsageWrong, fault, $"Remove it from {option}.");
 
-        var advice = AdviseRows(column) ?? "Correct these rows. If they are of different people, name another column with --id.";
+        var advice = AdviseRows(column)
+            ?? "Correct these rows. If they are of different people, name another column with --id, or the hospitals' with --site.";
         return new LamellaException(ErrorCodes.PatientContradicts, fault, $"{advice}\nOr remove the column from {option}.");
     }
 
@@ -111,6 +119,8 @@ internal sealed class DraftCandidates(DraftPlan plan)
             return "it names the patients or their hospitals";
         if (column == plan.Split)
             return "it assigns patients to the training set and the test set";
+        if (FindJoinDoubt(column) is { } doubt)
+            return doubt;
         return DraftGuess.TypeOf(column).Type == "text" ? DescribeText(column) : DescribeDifference(column);
     }
 
@@ -132,6 +142,8 @@ internal sealed class DraftCandidates(DraftPlan plan)
             return null;
         return 2 * known.Count < Patients.Count ? "it is missing for most patients" : DoubtfulUnits.FindObjection(plan, column);
     }
+
+    private string? FindJoinDoubt(DraftColumn column) => CommonColumns.Named(plan.Tables[0], column.Name)!.JoinDoubt;
 
     private bool IsPartOfTime(DraftColumn column)
     {

@@ -7,7 +7,7 @@ internal static class TableCleaner
     public static List<DraftTable> Clean(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
         var patients = DraftPlan.FindPatients(tables, options).ConvertAll(c => c.Name);
-        var joined = tables.Select((table, i) => TableJoin.Apply(table, patients[i])).ToList();
+        var joined = tables.Select((table, i) => TableJoin.Apply(table, patients[i], options.Site)).ToList();
         var cleaned = Clean(joined, patients, options);
         return IncludedTypes.Narrow(joined, cleaned, patients, options) is { } narrowed ? Clean(narrowed, patients, options) : cleaned;
     }
