@@ -12,6 +12,7 @@ internal sealed class JoinedTables
     private readonly List<Dictionary<string, List<TableRow>>> rowsOf = [];
     private readonly List<Dictionary<string, List<TableRow>>> allRowsOf = [];
     private readonly List<RowCondition> conditions = [];
+    private readonly List<RowCondition> filters = [];
     private readonly Dictionary<DelimitedTable, Dictionary<string, string>> patientsById = [];
     private readonly bool lacksOne;
 
@@ -116,6 +117,10 @@ internal sealed class JoinedTables
     /// <summary>Gets a patient's rows in one of the tables, selected or not.</summary>
     public List<TableRow> AllRowsOf(DelimitedTable table, string patient) =>
         allRowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
+
+    /// <summary>Gets whether the map's filter gives a row to another hospital or cohort, which may use the same ids.</summary>
+    public bool IsOfOtherPatients(DelimitedTable table, TableRow row) =>
+        filters.Exists(filter => filter.Table == table && !filter.IsAboutSlides && filter.Judge(row) is false);
 
     /// <summary>Lists the cells of a patient's selected rows, without the empty ones.</summary>
     public IEnumerable<string> ListCells(DelimitedTable table, string column, string patient) =>
@@ -231,44 +236,25 @@ internal sealed class JoinedTables
         return grouped;
     }
 
-    /// <summary>
-    /// Keeps the rows with one of the values, however it is spelt. Exports of visits give such a value once for a patient, so rows without
-    /// any are kept if all the patient's others are.
-    /// </summary>
+    /// <summary>Keeps the rows with one of the values, however it is spelt.</summary>
     private void Filter(string column, ImmutableArray<string> values)
     {
         if (AddCondition(column, table => RowCondition.OfFilter(table, column, values)) is not { } filter)
             return;
-        KeepSelected(filter);
+        filters.Add(filter);
+        filter.KeepMatching(rowsOf[tables.IndexOf(filter.Table)]);
 
         // Differential privacy lets no other patient's row decide whether a further table's column counts.
         foreach (var other in PatientTables.Where(table => table != filter.Table && table.Has(column)))
         {
-            if (IsolatesPatients || RepeatedIds.AreJoinedBy(ListStated(filter.Table), ListStated(other)))
-                DropOthers(RowCondition.OfFilter(other, column, values));
+            if (!IsolatesPatients && !RepeatedIds.AreJoinedBy(ListStated(filter.Table), ListStated(other)))
+                continue;
+            filters.Add(RowCondition.OfFilter(other, column, values));
+            filters[^1].DropOthers(rowsOf[tables.IndexOf(other)]);
         }
 
         List<(string, string)> ListStated(DelimitedTable table) =>
             [.. table.Rows.Select(row => (table.Cell(row, table.Map.Patient), table.Cell(row, column)))];
-    }
-
-    private void KeepSelected(RowCondition filter)
-    {
-        var selected = rowsOf[tables.IndexOf(filter.Table)];
-        foreach (var (patient, rows) in selected.ToList())
-        {
-            var stated = rows.FindAll(row => filter.Judge(row) is not null);
-            if (stated.Count == 0 || stated.Exists(row => filter.Judge(row) is false))
-                selected[patient] = rows.FindAll(row => filter.Judge(row) is true);
-        }
-    }
-
-    /// <summary>Drops the rows of a further table that are about another hospital's patient with the same id.</summary>
-    private void DropOthers(RowCondition filter)
-    {
-        var selected = rowsOf[tables.IndexOf(filter.Table)];
-        foreach (var (patient, rows) in selected.Where(own => own.Value.Exists(row => filter.Judge(row) is false)).ToList())
-            selected[patient] = rows.FindAll(row => filter.Judge(row) is true);
     }
 
     /// <summary>Gives patients the ids of the first table, where a spreadsheet changed them and only one id fits.</summary>

@@ -32,6 +32,21 @@ internal sealed record RowCondition(DelimitedTable Table, string Column, string 
         });
     }
 
+    /// <summary>Keeps each patient's rows that meet it. Exports of visits state a value once, so empty rows follow her others.</summary>
+    public void KeepMatching(Dictionary<string, List<TableRow>> patients)
+    {
+        foreach (var patient in patients.Keys.Where(id => !patients[id].Exists(row => Judge(row) is true)).ToList())
+            patients[patient] = [];
+        DropOthers(patients);
+    }
+
+    /// <summary>Leaves only the rows that meet it to each patient who has one that fails it.</summary>
+    public void DropOthers(Dictionary<string, List<TableRow>> patients)
+    {
+        foreach (var (patient, rows) in patients.Where(own => own.Value.Exists(row => Judge(row) is false)).ToList())
+            patients[patient] = rows.FindAll(row => Judge(row) is true);
+    }
+
     /// <summary>Gets whether a row meets it. An empty cell repeats the patient's value, unless values differ within patients.</summary>
     public bool IsMetBy(TableRow row) => Judge(row) ?? !DividesPatients;
 }

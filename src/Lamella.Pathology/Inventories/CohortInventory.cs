@@ -95,10 +95,12 @@ internal sealed class CohortInventory
         if (joined.FindPatient(table, id) is not { } patient)
             return (id, InventoryReasons.NotInFirstTable);
 
+        var isSelected = joined.RowsOf(table, patient).Exists(own => own.Line == row.Line);
+        if (!isSelected && joined.IsOfOtherPatients(table, row))
+            return (patient, InventoryReasons.Filtered);
+
         var reason = FindReason(patient);
-        if (reason.Length > 0 || joined.RowsOf(table, patient).Exists(own => own.Line == row.Line))
-            return (patient, reason);
-        return (patient, InventoryReasons.OtherRow);
+        return (patient, reason.Length > 0 || isSelected ? reason : InventoryReasons.OtherRow);
     }
 
     private FoundRow Complete(FoundRow row)

@@ -38,6 +38,17 @@ public sealed class NumberedPatientTests : ProjectTests
     }
 
     [Fact]
+    public async Task A_patient_without_a_slide_is_not_taken_for_a_row_of_her_namesake()
+    {
+        WriteStudy(Table);
+        File.Delete(PathOf("features", $"{IdOf(40)}.npy"));
+
+        var output = await RunPilotAsync("features", "--outcome", "response");
+
+        Assert.Contains("Left out: 1 patient (no usable slide): 20 in line 42.", output);
+    }
+
+    [Fact]
     public async Task A_joined_table_without_hospitals_cannot_predict()
     {
         WriteStudy(Table);
