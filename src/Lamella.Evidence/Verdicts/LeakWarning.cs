@@ -12,7 +12,7 @@ internal static class LeakWarning
         var variables = model.Protocol.Inputs.Clinical.Select(name => model.Protocol.Dictionary.First(v => v.Name == name)).ToList();
         var found = OutcomeLeak.FindAll(model.Protocol.Task,
             [.. variables.Select((v, i) => (v, patients.Select(p => p.Values[i]).ToArray()))],
-            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], [.. patients.Select(p => p.Site.Value)]);
+            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)]);
         var leaks = string.Join("; ",
             from judged in variables.Zip(found)
             where judged.Second is { IsLikely: true }

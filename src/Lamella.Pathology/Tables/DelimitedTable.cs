@@ -20,7 +20,7 @@ internal sealed class DelimitedTable
         indexIgnoringCase = index.GroupBy(c => c.Key, c => c.Value, StringComparer.OrdinalIgnoreCase)
             .Where(same => same.Count() == 1 && !layout.Repeated.Contains(same.Key))
             .ToDictionary(same => same.Key, same => same.First(), StringComparer.OrdinalIgnoreCase);
-        Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
+        Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0)];
         UniqueColumns = [.. layout.Columns.CountBy(name => name).Where(same => same is { Key: not "", Value: 1 }).Select(same => same.Key)];
         guesses = content.Guesses;
         IsEncodingUnknown = content.IsEncodingUnknown;

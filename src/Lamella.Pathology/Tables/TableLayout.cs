@@ -97,12 +97,14 @@ internal sealed class TableLayout
         return (words.Distinct().Count() > 1 || (words.Count == 1 && row.Cells[0].Length == 0)) && AreNames(Rows, index);
     }
 
-    /// <summary>One column without a name keeps that; several with cells are named by their place.</summary>
+    /// <summary>Names a column without a header by its place, so that an option can name it. R writes its row names so.</summary>
     private void NameBlankColumns()
     {
-        var used = Enumerable.Range(0, Columns.Length).Where(i => Columns[i].Length == 0).ToList();
-        foreach (var i in used.Count > 1 ? used.FindAll(i => Rows.Exists(r => At(r, i).Length > 0)) : [])
-            Columns[i] = $"column {i + 1}";
+        for (var i = 0; i < Columns.Length; i++)
+        {
+            if (Columns[i].Length == 0 && Rows.Exists(row => At(row, i).Length > 0))
+                Columns[i] = $"column {i + 1}";
+        }
     }
 
     /// <summary>Removes rows with more or fewer cells than there are names. Empty cells at the end of a line do not count.</summary>

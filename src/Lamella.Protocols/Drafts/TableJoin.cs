@@ -15,9 +15,7 @@ internal static class TableJoin
     /// <param name="isNamed">Whether the author says that they are the same patients. If not, ids and columns must show it.</param>
     public static DraftTable? TryAdd(DraftTable first, DraftTable other, string patient, bool isNamed)
     {
-        // An empty name asks for a guess, also if a column of row numbers has no name.
-        var named = patient.Length > 0 ? CommonColumns.Find(first, patient) : null;
-        if ((named ?? IdColumns.List(first).FirstOrDefault()) is not { } ids)
+        if ((CommonColumns.Find(first, patient) ?? IdColumns.List(first).FirstOrDefault()) is not { } ids)
             return null;
         var keys = ids.Cells.Where(id => id.Length > 0).Select(CodeNormaliser.KeyOfId).ToHashSet();
         int CountKnown(DraftColumn column) =>

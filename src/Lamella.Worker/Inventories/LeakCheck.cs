@@ -29,10 +29,9 @@ internal static class LeakCheck
     private static OutcomeLeak?[] FindLeaks(StudyProtocol protocol, IReadOnlyList<InventoriedSite> sites)
     {
         var patients = sites.SelectMany(site => site.Places.Patients).ToList();
-        var hospitals = sites.SelectMany(site => site.Places.Patients, (site, _) => site.Cohort.Site.Value);
         var variables = protocol.Inputs.Clinical.Select(name => protocol.Dictionary.First(variable => variable.Name == name));
         return OutcomeLeak.FindAll(protocol.Task, [.. variables.Select(ReadColumn)], [.. patients.Select(patient => patient.OutcomeValue)],
-            [.. patients.Select(patient => patient.OutcomeTime)], [.. hospitals]);
+            [.. patients.Select(patient => patient.OutcomeTime)]);
 
         (Variable, double[]) ReadColumn(Variable variable, int input)
         {

@@ -28,6 +28,34 @@ public sealed class RemedyTests : ProjectTests
     }
 
     [Fact]
+    public async Task Ids_without_a_header_are_named_by_their_place()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, ",age,response", All, DescribePatient);
+        Assert.Contains("column 1, age, response", await CheckAsync(OfResponse));
+
+        Assert.Contains(AllUsed, await PassAsync(OfResponse with { Patients = ["column 1"] }));
+    }
+
+    [Fact]
+    public async Task Row_numbers_without_a_header_stop_nothing()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, ",patient,age,response", All, i => $"{i},{DescribePatient(i)}");
+
+        Assert.Contains(AllUsed, await PassAsync(OfResponse));
+    }
+
+    [Fact]
+    public async Task A_slides_file_may_be_the_only_id()
+    {
+        WriteBags("features", All);
+        WriteTable(Table, "filename,response", All, i => $"{IdOf(i)}.tif,{Answer(i % 2 == 0)}");
+
+        Assert.Contains(AllUsed, await PassAsync(OfResponse with { Patients = ["filename"] }));
+    }
+
+    [Fact]
     public async Task A_positive_code_of_one_patient_counts_if_it_is_named()
     {
         WriteBags("features", All);

@@ -1,8 +1,7 @@
 namespace Lamella.Federation;
 
-/// <summary>Finds the columns of a survival study that describe its follow-up: other endpoints, and states at the last contact.</summary>
-/// <param name="events">1 for each patient with the event, else 0.</param>
-internal sealed class FollowUpSigns(float[] events, float[] times, string[] hospitals)
+/// <summary>Finds the columns of a survival study that restate its time, as other endpoints do.</summary>
+internal sealed class FollowUpSigns(float[] times)
 {
     private const int MinPatients = 10, MaxPairedColumns = 60;
 
@@ -18,10 +17,6 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
     /// </summary>
     private const double MinLater = 0.05;
 
-    /// <summary>Patients are compared within their hospital, since hospitals follow them for different times.</summary>
-    private readonly int[][][] latestFirst = [.. Enumerable.Range(0, times.Length).GroupBy(i => hospitals[i])
-        .Select(own => own.GroupBy(i => times[i]).OrderByDescending(tied => tied.Key).Select(tied => tied.ToArray()).ToArray())];
-
     /// <summary>Gets the distance to the patient with whose time a value is compared, to see what chance does.</summary>
     private int Shift => 1 + (times.Length / 3);
 
@@ -33,16 +28,22 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
         var endpoints = numbers.Select(c => (c.Variable, IsEqual: FindEqual(c.Values))).Where(e => e.IsEqual is not null).ToList();
         var eventsOf = endpoints.SelectMany(e => FindEvents(columns, e.Variable, e.IsEqual!), (e, seen) => (Time: e.Variable, Event: seen))
             .ToList();
-        return [.. columns.Select(c =>
-            endpoints.Exists(e => e.Variable == c.Variable)
-                ? new("it equals the survival time for many patients, like another endpoint", true)
-            : eventsOf.Find(e => e.Event == c.Variable).Time is { } time ? new($"it is the event of {time.Name}", true)
-            : c.Variable.Type == VariableType.Number && FindBound(c.Values) is { IsLikely: true } bound ? bound
-            : numbers.Count <= MaxPairedColumns && c.Variable.Type == VariableType.Number
-                && numbers.Find(other => GrowsWithTime(c.Values, other.Values)).Variable is { } start
-                ? new($"its difference from {start.Name} is the survival time", true)
-            : FindState(c.Values, c.Variable.Type == VariableType.Number)
-                ?? (c.Variable.Type == VariableType.Number ? FindBound(c.Values) : null))];
+        return [.. columns.Select(column => FindReason(column.Variable, column.Values))];
+
+        OutcomeLeak? FindReason(Variable variable, double[] values)
+        {
+            if (endpoints.Exists(endpoint => endpoint.Variable == variable))
+                return new("it equals the survival time for many patients, like another endpoint", IsLikely: true);
+            if (eventsOf.Find(endpoint => endpoint.Event == variable).Time is { } time)
+                return new($"it is the event of {time.Name}", IsLikely: true);
+            if (variable.Type != VariableType.Number)
+                return null;
+            if (IsWithinFollowUp(values))
+                return new("it never exceeds the survival time, like the time of another event", IsLikely: true);
+            if (numbers.Count <= MaxPairedColumns && numbers.Find(other => GrowsWithTime(values, other.Values)).Variable is { } start)
+                return new($"its difference from {start.Name} is the survival time", IsLikely: true);
+            return null;
+        }
     }
 
     /// <summary>Gets for each patient whether a column equals the time, in any unit; null if it does for few more than by chance.</summary>
@@ -74,13 +75,13 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
             ? isEqual : null;
     }
 
-    /// <summary>Finds that a column's values lie within follow-up, although those of other patients often would not.</summary>
-    private OutcomeLeak? FindBound(double[] values)
+    /// <summary>Gets whether a column's values lie within follow-up, although those of other patients often would not.</summary>
+    private bool IsWithinFollowUp(double[] values)
     {
         int CountLater(int shift) => values.Where((v, i) => v > times[(i + shift) % times.Length]).Count();
-        return CountLater(Shift) is >= 2 * MinPatients and var chance && 2 * MinPatients * CountLater(0) <= chance
-            ? new("it never exceeds the survival time, like the time of another event", chance >= MinLater * values.Count(v => v > 0))
-            : null;
+        var byChance = CountLater(Shift);
+        var needed = Math.Max(2 * MinPatients * Math.Max(1, CountLater(0)), MinLater * values.Count(value => value > 0));
+        return byChance >= needed;
     }
 
     /// <summary>Finds the event of another endpoint. If no column clearly is, one beside its time needs less to be it.</summary>
@@ -128,43 +129,4 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
 
     private static double VarianceOf(double[] values) =>
         Math.Pow(Spread.Of(values.Where(double.IsFinite).Select(v => (double?)v)).Deviation ?? 0, 2);
-
-    /// <summary>
-    /// Finds a group with more events and also less censoring than others at the same time of follow-up. A risk factor brings events, but
-    /// does not change when follow-up ends without one. A state that is recorded at the end does.
-    /// </summary>
-    private OutcomeLeak? FindState(double[] values, bool isNumber)
-    {
-        var groups = values.Where(double.IsFinite).CountBy(v => v).Where(g => g.Value >= MinPatients).OrderByDescending(g => g.Value)
-            .ToList();
-        var signs = groups.Take(isNumber ? 1 : groups.Count)
-            .Select(g => Array.ConvertAll(values, v => double.IsNaN(v) ? (bool?)null : v == g.Key))
-            .Append(Array.ConvertAll(values, v => (bool?)double.IsNaN(v)))
-            .Select(isIn => (Event: CompareHazards(isIn, 1), Censoring: CompareHazards(isIn, 0)))
-            .Where(h => h.Event.Log * h.Censoring.Log < 0 && Math.Abs(h.Event.Log) >= Math.Log(2) && Math.Abs(h.Event.Z) >= 3.5
-                && Math.Abs(h.Censoring.Log) >= Math.Log(1.5) && Math.Abs(h.Censoring.Z) >= 3).ToList();
-        return signs.Count == 0 ? null : new OutcomeLeak("it foretells who is censored too, like a state at the last contact",
-            IsLikely: signs.Exists(h => Math.Abs(h.Event.Log - h.Censoring.Log) >= Math.Log(EventOdds)));
-    }
-
-    /// <summary>Gets the logarithm of a group's hazard ratio for events or for censoring, and the log-rank test's z.</summary>
-    private (double Log, double Z) CompareHazards(bool?[] isIn, float ending)
-    {
-        var (ended, observed, expected, variance) = (0.0, 0.0, 0.0, 0.0);
-        foreach (var hospital in latestFirst)
-        {
-            var (atRisk, inside) = (0.0, 0.0);
-            foreach (var tied in hospital)
-            {
-                (atRisk, inside) = (atRisk + tied.Count(i => isIn[i] is not null), inside + tied.Count(i => isIn[i] is true));
-                var (count, share) = (tied.Count(i => events[i] == ending && isIn[i] is not null), inside / Math.Max(1, atRisk));
-                (ended, observed) = (ended + count, observed + tied.Count(i => events[i] == ending && isIn[i] is true));
-                (expected, variance) = (expected + (count * share), variance + (count * share * (1 - share)));
-            }
-        }
-
-        return variance == 0 ? (0, 0)
-            : (Math.Log((observed + 0.5) / (expected + 0.5) * (ended - expected + 0.5) / (ended - observed + 0.5)),
-                (observed - expected) / Math.Sqrt(variance));
-    }
 }

@@ -23,9 +23,9 @@ internal sealed record OutcomeLeak(string Reason, bool IsLikely)
 
     /// <summary>Judges all columns of a table, each as <see cref="Find"/> does and by what it shares with the others.</summary>
     internal static OutcomeLeak?[] FindAll(TaskSpec task, IReadOnlyList<(Variable Variable, double[] Values)> columns, float[] outcomes,
-        float[] times, string[] hospitals)
+        float[] times)
     {
-        var ofFollowUp = task is SurvivalTask && times.Length > 0 ? new FollowUpSigns(outcomes, times, hospitals).Find(columns) : null;
+        var ofFollowUp = task is SurvivalTask && times.Length > 0 ? new FollowUpSigns(times).Find(columns) : null;
         return [.. columns.Select((column, c) =>
             new[] { Find(task, column.Variable, column.Values.Select((value, i) => (value, outcomes[i], times[i]))), ofFollowUp?[c] }
                 .OfType<OutcomeLeak>().MaxBy(leak => (leak.IsLikely, leak.IsOfTime)))];

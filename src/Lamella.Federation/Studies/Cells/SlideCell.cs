@@ -39,10 +39,12 @@ internal static partial class SlideCell
     /// <summary>Gets one slide's name in that way.</summary>
     public static string NameIn(string slide) => slide[(slide.LastIndexOf('\\') + 1)..];
 
+    public static bool HasFileEnding(string name) => FileEnding().IsMatch(name);
+
     /// <summary>Whole names all have a file's ending, start with the same letters before a number, or are long numbers.</summary>
     private static bool AreAlike(string[] names)
     {
-        if (names.All(name => FileEnding().IsMatch(name)) || names.All(name => LongNumber().IsMatch(name)))
+        if (names.All(HasFileEnding) || names.All(name => LongNumber().IsMatch(name)))
             return true;
 
         var starts = names.Select(name => LettersBeforeNumber().Match(name).Groups["letters"].Value).Distinct().ToList();

@@ -56,7 +56,7 @@ internal sealed class DraftCandidates(DraftPlan plan)
     {
         foreach (var column in plan.Columns.Where(plan.IsOutcome))
         {
-            if (FindJoinDoubt(column) is { } doubt)
+            if (column.JoinDoubt is { } doubt)
                 throw new LamellaException(ErrorCodes.PatientContradicts, $"Column '{column.Name}' is unclear: {doubt}.", "Add it there.");
             if (DescribeDifference(column) is { } difference && AdviseRows(column) is { } advice)
                 throw new LamellaException(ErrorCodes.PatientContradicts, $"Column '{column.Name}' is unclear: {difference}.", advice);
@@ -119,7 +119,7 @@ internal sealed class DraftCandidates(DraftPlan plan)
             return "it names the patients or their hospitals";
         if (column == plan.Split)
             return "it assigns patients to the training set and the test set";
-        if (FindJoinDoubt(column) is { } doubt)
+        if (column.JoinDoubt is { } doubt)
             return doubt;
         return DraftGuess.TypeOf(column).Type == "text" ? DescribeText(column) : DescribeDifference(column);
     }
@@ -142,8 +142,6 @@ internal sealed class DraftCandidates(DraftPlan plan)
             return null;
         return 2 * known.Count < Patients.Count ? "it is missing for most patients" : DoubtfulUnits.FindObjection(plan, column);
     }
-
-    private string? FindJoinDoubt(DraftColumn column) => CommonColumns.Named(plan.Tables[0], column.Name)!.JoinDoubt;
 
     private bool IsPartOfTime(DraftColumn column)
     {
@@ -214,7 +212,6 @@ internal sealed class DraftCandidates(DraftPlan plan)
 
         var times = plan.Time is null ? new double[Patients.Count] : ReadValues(plan.Time);
         return OutcomeLeak.FindAll(plan.Task.Spec, columns.ConvertAll(column => (ToVariable(column), ReadValues(column))),
-            Array.ConvertAll(outcomes, value => (float)value), Array.ConvertAll(times, time => (float)time),
-            [.. Patients.Select(rows => plan.Rows[rows[0]].Hospital)]);
+            Array.ConvertAll(outcomes, value => (float)value), Array.ConvertAll(times, time => (float)time));
     }
 }

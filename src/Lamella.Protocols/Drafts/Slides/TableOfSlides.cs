@@ -56,7 +56,11 @@ internal sealed class TableOfSlides
     public static DraftColumn? FindBagColumn(DraftTable table, DraftColumn patients)
     {
         if (table.BagColumn is { } chosen)
-            return chosen.Length == 0 || chosen == patients.Name ? null : CommonColumns.Find(table, chosen);
+        {
+            // Ids that are files' names, with their endings, are not in the bags' names.
+            var areInNames = chosen == patients.Name && !patients.Cells.Any(SlideCell.HasFileEnding);
+            return areInNames ? null : CommonColumns.Find(table, chosen);
+        }
 
         // A program that builds its own table gives only the bags' names.
         int Named(DraftColumn column) => column.Cells.Distinct().Count(cell => NamesBag(table, cell));
