@@ -103,8 +103,11 @@ internal sealed class PilotCheck(PilotRequest request, PilotFolder folder, Pilot
             var planned = new PlannedStore(encoding.Describe(files.Extraction), [.. files.Inventory.Files.Where(file => file.IsUsedSlide)]);
             return await DraftAsync(choices with { Planned = planned, Encoder = "" }, files);
         }
-        catch (LamellaException)
+        catch (LamellaException fault)
         {
+            if (fault.Code == ErrorCodes.CohortEmpty && new PatientSheets(choices).Table.Sheet is [_, ..] sheet)
+                terminal.Say(SlideTableAdvice.DescribeSheet(sheet));
+
             // Files without a patient are often the cause of an error about too few patients or classes.
             var ofFiles = files.Inventory with { Doubts = files.Inventory.Doubts.RemoveAll(doubt => doubt.Check is not null) };
             Show(choices, ofFiles.WithoutStops(), shown: null);

@@ -11,7 +11,7 @@ internal static class SlideTableAdvice
     {
         var from = table.SlideColumn is null ? $"ids of column '{table.PatientColumn}' in file names" : $"column '{table.SlideColumn}'";
         var fault = $"'{table.Table.Map.File}' lists none of the slides, by {from}. Nothing was changed.";
-        var step = SuggestOtherWay(table, slides) ?? AddSheets(AskForLink(table.Table), table.Table);
+        var step = SuggestOtherWay(table, slides) ?? AddSheet(AskForLink(table.Table), table.Table);
         return new LamellaException(ErrorCodes.SlideTableInvalid, fault, step);
     }
 
@@ -25,15 +25,12 @@ internal static class SlideTableAdvice
         return best.Slides > 0 ? Suggest(table, best.Option, best.Column, best.Slides, slides.Count) : null;
     }
 
-    /// <summary>Adds the other sheets of a workbook to a remedy, because a legend can look like the patients' sheet.</summary>
-    public static NextStep AddSheets(NextStep step, DelimitedTable table)
-    {
-        if (table.SheetsNote is not { } sheets)
-            return step;
+    /// <summary>Names the sheet of a workbook, because a legend or a list of samples can look like the patients' sheet.</summary>
+    public static string DescribeSheet(string sheet) =>
+        $"Sheet '{sheet}' was read. If another has the patients, name it with --sheet SHEET.";
 
-        var options = string.Join(" or ", table.OtherSheets.Select(sheet => $"--sheet {ShellWord.Quote(sheet)}"));
-        return new NextStep($"{sheets} If another has the patients, add: {options}\n{step.Advice}") { OnPage = step.OnPage ?? step.Advice };
-    }
+    public static NextStep AddSheet(NextStep step, DelimitedTable table) =>
+        table.Sheet.Length == 0 ? step : new($"{DescribeSheet(table.Sheet)}\n{step.Advice}") { OnPage = step.OnPage ?? step.Advice };
 
     public static NextStep AskForColumn(string option, string label, DelimitedTable table)
     {

@@ -79,7 +79,7 @@ internal sealed class LinkedBags
 
         var ofColumn = new NextStep($"If column '{Links.PatientColumn}' does not name the patients, name theirs with --id COLUMN. "
             + $"Otherwise, add a column with the files' names, such as {PrintableText.Of(bags[0].Slide!)}.");
-        var step = SlideTableAdvice.SuggestOtherWay(Links, folder.Bags) ?? SlideTableAdvice.AddSheets(ofColumn, Links.Table);
+        var step = SlideTableAdvice.SuggestOtherWay(Links, folder.Bags) ?? SlideTableAdvice.AddSheet(ofColumn, Links.Table);
         throw new LamellaException(ErrorCodes.SlideTableInvalid,
             $"No row of '{Links.Table.Map.File}' names a file of features in '{Folder}'.", step);
     }

@@ -17,14 +17,26 @@ public sealed class RemedyTests : ProjectTests
         TableOptions.None with { Start = "surgery", Time = "death", FurtherTimes = ["visit"], Event = "died" };
 
     [Fact]
-    public async Task A_legend_that_is_taken_for_the_patients_names_the_other_sheet()
+    public async Task A_legend_that_is_taken_for_the_patients_is_named()
     {
         WriteBags("features", All);
         IEnumerable<object[]> rows = [["code", "response"], .. All.Select(i => new object[] { IdOf(i), Answer(i % 2 == 0) })];
         WorkbookFile.Write(Table, ("all data", rows), ("legend", [["code", "Patient ID"], ["response", "after therapy"]]));
-        Assert.Contains("add: --sheet 'all data'", await CheckAsync(OfResponse));
+        Assert.Contains("Sheet 'legend' was read. If another has the patients, name it with --sheet SHEET", await CheckAsync(OfResponse));
 
         Assert.Contains(AllUsed, await PassAsync(OfResponse with { Sheet = "all data", Patients = ["code"] }));
+    }
+
+    [Fact]
+    public async Task A_sheet_with_a_few_of_the_patients_is_named()
+    {
+        WriteBags("features", All);
+        var rows = All.Select(i => new object[] { IdOf(i), Answer(i % 2 == 0) }).ToList();
+        WorkbookFile.Write(Table, ("all data", [["code", "response"], .. rows]), ("sequenced", [["patient", "response"], .. rows[..6]]));
+
+        var output = await RunAsync(typed: null, "pilot", PathOf("features"), Table, "--out", Pilot, "--outcome", "response");
+
+        Assert.Contains("Sheet 'sequenced' was read", output);
     }
 
     [Fact]
