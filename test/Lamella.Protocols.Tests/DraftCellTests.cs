@@ -76,15 +76,6 @@ public sealed class DraftCellTests
     }
 
     [Fact]
-    public void A_column_of_row_numbers_without_a_name_does_not_hinder_a_join()
-    {
-        var first = TableOf([("", i => i + 1), Id, Age]);
-        var outcomes = TableOf([Id, ("response", i => i % 2)]);
-
-        Assert.NotNull(TableJoin.TryAdd(first, outcomes, patient: "", isNamed: false));
-    }
-
-    [Fact]
     public void An_export_of_GDC_needs_no_options_and_an_empty_column_is_not_offered()
     {
         var draft = Draft(new(), ("cases.submitter_id", Id.Item2), Age, ("demographic.vital_status", i => i % 3 == 0 ? "Dead" : "Alive"),

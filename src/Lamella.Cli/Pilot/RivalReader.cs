@@ -4,7 +4,7 @@ namespace Lamella.Cli;
 /// <remarks>Its rows are those that the study has selected for its patients, and its cells are read as a predictor's are.</remarks>
 internal sealed class RivalReader
 {
-    private const string Remove = $"To compare with no column, replace the option, or add it as: --rival {PilotInterview.None}";
+    private const string Remove = $"To compare with no column, write in its place: --rival {PilotInterview.None}";
 
     private readonly TaskSpec task;
 

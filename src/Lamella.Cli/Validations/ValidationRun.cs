@@ -178,12 +178,15 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
     /// <summary>Within one table an id is one person, unless the outcomes show that each cohort numbers its own patients.</summary>
     private bool AreNumberedApart(PilotPatients external, List<string> equal)
     {
-        if (request.Confirmed.Contains(DataChecks.PatientIds))
-            return true;
-
         var training = Study.LoadResults(pilot!.Results, pilot.FindData());
         var trained = new PilotPatients(training, slides: null, isPlanned: false, hasBegun: true);
         if (CohortOverlap.FindRepeatedIds(trained.Cohorts.Concat(external.Cohorts).Select(own => own.Cohort)) is null)
+            return true;
+
+        // Cohorts that each count from 1 share most ids of the smaller one. A few shared ids are patients who are in both.
+        if (2 * equal.Count < Math.Min(trained.Ids.Distinct().Count(), external.Ids.Count()))
+            return false;
+        if (request.Confirmed.Contains(DataChecks.PatientIds))
             return true;
 
         terminal.Say($"{Readable.Counted(equal.Count, "patient has", "patients have")} the id of one who trained the model, such as "

@@ -72,6 +72,18 @@ public sealed class NumberedPatientTests : ProjectTests
     }
 
     [Fact]
+    public async Task An_external_patient_who_also_trained_is_not_tested()
+    {
+        WriteTable(Table, "patient,hospital,slide,response", All,
+            i => $"{(i == 40 ? 2 : i)},{HospitalOf(i)},{IdOf(i)},{Answer(i % 2 == 0)}");
+        WriteBags("features", All);
+
+        await RunPilotAsync("features", "--outcome", "response", "--external", "hospital=Porto", "--confirm", "patient-ids");
+
+        Assert.Equal(29, ReadFigure(Pilot, "external").GetProperty("patients").GetInt32());
+    }
+
+    [Fact]
     public async Task A_validation_and_a_prediction_ask_for_the_hospitals_and_then_keep_them_apart()
     {
         WriteTable(Table, "patient,age,response", Enumerable.Range(100, Patients), DescribePatient);

@@ -50,12 +50,13 @@ public sealed class RemedyTests : ProjectTests
     }
 
     [Fact]
-    public async Task Row_numbers_without_a_header_stop_nothing()
+    public async Task Row_numbers_without_a_header_hinder_neither_a_join_nor_the_offers()
     {
         WriteBags("features", All);
-        WriteTable(Table, ",patient,age,response", All, i => $"{i},{DescribePatient(i)}");
+        WriteTable(Table, ",patient,age", All, i => $"{i},{IdOf(i)},{40 + i}");
+        WriteTable(PathOf("outcomes.csv"), "patient,response", All, i => $"{IdOf(i)},{Answer(i % 2 == 0)}");
 
-        Assert.Contains(AllUsed, await PassAsync(OfResponse));
+        Assert.Contains(AllUsed, await PassAsync(OfResponse with { Join = [PathOf("outcomes.csv")] }));
     }
 
     [Fact]

@@ -28,14 +28,14 @@ public sealed class FollowUpTests : TableDraftTests
     }
 
     [Fact]
-    public void Nor_do_a_state_at_the_last_contact_the_time_of_another_event_and_the_age_at_the_end()
+    public void Nor_do_the_time_of_another_event_and_the_age_at_the_end_but_a_person_judges_a_relapse()
     {
         var printed = ListColumns(Write(("a", i => Time(i)), ("b", i => Died(i)), ("c", i => Relapsed(i) is 1 ? "x" : "y"),
             ("d", i => i % 2 == 0 ? Math.Floor(Time(i) * (i % 10) / 10) : ""),
                 ("e", i => Math.Round(40 + (i * 7 % 41) + (Time(i) / 365), 1))),
             "--time a --event b");
 
-        Assert.EndsWith("--predictors age", printed);
+        Assert.EndsWith("--predictors age c", printed);
         Assert.Contains("e: its difference from age is the survival time", printed);
     }
 
