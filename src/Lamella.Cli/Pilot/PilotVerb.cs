@@ -50,6 +50,13 @@ internal sealed class PilotVerb
             + $"'{PilotInterview.None}'. Nothing is trained again.",
     };
 
+    private readonly Option<string[]> subgroups = new("--subgroup")
+    {
+        Description = "Up to three columns in whose groups the model is also tested: COLUMN, or COLUMN=CUT,CUT for a number; or "
+            + $"'{PilotInterview.None}'. They need not predict.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
     private readonly Option<string?> ofFeatures = new("--slides")
     {
         Description = "With features of TRIDENT, STAMP or CLAM: the folder of their slides, for heatmaps. Nothing is encoded.",
@@ -62,7 +69,7 @@ internal sealed class PilotVerb
     private PilotVerb(TextReader? person)
     {
         this.person = person;
-        foreach (var option in new Option[] { output, yes, open, port, external, rival, encoder, licence, budget, ofFeatures })
+        foreach (var option in new Option[] { output, yes, open, port, external, rival, subgroups, encoder, licence, budget, ofFeatures })
             command.Add(option);
         columns = new TableOptions(command);
         slides.Folder.Description = "Folder with the slides, or with their features. Read only.";
@@ -150,6 +157,7 @@ internal sealed class PilotVerb
             Tables = [Path.GetFullPath(parsed.GetRequiredValue(table))],
             Encoder = parsed.GetValue(encoder) ?? "",
             Force = parsed.GetValue(force),
+            Subgroups = parsed.GetResult(subgroups) is null ? null : parsed.GetValue(subgroups),
         };
         return new PilotRequest(draft, slides.ReadForProcessor(parsed, store: null), job => slides.AddDevice(job, parsed),
             parsed.GetValue(licence), parsed.GetValue(slides.Unconfined))

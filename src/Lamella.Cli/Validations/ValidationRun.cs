@@ -39,6 +39,8 @@ internal sealed class ValidationRun(ValidationFolder folder, PilotTerminal termi
         CopyPassport();
         AddToPilot(study);                                                                                // (4)
         RecordSlides(examples.Value);
+        if (pilot is not null && CohortRival.Write(pilot, folder) is { } fault)
+            terminal.Say(fault);
         if (request.Adjusts is true && model.Task is BinaryTask)                                          // (5)
             folder.Adjust();
     }

@@ -80,20 +80,27 @@ internal sealed class PooledEffects(int patients, int smallestCell)
         return Math.Min(events, rows.Count - events) < smallestCell;
     }
 
+    private bool HasRareOutcome(GroupSize size) =>
+        size.Patients > 0 && Math.Min(size.Events!.Value, size.Patients - size.Events.Value) < smallestCell;
+
     /// <summary>The patients without a value are a further level. The interval of a figure would give a level's outcomes away.</summary>
     private IEnumerable<SubgroupEffect> HideLevels(List<SubgroupEffect> levels, int events)
     {
         var sizes = levels.ConvertAll(level => level.Score.Size ?? new GroupSize(0, 0));
         sizes.Add(new GroupSize(patients - sizes.Sum(size => size.Patients), events - sizes.Sum(size => size.Events)));
         var shown = ShownCount.Hide(sizes.ConvertAll(size => size.Patients), smallestCell);
-        var filled = sizes.FindAll(size => size.Patients > 0);
-        var hasRareOutcome = filled.Exists(size => Math.Min(size.Events!.Value, size.Patients - size.Events.Value) < smallestCell);
+        var hidesAll = sizes[..^1].Exists(HasRareOutcome);
+
+        // A few patients without a value would follow by subtraction. The level whose counts are withheld with them hides its figure too.
+        var named = sizes[..^1].Index().ToList();
+        var counted = IsSmall(sizes[^1].Patients) ? named.MaxBy(size => size.Item.Patients) : named.MinBy(size => size.Item.Patients);
+        int? companion = HasRareOutcome(sizes[^1]) ? counted.Index : null;
         foreach (var (i, level) in levels.Index())
         {
             var score = shown[i].Value is null ? level.Score with { Size = null } : level.Score;
             if (IsSmall(sizes[i].Patients))
                 score = score with { LogRatio = null, StandardError = null };
-            yield return level with { Score = score, Figure = hasRareOutcome ? null : level.Figure };
+            yield return level with { Score = score, Figure = hidesAll || i == companion ? null : level.Figure };
         }
     }
 }

@@ -23,8 +23,9 @@ internal sealed class RivalAnswer(ReportView view, RivalFindings rival)
 
         var verdict = Decide(difference, margin);
         var later = rival.IsLater ? " Added later." : "";
-        string?[] sentences = [DescribeDifference(difference), DescribeSlides(), DescribeTiming()];
-        return new ReportAnswer(question, $"{GetHeadline(verdict)}{GetSlidesHeadline()}{later}", [.. sentences.OfType<string>()], verdict);
+        string?[] sentences = [DescribeDifference(difference), DescribeSlides(), DescribeTraining(), DescribeTiming()];
+        var headline = $"{GetHeadline(verdict)}{GetSlidesHeadline()}{NamePatients()}{later}";
+        return new ReportAnswer(question, headline, [.. sentences.OfType<string>()], verdict);
     }
 
     public string DescribeMethod()
@@ -55,9 +56,23 @@ internal sealed class RivalAnswer(ReportView view, RivalFindings rival)
 
     private string GetSlidesHeadline() => rival.SlideCoefficient?.Low > 0 ? " The slides add to it." : "";
 
+    /// <summary>Held-out patients give the report's headline, so a verdict on others must say so.</summary>
+    private string NamePatients() =>
+        rival.IsExternal || view.Protocol.Plan.Groups.HeldOut.IsEmpty ? "" : " This rests on the training patients alone.";
+
+    private string? DescribeTraining()
+    {
+        if (rival.DifferenceInTraining is not { } difference)
+            return null;
+
+        var range = ReportFormat.Range(difference.Low, difference.High, signed: true);
+        return $"Among the training patients, the difference is {ReportFormat.Difference(difference.Mean)} (95 % interval {range}).";
+    }
+
     private string DescribeDifference(MeanInterval difference)
     {
-        var patients = rival.Patients > 0 ? ReportFormat.Count(rival.Patients, "training patient") : "training patients";
+        var one = rival.IsExternal ? "external patient" : "training patient";
+        var patients = rival.Patients > 0 ? ReportFormat.Count(rival.Patients, one) : $"{one}s";
         var range = ReportFormat.Range(difference.Low, difference.High, signed: true);
         var reads = view.Protocol.Inputs.Clinical.Contains(rival.Column) ? " The model reads this column too." : "";
         return $"Among the {patients} with a value, the {view.MetricName} of the model minus that of {name} is "

@@ -7,6 +7,9 @@ internal sealed record RivalColumn(string Name, bool IsLater, ImmutableSortedDic
 {
     public static string FileOf(string results) => Path.Combine(results, "state", "rival.json");
 
+    /// <summary>Gets the file with the values of a cohort's patients. A cohort whose table lacks the column has none.</summary>
+    public static string FileOf(string results, SiteId cohort) => Path.Combine(CohortPredictions.FolderOf(results, cohort), "rival.json");
+
     /// <summary>Gets the key of a patient whose id another hospital uses too. Any other has her id as the key.</summary>
     public static string KeyOf(SiteId site, string id) => $"{site}\n{id}";
 
@@ -18,12 +21,18 @@ internal sealed record RivalColumn(string Name, bool IsLater, ImmutableSortedDic
         Values.TryGetValue(KeyOf(site, id), out var value) || Values.TryGetValue(id, out value) ? value : null;
 }
 
-/// <summary>How a study's model compares with a rival column, on the tested training patients who have a value in it.</summary>
+/// <summary>How a study's model compares with a rival column, on the tested patients who have a value in it.</summary>
 /// <param name="IsLater">Whether the column was named after a result on this outcome had been seen.</param>
 internal sealed record RivalFindings(string Column, bool IsLater)
 {
     /// <summary>Gets the compared patients; 0 if their number is withheld.</summary>
     public int Patients { get; init; }
+
+    /// <summary>Gets whether these are the external patients. Otherwise they are the training patients.</summary>
+    public bool IsExternal { get; init; }
+
+    /// <summary>Gets the difference among the training patients, beside one among external patients; otherwise null.</summary>
+    public MeanInterval? DifferenceInTraining { get; init; }
 
     /// <summary>Gets whether lower values of the column go with the positive class, the event, or a higher number.</summary>
     public bool IsReversed { get; init; }

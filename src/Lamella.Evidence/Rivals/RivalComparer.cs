@@ -14,23 +14,33 @@ internal sealed class RivalComparer
     private readonly List<PredictionRow> rows;
     private readonly ScoredPatients patients;
     private readonly double[] values;
+    private readonly PatientGroup group;
 
-    /// <param name="predictions">Those of the study's model.</param>
-    public RivalComparer(StudyProtocol protocol, PredictionTable predictions, RivalColumn column)
+    /// <param name="tested">The model's predictions for one group, each with the patient's value in the column or null.</param>
+    public RivalComparer(StudyProtocol protocol, RivalColumn column, PatientGroup group, List<(PredictionRow Row, double? Value)> tested)
     {
         this.protocol = protocol;
         this.column = column;
-        var tested = RunScorer.Rows(protocol, predictions, ScopeNames.Pooled, counted: []);
-        rows = [.. tested.Where(row => column.Find(row.Site, row.Id) is not null)];
+        this.group = group;
+        rows = [.. tested.Where(patient => patient.Value is not null).Select(patient => patient.Row)];
         patients = PredictionTable.Score(rows);
-        values = [.. rows.Select(row => column.Find(row.Site, row.Id)!.Value)];
+        values = [.. tested.Select(patient => patient.Value).OfType<double>()];
     }
 
-    private double VarianceFactor => TalliedFigures.GetVarianceFactor(protocol, PatientGroup.Development);
+    private double VarianceFactor => TalliedFigures.GetVarianceFactor(protocol, group);
+
+    /// <summary>Compares on the training patients.</summary>
+    /// <param name="predictions">Those of the study's model.</param>
+    public static RivalFindings Compare(StudyProtocol protocol, PredictionTable predictions, RivalColumn column)
+    {
+        var tested = RunScorer.Rows(protocol, predictions, ScopeNames.Pooled, counted: []);
+        var valued = tested.Select(row => (row, column.Find(row.Site, row.Id)));
+        return new RivalComparer(protocol, column, PatientGroup.Development, [.. valued]).Compare();
+    }
 
     public RivalFindings Compare()
     {
-        var findings = new RivalFindings(column.Name, column.IsLater) { Patients = rows.Count };
+        var findings = new RivalFindings(column.Name, column.IsLater) { Patients = rows.Count, IsExternal = group == PatientGroup.External };
         var smallest = Math.Max(2, protocol.Reporting.MinimumCell);
         if (rows.Count == 0 || MinimumCell.GetSuppressionReason(protocol.Task, patients, smallest) is not null)
             return findings;

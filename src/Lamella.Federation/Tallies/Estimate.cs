@@ -57,12 +57,15 @@ internal sealed record Estimate(double Value, double SamplingVariance, double No
         return new Interval(Math.Max(0, low), Math.Min(1, high));
     }
 
-    /// <summary>Gets it with the 95 % interval of Student's t, whose quantile follows from the series of Cornish and Fisher.</summary>
-    public Estimate WidenForFewPatients()
+    /// <summary>Gets it with the 95 % interval of Student's t.</summary>
+    public Estimate WidenForFewPatients() => this with { VarianceFactor = VarianceFactor * Math.Pow(GetWidening(), 2) };
+
+    /// <summary>Gets the 97.5 % point of Student's t over that of the normal distribution, by the series of Cornish and Fisher.</summary>
+    public double GetWidening()
     {
         const double Square = Interval.Z95 * Interval.Z95;
         var first = (Square + 1) / (4 * Freedom);
         var second = ((5 * Square * Square) + (16 * Square) + 3) / (96 * Freedom * Freedom);
-        return this with { VarianceFactor = VarianceFactor * Math.Pow(1 + first + second, 2) };
+        return 1 + first + second;
     }
 }

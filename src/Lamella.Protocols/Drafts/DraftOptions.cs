@@ -74,6 +74,9 @@ internal sealed record DraftOptions
     /// <summary>Gets the columns for which the ratio of the slides is adjusted, whether or not they predict.</summary>
     internal IReadOnlyList<string> AdjustFor { get; init; } = [];
 
+    /// <summary>Gets the columns that divide the patients into subgroups; null: the draft takes some that it adjusts for.</summary>
+    internal IReadOnlyList<string>? Subgroups { get; init; }
+
     /// <summary>Gets the <see cref="DataChecks"/> and the columns that a person has found right, although they are doubted.</summary>
     internal IReadOnlyList<string> Confirmed { get; init; } = [];
 

@@ -38,6 +38,7 @@ internal sealed class DraftPlan
         Candidates.RequireOneOutcome();
         Predictors = Candidates.Find(options.Predictors ?? [], common, "--predictors");
         Confounders = Candidates.Find(options.AdjustFor, common, "--adjust-for");
+        Subgroups = options.Subgroups is { } subgroups ? new NamedSubgroups(subgroups, this, common) : null;
         Variables = [.. Columns.Union(common.All).Where(IsUsed)];
         Confirmed = [.. options.Confirmed.Select(FindConfirmed).OfType<string>()];
     }
@@ -88,6 +89,9 @@ internal sealed class DraftPlan
 
     /// <inheritdoc cref="DraftOptions.AdjustFor"/>
     public IReadOnlyList<DraftColumn> Confounders { get; }
+
+    /// <inheritdoc cref="DraftOptions.Subgroups"/>
+    public NamedSubgroups? Subgroups { get; }
 
     /// <summary>Gets the columns that the study reads, in the order of the table.</summary>
     public IReadOnlyList<DraftColumn> Variables { get; }
@@ -192,7 +196,8 @@ internal sealed class DraftPlan
     private bool IsPatientId(string name) => patients.Values.Any(column => column.Name == name);
 
     private bool IsUsed(DraftColumn column) =>
-        IsPredictor(column) || IsOutcome(column) || Confounders.Contains(column) || Criteria.Reads(column);
+        IsPredictor(column) || IsOutcome(column) || Confounders.Contains(column) || Criteria.Reads(column)
+        || Subgroups?.Columns.Contains(column) is true;
 
     private IEnumerable<(string Patient, string Hospital, bool IsIncluded)> ListRows(DraftTable table)
     {

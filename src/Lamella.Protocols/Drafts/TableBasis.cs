@@ -24,6 +24,7 @@ internal static class TableBasis
             HasSplitColumn = plan.Split is not null,
             Hospitals = [.. plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell))],
             ChooseTerms = (training, hasScore) => new TableTerms(plan, dictionary, training).Choose(hasScore),
+            AmendAnalyses = (drafted, _) => plan.Subgroups is { } named ? drafted with { Subgroups = named.ToSpecs(dictionary) } : drafted,
         };
     }
 

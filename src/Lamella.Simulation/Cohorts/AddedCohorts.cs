@@ -87,6 +87,25 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         };
     }
 
+    /// <summary>Lists a model's predictions for the cohorts that have the rival column, each with its hospital and her value.</summary>
+    public List<(PredictionRow Row, double? Value)> ListRivalValues(string model)
+    {
+        var tested = new List<(PredictionRow, double?)>();
+        foreach (var name in AreGroup ? Names : [])
+        {
+            if (JsonFile.Read<RivalColumn>(RivalColumn.FileOf(results, name)) is not { } column)
+                continue;
+
+            foreach (var part in Divide(name, model))
+                tested.AddRange(part.Predictions.Select(row => (row with { Site = part.Name }, FindValue(column, part.Name, row.Id))));
+        }
+
+        return tested;
+
+        static double? FindValue(RivalColumn column, SiteId hospital, string name) =>
+            column.Find(hospital, name) ?? column.Find(hospital, CohortExamples.IdOf(hospital, name));
+    }
+
     private static string ValuesName(string model) => $"values-{model}.json";
 
     private static List<PredictionRow> Predict(CohortExamples tested, StudySite hospital, CancellationToken cancellation)
@@ -118,6 +137,7 @@ internal sealed class AddedCohorts(string results, StudyProtocol study)
         }
 
         PredictionsCsv.Write(folder, table with { Rows = [.. rows] }, model.Task);
+        SlidesAlone.Test(results, study, model, tested, folder, cancellation);
         var values = CohortValues.Of(TalliedPatients.Pool(described)) with { Hospitals = sources.Count > 1 ? hospitals : null };
         JsonFile.Replace(Path.Combine(folder, ValuesName(strategy)), values, CohortValues.Format);
         return tested.Hospitals.Values.Select(hospital => hospital.Cohort);

@@ -33,6 +33,10 @@ internal sealed class CohortExamples
     /// <summary>Gets the comparison of their slides with the study's.</summary>
     public SlideCautions Slides => field ??= new SlideCautions(Model, Patients);
 
+    /// <summary>Reverses <see cref="NameOf"/>.</summary>
+    public static string IdOf(SiteId hospital, string name) =>
+        name.StartsWith($"{hospital}/", StringComparison.Ordinal) ? name[(hospital.Value.Length + 1)..] : name;
+
     /// <summary>Names a patient in the cohort. Where hospitals number their own patients, her id does not suffice.</summary>
     public string NameOf(SiteId hospital, string id) => hasRepeatedIds ? $"{hospital}/{id}" : id;
 

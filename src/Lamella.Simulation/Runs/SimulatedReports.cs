@@ -92,7 +92,14 @@ internal sealed class SimulatedReports(StudyProtocol protocol, OutputFolder fold
             return null;
 
         var predictions = Enter(model.Protocol).ReadPredictions(new ArmKey(ArmNames.Federated, model.Name, model.First.Key));
-        return new RivalComparer(folder.IsLocal ? model.Protocol.WithoutWithholding() : model.Protocol, predictions, column).Compare();
+        var judged = folder.IsLocal ? model.Protocol.WithoutWithholding() : model.Protocol;
+        var inTraining = RivalComparer.Compare(judged, predictions, column);
+        var tested = new AddedCohorts(folder.FullName, protocol).ListRivalValues(model.Name);
+        if (tested.Count == 0)
+            return inTraining;
+
+        var external = new RivalComparer(judged, column, PatientGroup.External, tested).Compare();
+        return external.Difference is null ? inTraining : external with { DifferenceInTraining = inTraining.Difference };
     }
 
     /// <returns>Empty if nothing was added.</returns>

@@ -38,6 +38,9 @@ internal sealed record StudyDraftRequest(
     /// <summary>Gets the confounders; null if no option has named any.</summary>
     public IReadOnlyList<string>? AdjustFor { get; init; }
 
+    /// <inheritdoc cref="DraftOptions.Subgroups"/>
+    public IReadOnlyList<string>? Subgroups { get; init; }
+
     /// <inheritdoc cref="DraftOptions.IsPilot"/>
     internal bool IsPilot { get; init; }
 

@@ -81,6 +81,7 @@ internal static class StudyDrafter
             Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
             Predictors = request.Predictors,
             AdjustFor = request.AdjustFor ?? [],
+            Subgroups = request.Subgroups,
             IsPilot = request.IsPilot,
             Confirmed = request.Confirmed,
         };

@@ -67,6 +67,18 @@ public sealed class OwnModelComparerTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [InlineData(-3.9, false)]
+    [InlineData(-4.0, true)]
+    public void Holm_s_method_takes_the_tails_of_Student_s_t(double statistic, bool isFound)
+    {
+        // Of twelve comparisons, the first needs p <= 0.025 / 12. R's qt gives -3.96 for that at 8 degrees of freedom.
+        var values = Enumerable.Repeat(0.0, 11).Prepend(statistic);
+        var differences = values.Select(value => new Estimate(value, 1, 0) { Freedom = 8 }.WidenForFewPatients());
+
+        Assert.Equal(isFound, HolmRule.FindNegative([.. differences]).Any());
+    }
+
+    [Theory]
     [InlineData("binary", 30, Manner.Simulated)]
     [InlineData("binary", 70, Manner.Simulated)]
     [InlineData("survival", 30, Manner.Simulated)]

@@ -93,7 +93,7 @@ public sealed class RivalComparerTests(ITestOutputHelper output)
         IEnumerable<(string Id, double Value)> rival)
     {
         var column = new RivalColumn("score", IsLater: false, rival.ToImmutableSortedDictionary(one => one.Id, one => one.Value));
-        return new RivalComparer(protocol, new PredictionTable(ArmNames.Federated, "fedavg", Seed: 1, [.. rows]), column).Compare();
+        return RivalComparer.Compare(protocol, new PredictionTable(ArmNames.Federated, "fedavg", Seed: 1, [.. rows]), column);
     }
 
     /// <summary>A third of 360 patients are positive. For normal scores, the classes lie √2 Φ⁻¹(AUC) apart.</summary>

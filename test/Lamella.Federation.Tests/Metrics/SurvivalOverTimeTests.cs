@@ -15,13 +15,27 @@ public sealed class SurvivalOverTimeTests
         var rows = Patients.Select(i =>
             new FitRow([ScoreOf(i), .. ClinicalTerms.GetIndicators(i * 7 % 3, 4)], HasEvent(i), TimeOf(i, isTied)));
 
-        var fit = ProportionalHazards.Fit([.. rows])!;
+        var fit = ProportionalHazards.Fit([[.. rows]])!;
 
         Assert.Equal(ofScore, fit.Test(term => term == 0)!.Value.ChiSquared, 1e-5);
         Assert.Equal(ofCode, fit.Test(term => term > 0)!.Value.ChiSquared, 1e-5);
         Assert.Equal(ofAll, fit.Test(_ => true)!.Value.ChiSquared, 1e-5);
         Assert.Equal(3, fit.Test(_ => true)!.Value.Freedom);
         Assert.Null(fit.Test(term => term == 3));
+    }
+
+    /// <summary>The values are those of cox.zph with strata(hospital). Patients of the second hospital live four times as long.</summary>
+    [Fact]
+    public void Hospitals_with_other_baselines_are_strata_of_that_test()
+    {
+        FitRow Describe(int i) =>
+            new([ScoreOf(i), .. ClinicalTerms.GetIndicators(i * 7 % 3, 3)], HasEvent(i), TimeOf(i, isTied: true) * (1 + (3 * (i % 2))));
+
+        var fit = ProportionalHazards.Fit([.. Patients.GroupBy(i => i % 2).Select(own => own.Select(Describe).ToList())])!;
+
+        Assert.Equal(2.711335814, fit.Test(term => term == 0)!.Value.ChiSquared, 1e-5);
+        Assert.Equal(1.048435707, fit.Test(term => term > 0)!.Value.ChiSquared, 1e-5);
+        Assert.Equal(3.644057571, fit.Test(_ => true)!.Value.ChiSquared, 1e-5);
     }
 
     /// <summary>The values are those of cumulative_dynamic_auc in scikit-survival 0.28, and their jackknife errors.</summary>

@@ -22,6 +22,8 @@ internal sealed record RequestChange(StudyDraftRequest Before, StudyDraftRequest
             replaced.Add("inputs.clinical");
         if (Now.AdjustFor is { } confounders && !confounders.SequenceEqual(Before.AdjustFor ?? []))
             replaced.Add("analyses.adjustFor");
+        if (Now.Subgroups is { } subgroups && (Before.Subgroups is null || !subgroups.SequenceEqual(Before.Subgroups)))
+            replaced.Add("analyses.subgroups");
         if (Before.Encoder != Now.Encoder || (!hasResults && !Before.Bags.SequenceEqual(Now.Bags)))
             replaced.Add("declaredContract");
 

@@ -66,6 +66,7 @@ internal sealed class StoredRequest(StudyEntry entry, PilotTerminal terminal)
         {
             Predictors = request.Predictors ?? KeepColumns(stored.Predictors, "--predictors"),
             AdjustFor = request.AdjustFor ?? KeepColumns(stored.AdjustFor, "--adjust-for"),
+            Subgroups = request.Subgroups ?? (isSameOutcome ? stored.Subgroups : null),
         };
 
         IReadOnlyList<string>? KeepColumns(IReadOnlyList<string>? chosen, string option)

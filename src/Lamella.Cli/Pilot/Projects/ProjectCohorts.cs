@@ -12,8 +12,16 @@ internal sealed class ProjectCohorts(PilotFolder study, PilotTerminal terminal, 
             await TestHeldOutAsync(heldOut, cancellation);
 
         Inherit();
-        foreach (var cohort in study.ListWantedCohorts().Where(cohort => !IsTested(cohort)))
+        foreach (var cohort in study.ListWantedCohorts())
         {
+            if (IsTested(cohort))
+            {
+                // A rival may have been named since.
+                if (cohort.Request.Rows is null && CohortRival.Write(study, cohort) is { } lack)
+                    terminal.Say(lack);
+                continue;
+            }
+
             terminal.Say($"\nTesting the models on the cohort '{cohort.Name}'");
             try
             {

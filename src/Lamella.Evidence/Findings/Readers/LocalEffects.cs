@@ -60,12 +60,13 @@ internal sealed class LocalEffects(StudyProtocol model, TalliedFigures figures)
     /// <summary>Tests the model's score alone, then each variable in the regression with all of them, and then these together.</summary>
     private IEnumerable<HazardTest> TestHazards(TalliedPatients patients)
     {
+        var strata = patients.ListStrata().Where(own => own.Scored.Count > 0).ToList();
         var tests = new List<(string Term, (double ChiSquared, int Freedom)? Result)>
         {
-            ("Model\u2019s score", ProportionalHazards.Fit(ListScoreRows(patients.Scored))?.Test(_ => true)),
+            ("Model\u2019s score", ProportionalHazards.Fit(strata.ConvertAll(own => ListScoreRows(own.Scored)))?.Test(_ => true)),
         };
         var fit = figures.Plan.Effects.Adjusted ?? figures.Plan.Effects.Alone.FirstOrDefault();
-        if (fit is not null && ProportionalHazards.Fit(fit.ReadRows(patients, figures.Totals)) is { } table)
+        if (fit is not null && ProportionalHazards.Fit(strata.ConvertAll(own => fit.ReadRows(own, figures.Totals))) is { } table)
         {
             var names = fit.Terms.Select(term => term.Variable?.Name ?? "Slide score").ToList();
             tests.AddRange(names.Distinct().Select(name => (name, table.Test(term => names[term] == name))));

@@ -96,7 +96,8 @@ internal sealed class SummaryPictures(ReportView view)
             return null;
 
         var shown = $"{ReportFormat.Difference(difference.Mean)} ({ReportFormat.Range(difference.Low, difference.High, signed: true)})";
-        return Compose("Model minus column; 95 % interval.", DrawDifference(new ForestRow("With a value", difference, shown)));
+        var row = new ForestRow(view.Figures.Rival.IsExternal ? "External patients" : "Training patients", difference, shown);
+        return Compose("Model minus column, among those with a value; 95 % interval.", DrawDifference(row));
     }
 
     public XElement? DrawTissue()

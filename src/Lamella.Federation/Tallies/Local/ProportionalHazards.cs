@@ -3,7 +3,7 @@ namespace Lamella.Federation;
 /// <summary>
 /// Tests whether the hazard ratios of a Cox regression stay the same over time (Grambsch and Therneau 1994). It asks whether a term's
 /// scaled Schoenfeld residuals have a slope in g(t), which is one minus the Kaplan-Meier curve just before t. That is the score test for
-/// a further term <c>x g(t)</c>: <c>U' inverse(I) U</c>, at the fitted coefficients.
+/// a further term <c>x g(t)</c>: <c>U' inverse(I) U</c>, at the fitted coefficients. Risk sets are formed within strata.
 /// </summary>
 internal sealed class ProportionalHazards
 {
@@ -13,30 +13,29 @@ internal sealed class ProportionalHazards
     /// <summary>For each time: g(t), and its Schoenfeld residuals and their covariance as cells of a <see cref="NewtonStep"/>.</summary>
     private readonly List<(double G, double[] Cells)> steps = [];
 
-    private ProportionalHazards(List<FitRow> rows, List<int> varying, double[] coefficients)
+    private ProportionalHazards(List<List<FitRow>> strata, List<int> varying, double[] coefficients)
     {
         this.varying = varying;
+        var rows = strata.SelectMany(own => own).ToList();
         var curve = KaplanMeier.Of([.. rows.Select(row => (float)row.Time)], [.. rows.Select(row => row.IsEvent ? 1f : 0)]);
-        var riskSet = new WeightedMoments(varying.Count);
-        var rowsByTime = rows.ToLookup(row => (float)row.Time);
-        for (var step = curve.Length - 1; step >= 0; step--)
+        foreach (var stratum in strata)
         {
-            var cells = new double[NewtonStep.CountCells(varying.Count)];
-            foreach (var row in rowsByTime[(float)curve[step].Time])
+            var riskSet = new WeightedMoments(varying.Count);
+            var rowsByTime = stratum.ToLookup(row => (float)row.Time);
+            for (var step = curve.Length - 1; step >= 0; step--)
             {
-                riskSet.AddPatient(row.Terms, Math.Exp(NewtonStep.Dot(row.Terms, coefficients)));
-                NewtonStep.AddPatient(cells, row.Terms, residual: row.IsEvent ? 1 : 0, weight: 0);
+                var tied = rowsByTime[(float)curve[step].Time].ToList();
+                if (tied.Count > 0)
+                    steps.Add((step == 0 ? 0 : 1 - curve[step - 1].Survival, AddToRiskSet(riskSet, tied, coefficients)));
             }
-
-            riskSet.SubtractMeanFromGradient(cells, curve[step].Events);
-            riskSet.AddCovarianceToInformation(cells, curve[step].Events);
-            steps.Add((step == 0 ? 0 : 1 - curve[step - 1].Survival, cells));
         }
     }
 
     /// <summary>Fits the regression; null if it has too few events, or a coefficient is not determined.</summary>
-    public static ProportionalHazards? Fit(List<FitRow> patients)
+    /// <param name="strata">The patients of each hospital or cohort.</param>
+    public static ProportionalHazards? Fit(List<List<FitRow>> strata)
     {
+        var patients = strata.SelectMany(own => own).ToList();
         if (patients.Count(row => row.IsEvent) < StratifiedFit.EventsPerTerm)
             return null;
 
@@ -45,8 +44,8 @@ internal sealed class ProportionalHazards
         if (varying.Count == 0)
             return null;
 
-        var rows = patients.ConvertAll(row => row with { Terms = [.. varying.Select(term => row.Terms[term])] });
-        var estimates = LocalFit.Run(varying.Count, coefficients => new Stratum(rows, coefficients).DeriveCox());
+        var rows = strata.ConvertAll(own => own.ConvertAll(row => row with { Terms = [.. varying.Select(term => row.Terms[term])] }));
+        var estimates = LocalFit.Run(varying.Count, at => rows.Select(own => new Stratum(own, at).DeriveCox()).Aggregate(Vectors.Add));
         return estimates.Contains(null) ? null : new ProportionalHazards(rows, varying, [.. estimates.Select(one => one!.Value)]);
     }
 
@@ -80,5 +79,21 @@ internal sealed class ProportionalHazards
         if (score.Invert(-MinInformation) is not { } inverse)
             return null;
         return (NewtonStep.Dot(score.Solve(inverse), score.Gradient), terms.Count - fitted);
+    }
+
+    /// <returns>The Schoenfeld residuals of the patients with one time, and their covariance.</returns>
+    private static double[] AddToRiskSet(WeightedMoments riskSet, List<FitRow> tied, double[] coefficients)
+    {
+        var cells = new double[NewtonStep.CountCells(coefficients.Length)];
+        foreach (var row in tied)
+        {
+            riskSet.AddPatient(row.Terms, Math.Exp(NewtonStep.Dot(row.Terms, coefficients)));
+            NewtonStep.AddPatient(cells, row.Terms, residual: row.IsEvent ? 1 : 0, weight: 0);
+        }
+
+        var events = tied.Count(row => row.IsEvent);
+        riskSet.SubtractMeanFromGradient(cells, events);
+        riskSet.AddCovarianceToInformation(cells, events);
+        return cells;
     }
 }

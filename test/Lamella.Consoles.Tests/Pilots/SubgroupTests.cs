@@ -1,0 +1,62 @@
+namespace Lamella.Consoles.Tests;
+
+/// <summary>A pilot tests its model in the subgroups that a person names.</summary>
+[Trait("Tier", "long")]
+public sealed class SubgroupTests : ProjectTests
+{
+    private static readonly List<int> All = [.. Enumerable.Range(0, 120)];
+
+    [Fact]
+    public async Task Named_subgroups_need_no_training_and_stay_until_they_are_cleared()
+    {
+        WriteStudy(unknown: 0);
+        await RunPilotAsync("features", "--outcome", "response", "--predictors", "age");
+
+        var output = await RunPilotAsync("features", "--subgroup", "histotype", "age=50,60");
+        await RunPilotAsync("features");
+
+        Assert.Contains("nothing is trained again", output);
+        Assert.Equal(["ductal", "lobular", "mixed", "below 50", "50 to below 60", "60 or more"], ReadLevels().Select(row => row["group"]));
+        Assert.Equal<string>(["age"], Lamella.Simulation.ResultsProtocol.Read(Path.Combine(Pilot, "results")).Inputs.Clinical);
+
+        await RunPilotAsync("features", "--subgroup", "none");
+        Assert.False(File.Exists(Path.Combine(Pilot, "results", "subgroups.csv")));
+    }
+
+    [Theory]
+    [InlineData("age=old", "like this: age=50,65")]
+    [InlineData("histotype=1", "Write it without values")]
+    [InlineData("response", "it is the outcome")]
+    public async Task An_unfit_subgroup_is_refused_with_its_cause(string written, string cause)
+    {
+        WriteStudy(unknown: 0);
+
+        var output = await RunAsync(typed: null, "pilot", PathOf("features"), Table, "--out", Pilot, "--outcome", "response",
+            "--subgroup", written);
+
+        Assert.Contains(cause, output);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(6)]
+    public async Task A_few_unknown_values_withhold_one_level_with_its_counts(int unknown)
+    {
+        WriteStudy(unknown);
+
+        await RunPilotAsync("features", "--outcome", "response", "--subgroup", "histotype");
+
+        var withheld = Assert.Single(ReadLevels(), row => row["value"] == "");
+        Assert.Equal("", withheld["events"]);
+        Assert.Equal(2, ReadLevels().Count(row => row["value"] != "" && row["events"] != ""));
+    }
+
+    private void WriteStudy(int unknown)
+    {
+        string[] types = ["ductal", "lobular", "mixed"];
+        WriteTable(Table, "patient,age,response,histotype", All, i => $"{DescribePatient(i)},{(i < unknown ? "" : types[i / 2 % 3])}");
+        WriteBags("features", All);
+    }
+
+    private List<Dictionary<string, string>> ReadLevels() => ReadRows(Path.Combine(Pilot, "results", "subgroups.csv"));
+}
