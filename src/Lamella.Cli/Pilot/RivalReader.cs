@@ -9,8 +9,10 @@ internal sealed class RivalReader
     private readonly TaskSpec task;
 
     /// <summary>Reads each patient's value. One with several rows gets their mean; of several classes, the rows must agree.</summary>
-    /// <exception cref="LamellaException">The column is missing, or its cells have no order.</exception>
-    public RivalReader(IReadOnlyList<(SiteSource Source, Cohort Cohort)> hospitals, TaskSpec task, RivalChoice choice)
+    /// <param name="ofStudy">For a cohort, the study's own column, whose scale it must have.</param>
+    /// <exception cref="LamellaException">The column is missing, or its cells have no order or another scale.</exception>
+    public RivalReader(IReadOnlyList<(SiteSource Source, Cohort Cohort)> hospitals, TaskSpec task, RivalChoice choice,
+        RivalColumn? ofStudy = null)
     {
         this.task = task;
         var tables = hospitals[0].Cohort.Tables!;
@@ -27,12 +29,17 @@ internal sealed class RivalReader
         // Only an id that several hospitals use needs its hospital.
         var hospitalsOfId = hospitals.SelectMany(hospital => hospital.Cohort.Patients).CountBy(patient => patient.Id).ToDictionary();
         var keys = cells.Select(cell => hospitalsOfId[cell.Id] > 1 ? RivalColumn.KeyOf(cell.Site, cell.Id) : cell.Id);
-        var known = ReadCells(column);
+        var known = ofStudy is null || task is MulticlassTask ? ReadCells(column) : ReadAs(ofStudy, column);
         var byPatient = keys.Zip(column.Cells)
             .Where(row => known.ContainsKey(row.Second))
             .GroupBy(row => row.First, row => known[row.Second])
             .Where(own => task is not MulticlassTask || own.Distinct().Count() == 1);
-        Column = new RivalColumn(name, choice.IsLater, byPatient.ToImmutableSortedDictionary(own => own.Key, own => own.Average()));
+        var hasCodes = task is not MulticlassTask && known.Keys.Any(cell => double.IsNaN(NumberCell.Parse(cell, '.')));
+        var codes = known.DistinctBy(cell => CodeNormaliser.KeyOf(cell.Key));
+        Column = new RivalColumn(name, choice.IsLater, byPatient.ToImmutableSortedDictionary(own => own.Key, own => own.Average()))
+        {
+            Codes = hasCodes ? codes.ToImmutableSortedDictionary(cell => CodeNormaliser.KeyOf(cell.Key), cell => cell.Value) : null,
+        };
         Notes = [.. ColumnNotes.Describe(table.Decisions, name).Select(line => $"Read in the rival {line}")];
     }
 
@@ -55,10 +62,32 @@ internal sealed class RivalReader
     private static LamellaException Refuse(DraftColumn column, string fault, string remedy) =>
         new(ErrorCodes.UsageWrong, $"The rival column '{column.Name}' {fault}.", $"{remedy} {Remove}");
 
+    private static List<string> ListKnown(DraftColumn column) =>
+        [.. column.Cells.Where(cell => cell.Length > 0).Except(DraftGuess.Missing(column)).Order(StringComparer.Ordinal)];
+
+    /// <summary>The patients of all cohorts are compared with each other, so each needs the study's codes or its unit.</summary>
+    private static Dictionary<string, double> ReadAs(RivalColumn study, DraftColumn column)
+    {
+        const double MaxRangeFactor = 10;
+        var values = ListKnown(column).ToDictionary(cell => cell,
+            cell => study.Codes?.GetValueOrDefault(CodeNormaliser.KeyOf(cell), double.NaN) ?? NumberCell.Parse(cell, '.'));
+        if (values.Keys.FirstOrDefault(cell => double.IsNaN(values[cell])) is { } foreign)
+            throw Refuse(column, $"has '{foreign}', which the study's own column lacks", "Write it as the study's table does.");
+        if (study.Codes is not null || values.Count < 2)
+            return values;
+
+        var (low, high) = (values.Values.Min(), values.Values.Max());
+        var (usualLow, usualHigh) = (study.Values.Values.Min(), study.Values.Values.Max());
+        var factor = (high - low) / (usualHigh - usualLow);
+        if (low > usualHigh || high < usualLow || Math.Max(factor, 1 / factor) >= MaxRangeFactor)
+            throw Refuse(column, "seems to have another scale than the study's own column", "Convert it in the cohort's table.");
+        return values;
+    }
+
     /// <returns>The value of each cell that is not missing.</returns>
     private Dictionary<string, double> ReadCells(DraftColumn column)
     {
-        var cells = column.Cells.Where(cell => cell.Length > 0).Except(DraftGuess.Missing(column)).Order(StringComparer.Ordinal).ToList();
+        var cells = ListKnown(column);
         if (cells.Count < 2)
             throw Refuse(column, "has fewer than two values", "Name another column.");
 

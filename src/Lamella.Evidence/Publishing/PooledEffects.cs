@@ -65,12 +65,18 @@ internal sealed class PooledEffects(int patients, int smallestCell)
     private IEnumerable<bool> MarkRareCodes(StratifiedFit fit, TallyTotals totals)
     {
         var rows = totals.Patients!.ListStrata().SelectMany(stratum => fit.ReadRows(stratum, totals)).ToList();
+        var all = totals.Patients.Scored;
+        var lacking = new GroupSize(all.Count - rows.Count, (int)all.Outcome.Sum() - rows.Count(row => row.IsEvent));
+
+        // At one hospital, a plain odds ratio gives the table of code by outcome, and so the outcomes of those who lack the code.
+        var isPlainOddsRatio = all.Time.Length == 0 && fit.Terms.DistinctBy(term => term.Variable).Count() == 1;
+        var showsOthers = isPlainOddsRatio && totals.Patients.ListStrata().Count == 1 && HasRareOutcome(lacking);
         foreach (var (place, term) in fit.Terms.Index())
         {
             var ofVariable = Enumerable.Range(0, fit.Terms.Length).Where(other => fit.Terms[other].Variable == term.Variable).ToList();
             var withCode = rows.FindAll(row => row.Terms[place] == 1);
             var withFirstCode = rows.FindAll(row => ofVariable.TrueForAll(other => row.Terms[other] == 0));
-            yield return term.Level > 0 && (HasRareOutcome(withCode) || HasRareOutcome(withFirstCode));
+            yield return term.Level > 0 && (showsOthers || HasRareOutcome(withCode) || HasRareOutcome(withFirstCode));
         }
     }
 

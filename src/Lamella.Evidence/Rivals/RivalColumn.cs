@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>A column of a pilot's table with which its model is compared. It stays with the results, because it names patients.</summary>
@@ -5,6 +7,10 @@ namespace Lamella.Evidence;
 /// <param name="Values">Each patient's number, or the place of her code on its scale. Of several classes, it is the predicted one.</param>
 internal sealed record RivalColumn(string Name, bool IsLater, ImmutableSortedDictionary<string, double> Values)
 {
+    /// <summary>Gets the value of each code, by <see cref="CodeNormaliser.KeyOf"/>; null for numbers and classes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableSortedDictionary<string, double>? Codes { get; init; }
+
     public static string FileOf(string results) => Path.Combine(results, "state", "rival.json");
 
     /// <summary>Gets the file with the values of a cohort's patients. A cohort whose table lacks the column has none.</summary>

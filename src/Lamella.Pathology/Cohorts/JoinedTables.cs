@@ -292,8 +292,13 @@ internal sealed class JoinedTables
                     $"patients of {tables[i].Map.File} are not in {tables[0].Map.File} and are excluded."));
         }
 
-        if (!map.Where.IsEmpty)
-            notes.Add($"{Patients.Count} of {rowsOf[0].Count} patients in the table are used: this site's map selects them by "
-                + $"{string.Join(", ", map.Where.Keys.Order(StringComparer.Ordinal).Select(column => $"'{column}'"))}.");
+        if (map.Where.IsEmpty)
+            return;
+
+        // Where hospitals number their own patients, the ids do not count the table's patients.
+        var hasNamesakes = Patients.Any(id => allRowsOf[0][id].Exists(row => IsOfOtherPatients(tables[0], row)));
+        var counted = hasNamesakes ? $"{Patients.Count}" : $"{Patients.Count} of {rowsOf[0].Count}";
+        notes.Add($"{counted} patients in the table are used: this site's map selects them by "
+            + $"{string.Join(", ", map.Where.Keys.Order(StringComparer.Ordinal).Select(column => $"'{column}'"))}.");
     }
 }

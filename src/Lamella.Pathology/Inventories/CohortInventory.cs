@@ -105,7 +105,7 @@ internal sealed class CohortInventory
 
     private FoundRow Complete(FoundRow row)
     {
-        if (selected.Contains(row.Patient))
+        if (selected.Contains(row.Patient) && row.Reason != InventoryReasons.Filtered)
             row = row with { Hospital = cohort.Site.Value };
         if (!row.IsUsed || float.IsNaN(used[row.Patient].OutcomeValue))
             return row;

@@ -30,7 +30,7 @@ internal static class DictionaryLine
         if (plan.IsOutcome(column))
             remarks.Add("outcome");
         else if (!plan.IsPredictor(column))
-            remarks.Add(plan.Confounders.Contains(column) ? "it only adjusts the ratios" : "it only selects the patients");
+            remarks.Add(DescribeUse(column, plan));
 
         var gaps = column.Cells.Count(cell => cell.Length == 0 || variable.Missing.Contains(cell));
         if (gaps > 0)
@@ -38,6 +38,13 @@ internal static class DictionaryLine
         if (variable.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
         return $"  - {PatientLines.Variable(variable)}" + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
+    }
+
+    private static string DescribeUse(DraftColumn column, DraftPlan plan)
+    {
+        if (plan.Confounders.Contains(column))
+            return "it only adjusts the ratios";
+        return plan.Criteria.Reads(column) ? "it only selects the patients" : "it only gives subgroups";
     }
 
     private static ImmutableArray<string> ListCodes(DraftColumn column, DraftPlan plan)

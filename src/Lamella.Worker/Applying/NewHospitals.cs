@@ -34,8 +34,10 @@ internal sealed class NewHospitals
                 yield return name.Length > 0 ? $"{name}: {caution}" : caution;
         }
 
-        foreach (var same in hospitals.Values.SelectMany(own => own.Refusals).GroupBy(refused => refused.Value.Reason))
-            yield return $"No result for {Readable.Counted(same.Count(), "patient")}, for example {same.First().Key}: {same.Key}.";
+        var refusals = hospitals.SelectMany(own => own.Value.Refusals,
+            (own, refused) => (refused.Value.Reason, Name: own.Key.Length > 0 ? $"{refused.Key} of {own.Key}" : refused.Key));
+        foreach (var same in refusals.GroupBy(refused => refused.Reason))
+            yield return $"No result for {Readable.Counted(same.Count(), "patient")}, for example {same.First().Name}: {same.Key}.";
         foreach (var remedy in hospitals.Values.SelectMany(own => own.ListRemedies(hasOwnMap)).Distinct())
             yield return remedy;
     }

@@ -71,7 +71,7 @@ internal sealed class StudyInventory
     private static int Rank(string reason) => reason switch
     {
         "" => 0,
-        _ when reason.StartsWith(InventoryReasons.Filtered, StringComparison.Ordinal) => 2,
+        InventoryReasons.Filtered => 2,
         InventoryReasons.NoRow or InventoryReasons.NotInFirstTable => 3,
         _ => 1,
     };

@@ -79,7 +79,8 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
             Analysed = [.. tested.Patients.Select(id => levels.Zip(values[id], (own, value) => own.Convert(value)).ToImmutableArray())],
             Rows = [.. included.Select(RowOf)],
             Excluded = isTestSet ? [] : cohort.Excluded,
-            Slides = [.. slides.GroupBy(slide => slide.Patient, slide => slide.Use).Select(own => own.ToArray())],
+            Slides = [.. slides.Where(slide => !slide.IsOfNamesake).GroupBy(slide => slide.Patient, slide => slide.Use)
+                .Select(own => own.ToArray())],
             OutlinedSlides = [.. outlined.Select(own => own.Value)],
             ReportedCount = isTestSet ? cohort.DrawnHeldOut.Length : cohort.DrawnTests.Length,
         };

@@ -44,6 +44,28 @@ public sealed class ExternalVerdictTests : ProjectTests
         Assert.True(ReadRival().GetProperty("isExternal").GetBoolean());
     }
 
+    [Theory]
+    [InlineData("low,intermediate,high", "low,high", null)]
+    [InlineData("low,intermediate,high", "negative,positive", "has 'negative', which the study's own column lacks")]
+    [InlineData("1,2,3", "20,80", "another scale")]
+    public async Task A_cohort_is_compared_only_on_the_studys_scale(string ofStudy, string ofCohort, string? refusal)
+    {
+        WriteTable(Table, "patient,age,response,reader", All.Take(AtHome), i => $"{DescribePatient(i)},{ofStudy.Split(',')[i % 3]}");
+        WriteTable(PathOf("second.csv"), "patient,age,response,reader", All.Skip(AtHome),
+            i => $"{DescribePatient(i)},{ofCohort.Split(',')[1 - (i % 2)]}");
+        WriteBags("features", All.Take(AtHome));
+        WriteBags("second", All.Skip(AtHome));
+        await RunPilotAsync("features", "--outcome", "response", "--rival", "reader");
+
+        var output = await RunAsync(typed: null, "validate", Pilot, "--slides", PathOf("second"), "--table", PathOf("second.csv"));
+
+        Assert.Equal(refusal is null, ReadRival().GetProperty("isExternal").GetBoolean());
+        if (refusal is null)
+            Assert.False(ReadRival().GetProperty("isReversed").GetBoolean());
+        else
+            Assert.Contains(refusal, output);
+    }
+
     [Fact]
     public async Task The_slides_alone_get_the_external_scores_of_a_regression_that_never_had_clinical_data()
     {

@@ -16,8 +16,11 @@ public sealed class NumberedPatientTests : ProjectTests
         WriteStudy(Table);
         WriteTable(Ages, "hospital,patient,age", All, i => $"{HospitalOf(i)},{NumberOf(i)},{30 + i}");
 
-        await RunPilotAsync("features", "--outcome", "response", "--rival", "score", option, value, "--join", Ages, "--predictors", "age");
+        var output = await RunPilotAsync("features", "--outcome", "response", "--rival", "score", option, value, "--join", Ages,
+            "--predictors", "age");
 
+        Assert.DoesNotContain("Slides left out", ReadReport(Pilot));
+        Assert.Contains(training < All.Count ? "Left out: 30 patients (external" : "Nothing is left out", output);
         Assert.Equal(training, ReadFigure(Pilot, "overall").GetProperty("patients").GetInt32());
         Assert.Equal(training, RivalColumn.Read(Path.Combine(Pilot, "results"))!.Values.Count);
         Assert.Equal(Enumerable.Range(30, training).Select(age => (double)age), ReadAges().Order());

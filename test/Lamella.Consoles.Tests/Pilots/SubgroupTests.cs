@@ -16,6 +16,7 @@ public sealed class SubgroupTests : ProjectTests
         await RunPilotAsync("features");
 
         Assert.Contains("nothing is trained again", output);
+        Assert.Contains("After a result had been seen, the subgroups changed.", ReadReport(Pilot));
         Assert.Equal(["ductal", "lobular", "mixed", "below 50", "50 to below 60", "60 or more"], ReadLevels().Select(row => row["group"]));
         Assert.Equal<string>(["age"], Lamella.Simulation.ResultsProtocol.Read(Path.Combine(Pilot, "results")).Inputs.Clinical);
 
@@ -49,6 +50,18 @@ public sealed class SubgroupTests : ProjectTests
         var withheld = Assert.Single(ReadLevels(), row => row["value"] == "");
         Assert.Equal("", withheld["events"]);
         Assert.Equal(2, ReadLevels().Count(row => row["value"] != "" && row["events"] != ""));
+    }
+
+    [Fact]
+    public async Task An_unadjusted_ratio_does_not_give_away_those_who_lack_its_code()
+    {
+        WriteStudy(unknown: 3);
+
+        await RunPilotAsync("features", "--outcome", "response", "--adjust-for", "histotype");
+
+        var ratios = ReadRows(Path.Combine(Pilot, "results", "effects.csv")).FindAll(row => row.ContainsValue("histotype"));
+        Assert.Equal(["", ""], ratios.Where(row => row.ContainsValue("alone")).Select(row => row["ratio"]));
+        Assert.Equal(2, ratios.Count(row => row.ContainsValue("adjusted") && row["ratio"] != ""));
     }
 
     private void WriteStudy(int unknown)

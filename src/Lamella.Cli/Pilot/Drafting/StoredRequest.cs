@@ -61,6 +61,8 @@ internal sealed class StoredRequest(StudyEntry entry, PilotTerminal terminal)
             request = AddAnswers(request, sheets, source, isSameOutcome);
         if (isSameOutcome)
             request = AddOutcome(request, sheets);
+        else if (request.Subgroups is null && stored.Subgroups is [_, ..] others)
+            terminal.Say($"Another outcome has subgroups. To use them here: --subgroup {string.Join(' ', others.Select(ShellWord.Quote))}");
 
         return request with
         {

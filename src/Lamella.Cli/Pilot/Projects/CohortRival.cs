@@ -10,7 +10,7 @@ internal static class CohortRival
             return null;
 
         var file = RivalColumn.FileOf(study.Results, cohort.Name);
-        if (study.Read().Rival is not { } choice)
+        if (study.Read().Rival is not { } choice || RivalColumn.Read(study.Results) is not { } ofStudy)
         {
             DurableFile.Delete(file);
             return null;
@@ -21,7 +21,7 @@ internal static class CohortRival
             var validation = Study.Load(cohort.Protocol, cohort.FindData());
             var hospitals = new PilotPatients(validation, slides: null, isPlanned: false, hasBegun: true).Cohorts;
             if (hospitals[0].Cohort.Tables!.Has(choice.Column))
-                JsonFile.Replace(file, new RivalReader(hospitals, validation.Protocol.Task, choice).Column);
+                JsonFile.Replace(file, new RivalReader(hospitals, validation.Protocol.Task, choice, ofStudy).Column);
             else
                 DurableFile.Delete(file);
             return null;
@@ -33,7 +33,7 @@ internal static class CohortRival
                 return null;
 
             DurableFile.Delete(file);
-            return $"The rival is not compared on the cohort '{cohort.Name}'. {fault.Fault}";
+            return $"The rival is not compared on the cohort '{cohort.Name}'. {fault.Fault} {fault.Remedy}";
         }
     }
 

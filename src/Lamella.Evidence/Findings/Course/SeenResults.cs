@@ -10,7 +10,13 @@ internal sealed record SeenResults(int Count, ImmutableArray<StudyPart> Changed)
         var earlier = finished.Where(other => other.IsEvaluation == study.IsEvaluation)
             .Where(other => other.Task.OutcomeVariables.Intersect(study.Task.OutcomeVariables).Any())
             .ToList();
-        var parts = ProtocolDifferences.List([study, .. earlier]).Select(difference => FindPart(difference.Key)).OfType<StudyPart>();
+        var keys = ProtocolDifferences.List([study, .. earlier]).Select(difference => difference.Key);
+
+        // A variable that no model reads has come with a subgroup, an adjustment or a criterion, whose own key differs too.
+        var all = earlier.Append(study).ToList();
+        var read = all.SelectMany(own => own.Inputs.Clinical.Concat(own.Task.OutcomeVariables));
+        var unread = all.SelectMany(own => own.Dictionary).Select(variable => variable.Name).Except(read);
+        var parts = keys.Except(unread.Select(name => $"dictionary.{name}")).Select(FindPart).OfType<StudyPart>();
         return new SeenResults(earlier.Count, [.. parts.Distinct().Order()]);
     }
 

@@ -41,6 +41,9 @@ internal sealed class SlideRules
             var own = rows.Of(slide);
             if (own.Count == 0)
                 return slide.Mark(SlideUse.NotSelected, $"no row states its '{rows.Conditions[0].Column}'");
+            if (own.TrueForAll(row => joined.IsOfOtherPatients(rows.Table, row)))
+                return slide.Mark(SlideUse.NotSelected, InventoryReasons.Filtered);
+
             foreach (var condition in rows.Conditions)
             {
                 own = own.FindAll(condition.IsMetBy);

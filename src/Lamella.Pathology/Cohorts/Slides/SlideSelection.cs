@@ -36,7 +36,7 @@ internal sealed class SlideSelection
     /// <summary>Counts the slides that each reason leaves out, except those of excluded patients.</summary>
     public static IEnumerable<string> DescribeLeftOut(IEnumerable<StudySlide> slides)
     {
-        var leftOut = slides.Where(slide => slide.Use is not (SlideUse.Used or SlideUse.PatientExcluded));
+        var leftOut = slides.Where(slide => slide is { Use: not (SlideUse.Used or SlideUse.PatientExcluded), IsOfNamesake: false });
         foreach (var (reason, count) in leftOut.CountBy(slide => slide.Reason))
             yield return $"{Readable.Counted(count, "slide")} {(count == 1 ? "is" : "are")} left out: {reason}.";
     }

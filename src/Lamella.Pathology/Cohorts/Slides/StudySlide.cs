@@ -41,6 +41,9 @@ internal sealed record StudySlide(string Patient, string Slide, string BagFile, 
 
     public bool IsUsed => Use == SlideUse.Used;
 
+    /// <summary>Gets whether the map's filter gives it to another hospital or cohort, whose patient has the same id.</summary>
+    public bool IsOfNamesake => Reason == InventoryReasons.Filtered;
+
     public BagSignature ReadSignature() => BagSignature.Of(BagFile, Reading);
 
     public StudySlide Mark(SlideUse use, string reason) => this with { Use = use, Reason = reason };

@@ -14,7 +14,10 @@ internal sealed class ModelUseRule : IShapeRule
             .Where(row => row.GetAt(1).Value.Length > 0)
             .ToDictionary(row => row["patient"], row => double.Parse(row.GetAt(1).Value));
         var hospital = trail.Patients.First(patient => scores.ContainsKey(patient.Id)).Hospital;
-        var patients = trail.Patients.Where(patient => patient.Hospital == hospital && patient.IsEligible).ToList();
+
+        // A slide under two ids serves neither.
+        var patients = trail.Patients.Where(patient => patient.Hospital == hospital && patient is { IsEligible: true, HasCopy: false })
+            .ToList();
         if (patients.Exists(patient => !double.IsFinite(scores.GetValueOrDefault(patient.Id, double.NaN))))
             yield return "An eligible patient gets no score.";
 
