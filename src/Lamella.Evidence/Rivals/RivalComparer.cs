@@ -40,7 +40,8 @@ internal sealed class RivalComparer
 
     public RivalFindings Compare()
     {
-        var findings = new RivalFindings(column.Name, column.IsLater) { Patients = rows.Count, IsExternal = group == PatientGroup.External };
+        var isExternal = group == PatientGroup.External;
+        var findings = new RivalFindings(column.Name, column.IsLater) { Patients = rows.Count, IsExternal = isExternal };
         var smallest = Math.Max(2, protocol.Reporting.MinimumCell);
         if (rows.Count == 0 || MinimumCell.GetSuppressionReason(protocol.Task, patients, smallest) is not null)
             return findings;
